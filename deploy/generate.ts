@@ -9,7 +9,7 @@ import type { KubeObject } from '../libs/kube/object.ts';
 import { definitionsOf } from '../libs/reconciler/definitions.ts';
 import { ensurePrograms } from '../services/cli/toolchain/ensure.ts';
 import { replicatedDefaults, valuesMarkdown, valuesSchema, valuesYaml } from './chart/documents.ts';
-import { rightsTemplates } from './chart/rights.ts';
+import { rightsTemplates } from './chart/rbac.ts';
 import { cliMarkdown } from './docs/cli.ts';
 import { conditionsReference } from './docs/conditions.ts';
 import { crdsMarkdown } from './docs/crds.ts';

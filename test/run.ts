@@ -39,7 +39,7 @@ const all: Part[] = [
         2,
         filesOf(
           '{libs,services}/**/*.test.ts',
-          'test/{checks,compat,e2e/rights,e2e/run,faults/run}/*.test.ts',
+          'test/{checks,compat,e2e/rbac,e2e/run,faults/run}/*.test.ts',
           'test/faults/input/every-kind.test.ts',
         ),
       ),

@@ -70,7 +70,7 @@ spec:
                       description: "Name of a Secret: storage-account, storage-key and, outside the public Azure cloud, cloud."
                       type: string
                     endpoint:
-                      description: The store's address, where it is not Azure's own.
+                      description: Endpoint URL, if it is not Azure's default.
                       type: string
                   required:
                     - path
@@ -86,7 +86,7 @@ spec:
                       description: "Name of a Secret: access-token or credentials.json. If unset, ambient credentials are used."
                       type: string
                     endpoint:
-                      description: The store's address, where it is not Google's own.
+                      description: Endpoint URL, if it is not Google's default.
                       type: string
                   required:
                     - path

@@ -127,7 +127,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: Scheduled, Running, Complete (it was kept, and read back) or Failed.
+                        description: Scheduled, Running, Complete (stored and verified) or Failed.
                       status:
                         type: string
                         enum:

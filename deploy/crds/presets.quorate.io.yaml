@@ -80,7 +80,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "Available: clusters can take it."
+                        description: "Available: clusters can use it."
                       status:
                         type: string
                         enum:

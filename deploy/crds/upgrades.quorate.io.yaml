@@ -91,7 +91,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "Complete: all have the new version, and were well with it."
+                        description: "Complete: all clusters are healthy on the new version."
                       status:
                         type: string
                         enum:

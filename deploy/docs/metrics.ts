@@ -1,6 +1,6 @@
 import type { Bus } from '../../libs/bus/bus.ts';
 import type { Health } from '../../libs/service/health.ts';
-import { createMetrics, tellKubes } from '../../libs/service/metrics.ts';
+import { createMetrics, reportKubes } from '../../libs/service/metrics.ts';
 import { countingKubes } from '../../services/observer/metrics.ts';
 import { backupMetrics } from '../../services/watcher/backup-metrics.ts';
 import { changeLag, observedBus } from '../../services/watcher/metrics.ts';
@@ -23,7 +23,7 @@ const services: Record<string, ((registry: Registry) => unknown)[]> = {
 export function metricsMarkdown(): string {
   const metrics = Object.entries(services).flatMap(([service, parts]) => {
     const registry = createMetrics(service);
-    tellKubes(registry, new Map());
+    reportKubes(registry, new Map());
     for (const register of parts) register(registry);
     return registry.getMetricsAsArray().map(({ name, help }) => ({ name, help, service }));
   });

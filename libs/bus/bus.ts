@@ -5,7 +5,7 @@ import { openConnection } from './connection.ts';
 import { consumeDecisions, type DecisionHandler, type DecisionMeta, laterRecords } from './decisions.ts';
 import type { EventEnvelope } from './envelope.ts';
 import { consumeEvents, type EventHandler } from './events.ts';
-import { type Burial, bury, publish } from './publish.ts';
+import { type DeadLetter, deadLetter, publish } from './publish.ts';
 import {
   keptSince,
   lastEvents,
@@ -15,7 +15,7 @@ import {
   read,
   removedCount,
 } from './read.ts';
-import { defaultLimits, type StreamCare, type StreamName } from './streams.ts';
+import { defaultLimits, type StreamName, type StreamPolicy } from './streams.ts';
 import {
   decisionSubject,
   type EventParts,
@@ -75,7 +75,7 @@ export interface Bus {
   removedCount(stream: StreamName): Promise<number>;
   read(options: ReadOptions): AsyncIterable<ReadMessage>;
   /** Dead-letters a message with a reason, truncated to 256 KiB. */
-  bury(burial: Burial): Promise<void>;
+  bury(burial: DeadLetter): Promise<void>;
   /** Messages dead-lettered by this process. */
   buriedCount(): number;
   /** Redeliveries received by this process. */
@@ -89,7 +89,7 @@ export interface Bus {
  * must pass the same `streams` limits.
  */
 export async function connectBus(
-  options: ServerAccess & { name: string; log: Log; streams?: StreamCare; signal: AbortSignal },
+  options: ServerAccess & { name: string; log: Log; streams?: StreamPolicy; signal: AbortSignal },
 ): Promise<Bus> {
   const connection = await openConnection({ streams: defaultLimits, ...options });
   const encode = (value: object) => new TextEncoder().encode(JSON.stringify(value));
@@ -118,7 +118,7 @@ export async function connectBus(
     keptSince: (stream) => keptSince(connection, stream),
     removedCount: (stream) => removedCount(connection, stream),
     read: (readOptions) => read(connection, readOptions),
-    bury: (burial) => bury(connection, burial),
+    bury: (burial) => deadLetter(connection, burial),
     buriedCount: connection.buriedCount,
     redeliveredCount: connection.redeliveredCount,
     close: connection.close,

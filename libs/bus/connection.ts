@@ -6,7 +6,7 @@ import { backoffMs, nextTickMs, wait } from '../service/backoff.ts';
 import type { Log } from '../service/log.ts';
 import { createOutage, type Outage } from '../service/outage.ts';
 import { connectionOptions } from './access.ts';
-import { ensureStreams, type StreamCare } from './streams.ts';
+import { ensureStreams, type StreamPolicy } from './streams.ts';
 
 const retry = { baseMs: 100, capMs: 5000 };
 /** How often an idle process verifies the streams. It also does so after every error or reconnect. */
@@ -44,7 +44,7 @@ export interface Connection {
 
 /** Connects and creates the streams, with retries. Throws BUS_UNREACHABLE only when aborted. */
 export async function openConnection(
-  options: ServerAccess & { name: string; log: Log; streams: StreamCare; signal: AbortSignal },
+  options: ServerAccess & { name: string; log: Log; streams: StreamPolicy; signal: AbortSignal },
 ): Promise<Connection> {
   const { url, log, streams, signal } = options;
   const outage = createOutage(log, 'NATS', url);
@@ -88,7 +88,7 @@ function connectOnce(options: ServerAccess & { name: string }): Promise<NatsConn
 function keep(
   nats: NatsConnection,
   manager: JetStreamManager,
-  streams: StreamCare,
+  streams: StreamPolicy,
   firstIdentity: string,
   outage: Outage,
   url: string,

@@ -4,7 +4,7 @@ import type { ClusterKey } from '../kube/key.ts';
 import { type Connection, unreachable } from './connection.ts';
 import { parseRecord } from './envelope.ts';
 import { handleMessages } from './handling.ts';
-import { bury } from './publish.ts';
+import { deadLetter } from './publish.ts';
 import { nameOf } from './streams.ts';
 import { decisionFilter, parseDecisionSubject } from './subjects.ts';
 
@@ -40,13 +40,13 @@ export async function consumeDecisions(
     const read = parseRecord(payload);
     if (parsed === undefined || !read.ok) {
       const reason = read.ok ? 'unknown-subject' : read.reason;
-      return bury(connection, { reason, detail: read.ok ? '' : read.detail, subject, payload });
+      return deadLetter(connection, { reason, detail: read.ok ? '' : read.detail, subject, payload });
     }
     try {
       await handler(read.value, { subject, ...parsed, sequence: message.seq, time: timeOf(message) });
     } catch (error) {
       if (!hopeless.some((code) => isError(error, code))) throw error;
-      await bury(connection, { reason: 'refused', detail: messageOf(error), subject, payload });
+      await deadLetter(connection, { reason: 'refused', detail: messageOf(error), subject, payload });
     }
   });
 }

@@ -2,7 +2,7 @@ import type { JsMsg } from '@nats-io/jetstream';
 import type { Connection } from './connection.ts';
 import { type EventEnvelope, parseEvent, type Unreadable } from './envelope.ts';
 import { handleMessages } from './handling.ts';
-import { bury } from './publish.ts';
+import { deadLetter } from './publish.ts';
 import { nameOf } from './streams.ts';
 import { type EventParts, eventFilter, parseEventSubject, redeliveredFilter } from './subjects.ts';
 
@@ -26,7 +26,7 @@ export async function consumeEvents(
     const read = parts === undefined ? unknownSubject : parseEvent(data);
     if (parts === undefined || !read.ok) {
       const { reason, detail } = read.ok ? unknownSubject : read;
-      await bury(connection, { reason, detail, subject, payload: data });
+      await deadLetter(connection, { reason, detail, subject, payload: data });
       return;
     }
     await handler(read.event, { subject, parts, sequence: seq });

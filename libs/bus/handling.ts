@@ -32,7 +32,7 @@ export async function handleMessages(
   handle: (message: JsMsg) => Promise<void>,
 ): Promise<void> {
   const running = new Map<JsMsg, Promise<void>>();
-  const failures = tellFailures(connection, durable.name);
+  const failures = logFailures(connection, durable.name);
 
   const handled: (() => void)[] = [];
   let acknowledging: NodeJS.Timeout | undefined;
@@ -89,7 +89,7 @@ export async function handleMessages(
 }
 
 /** Logs once when messages start failing, and once when none fails any more. */
-function tellFailures({ log }: Connection, durable: string) {
+function logFailures({ log }: Connection, durable: string) {
   /** The sequences of failing messages, each with an expiry. */
   const failing = new Map<number, number>();
   const forgetOthers = () => {

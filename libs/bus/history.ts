@@ -4,7 +4,7 @@ import { parseEvent } from './envelope.ts';
 import { copiedHeader } from './handling.ts';
 import { publish } from './publish.ts';
 import { type ReadMessage, read } from './read.ts';
-import { nameOf, type StreamCare, type StreamName } from './streams.ts';
+import { nameOf, type StreamName, type StreamPolicy } from './streams.ts';
 
 /** Moves what a standby has recorded to the main NATS. Its methods throw BUS_UNREACHABLE. */
 export interface HistoryMove extends AsyncDisposable {
@@ -20,7 +20,7 @@ const streams = Object.keys(nameOf) as StreamName[];
 export async function openHistoryMove(options: {
   from: string;
   to: string;
-  streams: StreamCare;
+  streams: StreamPolicy;
   log: Log;
   signal: AbortSignal;
 }): Promise<HistoryMove> {

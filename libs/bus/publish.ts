@@ -17,7 +17,7 @@ export const deadHeaders = {
   fullBytes: 'Quorate-Full-Bytes',
 } as const;
 
-export interface Burial {
+export interface DeadLetter {
   /** A few words joined by dashes, e.g. `not-json`; a part of the subject in DEAD. */
   reason: string;
   detail?: string;
@@ -81,7 +81,7 @@ function tooLarge(subject: string, sizeBytes: number, limitBytes: number): Quora
 }
 
 /** Dead-letters a message. Throws BUS_UNREACHABLE. */
-export async function bury(connection: Connection, burial: Burial): Promise<void> {
+export async function deadLetter(connection: Connection, burial: DeadLetter): Promise<void> {
   const { reason, subject } = burial;
   const full = typeof burial.payload === 'string' ? new TextEncoder().encode(burial.payload) : burial.payload;
   const payload = full.subarray(0, buriedLimitBytes);

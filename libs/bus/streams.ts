@@ -46,7 +46,7 @@ export const nameOf: Record<StreamName, string> = {
 };
 
 /** The limits to enforce. Read-only clients leave the streams as they are. */
-export type StreamCare = Record<StreamName, StreamLimits> | 'as they are';
+export type StreamPolicy = Record<StreamName, StreamLimits> | 'as they are';
 
 /** Stream replicas on a clustered NATS. */
 const copies = 3;
@@ -60,7 +60,7 @@ const copies = 3;
  */
 export async function ensureStreams(
   manager: JetStreamManager,
-  care: StreamCare,
+  care: StreamPolicy,
   { isClustered, settleMs = 0 }: { isClustered: boolean; settleMs?: number },
 ): Promise<string> {
   const streams = Object.keys(nameOf) as StreamName[];

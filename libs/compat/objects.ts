@@ -18,7 +18,7 @@ export function currentObject(object: KubeObject): KubeObject {
   const stored = metadata.annotations;
   if (stored === undefined) return object;
   refuseNewer(`${kind} ${metadata.name}`, stored[formatAnnotation], stateFormat);
-  const convert = kind === 'Pod' ? ofPod : kind === 'PersistentVolumeClaim' ? ofClaim : ofResource;
+  const convert = kind === 'Pod' ? ofPod : kind === 'PersistentVolumeClaim' ? ofPvc : ofResource;
   return { ...object, metadata: { ...metadata, annotations: convert(stored, object) } };
 }
 
@@ -70,7 +70,7 @@ function ofPod(stored: Annotations, { metadata }: KubeObject): Annotations {
 }
 
 /** The digest on a PVC of f25e926 includes the size, so it cannot be compared with today's. */
-function ofClaim(stored: Annotations, claim: KubeObject): Annotations {
+function ofPvc(stored: Annotations, claim: KubeObject): Annotations {
   const { 'quorate.io/made-for': _digest, ...rest } = stored;
   return otherOwnersOf(claim) ? rest : stored;
 }

@@ -56,7 +56,7 @@ const unknownOfPod = {
   endsByMs: null,
 };
 
-const unknownOfClaim = { resourceVersion: '', createdAtMs: 0, storageClass: null, size: null };
+const unknownOfPvc = { resourceVersion: '', createdAtMs: 0, storageClass: null, size: null };
 
 function currentFacts(facts: Json, spec: Json): unknown {
   const { resource, pods, claims, services, budgets = { ok: true, value: [] }, members, nodes = {} } = facts;
@@ -69,9 +69,9 @@ function currentFacts(facts: Json, spec: Json): unknown {
       ...pod,
       madeWith: currentMadeWith(pod.madeWith),
     })),
-    claims: each(claims, (claim) => ({ ...unknownOfClaim, ...claim, madeFor: null })),
+    claims: each(claims, (claim) => ({ ...unknownOfPvc, ...claim, madeFor: null })),
     services: each(services, (service) => service),
-    budgets: each(budgets, (budget) => ({ ...budget, shape: currentBudget(budget.shape) })),
+    budgets: each(budgets, (budget) => ({ ...budget, shape: currentPdb(budget.shape) })),
     members: Object.fromEntries(Object.entries(members).map(([name, said]) => [name, currentMember(said)])),
     nodes,
   };
@@ -90,7 +90,7 @@ const currentMadeWith = (old: Json): unknown =>
   old ? { parts: partsByPath(old.parts), env: old.env, ownVariables: firstOwnVariables } : null;
 
 /** It was a text: `at least 2 label=value,label=value 0`. */
-function currentBudget(shape: string): unknown {
+function currentPdb(shape: string): unknown {
   const [, least, selected = ''] = /^at least (\d+) (\S*)/.exec(shape) ?? [];
   const matchLabels = Object.fromEntries(selected.split(',').map((pair) => pair.split('=')));
   return { ...(least !== undefined && { minAvailable: Number(least) }), selector: { matchLabels } };

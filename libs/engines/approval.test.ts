@@ -4,25 +4,25 @@ import { resourceTypeOf } from '../kube/definition.ts';
 import { resourceTypes } from '../kube/object.ts';
 import { anyProgram } from '../members/simulator/any-program.ts';
 import { type SimulatedNode, simulatedNode } from '../members/simulator/node.ts';
-import { storyWith } from '../members/testing/scenario.ts';
+import { scenarioWith } from '../members/testing/scenario.ts';
 import type { Engine } from '../reconciler/contract.ts';
 import type { Decision } from '../reconciler/decision.ts';
 import { nextStatus } from '../reconciler/next-status.ts';
-import { runPass } from '../reconciler/reconcile.ts';
+import { runReconcile } from '../reconciler/reconcile.ts';
 import { replay } from '../reconciler/replay.ts';
 import { everything } from '../reconciler/scope.ts';
 import { redact } from '../reconciler/secrets.ts';
 import { engine as app } from './app/index.ts';
 import { engine as etcd } from './etcd/index.ts';
-import { etcdLikeness } from './etcd/simulator/simulator.ts';
+import { etcdSimulator } from './etcd/simulator/simulator.ts';
 import { engine as zookeeper } from './zookeeper/index.ts';
-import { zookeeperLikeness } from './zookeeper/simulator/simulator.ts';
+import { zookeeperSimulator } from './zookeeper/simulator/simulator.ts';
 
 const env = [{ name: 'TOKEN', value: 'planted-secret' }];
 
 const worlds = {
   etcd() {
-    const likeness = etcdLikeness();
+    const likeness = etcdSimulator();
     const spec = { size: 3, pod: { env, persistentVolumeClaimSpec: {} } };
     return {
       engine: etcd.connectedTo(likeness.connect),
@@ -32,7 +32,7 @@ const worlds = {
     };
   },
   zookeeper() {
-    const likeness = zookeeperLikeness(() => node.disks());
+    const likeness = zookeeperSimulator(() => node.disks());
     const node: SimulatedNode = simulatedNode('zookeeper', likeness);
     return {
       engine: zookeeper.connectedTo(likeness.connect),
@@ -52,7 +52,7 @@ const worlds = {
 function clusterIn(world: (typeof worlds)[keyof typeof worlds]) {
   const { node, spec, edit, ...given } = world();
   const engine = given.engine as Engine;
-  const story = storyWith(engine, node, spec);
+  const story = scenarioWith(engine, node, spec);
   const type = resourceTypeOf(engine.resource);
   const key = { engine: engine.name, namespace: 'default', name: 'example' };
   const names = { id: 'pass', traceId: 'trace', worker: 'test', wokenBy: [], digestKey: 'a key' };
@@ -72,7 +72,7 @@ function clusterIn(world: (typeof worlds)[keyof typeof worlds]) {
         node.tick();
         const { signal } = new AbortController();
         decisions.push(
-          await runPass({
+          await runReconcile({
             engine,
             kube: node.kube,
             key,

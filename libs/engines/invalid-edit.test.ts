@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { withPresets } from '../controllers/preset/engine.ts';
 import { resourceTypes } from '../kube/object.ts';
 import { nextStatus } from '../reconciler/next-status.ts';
-import { runPass } from '../reconciler/reconcile.ts';
+import { runReconcile } from '../reconciler/reconcile.ts';
 import { replay } from '../reconciler/replay.ts';
 import { everything } from '../reconciler/scope.ts';
 import { allSimulated, type Simulated, simulated } from './testing/simulated.ts';
@@ -19,7 +19,15 @@ async function running(name: Simulated) {
   const reconcile = () => {
     node.tick();
     const { signal } = new AbortController();
-    return runPass({ engine, kube: node.kube, key, scope: everything, now: node.nowMs, signal, ...names });
+    return runReconcile({
+      engine,
+      kube: node.kube,
+      key,
+      scope: everything,
+      now: node.nowMs,
+      signal,
+      ...names,
+    });
   };
   await cluster.settle();
   await reconcile();

@@ -4,8 +4,8 @@ import { resourceTypeOf } from '../kube/definition.ts';
 import { controllerOf, resourceTypes } from '../kube/object.ts';
 import { dataOf, entriesOf } from '../members/auth/password.ts';
 import { seenAnnotation } from '../members/objects/pvc.ts';
-import { standingOf } from '../reconciler/blocked-status.ts';
-import { runPass } from '../reconciler/reconcile.ts';
+import { blockedStateOf } from '../reconciler/blocked-status.ts';
+import { runReconcile } from '../reconciler/reconcile.ts';
 import { everything } from '../reconciler/scope.ts';
 import { allSimulated, type SimulatedCluster, simulated } from './testing/simulated.ts';
 
@@ -27,11 +27,19 @@ async function blockedAfterAWhile({ engine, node }: SimulatedCluster): Promise<s
   const key = { engine: engine.name, namespace: 'default', name: 'example' };
   const names = { id: 'pass', traceId: 'trace', worker: 'test', wokenBy: [], digestKey: 'a key' };
   const { signal } = new AbortController();
-  let standing: ReturnType<typeof standingOf>;
+  let standing: ReturnType<typeof blockedStateOf>;
   for (let count = 0; count < 20; count++) {
     node.tick();
-    standing = standingOf(
-      await runPass({ engine, kube: node.kube, key, scope: everything, now: node.nowMs, signal, ...names }),
+    standing = blockedStateOf(
+      await runReconcile({
+        engine,
+        kube: node.kube,
+        key,
+        scope: everything,
+        now: node.nowMs,
+        signal,
+        ...names,
+      }),
     );
   }
   return JSON.stringify(standing);

@@ -16,12 +16,12 @@ import { defaults, fileLine } from './mysql/config.ts';
 import * as mysql from './mysql/pod/start.ts';
 import { system } from './nats/rules.ts';
 import { forAnyRole, ownRole, restoreRole } from './postgres/account.ts';
-import { fileBytes } from './postgres/backup/wal-files.ts';
+import { segmentBytes } from './postgres/backup/wal-files.ts';
 import * as postgres from './postgres/pod/files.ts';
 import { changedCode, obstaclesIn, upgradeName } from './postgres/pod/major-upgrade.ts';
 import { ownUser } from './redis/account.ts';
 import { tlsPort } from './redis/ports.ts';
-import { nobody } from './redis/primary/facts.ts';
+import { noPrimary } from './redis/primary/facts.ts';
 import * as redis from './redis/rules.ts';
 import * as zookeeper from './zookeeper/pod/start.ts';
 
@@ -85,11 +85,11 @@ const literals: Record<string, string[]> = {
     `include '${postgres.settingsFile}'`,
     `${postgres.tlsFolder}/tls.crt`,
     `*'${postgres.formedLine}'*`,
-    `*'${postgres.onlyTlsLine}'*) printf %s '${postgres.accessRules('hostssl')}'`,
-    `*) printf %s '${postgres.accessRules('host')}'`,
+    `*'${postgres.onlyTlsLine}'*) printf %s '${postgres.hbaRules('hostssl')}'`,
+    `*) printf %s '${postgres.hbaRules('host')}'`,
     `grep -qF '${postgres.onlyTlsLine}' ${postgres.settingsFile} || echo '${postgres.onlyTlsOptions}'`,
-    `hba_file=${postgres.accessFile} `,
-    `[ -e ${postgres.anewFile} ] || [ -e ${postgres.againFile} ]`,
+    `hba_file=${postgres.hbaFile} `,
+    `[ -e ${postgres.resyncFile} ] || [ -e ${postgres.restartFile} ]`,
     `[ -e ${postgres.restoredFile} ]`,
     `'${postgres.passedOver}'`,
     `OWNER app\n${postgresRole}\n`,
@@ -100,19 +100,19 @@ const literals: Record<string, string[]> = {
   'postgres/pod/restore.sh': [
     postgres.programs,
     `--file=backup/${postgres.backupName} --directory=${postgres.restoredFolder}\n`,
-    `truncate -s ${fileBytes} `,
+    `truncate -s ${segmentBytes} `,
   ],
   'postgres/pod/pre-stop.sh': [postgres.programs, `--username=${ownRole} `],
   'postgres/pod/readiness.sh': [postgres.programs, `as ${ownRole} `, postgresRole, `'${upgradeName}%'`],
   'postgres/pod/upgrade-finish.sh': [
-    `touch ${postgres.againFile}\n`,
+    `touch ${postgres.restartFile}\n`,
     `exit ${changedCode}\n`,
     `''${upgradeName}''`,
   ],
   'redis/pod/start.sh': [
     `*'${passwordLine}'*`,
     `-p ${tlsPort} --tls --cacert ${redis.tlsFolder}/ca.crt`,
-    `'replicaof ${nobody.join(' ')}'`,
+    `'replicaof ${noPrimary.join(' ')}'`,
     `in default ${ownUser};`,
   ],
   'zookeeper/pod/start.sh': [

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { type KubeObject, resourceTypes } from '../kube/object.ts';
-import { standingOf } from '../reconciler/blocked-status.ts';
+import { blockedStateOf } from '../reconciler/blocked-status.ts';
 import type { Plan } from '../reconciler/contract.ts';
 import { decisionSchema } from '../reconciler/decision.ts';
-import { runPass } from '../reconciler/reconcile.ts';
+import { runReconcile } from '../reconciler/reconcile.ts';
 import { everything } from '../reconciler/scope.ts';
-import { copying as etcdCopying } from './etcd/backup/index.ts';
+import { backupDriver as etcdCopying } from './etcd/backup/index.ts';
 import { mysqlError } from './mysql/errors.ts';
 import { allSimulated, type SimulatedCluster, simulated } from './testing/simulated.ts';
 
@@ -30,7 +30,7 @@ function warn({ node }: SimulatedCluster, about: KubeObject, reason: string, mes
 }
 
 /** The simulated kubelet would repair what the test has broken. */
-function frozenPass(cluster: SimulatedCluster): Promise<Plan> {
+function frozenReconcile(cluster: SimulatedCluster): Promise<Plan> {
   cluster.node.tick = () => undefined;
   return cluster.pass();
 }
@@ -56,15 +56,15 @@ for (const name of allSimulated)
       containerIs({ waiting: { reason: 'ContainerCreating' } });
       warn(cluster, pod, 'FailedAttachVolume', 'Multi-Attach error');
       assert.match(
-        conditionOf(await frozenPass(cluster), 'Degraded')?.message ?? '',
+        conditionOf(await frozenReconcile(cluster), 'Degraded')?.message ?? '',
         /^not ready, and no fault is known yet/,
       );
       cluster.skip(3_600_000);
-      const { reason, message = '' } = conditionOf(await frozenPass(cluster), 'Degraded') ?? {};
+      const { reason, message = '' } = conditionOf(await frozenReconcile(cluster), 'Degraded') ?? {};
       assert.equal(reason, 'PodNotStarting');
       assert.match(message, /FailedAttachVolume: Multi-Attach error.*kubectl -n default describe pod/);
       containerIs({ running: { startedAt: since } });
-      assert.equal(conditionOf(await frozenPass(cluster), 'Degraded')?.reason, 'MemberNotReady');
+      assert.equal(conditionOf(await frozenReconcile(cluster), 'Degraded')?.reason, 'MemberNotReady');
     });
 
     test('a volume that does not grow is named, with its error', async () => {
@@ -74,7 +74,7 @@ for (const name of allSimulated)
       claim['spec'] = { ...(claim['spec'] as object), resources: { requests: { storage: '20Gi' } } };
       claim['status'] = { phase: 'Bound', capacity: { storage: '10Gi' } };
       warn(cluster, claim, 'VolumeResizeFailed', 'quota of disks exceeded');
-      const plan = await frozenPass(cluster);
+      const plan = await frozenReconcile(cluster);
       assert.equal(conditionOf(plan, 'SpecApplied')?.status, 'False');
       assert.match(
         conditionOf(plan, 'Degraded')?.message ?? '',
@@ -103,7 +103,7 @@ test("an engine's error comes with its remedy", async () => {
     ...engine.steps,
     recordNotes: () => Promise.reject(mysqlError('MYSQL_DIVERGED', 'example-2')),
   };
-  const decision = await runPass({
+  const decision = await runReconcile({
     engine: { ...engine, steps },
     kube: node.kube,
     key: { engine: 'mysql', namespace: 'default', name: 'example' },
@@ -117,7 +117,7 @@ test("an engine's error comes with its remedy", async () => {
     digestKey: 'a key',
   });
   assert.match(
-    JSON.stringify(standingOf(decisionSchema.parse(decision))),
+    JSON.stringify(blockedStateOf(decisionSchema.parse(decision))),
     /"action":"save the data that you need/,
   );
 });

@@ -35,11 +35,11 @@ export interface WatchableKube extends Kube {
   /** Whether the API server accepts the credentials. Throws KUBE_UNREACHABLE without a response. */
   answers(signal?: AbortSignal): Promise<boolean>;
   /** Like `kubectl auth can-i`. Throws as the other verbs do. */
-  may(right: Right): Promise<boolean>;
+  may(right: Permission): Promise<boolean>;
 }
 
 /** An RBAC permission. */
-export interface Right {
+export interface Permission {
   verb: string;
   group: string;
   resource: string;

@@ -4,7 +4,7 @@ import type { Access } from './access.ts';
 import { failureOf } from './failure.ts';
 
 /** The exit code and combined output of a command. */
-export interface Ran {
+export interface ExecResult {
   exitCode: number;
   output: string;
 }
@@ -25,12 +25,12 @@ export async function runCommand(
   path: string,
   query: { container: string; command: string[] },
   signal: AbortSignal,
-): Promise<Ran | undefined> {
+): Promise<ExecResult | undefined> {
   signal.throwIfAborted();
   const url = `${server}${path}?${stringify({ ...query, stdout: true, stderr: true })}`;
   const socket = new WebSocket(url, { protocols: [protocol], headers, dispatcher });
   socket.binaryType = 'arraybuffer';
-  const ended = Promise.withResolvers<Ran | undefined>();
+  const ended = Promise.withResolvers<ExecResult | undefined>();
   const printed: Buffer[] = [];
   let length = 0;
   let isOpen = false;

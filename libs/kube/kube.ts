@@ -1,4 +1,4 @@
-import type { Ran } from './exec.ts';
+import type { ExecResult } from './exec.ts';
 import type { KubeObject, ResourceType } from './object.ts';
 import type { Labels } from './path.ts';
 
@@ -75,7 +75,7 @@ export interface Kube {
     pod: { namespace: string; name: string; container: string },
     command: string[],
     options: { timeoutMs: number; signal?: AbortSignal },
-  ): Promise<Ran>;
+  ): Promise<ExecResult>;
   /** Frees the connections. */
   close(): Promise<void>;
 }

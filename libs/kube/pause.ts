@@ -10,7 +10,7 @@ export interface Pause {
   /**
    * Resolves when the pause ends or the signal is aborted. Throws KUBE_BUSY immediately if more than `mostMs` remain.
    */
-  end(request: string, mostMs: number, signal: AbortSignal): Promise<void>;
+  end(request: string, maxMs: number, signal: AbortSignal): Promise<void>;
 }
 
 export function createPause(nowMs: () => number = () => performance.now()): Pause {
@@ -19,10 +19,10 @@ export function createPause(nowMs: () => number = () => performance.now()): Paus
     begin(seconds) {
       untilMs = Math.max(untilMs, nowMs() + Math.min(seconds * 1000, longestMs));
     },
-    async end(request, mostMs, signal) {
+    async end(request, maxMs, signal) {
       // Responses to earlier requests may extend it.
       for (let leftMs = untilMs - nowMs(); leftMs > 0 && !signal.aborted; leftMs = untilMs - nowMs()) {
-        if (leftMs > mostMs) {
+        if (leftMs > maxMs) {
           const retryAfterSeconds = Math.ceil(leftMs / 1000);
           const detail = `${request}: not sent, because the API server asked to wait another ${retryAfterSeconds} s`;
           throw new QuorateError('KUBE_BUSY', detail, { request, retryAfterSeconds });

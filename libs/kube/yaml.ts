@@ -49,12 +49,12 @@ function expandedSize(contents: unknown): number {
 }
 
 /** More than fit into any object of the Kubernetes API. */
-const mostValues = 1_000_000;
+const maxValues = 1_000_000;
 
 /** Throws if an alias is unresolved, or expands too far. */
 export function jsonOf(document: Document): unknown {
-  if (expandedSize(document.contents) > mostValues)
-    throw new Error(`its aliases expand to more than ${mostValues} values`);
+  if (expandedSize(document.contents) > maxValues)
+    throw new Error(`its aliases expand to more than ${maxValues} values`);
   // Two places that share an anchor must not share an object.
   return JSON.parse(JSON.stringify(document.toJS({ maxAliasCount: -1 }) ?? null));
 }

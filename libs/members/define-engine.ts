@@ -1,41 +1,41 @@
 import { resourceTypes } from '../kube/object.ts';
-import type { Answer, Engine, Look, ObserveContext, Observed, StepAction } from '../reconciler/contract.ts';
+import type { Answer, Engine, ObserveContext, Observed, Poll, StepAction } from '../reconciler/contract.ts';
 import { type Credentials, observeWithCredentials } from './auth/credentials.ts';
 import type { Passwords } from './auth/password.ts';
 import type { MemberClient } from './client/member-client.ts';
 import type { Facts } from './facts/facts.ts';
 import { observe } from './facts/observe.ts';
-import { type Looking, lookAt } from './facts/poll.ts';
+import { type PollOptions, pollMembers } from './facts/poll.ts';
 import type { MembersPlanner } from './planner.ts';
 import type { Rules } from './rules.ts';
 import { anyProgram } from './simulator/any-program.ts';
-import { aheadOf, type FamiliarLikeness } from './simulator/forecast.ts';
+import { type SeededSimulator, simulationOf } from './simulator/forecast.ts';
 import { sharedSteps } from './steps/table.ts';
 
 /** The arguments of an engine's own `observe`. */
-export interface Observing<Open, Said> {
+export interface Observing<Open, MemberStatus> {
   /** Reads the Kubernetes objects and asks every member: the default `observe`. */
-  observeMembers(): Promise<Facts<Said>>;
+  observeMembers(): Promise<Facts<MemberStatus>>;
   connect: Open;
-  ask(address: string, signal: AbortSignal): Promise<Said>;
+  ask(address: string, signal: AbortSignal): Promise<MemberStatus>;
   /** By address. `observeMembers` fills it, and `connect` reads it. */
   credentials: Map<string, Credentials>;
   /** No pod IP is real: use nothing but `connect` and the Kubernetes API. */
   isSimulated: boolean;
 }
 
-export interface EngineDefinition<Spec, Said, Open, All extends Facts<Said>>
+export interface EngineDefinition<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>
   extends Pick<Engine, 'copying' | 'example' | 'commandFields'> {
-  planner: MembersPlanner<Spec, Said>;
-  rules: Rules<Spec, Said>;
+  planner: MembersPlanner<Spec, MemberStatus>;
+  rules: Rules<Spec, MemberStatus>;
   /** Without it, members are not queried, and pod readiness is all that is known of them. */
-  client?: MemberClient<Open, Said> | undefined;
+  client?: MemberClient<Open, MemberStatus> | undefined;
   /** The Secrets that are read for `client`. With `password`, TLS certificates are read too. */
   credentials?: 'password' | 'tls' | undefined;
   /** For additional facts. */
-  observe?(context: ObserveContext, observing: Observing<Open, Said>): Promise<All>;
-  /** How an idle cluster is polled; `lookAt` by default. */
-  look?(defaults: Looking<Said>): Look<All>;
+  observe?(context: ObserveContext, observing: Observing<Open, MemberStatus>): Promise<All>;
+  /** How an idle cluster is polled; `pollMembers` by default. */
+  look?(defaults: PollOptions<MemberStatus>): Poll<All>;
   /** Added to the shared steps. One with the name of a shared step replaces it. */
   steps?(
     connect: Open,
@@ -43,7 +43,7 @@ export interface EngineDefinition<Spec, Said, Open, All extends Facts<Said>>
     now: () => number,
   ): Record<string, StepAction>;
   /** A model of the database, for `quorate plan`. By default members start, become ready and answer nothing. */
-  simulator?(observed: Observed<Spec, All>): FamiliarLikeness<Said> & { connect?: NoInfer<Open> };
+  simulator?(observed: Observed<Spec, All>): SeededSimulator<MemberStatus> & { connect?: NoInfer<Open> };
 }
 
 export interface DefinedEngine<Spec, All, Open> extends Engine<Spec, All> {
@@ -52,8 +52,8 @@ export interface DefinedEngine<Spec, All, Open> extends Engine<Spec, All> {
 }
 
 /** The engine of a database whose members are numbered pods. */
-export function defineEngine<Spec, Said, Open, All extends Facts<Said> = Facts<Said>>(
-  definition: EngineDefinition<Spec, Said, Open, All>,
+export function defineEngine<Spec, MemberStatus, Open, All extends Facts<MemberStatus> = Facts<MemberStatus>>(
+  definition: EngineDefinition<Spec, MemberStatus, Open, All>,
 ): DefinedEngine<Spec, All, Open> {
   return {
     ...assemble(definition, definition.client?.connect, false),
@@ -61,8 +61,8 @@ export function defineEngine<Spec, Said, Open, All extends Facts<Said> = Facts<S
   };
 }
 
-function assemble<Spec, Said, Open, All extends Facts<Said>>(
-  definition: EngineDefinition<Spec, Said, Open, All>,
+function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
+  definition: EngineDefinition<Spec, MemberStatus, Open, All>,
   transport: Open | undefined,
   isSimulated: boolean,
   now = (): number => performance.now(),
@@ -70,11 +70,11 @@ function assemble<Spec, Said, Open, All extends Facts<Said>>(
   const { planner, rules, client, copying, example, commandFields } = definition;
   const credentials = new Map<string, Credentials>();
   const connect = (transport && client?.authenticated(transport, credentials)) as Open;
-  const ask = async (address: string, signal: AbortSignal): Promise<Said> =>
-    client ? client.ask(connect, address, signal) : ({ ok: true, value: null } as Said);
+  const ask = async (address: string, signal: AbortSignal): Promise<MemberStatus> =>
+    client ? client.ask(connect, address, signal) : ({ ok: true, value: null } as MemberStatus);
   // An engine whose members report anything but an `Answer` defines `observe` and `look` itself.
-  const isAnswer = (said: Said): boolean => (said as Answer<unknown>).ok;
-  const defaults: Looking<Said> = { ask, isWell: isAnswer };
+  const isAnswer = (said: MemberStatus): boolean => (said as Answer<unknown>).ok;
+  const defaults: PollOptions<MemberStatus> = { ask, isWell: isAnswer };
   return {
     ...planner,
     ...(copying && { copying }),
@@ -82,7 +82,7 @@ function assemble<Spec, Said, Open, All extends Facts<Said>>(
     ...(commandFields && { commandFields }),
     owned: [resourceTypes.pod, resourceTypes.claim, resourceTypes.service, resourceTypes.budget],
     observe(context) {
-      const observeMembers = (): Promise<Facts<Said>> =>
+      const observeMembers = (): Promise<Facts<MemberStatus>> =>
         definition.credentials
           ? observeWithCredentials(
               rules,
@@ -97,15 +97,16 @@ function assemble<Spec, Said, Open, All extends Facts<Said>>(
     },
     look:
       definition.look?.(defaults) ??
-      (client ? lookAt(defaults) : { answers: () => ({}), ask: async () => null }),
+      (client ? pollMembers(defaults) : { answers: () => ({}), ask: async () => null }),
     steps: {
       ...sharedSteps(rules),
       ...definition.steps?.(connect, (ip) => credentials.get(ip)?.passwords, now),
     },
     simulate: (observed) =>
-      aheadOf(observed, (simulatedNow) => {
+      simulationOf(observed, (simulatedNow) => {
         const likeness =
-          definition.simulator?.(observed) ?? (anyProgram() as FamiliarLikeness<Said> & { connect?: Open });
+          definition.simulator?.(observed) ??
+          (anyProgram() as SeededSimulator<MemberStatus> & { connect?: Open });
         return { engine: assemble(definition, likeness.connect, true, simulatedNow), likeness };
       }),
   };

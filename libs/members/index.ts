@@ -4,7 +4,7 @@ export { clusterBackup } from './backup/spec.ts';
 export { type Facts, isKept, type PodFact } from './facts/facts.ts';
 export { majorityOf } from './facts/serving.ts';
 export { memberHost, memberName, memberNumber } from './names.ts';
-export { standing } from './objects/ensure.ts';
+export { ensuringObjects } from './objects/ensure.ts';
 export { giveRole, takeRole } from './objects/role-labels.ts';
 export { planBy } from './plan.ts';
 export { plannerFor } from './planner.ts';
@@ -12,25 +12,25 @@ export type { Rules, Template } from './rules.ts';
 export {
   badName,
   dataFound,
-  notBegun,
+  notBootstrapped,
   originDamaged,
   paused,
   predecessorLeft,
 } from './situations/bootstrap.ts';
 export { opening } from './situations/opening.ts';
-export { noting } from './situations/ordered-restore.ts';
-export { correcting, renewing, starting, stopping, waiting, well } from './situations/ordered-set.ts';
+export { recordingState } from './situations/ordered-restore.ts';
+export { correcting, healthy, rollingUpdate, starting, stopping, waiting } from './situations/ordered-set.ts';
 export {
-  claimMissing,
   imageCorrected,
   podFinished,
+  pvcMissing,
   specCorrected,
   versionCorrected,
 } from './situations/pod-repair.ts';
-export { correctingDown, forming, growing, returning, versionProven } from './situations/quorum.ts';
-export { claimFor, ownPaths, paused as pausedField, preset, storage } from './spec/fields.ts';
+export { bootstrapping, correctingDown, returning, scalingOut, versionProven } from './situations/quorum.ts';
+export { ownPaths, paused as pausedField, preset, pvcFor, storage } from './spec/fields.ts';
 export { podSpec } from './spec/pod.ts';
 export { ownKind } from './spec/resource.ts';
-export type { Notes } from './state.ts';
-export { recordNotes } from './steps/plan.ts';
-export { claimOf, type Decided, type Member, membersOf, podOf, type Situation, type World } from './world.ts';
+export type { StoredState } from './state.ts';
+export { recordState } from './steps/plan.ts';
+export { type Decided, type Member, membersOf, podOf, pvcOf, type Situation, type World } from './world.ts';

@@ -1,31 +1,34 @@
 import type { Blocked, ClusterStatus, Plan } from '../reconciler/contract.ts';
 import { bindingSecretName } from './auth/binding.ts';
-import { continuouslyKept, logSteps } from './backup/archiving.ts';
+import { archiverSteps, archivingCondition } from './backup/archiving.ts';
 import { backedUp, nextBackupMs, withBackup } from './backup/schedule.ts';
 import type { Facts } from './facts/facts.ts';
 import { type Replacing, replacementsIn } from './nodes/replace.ts';
 import { drainable, enoughServe, placementOf, type Survives, survivalConditions } from './nodes/survival.ts';
-import { tellZones } from './nodes/zone.ts';
+import { annotateZones } from './nodes/zone.ts';
 import type { Rules } from './rules.ts';
 import { sizeRefused } from './situations/bootstrap.ts';
-import { notApplied, noteWorking, tryConfig, withTrial } from './situations/config-rollback.ts';
+import { notApplied, recordWorkingConfig, tryConfig, withTrial } from './situations/config-rollback.ts';
 import { goneDecision } from './situations/deletion.ts';
 import { versionSupported } from './spec/version-support.ts';
 import { isOpen } from './state.ts';
 import { inNamespace } from './status/advice.ts';
 import { type Cause, degraded } from './status/degraded.ts';
 import { statusOf } from './status/status.ts';
-import { endAside } from './storage/keep-until.ts';
-import { mendClaims, returned, withNotes } from './storage/pvc-retention.ts';
+import { deleteExpiredPvcs } from './storage/keep-until.ts';
+import { ensurePvcs, returned, withState } from './storage/pvc-retention.ts';
 import { unissuedCause } from './tls/certificates.ts';
 import { type Decided, type Situation, type World, worldOf } from './world.ts';
 
 /** The operational logic of a database, which complements its `Rules`. */
-export interface Operation<Spec, Said, Where extends World<Spec, Said> = World<Spec, Said>>
-  extends Replacing<Where> {
-  rules: Rules<Spec, Said>;
+export interface Operation<
+  Spec,
+  MemberStatus,
+  Where extends World<Spec, MemberStatus> = World<Spec, MemberStatus>,
+> extends Replacing<Where> {
+  rules: Rules<Spec, MemberStatus>;
   /** Combines the members' answers into one view. If absent, situations read the individual answers. */
-  see?(world: World<Spec, Said>): Where;
+  see?(world: World<Spec, MemberStatus>): Where;
   /** The first situation that applies decides. The last must always apply. */
   runbook: Situation<Where>[];
   /** The default reports which members are available. */
@@ -44,10 +47,10 @@ const secretsReadMs = 10_000;
  * of the runbook decides.
  */
 export const planBy =
-  <Spec, Said, Where extends World<Spec, Said> = World<Spec, Said>>(
-    operation: Operation<Spec, Said, Where>,
+  <Spec, MemberStatus, Where extends World<Spec, MemberStatus> = World<Spec, MemberStatus>>(
+    operation: Operation<Spec, MemberStatus, Where>,
   ) =>
-  (spec: Spec | undefined, facts: Facts<Said>, nowMs: number): Plan => {
+  (spec: Spec | undefined, facts: Facts<MemberStatus>, nowMs: number): Plan => {
     const unread = [
       facts.pods,
       facts.claims,
@@ -70,7 +73,7 @@ export const planBy =
     const seen = worldOf(rules, spec, facts, resource, nowMs);
     const tooSmall = sizeRefused(seen);
     if (tooSmall) return complete('InvalidSpec', tooSmall, undefined);
-    const understand = (plain: World<Spec, Said>): Where => (see ? see(plain) : (plain as Where));
+    const understand = (plain: World<Spec, MemberStatus>): Where => (see ? see(plain) : (plain as Where));
     const trial = tryConfig(understand(seen), (other) =>
       understand(worldOf(rules, other, facts, resource, nowMs)),
     );
@@ -88,7 +91,7 @@ export const planBy =
     ]);
     // The data that a restore replaced may be the last good copy until the cluster has formed again.
     const isFormed = isOpen(seen.notes) && !facts.resource.replacement;
-    const aside = isFormed ? endAside(facts, nowMs) : { steps: [], dueMs: Number.POSITIVE_INFINITY };
+    const aside = isFormed ? deleteExpiredPvcs(facts, nowMs) : { steps: [], dueMs: Number.POSITIVE_INFINITY };
     // Neither user Secrets nor a pending certificate trigger an event.
     const isRead = world.template.users?.length || unissuedCause(world);
     const secretsDueMs = isRead ? secretsReadMs : Number.POSITIVE_INFINITY;
@@ -99,11 +102,18 @@ export const planBy =
     const { steps: own = [] } = decided;
     // State is written to the PVCs as they were observed, so no earlier step may change them.
     const isNoting = own.some(({ step }) => step === 'recordNotes');
-    const noted = isNoting ? withNotes(seen).map(({ name }) => name) : [];
-    const ofClaims = mendClaims(seen).filter(({ subject }) => !noted.includes(subject ?? ''));
+    const noted = isNoting ? withState(seen).map(({ name }) => name) : [];
+    const ofPvcs = ensurePvcs(seen).filter(({ subject }) => !noted.includes(subject ?? ''));
     const steps = world.template.paused
       ? own
-      : [...ofClaims, ...logSteps(seen), ...tellZones(seen), ...own, ...replaced.steps, ...aside.steps];
+      : [
+          ...ofPvcs,
+          ...archiverSteps(seen),
+          ...annotateZones(seen),
+          ...own,
+          ...replaced.steps,
+          ...aside.steps,
+        ];
     const isProven = reason === 'Healthy' && steps.length === 0 && !world.template.paused;
     const blocked = decided.blocked && {
       ...decided.blocked,
@@ -112,7 +122,7 @@ export const planBy =
     const due = {
       ...decided,
       ...(blocked && { blocked }),
-      steps: isProven ? noteWorking(world) : steps,
+      steps: isProven ? recordWorkingConfig(world) : steps,
       ...(Number.isFinite(soon) && { requeueAfterMs: soon }),
     };
     const said = status(world, reason, decided);
@@ -134,7 +144,7 @@ export const planBy =
         ...survivalConditions(world, placement, said['phase'] === 'Creating'),
         ...returned(seen),
         ...backedUp(world),
-        ...continuouslyKept(seen),
+        ...archivingCondition(seen),
         ...(versions
           ? [versionSupported(versions, seen.template.version, seen.template.paths.version, nowMs)]
           : []),

@@ -1,22 +1,25 @@
 import type { Engine, Plan } from '../reconciler/contract.ts';
 import type { Facts } from './facts/facts.ts';
-import { marginOf } from './facts/serving.ts';
+import { faultToleranceOf } from './facts/serving.ts';
 import type { Rules } from './rules.ts';
 
 /** The pure part of an engine: planning, reporting and forecasting. */
-export type MembersPlanner<Spec, Said> = Omit<Engine<Spec, Facts<Said>>, 'owned' | 'observe' | 'steps'>;
+export type MembersPlanner<Spec, MemberStatus> = Omit<
+  Engine<Spec, Facts<MemberStatus>>,
+  'owned' | 'observe' | 'steps'
+>;
 
 /** The planner of a database whose rules define availability. For `version`, see `Engine`. */
-export const plannerFor = <Spec, Said>(
-  rules: Rules<Spec, Said>,
+export const plannerFor = <Spec, MemberStatus>(
+  rules: Rules<Spec, MemberStatus>,
   version: number,
-  plan: (spec: Spec | undefined, facts: Facts<Said>, nowMs: number) => Plan,
-): MembersPlanner<Spec, Said> => ({
+  plan: (spec: Spec | undefined, facts: Facts<MemberStatus>, nowMs: number) => Plan,
+): MembersPlanner<Spec, MemberStatus> => ({
   name: rules.name,
   version,
   resource: rules.resource,
   plan,
-  margin: (facts) => marginOf(rules, facts),
+  margin: (facts) => faultToleranceOf(rules, facts),
   roles: ({ members }) =>
     Object.fromEntries(
       Object.entries(members).flatMap(([name, said]) => {

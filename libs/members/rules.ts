@@ -1,22 +1,22 @@
 import type { z } from 'zod';
-import type { ResourceDefinition, Tie } from '../reconciler/contract.ts';
+import type { ReplicationLink, ResourceDefinition } from '../reconciler/contract.ts';
 import type { Database, User } from './auth/users.ts';
 import type { ClusterBackup } from './backup/spec.ts';
 import type { Cluster, ClusterName } from './names.ts';
-import type { ClaimSpec } from './objects/made-with.ts';
+import type { PvcSpec } from './objects/made-with.ts';
 import type { ExternalAccess } from './spec/external-access.ts';
 import type { PodSpec } from './spec/pod.ts';
 import type { Versions } from './spec/version-support.ts';
-import type { Notes } from './state.ts';
+import type { StoredState } from './state.ts';
 import type { MemberTls } from './tls/certificates.ts';
 
 /**
  * The member definition: how to build and read the Kubernetes objects of a database's members. Operational logic
- * belongs in the runbook.
+ * belongs in the runbook. Every field is public API, also those that only one built-in engine uses.
  */
 // What is shared looks into no spec and no answer, so it takes the rules of every database; `unknown` would take none.
 // biome-ignore lint/suspicious/noExplicitAny: see above
-export interface Rules<Spec = any, Said = any, Start = any> {
+export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   /** The first part of every key, and the name of the database container. */
   name: string;
   resource: ResourceDefinition & { spec: z.ZodType<Spec> };
@@ -27,7 +27,7 @@ export interface Rules<Spec = any, Said = any, Start = any> {
    */
   state?: z.ZodType<object>;
   /** The members that those fields name. Their pods and PVCs are looked up even if they have lost their labels. */
-  membersInState?(notes: Notes): string[];
+  membersInState?(notes: StoredState): string[];
   /** The database releases that this spec runs, for the condition `VersionSupported`. */
   versions?(spec: Spec): Versions;
   /** Ordinal of the first member, which is named `<cluster>-<firstNumber>`. */
@@ -49,21 +49,21 @@ export interface Rules<Spec = any, Said = any, Start = any> {
   /** Members start empty even in a restore. The runbook then loads the backup through `copying.fill`. */
   isLoaded?: true;
   /** The member names in this member's membership list. `undefined` if it reports none. */
-  listed?(said: Said): string[] | undefined;
+  listed?(said: MemberStatus): string[] | undefined;
   /** Whether the member is available, in addition to pod readiness. If absent, readiness suffices. */
-  serves?(said: Said): boolean;
+  serves?(said: MemberStatus): boolean;
   /** Whether a running member is out of disk space. Most databases exit instead, with a termination message. */
-  lacksRoom?(said: Said): boolean;
+  lacksRoom?(said: MemberStatus): boolean;
   /** Why a responding member is unavailable, in its own words. */
-  whyNotServing?(said: Said): string | undefined;
+  whyNotServing?(said: MemberStatus): string | undefined;
   /** What the user should do if a member rejects Quorate's login. */
   restoreLogin?: string;
   /** Minimum available members for the database to serve: `majorityOf` if they vote. Defaults to 1. */
   needed?(members: number): number;
   /** The member's role in the database's own term, e.g. "leader". */
-  role?(said: Said): string | undefined;
+  role?(said: MemberStatus): string | undefined;
   /** The member's replication link, from its own answer and those of all members. */
-  tie?(said: Said, name: string, all: Record<string, Said>): Tie;
+  tie?(said: MemberStatus, name: string, all: Record<string, MemberStatus>): ReplicationLink;
   /**
    * Whether a running member can apply this `config` change online. Otherwise its pod is recreated in a rolling
    * update.
@@ -112,7 +112,7 @@ export interface Template {
   portBefore?: { port: number; areReady: boolean };
   pod: PodSpec;
   /** Each member's PVC. Without it, the data is lost with the pod. */
-  claim?: ClaimSpec | undefined;
+  claim?: PvcSpec | undefined;
   /** PVC retention after the cluster is deleted, e.g. "12h". Defaults to one day. */
   keepAfterDelete?: string | undefined;
   /** How long to wait for a member on a NotReady node, e.g. "1h" or "never". See nodes/replace.ts. */

@@ -3,5 +3,5 @@
 export { type Connect, type Connection, memberClient, timedClient } from './client/member-client.ts';
 export { defineEngine, type EngineDefinition } from './define-engine.ts';
 export { answer } from './facts/observe.ts';
-export { lookAt } from './facts/poll.ts';
+export { pollMembers } from './facts/poll.ts';
 export { anyProgram } from './simulator/any-program.ts';

@@ -6,7 +6,7 @@ import { certificateFiles } from './tls/certificates.ts';
  * Persisted operator state, which must survive the deletion of every pod, PVC and Service. It is an annotation of the
  * custom resource, so it lives as long as the cluster. Each change is written before the action that it permits.
  */
-export const notesAnnotation = 'quorate.io/notes';
+export const stateAnnotation = 'quorate.io/notes';
 
 /** Requests a rollback to this version's data, discarding later writes. */
 export const backToAnnotation = 'quorate.io/back-to';
@@ -15,7 +15,7 @@ export const backToAnnotation = 'quorate.io/back-to';
 export const storedNumber = z.number().int().min(0).max(99_999_999);
 
 /** The fields that the shared part reads. An engine declares its own in `Rules.state`. */
-const notesSchema = z.object({
+const stateSchema = z.object({
   /**
    * The initial member count. Before the cluster has formed, 0 means bootstrap again, with ordinals after
    * `lastNumber`.
@@ -74,24 +74,24 @@ const notesSchema = z.object({
     .optional(),
 });
 
-export type Notes = z.infer<typeof notesSchema>;
+export type StoredState = z.infer<typeof stateSchema>;
 
-export type NotesFact =
+export type StateFact =
   | { state: 'absent' }
-  | { state: 'recorded'; notes: Notes }
+  | { state: 'recorded'; notes: StoredState }
   | { state: 'damaged'; text: string };
 
 /** Rejects state with more initial members than the kind allows. Quorate cannot have written it. */
-export function parseNotes(
+export function parseState(
   text: string | undefined,
-  mostMembers: number,
+  maxMembers: number,
   state?: z.ZodType<object>,
-): NotesFact {
+): StateFact {
   if (text === undefined) return { state: 'absent' };
   try {
     const stored: unknown = JSON.parse(text);
-    const notes = { ...notesSchema.parse(stored), ...state?.parse(stored) };
-    if (notes.seeds <= mostMembers) return { state: 'recorded', notes };
+    const notes = { ...stateSchema.parse(stored), ...state?.parse(stored) };
+    if (notes.seeds <= maxMembers) return { state: 'recorded', notes };
   } catch {
     // Not JSON, or not of the schema.
   }
@@ -99,14 +99,14 @@ export function parseNotes(
 }
 
 /** The ordinals of the initial members of an unformed cluster: the last ones assigned. */
-export const seedNumbers = ({ seeds, lastNumber }: Notes): number[] =>
+export const seedNumbers = ({ seeds, lastNumber }: StoredState): number[] =>
   Array.from({ length: seeds }, (_, index) => lastNumber - seeds + 1 + index);
 
 /** Whether the initial members are recorded. */
-export const hasBegun = (notes: Notes | undefined): boolean =>
+export const hasBootstrapped = (notes: StoredState | undefined): boolean =>
   notes !== undefined && (notes.formed || notes.seeds > 0);
 
 /** Whether clients may connect. Before that, no write was acknowledged. */
-export const isOpen = (notes: Notes | undefined): boolean => notes?.formed === true && !notes.loading;
+export const isOpen = (notes: StoredState | undefined): boolean => notes?.formed === true && !notes.loading;
 
-export const formatNotes = (notes: Notes): string => sortedJson(notes);
+export const formatState = (notes: StoredState): string => sortedJson(notes);

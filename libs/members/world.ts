@@ -1,38 +1,38 @@
 import type { Answer, Blocked, Step } from '../reconciler/contract.ts';
 import { passwordLine } from './auth/password.ts';
 import {
-  type BudgetShape,
-  type ClaimFact,
   type Facts,
   isKept,
   type OwnedFact,
+  type PdbShape,
   type PodFact,
+  type PvcFact,
   type ResourceFact,
   type ServiceFact,
   type ShapedFact,
 } from './facts/facts.ts';
 import { type Cluster, memberName, memberNumber } from './names.ts';
 import type { Rules, Template } from './rules.ts';
-import type { Notes } from './state.ts';
+import type { StoredState } from './state.ts';
 
 /** The input of every situation: the state of an existing cluster whose objects could be read. */
 // biome-ignore lint/suspicious/noExplicitAny: see `Rules`
-export interface World<Spec = any, Said = any, Stored extends Notes = Notes> {
-  rules: Rules<Spec, Said>;
+export interface World<Spec = any, MemberStatus = any, Stored extends StoredState = StoredState> {
+  rules: Rules<Spec, MemberStatus>;
   spec: Spec;
   /** From the spec, but with the recorded version. A version change is a separate decision. */
   template: Template;
   wantedVersion: string;
-  facts: Facts<Said>;
+  facts: Facts<MemberStatus>;
   resource: ResourceFact;
   cluster: Cluster;
   /** The persisted state. `undefined` before the first member. */
   notes: Stored | undefined;
   /** Pods, PVCs, Services and PDBs owned by this resource's uid, sorted by name. */
   pods: PodFact[];
-  claims: ClaimFact[];
+  claims: PvcFact[];
   services: ServiceFact[];
-  budgets: ShapedFact<BudgetShape>[];
+  budgets: ShapedFact<PdbShape>[];
   /** The names in the members' own membership lists. */
   listed: string[];
   /** The members that the PDB does not cover, so that the drain of their node can end. */
@@ -78,13 +78,13 @@ export const meanwhile = <Where>(
   },
 });
 
-export function worldOf<Spec, Said>(
-  rules: Rules<Spec, Said>,
+export function worldOf<Spec, MemberStatus>(
+  rules: Rules<Spec, MemberStatus>,
   spec: Spec,
-  facts: Facts<Said>,
+  facts: Facts<MemberStatus>,
   resource: ResourceFact,
   nowMs: number,
-): World<Spec, Said> {
+): World<Spec, MemberStatus> {
   const notes = resource.notes.state === 'recorded' ? resource.notes.notes : undefined;
   const template = withPassword(rules.template(spec), facts);
   const { uid } = resource;
@@ -157,20 +157,20 @@ export const podOf = (
   number: number,
 ): PodFact | undefined => pods.find(({ name }) => name === memberName(cluster.name, number));
 
-export const claimOf = (
+export const pvcOf = (
   { claims, cluster }: Pick<World, 'claims' | 'cluster'>,
   number: number,
-): ClaimFact | undefined => claims.find(({ name }) => name === memberName(cluster.name, number));
+): PvcFact | undefined => claims.find(({ name }) => name === memberName(cluster.name, number));
 
 /** The member's PVC, whether or not the pod mounts it. */
-export const claimOfPod = (world: Pick<World, 'claims' | 'cluster'>, pod: PodFact): ClaimFact | undefined =>
-  claimOf(world, memberNumber(world.cluster.name, pod.name) ?? 0);
+export const pvcOfPod = (world: Pick<World, 'claims' | 'cluster'>, pod: PodFact): PvcFact | undefined =>
+  pvcOf(world, memberNumber(world.cluster.name, pod.name) ?? 0);
 
 export interface Member<Value> {
   name: string;
   number: number;
   pod: PodFact | undefined;
-  claim: ClaimFact | undefined;
+  claim: PvcFact | undefined;
   /** `undefined` if it does not answer. */
   said: Value | undefined;
 }
@@ -187,6 +187,9 @@ export function membersOf<Value>(
       const name = memberName(cluster.name, number);
       const answer = facts.members[name];
       const said = answer?.ok ? answer.value : undefined;
-      return { name, number, pod: podOf(world, number), claim: claimOf(world, number), said };
+      return { name, number, pod: podOf(world, number), claim: pvcOf(world, number), said };
     });
 }
+
+/** @deprecated Use `pvcOf`. */
+export const claimOf = pvcOf;

@@ -17,7 +17,7 @@ if redis.call('EXISTS', KEYS[1]) == 1 then return 0 end
 redis.call('DEL', KEYS[2])
 return 1`;
 
-export interface Surroundings {
+export interface WorkerContext {
   /** For a Redis that responds, but rejects writes. */
   refused: Outage;
   stopping: AbortSignal;
@@ -26,14 +26,14 @@ export interface Surroundings {
 }
 
 /** Backs off after Redis errors, and reports when Redis accepts writes again. */
-export class PatientWorker extends Worker<TaskData, Outcome> {
-  readonly #around: Surroundings;
+export class RetryingWorker extends Worker<TaskData, Outcome> {
+  readonly #around: WorkerContext;
 
   constructor(
     name: string,
     process: (job: Job<TaskData, Outcome>) => Promise<Outcome>,
     options: BullOptions,
-    around: Surroundings,
+    around: WorkerContext,
   ) {
     super(name, process, options);
     this.#around = around;
@@ -50,7 +50,7 @@ export class PatientWorker extends Worker<TaskData, Outcome> {
       if (job === undefined) refused.end();
       return job;
     } catch (error) {
-      if (!tellRefusal(refused, error)) throw error;
+      if (!reportRefusal(refused, error)) throw error;
       await this.delay();
       return undefined as never;
     }
@@ -71,7 +71,7 @@ export class PatientWorker extends Worker<TaskData, Outcome> {
 }
 
 /** Starts the outage if Redis rejected a command, and returns whether it did. */
-export function tellRefusal(refused: Outage, error: unknown): boolean {
+export function reportRefusal(refused: Outage, error: unknown): boolean {
   const refusal = refusalOf(error);
   if (refusal !== undefined) refused.begin(refusal);
   return refusal !== undefined;

@@ -3,7 +3,7 @@ import type { Redis } from 'ioredis';
 import { messageOf } from '../errors/catalogue.ts';
 import { nextTickMs } from '../service/backoff.ts';
 import type { Log } from '../service/log.ts';
-import { textOf } from './looks.ts';
+import { textOf } from './health-polls.ts';
 import { dueAgainMs, keysOf, nowByRedis } from './redis.ts';
 import type { Outcome } from './run.ts';
 import { addTask, type TaskData, type TaskQueue } from './task.ts';

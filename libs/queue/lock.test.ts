@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { holdLock, type Renewal } from './lock.ts';
+import { holdLock, type RenewResult } from './lock.ts';
 
 /**
  * Steps through time on a mocked clock; `performance.now()` stands in for it. It begins at a whole millisecond:
@@ -31,7 +31,7 @@ function atTime(t: TestContext) {
   };
 }
 
-const unanswered = () => new Promise<Renewal>(() => {});
+const unanswered = () => new Promise<RenewResult>(() => {});
 
 test('without a renewal the signal is aborted at three quarters of the duration', async (t) => {
   const time = atTime(t);
@@ -47,7 +47,7 @@ test('without a renewal the signal is aborted at three quarters of the duration'
 
 test('a renewal counts from when it was sent, and no other is sent while it is on its way', async (t) => {
   const time = atTime(t);
-  const answer = Promise.withResolvers<Renewal>();
+  const answer = Promise.withResolvers<RenewResult>();
   const renew = t.mock.fn(unanswered, () => answer.promise, { times: 1 });
   const lock = holdLock(1000, time.startMs, renew);
   await time.pass(600);

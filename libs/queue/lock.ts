@@ -10,14 +10,14 @@ export interface Lock {
 }
 
 /** `unknown` after an error. */
-export type Renewal = 'renewed' | 'lost' | 'unknown';
+export type RenewResult = 'renewed' | 'lost' | 'unknown';
 
 /**
  * Renews the lock every quarter of its duration, and aborts after three quarters without success. Redis expires it
  * after the full duration, counted from `takenAtMs` (`performance.now()`) at the earliest. So an aborted run has the
  * last quarter to stop. `renew` never rejects.
  */
-export function holdLock(durationMs: number, takenAtMs: number, renew: () => Promise<Renewal>): Lock {
+export function holdLock(durationMs: number, takenAtMs: number, renew: () => Promise<RenewResult>): Lock {
   const controller = new AbortController();
   const trustedMs = 0.75 * durationMs;
   let sinceMs = takenAtMs;

@@ -2,15 +2,15 @@ import type { Redis } from 'ioredis';
 import { messageOf } from '../errors/catalogue.ts';
 import { backoffMs } from '../service/backoff.ts';
 import type { Log } from '../service/log.ts';
+import type { Poll } from './health-polls.ts';
 import type { Lock } from './lock.ts';
-import type { Look } from './looks.ts';
 import { dueAgainMs, keysOf, nowByRedis } from './redis.ts';
-import type { TaskData, Wake } from './task.ts';
+import type { TaskData, Trigger } from './task.ts';
 
 export interface Task {
   key: string;
   /** The latest events since the last run started, oldest first. Empty for a requeue or retry. */
-  wokenBy: Wake[];
+  wokenBy: Trigger[];
   /** Consecutive failures. */
   failures: number;
 }
@@ -18,7 +18,7 @@ export interface Task {
 /** The requeue delay, and the health polls until then. */
 export interface Ending {
   requeueAfterMs?: number;
-  look?: Look;
+  look?: Poll;
 }
 
 /**
@@ -30,7 +30,7 @@ export type TaskHandler = (task: Task, signal: AbortSignal) => Promise<Ending>;
 /** When to run again, if at all. */
 export interface Outcome {
   againAfterMs?: number;
-  look?: Look | undefined;
+  look?: Poll | undefined;
 }
 
 /**
@@ -97,7 +97,7 @@ async function takeTask(redis: Redis, kube: string, { key, wake }: TaskData): Pr
     key,
   );
   const [failures, woken] = taken as [string | null, string[]];
-  const wokenBy = woken.map((text): Wake => JSON.parse(text));
+  const wokenBy = woken.map((text): Trigger => JSON.parse(text));
   // The list may have been lost with a killed run, or with Redis' data.
   if (wake !== undefined && !wokenBy.some(({ eventId }) => eventId === wake.eventId)) wokenBy.unshift(wake);
   return { key, wokenBy, failures: Number(failures ?? 0) };

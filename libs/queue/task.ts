@@ -6,14 +6,14 @@ import type { Log } from '../service/log.ts';
 import { dueAgainMs, keysOf, nowByRedis, queueName, queuePrefix } from './redis.ts';
 
 /** What triggered a task. It is only recorded: a run reads the current state. */
-export interface Wake {
+export interface Trigger {
   eventId: string;
   traceparent?: string;
 }
 
 export interface TaskData {
   key: string;
-  wake?: Wake;
+  wake?: Trigger;
 }
 
 export type TaskQueue = Queue<TaskData>;
@@ -47,10 +47,10 @@ return redis.call('LTRIM', KEYS[1], ARGV[2], -1)`;
  * Queues a task and records its trigger. At most one task per key waits. While one runs, one more is kept for
  * afterwards.
  */
-export async function wakeKey(
+export async function triggerKey(
   { redis, queue, kube }: { redis: Redis; queue: TaskQueue; kube: string },
   key: string,
-  wake: Wake,
+  wake: Trigger,
 ): Promise<void> {
   // `reschedule`: a delayed task that an earlier build has left in Redis must not hold up an event.
   const deduplication = { id: key, keepLastIfActive: true, reschedule: true };

@@ -1,20 +1,20 @@
 import type { ServerAccess } from '../service/access.ts';
 import type { Log } from '../service/log.ts';
 import { ensureDue } from './due.ts';
+import { type JobRun, takeTurn } from './periodic-job.ts';
 import { answered, keysOf, lateMs, openRedis } from './redis.ts';
-import { openQueue, type Wake, wakeKey } from './task.ts';
-import { type Turn, takeTurn } from './turn.ts';
+import { openQueue, type Trigger, triggerKey } from './task.ts';
 
 /**
  * The producer side of the queue. While Redis is down, every method throws QUEUE_UNREACHABLE, by default within 2 s.
  */
 export interface Tasks {
   /** Guarantees a run that starts after this call. A running key runs once more, and a delayed one runs now. */
-  wake(key: string, wake: Wake): Promise<void>;
+  wake(key: string, wake: Trigger): Promise<void>;
   /** An unscheduled key runs within 5 s. Others are unchanged. */
   ensure(key: string): Promise<void>;
   /** Runs a periodic job if it is due, see `takeTurn`. */
-  takeTurn(name: string, periodMs: number, work: (turn: Turn) => Promise<void>): Promise<void>;
+  takeTurn(name: string, periodMs: number, work: (turn: JobRun) => Promise<void>): Promise<void>;
   /** As last known. */
   connected(): boolean;
   counts(): Promise<{ waiting: number; running: number; delayed: number }>;
@@ -51,7 +51,7 @@ export function connectTasks(
   return {
     async wake(key, wake) {
       await tried;
-      await answered(wakeKey({ redis, queue, kube }, key, wake));
+      await answered(triggerKey({ redis, queue, kube }, key, wake));
     },
     async ensure(key) {
       await tried;

@@ -3,12 +3,12 @@ import type { Redis } from 'ioredis';
 import { messageOf } from '../errors/catalogue.ts';
 import type { ServerAccess } from '../service/access.ts';
 import { wait } from '../service/backoff.ts';
-import { type Log, tellFirst } from '../service/log.ts';
+import { type Log, logFirst } from '../service/log.ts';
 import { createOutage, type Outage, shareOutage } from '../service/outage.ts';
-import { PatientWorker, retryDelayMs, tellRefusal } from './bull-worker.ts';
+import { RetryingWorker, reportRefusal, retryDelayMs } from './bull-worker.ts';
 import { startClock } from './due.ts';
-import { holdLock, type Lock, type Renewal } from './lock.ts';
-import { type LookHandler, lookForEver } from './looks.ts';
+import { type PollHandler, pollForever } from './health-polls.ts';
+import { holdLock, type Lock, type RenewResult } from './lock.ts';
 import { openRedis, queueName, queuePrefix, refusalOf } from './redis.ts';
 import { type Outcome, runTask, type TaskHandler } from './run.ts';
 import { addTask, openQueue, type TaskData } from './task.ts';
@@ -18,7 +18,7 @@ export interface WorkerOptions extends ServerAccess {
   /** The limit on concurrent runs, and separately on polls. */
   concurrency: number;
   /** Without it, every poll becomes a run. */
-  look?: LookHandler;
+  look?: PollHandler;
   log: Log;
   /** Lets all workers of a process log a single Redis outage. */
   outage?: Outage;
@@ -76,10 +76,10 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
   const stop = new AbortController();
 
   /** A Redis data loss or an API outage fails all current runs at once. */
-  const sparing = tellFirst(log);
+  const sparing = logFirst(log);
   /** Errors caused by a rejecting Redis are logged once, as its outage. */
   const warn = (error: unknown, key: string, message: string) => {
-    tellRefusal(refused, error);
+    reportRefusal(refused, error);
     sparing[refused.active ? 'debug' : 'warn']({ key, reason: messageOf(error) }, message);
   };
 
@@ -92,7 +92,7 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
     requests.add(answered);
   };
 
-  async function renew({ id = '', token = '' }: Job<TaskData, Outcome>): Promise<Renewal> {
+  async function renew({ id = '', token = '' }: Job<TaskData, Outcome>): Promise<RenewResult> {
     try {
       const lost = await worker.extendJobLocks([id], [token], lockDurationMs);
       return lost.length === 0 ? 'renewed' : 'lost';
@@ -103,7 +103,7 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
   }
 
   function tellError(error: Error): void {
-    tellRefusal(refused, error);
+    reportRefusal(refused, error);
     // The copy of the connection may still fail when the first is back: that belongs to the same outage.
     const ofConnection = outage.active || 'syscall' in error || error.message === 'Connection is closed.';
     sparing[ofConnection ? 'debug' : 'warn']({ reason: messageOf(error) }, 'queue error');
@@ -142,7 +142,7 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
     }
   };
 
-  const worker = new PatientWorker(
+  const worker = new RetryingWorker(
     queueName(kube),
     process,
     {
@@ -168,7 +168,7 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
   });
   worker.on('error', tellError);
   worker.run().catch((error) => log.error({ reason: messageOf(error) }, 'the queue worker ended'));
-  const looking = lookForEver({ redis, queue, kube, concurrency, log: sparing, signal: stop.signal }, look);
+  const looking = pollForever({ redis, queue, kube, concurrency, log: sparing, signal: stop.signal }, look);
 
   return {
     cutOffCount: () => cutOff,

@@ -3,7 +3,7 @@ import type { KubeObject } from '../kube/object.ts';
 import { type Planner, problemsOf } from './decide.ts';
 import type { Approval } from './decision.ts';
 import { sortedJson } from './digest.ts';
-import { isTooDeep, whyUnfit } from './spec-limits.ts';
+import { exceededLimit, isTooDeep } from './spec-limits.ts';
 
 /**
  * A database's resource keeps a copy of the last spec that Quorate accepted. While a later edit is refused or awaits approval, the
@@ -53,7 +53,7 @@ export const refusedEdit = (
 
 /** As `refusedEdit`, for a spec that is too large or fails the schema. `undefined` if it is valid. */
 export function invalidEdit({ resource }: Planner, spec: unknown): Approval | undefined {
-  const unfit = whyUnfit(spec);
+  const unfit = exceededLimit(spec);
   if (unfit !== undefined) return refusedEdit('SpecUnfit', unfit, 'shorten the named field');
   const { error } = resource.spec.safeParse(spec ?? {});
   return error && refusedEdit('InvalidSpec', problemsOf(error));

@@ -4,7 +4,7 @@ import type { Readable } from 'node:stream';
  * Backup and restore for one database. This code runs in pods of Quorate's image, which connect to the members and do
  * not use Kubernetes.
  */
-export interface Copying {
+export interface BackupDriver {
   /** A binary that is copied from the database's image into the backup pod. See libs/members/backup/program.ts. */
   program?: string;
   /**
@@ -26,9 +26,9 @@ export interface Copying {
    * Opens a backup that contains every write acknowledged before it started. `hosts` are the available members: pick
    * one that the cluster can spare. Rejects if none responds.
    */
-  copy(hosts: string[], access: Access): Promise<Copy>;
+  copy(hosts: string[], access: BackupAccess): Promise<OpenBackup>;
   /** Opens a backup of one member, even if it has no quorum. Omit it if one member's data is useless alone. */
-  copyOf?(host: string, access: Access): Promise<Copy>;
+  copyOf?(host: string, access: BackupAccess): Promise<OpenBackup>;
   /**
    * Whether the member already has its data, so that the download can be skipped. If absent, every start downloads the
    * backup.
@@ -45,50 +45,50 @@ export interface Copying {
    * Alternative to `settle` for a logical restore: loads the backup into a new cluster through these members. An
    * interrupted load starts over.
    */
-  fill?(hosts: string[], parts: KeptPart[], access: Access): Promise<void>;
+  fill?(hosts: string[], parts: StoredFile[], access: BackupAccess): Promise<void>;
   /** Archiving of the write log, for point-in-time recovery. */
-  log?: WrittenLog;
+  log?: LogArchiving;
   /** For a backup that is one file in a format that other tools use: its name and integrity check. */
-  file?: { name: string; check(): WholeCheck };
+  file?: { name: string; check(): IntegrityCheck };
   /** Backup of selected databases in that format, and their restore into a running cluster. */
   databases?: {
-    copy(hosts: string[], names: string[], access: Access): Promise<Copy>;
+    copy(hosts: string[], names: string[], access: BackupAccess): Promise<OpenBackup>;
     /** `host` is the primary. An interrupted load may be retried. */
-    load(host: string, file: Readable, access: Access): Promise<void>;
+    load(host: string, file: Readable, access: BackupAccess): Promise<void>;
   };
 }
 
-export interface WrittenLog {
+export interface LogArchiving {
   /**
    * Streams the log after `last`, or from now, until the connection ends. The caller then reconnects. Rejects with
    * LOG_INTERRUPTED if the next part of the log no longer exists.
    */
-  follow(host: string, last: LogPlace | undefined, access: Access): AsyncIterable<LogBlock>;
+  follow(host: string, last: LogPosition | undefined, access: BackupAccess): AsyncIterable<LogBlock>;
   /** Truncates the log files in this folder at the target time. Omit it if the database stops there by itself. */
   endAt?(folder: string, atMs: number): Promise<void>;
 }
 
 /** A position in a file-based log. */
-export interface LogPlace {
+export interface LogPosition {
   file: string;
   /** In bytes. */
   offset: number;
 }
 
 /** The log data at that position. */
-export interface LogBlock extends LogPlace {
+export interface LogBlock extends LogPosition {
   data: Buffer;
   /** The log up to this block contains at least every write acknowledged by this time, in Unix milliseconds. */
   untilMs?: number;
 }
 
 /** A streaming integrity check of one file. */
-export interface WholeCheck {
+export interface IntegrityCheck {
   update(block: Buffer): void | Promise<void>;
   isWhole(): boolean | Promise<boolean>;
 }
 
-export interface Access {
+export interface BackupAccess {
   /** The cluster's password, if it has one. */
   password?: string | undefined;
   /** Client TLS credentials, in PEM. */
@@ -96,7 +96,7 @@ export interface Access {
   signal: AbortSignal;
 }
 
-export interface Copy {
+export interface OpenBackup {
   /** Database version at the time of the backup. */
   version: string;
   /** The source member, for display. */
@@ -105,7 +105,7 @@ export interface Copy {
   revision?: string;
   /** The log file that was current when the backup started. */
   logFile?: string;
-  parts: CopyPart[];
+  parts: BackupFile[];
   /**
    * Lower bounds for what a restored member must contain. Called after all parts are read, and must be cheap on large
    * data. A drill backs up the restored member and compares the counts.
@@ -117,14 +117,14 @@ export interface Copy {
 export type Counts = Record<string, number>;
 
 /** A stored backup file. */
-export interface KeptPart {
+export interface StoredFile {
   name: string;
   /** Rejects if `use` does, or at the end if the content fails verification. */
   read(use: (content: Readable) => Promise<void>): Promise<void>;
 }
 
 /** A backup file to be stored. */
-export interface CopyPart {
+export interface BackupFile {
   name: string;
   /** Upper bound of the size, if known. */
   expectedBytes?: number;

@@ -1,9 +1,9 @@
 import { catalogue, type ErrorCode } from '../errors/catalogue.ts';
 import type { Blocked } from './contract.ts';
-import { type Decision, failsLastingly } from './decision.ts';
+import { type Decision, failsPersistently } from './decision.ts';
 
 /** Whether a cluster is blocked, and the reason. */
-export type Standing = { reason: string; blocked: Blocked } | 'free';
+export type BlockedState = { reason: string; blocked: Blocked } | 'free';
 
 type Failure = NonNullable<Decision['error']>;
 
@@ -15,13 +15,13 @@ export const approvalRequired = 'ApprovalRequired';
 /**
  * Whether a plan rule or a non-retryable error blocks the cluster. `undefined` if this reconcile could not tell. Pure.
  */
-export function standingOf(decision: Decision): Standing | undefined {
+export function blockedStateOf(decision: Decision): BlockedState | undefined {
   const { plan, approval, error } = decision;
   const refused = error && refusalOf(error);
   if (refused) return refused;
   if (plan?.blocked) return { reason: plan.reason, blocked: plan.blocked };
   if (approval?.blocked) return { reason: approval.reason ?? approvalRequired, blocked: approval.blocked };
-  if (error && failsLastingly(decision)) {
+  if (error && failsPersistently(decision)) {
     const rule = 'a failed step is retried at least twice a minute';
     return { reason: failing, blocked: { rule, evidence: error.message, action: actionFor(error) } };
   }
@@ -53,7 +53,7 @@ const refusals: Partial<Record<ErrorCode, { reason: string; rule: string }>> = {
 };
 
 /** Explains an error that retrying cannot fix. Running members are unaffected. */
-function refusalOf(error: Failure): Standing | undefined {
+function refusalOf(error: Failure): BlockedState | undefined {
   const { code, message, retryable } = error;
   const refusal = refusals[code as ErrorCode];
   if (refusal === undefined && retryable) return undefined;

@@ -18,12 +18,12 @@ export const blockedSchema = z.object({
 });
 
 /** As shown in the status and by `quorate plan`. */
-export const standingBlock = blockedSchema.extend({
+export const blockedStatus = blockedSchema.extend({
   since: z.string().describe('When the cluster became blocked for this reason.'),
 });
 
 export type Blocked = z.infer<typeof blockedSchema>;
-export type StandingBlock = z.infer<typeof standingBlock>;
+export type BlockedStatus = z.infer<typeof blockedStatus>;
 
 /** The Kubernetes API's length limit for an Event message. */
 const longestText = 1024;
@@ -38,7 +38,7 @@ const labels: Record<(typeof order)[number], string> = {
 };
 
 /** All four parts on one line. The evidence is truncated to fit an Event. */
-export function blockedText(parts: StandingBlock): string {
+export function blockedText(parts: BlockedStatus): string {
   const line = (evidence: string) =>
     order.map((part) => `${labels[part]}: ${part === 'evidence' ? evidence : parts[part]}.`).join(' ');
   const whole = line(parts.evidence);
@@ -47,5 +47,5 @@ export function blockedText(parts: StandingBlock): string {
 }
 
 /** One part per line, for terminals. */
-export const blockedLines = (parts: StandingBlock): string[] =>
+export const blockedLines = (parts: BlockedStatus): string[] =>
   order.map((part) => `${labels[part]}: ${parts[part]}`);

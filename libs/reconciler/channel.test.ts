@@ -39,9 +39,9 @@ test('one running release always manages a resource, and gives it up only in its
 
 test('a stale request of an uninstalled release is not granted', () => {
   let metadata: ObjectMeta = { name: 'a' };
-  const choose = (label: string | null, passOf: string) => {
+  const choose = (label: string | null, reconcileOf: string) => {
     metadata = mergePatch(metadata, { labels: { [channelLabel]: label } }) as ObjectMeta;
-    const annotations = elsewhere(passOf, metadata)?.handOver ?? {};
+    const annotations = elsewhere(reconcileOf, metadata)?.handOver ?? {};
     metadata = mergePatch(metadata, { annotations }) as ObjectMeta;
   };
   choose('next', 'next');

@@ -3,7 +3,7 @@ import type { ResourceDefinition } from '../kube/definition.ts';
 import type { ClusterKey } from '../kube/key.ts';
 import type { Kube, ReadableKube } from '../kube/kube.ts';
 import { type KubeObject, labels, type ResourceType } from '../kube/object.ts';
-import type { Copying } from './backup.ts';
+import type { BackupDriver } from './backup.ts';
 import type { Blocked } from './blocked.ts';
 import type { Example } from './example.ts';
 import type { Behind } from './lag.ts';
@@ -31,13 +31,13 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   /** `spec` is `undefined` if the resource no longer exists. */
   plan(spec: Spec | undefined, facts: Facts, nowMs: number): Plan;
   /** Health polling, see poll.ts. Without it, an idle cluster gets full reconciles instead. */
-  look?: Look<Facts>;
+  look?: Poll<Facts>;
   /** Each member's role in the database's own terms, by pod name. For display. */
   roles?(facts: Facts): Record<string, string>;
   /** Each member's replication link, by pod name. For the topology view. */
-  ties?(facts: Facts): Record<string, Tie>;
+  ties?(facts: Facts): Record<string, ReplicationLink>;
   /** The remaining fault tolerance. `undefined` if unknown. */
-  margin?(facts: Facts): Margin | undefined;
+  margin?(facts: Facts): FaultTolerance | undefined;
   /**
    * An isolated simulation of the observed cluster, for forecasts. `undefined` if something could not be read. Nothing
    * external happens in it: a stuck or unreachable member stays so until a step repairs it.
@@ -46,13 +46,13 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   /** The steps a plan can name. Each is idempotent and checks its own precondition on fresh evidence. */
   steps: Record<string, StepAction>;
   /** Without it, the engine has no backups. */
-  copying?: Copying;
+  copying?: BackupDriver;
   /** For `quorate up --example`. */
   example?: Example;
 }
 
 /** A health poll: checks whether the members of an idle cluster have changed. */
-export interface Look<Facts = unknown> {
+export interface Poll<Facts = unknown> {
   /**
    * Each member's address and answer in these facts, by name. `undefined` if the facts can change without an event or
    * a changed answer, so that a full reconcile is needed. Pure.
@@ -70,7 +70,7 @@ export interface Look<Facts = unknown> {
 }
 
 /** Fault tolerance: the cluster is unavailable with fewer than `needed` members. */
-export interface Margin {
+export interface FaultTolerance {
   serving: number;
   of: number;
   needed: number;
@@ -79,7 +79,7 @@ export interface Margin {
 }
 
 /** A member's replication link. Fields that the database does not report are absent. */
-export interface Tie {
+export interface ReplicationLink {
   /** Shard or zone, for display. */
   group?: string | undefined;
   /** The member that it replicates from. */

@@ -215,7 +215,7 @@ export const blockedBy = ({ plan, approval }: Pick<Decision, 'plan' | 'approval'
 /** After this many consecutive failures (about 10 s), they are reported outside the log. */
 const lastingFailures = 6;
 
-export const failsLastingly = ({ error, failures = 0 }: Decision): boolean =>
+export const failsPersistently = ({ error, failures = 0 }: Decision): boolean =>
   error !== undefined && failures >= lastingFailures;
 export type StepRecord = z.infer<typeof stepRecord>;
 

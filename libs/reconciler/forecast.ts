@@ -1,10 +1,10 @@
 import { currentObject } from '../compat/objects.ts';
-import type { Blocked, ClusterStatus, Engine, Margin, Observed } from './contract.ts';
+import type { Blocked, ClusterStatus, Engine, FaultTolerance, Observed } from './contract.ts';
 
 /** What an engine would do from now on, if nothing else happened. */
 export interface Forecast {
   /** In the facts, before anything is done. */
-  margin: Margin | undefined;
+  margin: FaultTolerance | undefined;
   steps: ForecastStep[];
   /** `unfinished`: no steady state was reached within the time limit. */
   end: 'rests' | 'blocked' | 'unfinished';
@@ -13,7 +13,7 @@ export interface Forecast {
   message: string;
   status: ClusterStatus | undefined;
   blocked: Blocked | undefined;
-  marginAtEnd: Margin | undefined;
+  marginAtEnd: FaultTolerance | undefined;
   /** Simulated time until the last step. It is no estimate of real time. */
   simulatedMs: number;
 }
@@ -29,7 +29,7 @@ export interface ForecastStep {
   why: string;
   disruptive: boolean;
   /** The lowest fault tolerance between this step and the next. */
-  margin: Margin | undefined;
+  margin: FaultTolerance | undefined;
 }
 
 /** This long without a step counts as steady state. It must exceed every timeout in a plan. */
@@ -84,9 +84,12 @@ export async function forecast<Spec, Facts>(
 }
 
 /** How many more members can be lost. Negative if the cluster is unavailable. */
-export const spareOf = ({ serving, needed }: Margin): number => serving - needed;
+export const spareOf = ({ serving, needed }: FaultTolerance): number => serving - needed;
 
-function narrower(before: Margin | undefined, now: Margin | undefined): Margin | undefined {
+function narrower(
+  before: FaultTolerance | undefined,
+  now: FaultTolerance | undefined,
+): FaultTolerance | undefined {
   if (before === undefined || now === undefined) return before ?? now;
   const difference = spareOf(now) - spareOf(before) || now.serving - before.serving;
   return difference < 0 ? now : before;

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { blockedText, type StandingBlock } from './blocked.ts';
-import { approvalRequired, failing, type Standing, standingOf } from './blocked-status.ts';
+import { type BlockedStatus, blockedText } from './blocked.ts';
+import { approvalRequired, type BlockedState, blockedStateOf, failing } from './blocked-status.ts';
 import type { Condition } from './contract.ts';
 import type { Decision } from './decision.ts';
 
@@ -16,7 +16,7 @@ export interface WrittenCondition extends Condition {
 
 export interface WrittenStatus {
   conditions?: WrittenCondition[];
-  blocked?: StandingBlock;
+  blocked?: BlockedStatus;
   [field: string]: unknown;
 }
 
@@ -25,7 +25,7 @@ export function shareOf(decision: Decision): 'everything' | 'a part' | 'nothing'
   // After a lost task, the next worker may already have decided on newer facts.
   if (decision.resource === undefined || decision.error?.code === 'TASK_LOST') return 'nothing';
   const isPlanned = decision.plan?.status !== undefined;
-  const isStanding = standingOf(decision) !== undefined;
+  const isStanding = blockedStateOf(decision) !== undefined;
   if (isPlanned && isStanding) return 'everything';
   return isPlanned || isStanding ? 'a part' : 'nothing';
 }
@@ -44,8 +44,8 @@ export function nextStatus(
   const last = saying.at(-1);
   if (last === undefined) return undefined;
   const planned = saying.findLast(({ plan }) => plan?.status !== undefined);
-  const judged = saying.findLast((decision) => standingOf(decision) !== undefined);
-  const standing = judged && standingOf(judged);
+  const judged = saying.findLast((decision) => blockedStateOf(decision) !== undefined);
+  const standing = judged && blockedStateOf(judged);
   const wanted = planned?.plan?.status;
   const { blocked: before, ...rest } = current;
   const { condition, blocked } = standing
@@ -95,10 +95,10 @@ function written(
 
 /** The condition Blocked and `status.blocked`. */
 function blockedNow(
-  standing: Standing,
+  standing: BlockedState,
   current: WrittenStatus,
   nowIso: string,
-): { condition: Condition; blocked: StandingBlock | undefined } {
+): { condition: Condition; blocked: BlockedStatus | undefined } {
   const type = 'Blocked';
   if (standing === 'free') {
     const message = 'not blocked';

@@ -4,7 +4,7 @@ import type { KubeObject } from '../kube/object.ts';
 import type { Engine, ObserveContext, Observed } from './contract.ts';
 
 /** The facts for a forecast, and every object read for them. `isThere`: the cluster has members to query. */
-export async function observeAhead(
+export async function observeForForecast(
   engine: Engine,
   context: ObserveContext,
   isThere: boolean,

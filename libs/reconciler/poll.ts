@@ -10,7 +10,7 @@ import { replay } from './replay.ts';
  */
 
 /** The baseline of a health poll: a few hundred bytes of JSON that may be lost at any time. */
-export interface Sight {
+export interface PollBaseline {
   /** Each member's address and a digest of its answer, by name. */
   members: Record<string, { address: string; said: string }>;
   /** Members that are polled more often. */
@@ -24,7 +24,7 @@ const muchLaterMs = 24 * 3_600_000;
  * The poll baseline from this reconcile. `undefined` if the cluster is not in steady state. A reconcile triggered by
  * an event never yields one: a later, timed reconcile must confirm the state first. Pure.
  */
-export function sightOf(engine: Engine, decision: Decision): Sight | undefined {
+export function baselineOf(engine: Engine, decision: Decision): PollBaseline | undefined {
   const { plan, error, approval, facts, nowMs, wokenBy } = decision;
   if (wokenBy.length > 0) return undefined;
   if (!engine.look || !plan || plan.steps.length > 0 || error || approval?.state === 'accepted')
@@ -44,7 +44,11 @@ export function sightOf(engine: Engine, decision: Decision): Sight | undefined {
  * Polls all members in parallel, and returns the sorted names of those that changed. Throws the signal's reason on
  * abort.
  */
-export async function changedSince(engine: Engine, sight: Sight, signal: AbortSignal): Promise<string[]> {
+export async function changedSince(
+  engine: Engine,
+  sight: PollBaseline,
+  signal: AbortSignal,
+): Promise<string[]> {
   const { look } = engine;
   const changed = Object.entries(sight.members).map(async ([name, { address, said }]) => {
     try {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { labels } from '../kube/object.ts';
-import { withCleanLastWords, withoutSecrets } from './quoted-secrets.ts';
+import { withoutSecrets, withRedactedMessages } from './quoted-secrets.ts';
 
 const canary = 'canary-5f2d8c';
 const quoted = (text: string, ...values: string[]) =>
@@ -30,14 +30,14 @@ test('other words and public values are not redacted', () => {
   assert.equal(quoted('nothing is hidden', ''), 'nothing is hidden');
 });
 
-function lastWords(message: string): string | undefined {
+function lastLogLine(message: string): string | undefined {
   const env = [
     { name: 'PASSWORD', value: canary },
     { name: 'ETCD_TOKEN', valueFrom: { secretKeyRef: { name: 'login', key: 'token' } } },
     { name: '(odd', valueFrom: { secretKeyRef: { name: 'login', key: 'odd' } } },
     { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
   ];
-  const { status } = withCleanLastWords({
+  const { status } = withRedactedMessages({
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { name: 'db-1', namespace: 'default', labels: { [labels.cluster]: 'db' } },
@@ -54,15 +54,15 @@ function lastWords(message: string): string | undefined {
 }
 
 test("a termination message leaks no variable's value, known or not", () => {
-  assert.equal(lastWords(`wrong: ${canary}\nPOD_IP is 10.0.0.1`), 'wrong: (secret)\nPOD_IP is 10.0.0.1');
+  assert.equal(lastLogLine(`wrong: ${canary}\nPOD_IP is 10.0.0.1`), 'wrong: (secret)\nPOD_IP is 10.0.0.1');
   const refused = 'started\ninvalid value "hunter2" for ETCD_TOKEN: invalid syntax';
-  assert.equal(lastWords(refused), 'started\n(a line about ETCD_TOKEN, which is secret)');
+  assert.equal(lastLogLine(refused), 'started\n(a line about ETCD_TOKEN, which is secret)');
 });
 
 test('the first line of a truncated log is dropped, because it may start inside a secret', () => {
   const words = `${canary.slice(3)} is wrong\nthe end`;
-  assert.equal(lastWords(words), words);
-  assert.equal(lastWords(words.padEnd(2048))?.trimEnd(), 'the end');
+  assert.equal(lastLogLine(words), words);
+  assert.equal(lastLogLine(words.padEnd(2048))?.trimEnd(), 'the end');
 });
 
 test("the values of Quorate's own variables are no secrets", () => {
@@ -72,7 +72,7 @@ test("the values of Quorate's own variables are no secrets", () => {
     { name: 'TOKEN', value: canary },
   ];
   const annotations = { 'quorate.io/made-with': JSON.stringify({ parts: {}, ownVariables: 2 }) };
-  const { status } = withCleanLastWords({
+  const { status } = withRedactedMessages({
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { name: 'db-1', labels: { [labels.engine]: 'db' }, annotations },

@@ -53,7 +53,7 @@ function ownValues({ metadata, spec }: KubeObject): string[] {
 }
 
 /** Scrubs secrets in the environment from the pod's termination messages. Pure. */
-export function withCleanLastWords(pod: KubeObject): KubeObject {
+export function withRedactedMessages(pod: KubeObject): KubeObject {
   const { spec, status, metadata } = pod as KubeObject & { spec?: { containers?: { env?: Variable[] }[] } };
   if (status === undefined) return pod;
   const publicNames = [metadata.namespace ?? '', metadata.labels?.[labels.cluster] ?? ''];

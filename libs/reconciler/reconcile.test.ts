@@ -8,7 +8,7 @@ import { type KubeObject, resourceTypes } from '../kube/object.ts';
 import type { ActContext, Engine, Plan } from './contract.ts';
 import { decisionSchema } from './decision.ts';
 import { nextStatus } from './next-status.ts';
-import { runPass } from './reconcile.ts';
+import { runReconcile } from './reconcile.ts';
 import { replay } from './replay.ts';
 import { everything, type Scope } from './scope.ts';
 
@@ -77,7 +77,7 @@ function kubeWith(spec: unknown, metadata: Partial<KubeObject['metadata']> = {})
   return kube;
 }
 
-function pass(
+function reconcile(
   kube: MemoryKube,
   engine = counterEngine(),
   signal = new AbortController().signal,
@@ -86,12 +86,12 @@ function pass(
   let nowMs = 1_000;
   const now = () => nowMs++;
   const names = { id: 'pass-1', traceId: 't', worker: 'w', wokenBy: ['event-1'], digestKey: 'a key' };
-  return runPass({ engine, kube, key, scope, now, signal, ...names });
+  return runReconcile({ engine, kube, key, scope, now, signal, ...names });
 }
 
 test('a reconcile observes, plans and acts, and records that in the published format', async () => {
   const kube = kubeWith({ count: 2 });
-  const decision = await pass(kube);
+  const decision = await reconcile(kube);
   assert.deepEqual(kube.writes, ['create Pod p1', 'create Pod p2']);
   assert.deepEqual(decision.facts, { pods: [] });
   assert.deepEqual(decision.spec, { count: 2 });
@@ -107,15 +107,15 @@ test('a reconcile observes, plans and acts, and records that in the published fo
 test('a record says that it has nothing new only if nothing was done, and the status is as it was planned', async () => {
   const kube = kubeWith({ count: 1 });
   const resource = kube.kept(type)[0] ?? assert.fail();
-  await pass(kube);
-  const unwritten = await pass(kube);
+  await reconcile(kube);
+  const unwritten = await reconcile(kube);
   assert.equal(unwritten.nothingNew, undefined);
   resource['status'] = nextStatus({}, [unwritten], '2026-12-26T00:00:00Z');
-  assert.equal((await pass(kube)).nothingNew, true);
+  assert.equal((await reconcile(kube)).nothingNew, true);
   kube.remove(resourceTypes.pod, kube.kept(resourceTypes.pod)[0] ?? assert.fail());
-  assert.equal((await pass(kube)).nothingNew, undefined, 'its step is told in an Event');
+  assert.equal((await reconcile(kube)).nothingNew, undefined, 'its step is told in an Event');
   resource.metadata.generation = 5;
-  assert.equal((await pass(kube)).nothingNew, undefined, 'a new generation is observed');
+  assert.equal((await reconcile(kube)).nothingNew, undefined, 'a new generation is observed');
 });
 
 test('a resource that is left to another operator is read, and nothing else is done or said', async () => {
@@ -126,7 +126,10 @@ test('a resource that is left to another operator is read, and nothing else is d
   });
   const annotations = { 'example.com/scope': 'clusterwide' };
   const kube = kubeWith({ count: 2 }, { annotations });
-  const decision = await pass(kube, engine, undefined, { namespaces: ['default'], annotatedOnly: false });
+  const decision = await reconcile(kube, engine, undefined, {
+    namespaces: ['default'],
+    annotatedOnly: false,
+  });
   assert.deepEqual(kube.writes, []);
   assert.deepEqual([decision.plan?.reason, decision.plan?.status], ['NotOurs', undefined]);
   assert.equal(decision.error, undefined);
@@ -137,7 +140,7 @@ test('a resource that is left to another operator is read, and nothing else is d
 
 test('what a deleted resource has left is not touched by the release of another channel', async () => {
   const engine = counterEngine({ observe: () => assert.fail('it is none of ours') });
-  const decision = await pass(createMemoryKube(), engine, undefined, { ...everything, channel: 'next' });
+  const decision = await reconcile(createMemoryKube(), engine, undefined, { ...everything, channel: 'next' });
   assert.deepEqual([decision.plan, decision.error], [undefined, undefined]);
 });
 
@@ -150,14 +153,14 @@ test('the recorded facts are the very ones that were planned with, so the record
       return { reason: 'Seen', message: '', steps: [], status: undefined };
     },
   });
-  const decision = await pass(kubeWith({ count: 1 }), engine);
+  const decision = await reconcile(kubeWith({ count: 1 }), engine);
   assert.deepEqual(decision.facts, { pods: [], at: '1970-01-01T00:00:00.000Z' });
   assert.deepEqual(planned, decision.facts);
 });
 
 test('an invalid spec is reported field by field, and nothing is done', async () => {
   const kube = kubeWith({ count: 'three' });
-  const decision = await pass(kube);
+  const decision = await reconcile(kube);
   assert.deepEqual(kube.writes, []);
   assert.equal(decision.plan?.reason, 'InvalidSpec');
   assert.match(decision.plan?.blocked?.evidence ?? '', /^spec\.count: /);
@@ -165,12 +168,14 @@ test('an invalid spec is reported field by field, and nothing is done', async ()
 });
 
 test('a resource that is being deleted is deleted, whatever its spec says', async () => {
-  const decision = await pass(kubeWith({ count: 'three' }, { deletionTimestamp: '2026-01-01T00:00:00Z' }));
+  const decision = await reconcile(
+    kubeWith({ count: 'three' }, { deletionTimestamp: '2026-01-01T00:00:00Z' }),
+  );
   assert.equal(decision.plan?.reason, 'Deleted');
 });
 
 test('a resource that is gone is planned for without a spec, and its record names no resource', async () => {
-  const decision = await pass(createMemoryKube());
+  const decision = await reconcile(createMemoryKube());
   assert.equal(decision.plan?.reason, 'Deleted');
   assert.equal(decision.resource, undefined);
 });
@@ -179,7 +184,7 @@ test('a failed precondition skips the remaining steps, without an error', async 
   const engine = counterEngine({
     steps: { make: async () => ({ outcome: 'moved', detail: 'another came' }) },
   });
-  const decision = await pass(kubeWith({ count: 3 }), engine);
+  const decision = await reconcile(kubeWith({ count: 3 }), engine);
   assert.deepEqual(
     decision.steps.map(({ outcome }) => outcome),
     ['moved', 'skipped', 'skipped'],
@@ -192,7 +197,7 @@ test('a step that fails is recorded with its reason, and the rest is skipped', a
     if (name === 'p2') throw new QuorateError('KUBE_REFUSED', 'no quota left');
     return { outcome: 'nothing' as const, detail: 'it exists already' };
   };
-  const decision = await pass(kubeWith({ count: 3 }), counterEngine({ steps: { make } }));
+  const decision = await reconcile(kubeWith({ count: 3 }), counterEngine({ steps: { make } }));
   assert.deepEqual(
     decision.steps.map(({ outcome }) => outcome),
     ['nothing', 'failed', 'skipped'],
@@ -212,7 +217,7 @@ test('later steps run even if an independent step fails', async () => {
     const { steps, ...rest } = usual.plan(...given);
     return { ...rest, steps: steps.map((step) => ({ ...step, independent: true })) };
   };
-  const decision = await pass(kubeWith({ count: 2 }), { ...usual, plan });
+  const decision = await reconcile(kubeWith({ count: 2 }), { ...usual, plan });
   assert.deepEqual(
     decision.steps.map(({ outcome }) => outcome),
     ['failed', 'done'],
@@ -221,14 +226,14 @@ test('later steps run even if an independent step fails', async () => {
 });
 
 test('a step that no engine knows is an error of the record, not a crash', async () => {
-  const decision = await pass(kubeWith({ count: 1 }), counterEngine({ steps: {} }));
+  const decision = await reconcile(kubeWith({ count: 1 }), counterEngine({ steps: {} }));
   assert.match(decision.error?.message ?? '', /no step make/);
 });
 
 test('an error in observing or planning is recorded, and nothing is done', async () => {
   const kube = kubeWith({ count: 1 });
   const observe = () => Promise.reject(new QuorateError('KUBE_UNREACHABLE', 'timed out'));
-  const blind = await pass(kube, counterEngine({ observe }));
+  const blind = await reconcile(kube, counterEngine({ observe }));
   assert.deepEqual(
     [blind.error?.code, blind.error?.retryable, blind.plan],
     ['KUBE_UNREACHABLE', true, undefined],
@@ -236,7 +241,7 @@ test('an error in observing or planning is recorded, and nothing is done', async
   const plan = () => {
     throw new Error('a mistake in the plan');
   };
-  const broken = await pass(kube, counterEngine({ plan }));
+  const broken = await reconcile(kube, counterEngine({ plan }));
   assert.equal(broken.error?.code, 'UNEXPECTED');
   assert.deepEqual(broken.facts, { pods: [] });
   assert.deepEqual(kube.writes, []);
@@ -252,7 +257,7 @@ test('an aborted reconcile writes nothing, and records that', async () => {
       return { pods: [] };
     },
   });
-  const decision = await pass(kube, engine, controller.signal);
+  const decision = await reconcile(kube, engine, controller.signal);
   assert.equal(decision.error?.code, 'TASK_LOST');
   assert.match(decision.error.message, /the lock is lost/);
   assert.equal(decision.plan, undefined);
@@ -268,7 +273,7 @@ test('a reconcile that is aborted between two steps does not start the second', 
     controller.abort(new Error('the lock is lost'));
     return { outcome: 'done' as const };
   };
-  const decision = await pass(kube, counterEngine({ steps: { make } }), controller.signal);
+  const decision = await reconcile(kube, counterEngine({ steps: { make } }), controller.signal);
   assert.deepEqual(begun, ['p1']);
   assert.deepEqual(
     decision.steps.map(({ outcome }) => outcome),
@@ -303,7 +308,7 @@ test('a secret reaches the plan, the steps and Kubernetes, but never the record'
       },
     },
   });
-  const decision = await pass(kubeWith(spec), engine);
+  const decision = await reconcile(kubeWith(spec), engine);
   assert.deepEqual(made, [{ given: spec, facts: { pods: [], env: spec.someEnv } }]);
   assert.match(decision.steps[1]?.detail ?? '', /the value "\(secret\)" is too long/);
   assert.match(decision.error?.message ?? '', /the value "\(secret\)" is too long/);

@@ -22,9 +22,9 @@ import { nextStatus, type WrittenStatus } from './next-status.ts';
 import { patchAsRead } from './patch.ts';
 import { leftAlone, notOurs, type Scope } from './scope.ts';
 import { redact } from './secrets.ts';
-import { whyUnfit } from './spec-limits.ts';
+import { exceededLimit } from './spec-limits.ts';
 
-export interface PassOptions {
+export interface ReconcileOptions {
   engine: Engine;
   kube: Kube;
   key: ClusterKey;
@@ -51,12 +51,13 @@ export interface PassOptions {
  * if the signal was aborted. Only the record is redacted. A plan may pass on or compare a secret but never inspect it,
  * so the redacted record replays to the same plan.
  */
-export const runPass = (options: PassOptions): Promise<Decision> => attemptPass(options, mostAcceptances);
+export const runReconcile = (options: ReconcileOptions): Promise<Decision> =>
+  attemptReconcile(options, maxAcceptances);
 
 /** A mutating webhook may drop the annotation each time. The reconcile goes on without it then. */
-const mostAcceptances = 3;
+const maxAcceptances = 3;
 
-async function attemptPass(options: PassOptions, acceptancesLeft: number): Promise<Decision> {
+async function attemptReconcile(options: ReconcileOptions, acceptancesLeft: number): Promise<Decision> {
   const { engine, key, now, signal } = options;
   const kube = withCurrentObjects(options.kube);
   /** A redacted JSON copy. */
@@ -122,7 +123,7 @@ async function attemptPass(options: PassOptions, acceptancesLeft: number): Promi
       // the plan's preconditions.
       checkHeld(signal);
       await annotate(type, edited)(accepting(edited), { key, kube, signal });
-      return await attemptPass(options, acceptancesLeft - 1);
+      return await attemptReconcile(options, acceptancesLeft - 1);
     }
     const plannedMs = now();
     decision.durationMs.plan = plannedMs - decision.nowMs;
@@ -182,7 +183,7 @@ const annotate =
 
 /** Throws SPEC_UNFIT, unless the resource is being deleted: then the unfit spec is dropped. */
 function fit(resource: KubeObject): KubeObject {
-  const unfit = whyUnfit(resource['spec']);
+  const unfit = exceededLimit(resource['spec']);
   if (unfit === undefined) return resource;
   if (resource.metadata.deletionTimestamp === undefined) throw new QuorateError('SPEC_UNFIT', unfit);
   return { ...resource, spec: {} };

@@ -1,30 +1,30 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isTooDeep, whyUnfit } from './spec-limits.ts';
+import { exceededLimit, isTooDeep } from './spec-limits.ts';
 
 const nested = (levels: number): unknown => JSON.parse(`${'{"a":'.repeat(levels)}1${'}'.repeat(levels)}`);
 
 test('an ordinary spec is within the limits', () => {
   assert.equal(
-    whyUnfit({ size: 3, pod: { affinity: nested(50), labels: { a: 'b'.repeat(20_000) } } }),
+    exceededLimit({ size: 3, pod: { affinity: nested(50), labels: { a: 'b'.repeat(20_000) } } }),
     undefined,
   );
-  assert.equal(whyUnfit(undefined), undefined);
+  assert.equal(exceededLimit(undefined), undefined);
 });
 
 test('a spec that is too deep or too long is reported by field', () => {
   for (const levels of [101, 9000, 100_000])
     assert.match(
-      whyUnfit({ size: 3, pod: { affinity: nested(levels) } }) ?? '',
+      exceededLimit({ size: 3, pod: { affinity: nested(levels) } }) ?? '',
       /^spec\.pod\.affinity is nested deeper/,
     );
   const long = { size: 3, pod: { labels: { a: 'x'.repeat(70_000), b: 'y' }, annotations: { c: 'z' } } };
-  assert.match(whyUnfit(long) ?? '', /^spec\.pod\.labels makes the spec 700\d\d bytes long/);
+  assert.match(exceededLimit(long) ?? '', /^spec\.pod\.labels makes the spec 700\d\d bytes long/);
 });
 
 test('a long field name is truncated in the error', () => {
   for (const value of ['x', nested(101)]) {
-    const why = whyUnfit({ config: { ['x'.repeat(1_200_000)]: value } }) ?? '';
+    const why = exceededLimit({ config: { ['x'.repeat(1_200_000)]: value } }) ?? '';
     assert.match(why.slice(0, 200), /^spec\.config\.x{100}… (makes the spec|is nested)/);
   }
 });

@@ -1,10 +1,10 @@
 /** Above any realistic spec. A record holds the spec several times, and a bus message is limited to 1 MiB. */
-const mostBytes = 64 * 1024;
+const maxBytes = 64 * 1024;
 /** Deeper than anything in the Kubernetes API, and well below the stack limit. */
-const mostLevels = 100;
+const maxLevels = 100;
 
 /** Whether recursing into this JSON could overflow the stack. */
-export function isTooDeep(json: unknown, levels = mostLevels): boolean {
+export function isTooDeep(json: unknown, levels = maxLevels): boolean {
   return deepField(json, levels) !== undefined;
 }
 
@@ -12,12 +12,12 @@ export function isTooDeep(json: unknown, levels = mostLevels): boolean {
  * Why a spec is rejected before parsing, with the field. The API server accepts objects too large or too deep to
  * record. `undefined` if the spec is usable. Pure.
  */
-export function whyUnfit(spec: unknown): string | undefined {
-  const deep = deepField(spec, mostLevels);
-  if (deep !== undefined) return `${deep} is nested deeper than ${mostLevels} levels`;
+export function exceededLimit(spec: unknown): string | undefined {
+  const deep = deepField(spec, maxLevels);
+  if (deep !== undefined) return `${deep} is nested deeper than ${maxLevels} levels`;
   const bytes = bytesOf(spec);
-  if (bytes <= mostBytes) return undefined;
-  return `${largestField(spec)} makes the spec ${bytes} bytes long; the limit is ${mostBytes}`;
+  if (bytes <= maxBytes) return undefined;
+  return `${largestField(spec)} makes the spec ${bytes} bytes long; the limit is ${maxBytes}`;
 }
 
 const bytesOf = (json: unknown): number => Buffer.byteLength(JSON.stringify(json) ?? '');

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { standingBlock } from './blocked.ts';
+import { blockedStatus } from './blocked.ts';
 
 /**
  * The status fields that the observer writes for every kind. `conditionTypes` describes the kind's condition types.
@@ -24,7 +24,7 @@ export const observedStatus = (conditionTypes: string) =>
       )
       .optional()
       .describe('Current conditions, one per type.'),
-    blocked: standingBlock
+    blocked: blockedStatus
       .optional()
       .describe('Why Quorate cannot proceed. Absent unless the cluster is blocked.'),
     observedGeneration: z

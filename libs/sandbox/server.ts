@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdir } from 'node:fs/promises';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { createLocalServer } from '../certificates/authority.ts';
+import { createLocalServer } from '../certificates/ca.ts';
 import type { KubeObject } from '../kube/object.ts';
 import type { Log } from '../service/log.ts';
 import { builtinResources } from './api/builtins.ts';

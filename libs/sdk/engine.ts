@@ -2,7 +2,7 @@
 
 export * from '../members/index.ts';
 export * from '../members/runtime.ts';
-export type { Access, Copy, Copying } from '../reconciler/backup.ts';
+export type { BackupAccess, BackupDriver, OpenBackup } from '../reconciler/backup.ts';
 export type {
   ActContext,
   Answer,

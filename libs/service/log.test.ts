@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createTestLog } from '../../test/support/log.ts';
-import { tellFirst } from './log.ts';
+import { logFirst } from './log.ts';
 
 test('a repeated message is logged once per window', () => {
   const log = createTestLog();
   let nowMs = 0;
-  const sparing = tellFirst(log, () => nowMs);
+  const sparing = logFirst(log, () => nowMs);
   for (const key of ['a', 'b']) {
     sparing.warn({ key }, 'a run failed');
     sparing.info({ key }, 'runs succeed again');

@@ -28,7 +28,7 @@ export function createLog(service: string): Log {
 const toldForMs = 10_000;
 
 /** Logs each message once per window, and repeats at level `debug`. */
-export function tellFirst(log: Log, nowMs: () => number = () => performance.now()): Log {
+export function logFirst(log: Log, nowMs: () => number = () => performance.now()): Log {
   const toldUntilMs = new Map<string, number>();
   const first = (level: 'info' | 'warn') => (fields: object, message: string) => {
     const isTold = nowMs() < (toldUntilMs.get(message) ?? 0);
@@ -40,6 +40,6 @@ export function tellFirst(log: Log, nowMs: () => number = () => performance.now(
     info: first('info'),
     warn: first('warn'),
     error: (fields, message) => log.error(fields, message),
-    child: (fields) => tellFirst(log.child(fields), nowMs),
+    child: (fields) => logFirst(log.child(fields), nowMs),
   };
 }

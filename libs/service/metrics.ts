@@ -18,24 +18,28 @@ export function createMetrics(service: string): Registry {
 }
 
 export function countDeadLetters(registry: Registry, count: () => number): void {
-  toldBy(registry, count, {
+  scrapedCounter(registry, count, {
     name: 'quorate_dead_letters_total',
     help: 'Unusable messages moved to the stream DEAD',
   });
 }
 
 export function countRedeliveries(registry: Registry, count: () => number): void {
-  toldBy(registry, count, {
+  scrapedCounter(registry, count, {
     name: 'quorate_redeliveries_total',
     help: 'Unacknowledged messages that NATS redelivered: events to a worker, or decision records to the observer',
   });
 }
 
-/** The sources of each counter from `toldBy`. */
+/** The sources of each counter from `scrapedCounter`. */
 const countsOf = new WeakMap<object, (() => number)[]>();
 
 /** A counter that is read at scrape time. Several services in one process are summed. */
-function toldBy(registry: Registry, count: () => number, about: { name: string; help: string }): void {
+function scrapedCounter(
+  registry: Registry,
+  count: () => number,
+  about: { name: string; help: string },
+): void {
   const counter =
     registry.getSingleMetric(about.name) ??
     new Counter({
@@ -56,7 +60,7 @@ export const secondsSince = (atMs: number): number => Math.max(0, Date.now() - a
 const answerWithinMs = 2000;
 
 /** Reports whether each API server responds. Registered once per process. */
-export function tellKubes(
+export function reportKubes(
   registry: Registry,
   kubes: ReadonlyMap<string, { answers(signal: AbortSignal): Promise<boolean> }>,
 ): void {

@@ -1,8 +1,8 @@
 import type { Readable } from 'node:stream';
 import { BlobServiceClient, StorageSharedKeyCredential } from '@azure/storage-blob';
-import type { StorePlace } from './place.ts';
+import type { StoreDestination } from './destination.ts';
 import { entryOf } from './secret.ts';
-import { beginningOf, checkRange, type Store } from './store.ts';
+import { checkRange, prefixOf, type Store } from './store.ts';
 
 /** There are 50,000 blocks at most, so a blob has up to 781 GiB. */
 const blockBytes = 16 << 20;
@@ -15,7 +15,7 @@ const clouds: Record<string, string> = {
 };
 
 export function openAzure(
-  { container: name, endpoint }: NonNullable<StorePlace['azure']>,
+  { container: name, endpoint }: NonNullable<StoreDestination['azure']>,
   entries: Record<string, string>,
 ): Store {
   const account = entryOf(entries, 'AZURE_STORAGE_ACCOUNT', 'storage-account');
@@ -41,7 +41,7 @@ export function openAzure(
     async list(folder, abortSignal) {
       const found = [];
       for await (const { name, properties } of container.listBlobsFlat({
-        prefix: beginningOf(folder),
+        prefix: prefixOf(folder),
         abortSignal,
       }))
         found.push({ name, sizeBytes: properties.contentLength ?? 0 });

@@ -1,7 +1,7 @@
 import { type ErrorCode, messageOf, QuorateError } from '../errors/catalogue.ts';
 
 /** The error fields of the storage SDKs and of file systems. */
-interface Said {
+interface StorageError {
   name?: string;
   code?: string | number;
   status?: number;
@@ -12,7 +12,7 @@ interface Said {
 /** Maps a storage error to the catalogue. `notFound` is the code for a 404 that does not say what is missing. */
 export function storeErrorOf(error: unknown, notFound: 'BACKUP_MISSING' | 'STORE_MISSING'): QuorateError {
   if (error instanceof QuorateError) return error;
-  const { name = '', code, status, statusCode, $metadata } = error as Said;
+  const { name = '', code, status, statusCode, $metadata } = error as StorageError;
   const httpStatus = $metadata?.httpStatusCode ?? statusCode ?? status ?? (Number(code) || undefined);
   const reason = typeof code === 'string' ? code : name;
   // The AWS SDK's message for a response without a body.
@@ -23,7 +23,7 @@ export function storeErrorOf(error: unknown, notFound: 'BACKUP_MISSING' | 'STORE
 }
 
 /** Retryable 4xx errors. */
-const passing = new Set([
+const retryableReasons = new Set([
   // The store has forgotten the upload, after a restart or by a lifecycle rule.
   ...['NoSuchUpload', 'InvalidPart', 'InvalidBlockList'],
   // The request was cut or damaged on its way.
@@ -36,7 +36,7 @@ function codeOf(reason: string, httpStatus: number | undefined, message: string)
     return 'STORE_MISSING';
   if (/^(EntityTooLarge|BlockCountExceedsLimit|BlockListTooLong|EFBIG)$/.test(reason))
     return 'STORE_OBJECT_TOO_LARGE';
-  if (passing.has(reason)) return 'STORE_UNREACHABLE';
+  if (retryableReasons.has(reason)) return 'STORE_UNREACHABLE';
   if (httpStatus === 404 || reason === 'ENOENT') return undefined;
   if (httpStatus === 507 || /^(ENOSPC|EDQUOT|QuotaExceeded)$/.test(reason)) return 'STORE_FULL';
   if (/^(EACCES|EPERM|EROFS|CredentialsProviderError)$/.test(reason)) return 'STORE_REFUSED';

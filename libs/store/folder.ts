@@ -3,7 +3,7 @@ import { createWriteStream } from 'node:fs';
 import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { beginningOf, type Store } from './store.ts';
+import { prefixOf, type Store } from './store.ts';
 
 /** Holds objects until they are complete. */
 const unfinishedFolder = '.unfinished';
@@ -32,7 +32,7 @@ export function folderStore(root: string): Store {
     },
     read: async (name, _signal, start = 0) => (await open(join(root, name))).createReadStream({ start }),
     async list(folder) {
-      const beginning = beginningOf(folder);
+      const beginning = prefixOf(folder);
       const home = join(root, beginning.slice(0, beginning.lastIndexOf('/') + 1));
       const entries = await readdir(home, { recursive: true, withFileTypes: true }).catch((error) => {
         if (error.code === 'ENOENT') return [];

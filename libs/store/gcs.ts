@@ -3,9 +3,9 @@ import type { ReadableStream } from 'node:stream/web';
 import { GoogleAuth, type gaxios, type JWTInput, OAuth2Client } from 'google-auth-library';
 import { QuorateError } from '../errors/catalogue.ts';
 import { chunksOf } from './chunks.ts';
-import type { StorePlace } from './place.ts';
+import type { StoreDestination } from './destination.ts';
 import { entryOf } from './secret.ts';
-import { beginningOf, checkRange, rangeFrom, type Store } from './store.ts';
+import { checkRange, prefixOf, rangeFrom, type Store } from './store.ts';
 
 /** A multiple of 256 KiB, which Google asks for. */
 const chunkBytes = 8 << 20;
@@ -21,7 +21,7 @@ interface Page {
  * after a few minutes.
  */
 export function openGcs(
-  { bucket, endpoint = 'https://storage.googleapis.com', secret }: NonNullable<StorePlace['gcs']>,
+  { bucket, endpoint = 'https://storage.googleapis.com', secret }: NonNullable<StoreDestination['gcs']>,
   entries: Record<string, string>,
 ): Store {
   const client = secret === undefined ? new GoogleAuth({ scopes }) : clientWith(entries);
@@ -93,7 +93,7 @@ export function openGcs(
       const found = [];
       let pageToken: string | undefined;
       do {
-        const params = { prefix: beginningOf(folder), ...(pageToken && { pageToken }) };
+        const params = { prefix: prefixOf(folder), ...(pageToken && { pageToken }) };
         const { data } = await request<Page>({
           url: endpoint + objects,
           params,

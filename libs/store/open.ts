@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 import { addAbortSignal, Readable } from 'node:stream';
 import { QuorateError } from '../errors/catalogue.ts';
+import type { StoreDestination } from './destination.ts';
 import { storeErrorOf } from './errors.ts';
-import type { StorePlace } from './place.ts';
 import { resuming } from './resume.ts';
 import type { Store } from './store.ts';
 
@@ -11,7 +11,7 @@ import type { Store } from './store.ts';
  * without one, ambient credentials are used. `mounted` is the mount path of a PVC.
  */
 export async function openStore(
-  { s3, azure, gcs, claim }: StorePlace,
+  { s3, azure, gcs, claim }: StoreDestination,
   secret: Record<string, string>,
   mounted: string,
 ): Promise<Store> {
@@ -30,14 +30,14 @@ function folderOf(prefix = ''): string {
 }
 
 /** The idle timeout. It is long, because some databases write a full snapshot to disk before they send anything. */
-const patienceMinutes = 15;
+const timeoutMinutes = 15;
 
 /** A signal that is aborted if `moved` is not called within the idle timeout. */
 function patient(signal: AbortSignal) {
   const stalled = new AbortController();
-  const why = `no data was transferred for ${patienceMinutes} minutes`;
+  const why = `no data was transferred for ${timeoutMinutes} minutes`;
   const giveUp = () => stalled.abort(new QuorateError('STORE_UNREACHABLE', why));
-  const timer = setTimeout(giveUp, patienceMinutes * 60_000);
+  const timer = setTimeout(giveUp, timeoutMinutes * 60_000);
   return {
     signal: AbortSignal.any([signal, stalled.signal]),
     moved: () => void timer.refresh(),

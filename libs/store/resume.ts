@@ -4,7 +4,7 @@ import { isError } from '../errors/catalogue.ts';
 import { storeErrorOf } from './errors.ts';
 
 /** The limit on consecutive disconnects without progress. */
-const mostCuts = 5;
+const maxCuts = 5;
 
 /** The bytes of `first`, and after a cut connection the `rest` of them. */
 export function resuming(
@@ -26,7 +26,7 @@ export function resuming(
         return;
       } catch (error) {
         const isCut = isError(storeErrorOf(error, 'BACKUP_MISSING'), 'STORE_UNREACHABLE');
-        if (signal.aborted || !isCut || ++cuts > mostCuts) throw error;
+        if (signal.aborted || !isCut || ++cuts > maxCuts) throw error;
         source = undefined;
         await sleep(50 * 2 ** cuts, undefined, { signal });
       }

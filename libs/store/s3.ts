@@ -3,9 +3,9 @@ import type { Readable } from 'node:stream';
 import { type CompletedPart, paginateListObjectsV2, S3 } from '@aws-sdk/client-s3';
 import { messageOf, QuorateError } from '../errors/catalogue.ts';
 import { chunksOf } from './chunks.ts';
-import type { StorePlace } from './place.ts';
+import type { StoreDestination } from './destination.ts';
 import { entryOf } from './secret.ts';
-import { beginningOf, checkRange, rangeFrom, type Store } from './store.ts';
+import { checkRange, prefixOf, rangeFrom, type Store } from './store.ts';
 
 /**
  * Parts are small, because two are in memory. S3 allows 10,000, so they grow after 78 GiB, for up to 703 GiB.
@@ -28,7 +28,7 @@ const partError = (error: unknown, number: number): unknown =>
     : error;
 
 export async function openS3(
-  { bucket: Bucket, region, endpoint, forcePathStyle = false, secret }: NonNullable<StorePlace['s3']>,
+  { bucket: Bucket, region, endpoint, forcePathStyle = false, secret }: NonNullable<StoreDestination['s3']>,
   entries: Record<string, string>,
 ): Promise<Store> {
   const client = new S3({
@@ -90,7 +90,7 @@ export async function openS3(
     },
     async list(folder, abortSignal) {
       const found = [];
-      const Prefix = beginningOf(folder);
+      const Prefix = prefixOf(folder);
       for await (const { Contents = [] } of paginateListObjectsV2(
         { client },
         { Bucket, Prefix },
@@ -104,7 +104,7 @@ export async function openS3(
     },
     async abortUploads(folder, isAbandoned, abortSignal) {
       // One page has a thousand. The next backup finds the rest.
-      const Prefix = beginningOf(folder);
+      const Prefix = prefixOf(folder);
       const { Uploads = [] } = await client.listMultipartUploads({ Bucket, Prefix }, { abortSignal });
       for (const { Key = '', UploadId } of Uploads)
         if (isAbandoned(Key)) await client.abortMultipartUpload({ Bucket, Key, UploadId }, { abortSignal });

@@ -24,5 +24,5 @@ export function checkRange(offset: number, contentRange: string | null | undefin
     throw new Error('the connection was cut, and the store cannot resume a download');
 }
 
-export const beginningOf = (folder: string): string =>
+export const prefixOf = (folder: string): string =>
   folder.endsWith('*') ? folder.slice(0, -1) : folder && `${folder.replace(/\/$/, '')}/`;

@@ -84,7 +84,7 @@ export async function readHoldings(
     return [{ ...whose(pod), amounts, ...(nodeName && { pod: addressOf(pod) }) }];
   });
   const mounts = new Map(pods.items.flatMap(mountsOf));
-  const ofClaims = claims.items.map((claim) => {
+  const ofPvcs = claims.items.map((claim) => {
     const { resources } = claim['spec'] as { resources?: { requests?: Quantities } };
     const amounts = amountsOf({ storageAsked: total([resources?.requests], 'storage') });
     const address = addressOf(claim);
@@ -101,5 +101,5 @@ export async function readHoldings(
     const key = formatKey({ engine, namespace: backup.metadata.namespace ?? '', name });
     return [{ key, sinceMs: timeOf(completedAt), amounts: amountsOf({ backups: sizeBytes }) }];
   });
-  return [...ofPods, ...ofClaims, ...ofBackups];
+  return [...ofPods, ...ofPvcs, ...ofBackups];
 }

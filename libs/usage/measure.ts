@@ -25,7 +25,7 @@ export interface Sampling {
 type Reading = { key: string } & Answer<number[]>;
 
 /** The names of more clusters would not fit into a sample. */
-const mostNamed = 1000;
+const maxNamed = 1000;
 /** The concurrency and timeout of PVC measurements. */
 const measuredAtOnce = 5;
 const measureTimeoutMs = 20_000;
@@ -41,7 +41,7 @@ export async function takeSample(
   const holdings = await readHoldings(kube, engines, signal);
   const pods = await measurePods(kube, holdings, signal);
   const claims = mayExec
-    ? await measureClaims(kube, holdings, sampling)
+    ? await measurePvcs(kube, holdings, sampling)
     : { why: 'it needs the pods/exec permission: set worker.exec, or QUORATE_USAGE_EXEC' };
   signal.throwIfAborted();
 
@@ -52,11 +52,11 @@ export async function takeSample(
   for (const { key, amounts } of holdings) add(key, amounts);
   for (const reading of [pods, claims].flatMap((found) => (Array.isArray(found) ? found : [])))
     if (reading.ok) add(reading.key, reading.value);
-  const [ofPods, ofClaims] = [lackOf(pods), lackOf(claims)];
+  const [ofPods, ofPvcs] = [lackOf(pods), lackOf(claims)];
   return {
     atMs,
     everyMs,
-    lacks: { ...(ofPods && { pods: ofPods }), ...(ofClaims && { claims: ofClaims }) },
+    lacks: { ...(ofPods && { pods: ofPods }), ...(ofPvcs && { claims: ofPvcs }) },
     clusters,
   };
 }
@@ -65,7 +65,7 @@ function lackOf(found: Reading[] | Lack): Lack | undefined {
   if (!Array.isArray(found)) return found;
   const failed = found.filter((reading) => !reading.ok);
   const keys = [...new Set(failed.map(({ key }) => key))].sort();
-  return failed[0] && { why: failed[0].error, ...(keys.length <= mostNamed && { keys }) };
+  return failed[0] && { why: failed[0].error, ...(keys.length <= maxNamed && { keys }) };
 }
 
 async function measurePods(
@@ -91,7 +91,7 @@ async function measurePods(
 }
 
 /** Uses `du`, because `df` reports the node's whole disk for a directory-backed volume. */
-async function measureClaims(
+async function measurePvcs(
   kube: ReadableKube,
   holdings: Holding[],
   { everyMs, signal }: Sampling,

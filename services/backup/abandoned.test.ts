@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { TakeJob } from '../../libs/members/backup/job.ts';
+import type { BackupJob } from '../../libs/members/backup/job.ts';
 import { folderStore } from '../../libs/store/folder.ts';
 import { abortAbandoned } from './abandoned.ts';
 
-async function abortedOf(names: string[], job: Partial<TakeJob>): Promise<string[]> {
+async function abortedOf(names: string[], job: Partial<BackupJob>): Promise<string[]> {
   let aborted: string[] = [];
   const abortUploads = async (_folder: string, isAbandoned: (name: string) => boolean) => {
     aborted = names.filter(isAbandoned);
   };
   const cluster = { kind: 'Shop', namespace: 'ns', name: 'db', uid: 'u' };
   await abortAbandoned(
-    { cluster, ...job } as TakeJob,
+    { cluster, ...job } as BackupJob,
     { ...folderStore(''), abortUploads },
     new AbortController().signal,
   );

@@ -1,5 +1,5 @@
 import { messageOf } from '../../libs/errors/catalogue.ts';
-import { clusterFolder, type TakeJob } from '../../libs/members/backup/job.ts';
+import { type BackupJob, clusterFolder } from '../../libs/members/backup/job.ts';
 import { timeInName } from '../../libs/members/backup/time-name.ts';
 import type { Store } from '../../libs/store/store.ts';
 
@@ -13,7 +13,7 @@ function attemptOf(folder: string): { backup: string | undefined; attempt: numbe
 }
 
 /** Whether an upload is from an earlier attempt of this Backup, or too old for any. */
-function isAbandoned({ folder, fileOf, isDated }: TakeJob, name: string): boolean {
+function isAbandoned({ folder, fileOf, isDated }: BackupJob, name: string): boolean {
   if (fileOf) return isDated ? /^_v\d+_[\d:-]+$/.test(name.slice(folder.length)) : name === folder;
   const otherFolder = name.slice(0, name.lastIndexOf('/'));
   const [own, other] = [attemptOf(folder), attemptOf(otherFolder)];
@@ -22,7 +22,7 @@ function isAbandoned({ folder, fileOf, isDated }: TakeJob, name: string): boolea
 }
 
 /** A killed pod leaves its upload parts behind. Failing to remove them does not fail the backup. */
-export async function abortAbandoned(job: TakeJob, store: Store, signal: AbortSignal): Promise<void> {
+export async function abortAbandoned(job: BackupJob, store: Store, signal: AbortSignal): Promise<void> {
   const below = job.fileOf ? `${job.folder}*` : clusterFolder(job.cluster);
   const briefly = AbortSignal.any([signal, AbortSignal.timeout(20_000)]);
   await store

@@ -1,19 +1,19 @@
 import { messageOf } from '../../libs/errors/catalogue.ts';
-import type { TakeJob } from '../../libs/members/backup/job.ts';
-import type { Copy } from '../../libs/reconciler/backup.ts';
+import type { BackupJob } from '../../libs/members/backup/job.ts';
+import type { OpenBackup } from '../../libs/reconciler/backup.ts';
 import type { Store } from '../../libs/store/store.ts';
 
 /** Single-file backups, named by a common prefix, the revision and the time. */
 
 /** E.g. `orders_v2041_2026-12-17-03:00:00`. */
-export const datedName = ({ folder }: TakeJob, { revision }: Copy, now: Date): string =>
+export const datedName = ({ folder }: BackupJob, { revision }: OpenBackup, now: Date): string =>
   `${folder}_v${revision}_${now.toISOString().slice(0, 19).replace('T', '-')}`;
 
 const behindName = /^_v\d+_(\d{4}-\d\d-\d\d-\d\d:\d\d:\d\d)$/;
 
 /** Keeps the newest `keep` files, by time. Never rejects: it returns the error instead. */
 export async function deleteOldFiles(options: {
-  job: TakeJob;
+  job: BackupJob;
   newest: string;
   store: Store;
   signal: AbortSignal;

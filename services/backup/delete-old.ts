@@ -1,6 +1,6 @@
 import { messageOf } from '../../libs/errors/catalogue.ts';
-import { pieceName, piecesBefore, piecesIn } from '../../libs/members/backup/archive-segments.ts';
-import type { TakeJob } from '../../libs/members/backup/job.ts';
+import { segmentName, segmentsBefore, segmentsIn } from '../../libs/members/backup/archive-segments.ts';
+import type { BackupJob } from '../../libs/members/backup/job.ts';
 import { clusterFolder } from '../../libs/members/backup/job.ts';
 import { type Manifest, manifestName } from '../../libs/members/backup/manifest.ts';
 import { timeInName } from '../../libs/members/backup/time-name.ts';
@@ -12,10 +12,10 @@ import { readManifest } from './read.ts';
 const unitsMs: Record<string, number> = { h: 3_600_000, d: 24 * 3_600_000, w: 7 * 24 * 3_600_000 };
 
 /** The archive has thousands of segments a day. */
-const mostPiecesAtOnce = 20;
+const maxPiecesAtOnce = 20;
 
 interface Old {
-  job: TakeJob;
+  job: BackupJob;
   /** The one just made. */
   newest: Manifest;
   store: Store;
@@ -23,7 +23,7 @@ interface Old {
 }
 
 /** Their names must fit in the 4096 bytes of the termination message. The rest are deleted next time. */
-const mostAtOnce = 10;
+const maxAtOnce = 10;
 
 export interface Tidied {
   /** The folders of the deleted backups. */
@@ -81,7 +81,7 @@ export async function deleteOld({ job, newest, store, signal }: Old): Promise<Ti
         else if (!isAwaited) leaving.push(folder);
       });
     }
-    for (const folder of leaving.slice(-mostAtOnce)) {
+    for (const folder of leaving.slice(-maxAtOnce)) {
       const own = (await store.list(folder, signal)).map(({ name }) => name);
       // A restore may have started since the first list.
       if (isNeeded(own, nowMs)) continue;
@@ -95,10 +95,10 @@ export async function deleteOld({ job, newest, store, signal }: Old): Promise<Ti
     // An unreadable backup may still need the archive.
     if (trouble !== undefined) return;
     const oldest = [...withLog].findLast(([folder]) => !deleted.includes(folder))?.[1] ?? newest;
-    const pieces = piecesBefore(oldest, piecesIn(files)).map(pieceName);
-    for (let index = 0; index < pieces.length; index += mostPiecesAtOnce)
+    const pieces = segmentsBefore(oldest, segmentsIn(files)).map(segmentName);
+    for (let index = 0; index < pieces.length; index += maxPiecesAtOnce)
       await Promise.all(
-        pieces.slice(index, index + mostPiecesAtOnce).map((name) => store.delete(name, signal)),
+        pieces.slice(index, index + maxPiecesAtOnce).map((name) => store.delete(name, signal)),
       );
   });
   return { deleted, ...(trouble !== undefined && { trouble }) };

@@ -5,20 +5,20 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
-import type { Copying, KeptPart } from '../../libs/reconciler/backup.ts';
+import type { BackupDriver, StoredFile } from '../../libs/reconciler/backup.ts';
 import { folderStore } from '../../libs/store/folder.ts';
 import { fill } from './fill.ts';
 import { take } from './take.ts';
 
 /** A backup of two files, of which the first is a quarter. `use` stands for the database that is given them. */
-async function backUp(t: TestContext, use: (parts: KeptPart[]) => Promise<void>) {
+async function backUp(t: TestContext, use: (parts: StoredFile[]) => Promise<void>) {
   const home = await mkdtemp(join(tmpdir(), 'quorate-fill-'));
   t.after(() => rm(home, { recursive: true }));
   const parts = Object.entries({ first: 'a', second: 'bcd' }).map(([name, content]) => ({
     name,
     open: () => Readable.from([Buffer.from(content)], { objectMode: false }),
   }));
-  const copying: Copying = {
+  const copying: BackupDriver = {
     smallest: {},
     copy: async () => ({ version: '1.0.0', from: 'orders-1', parts }),
     fill: (_hosts, kept) => use(kept),
@@ -40,7 +40,7 @@ async function backUp(t: TestContext, use: (parts: KeptPart[]) => Promise<void>)
   return { told, folder: join(home, job.folder), fill: () => fill({ ...place, progress }, copying, place) };
 }
 
-const read = (part: KeptPart | undefined) => part?.read(async (content) => void (await text(content)));
+const read = (part: StoredFile | undefined) => part?.read(async (content) => void (await text(content)));
 
 test('it reports progress, and counts a resent file once', async (t) => {
   const { told, fill } = await backUp(t, async ([first, second]) => {

@@ -1,14 +1,14 @@
 import { PassThrough } from 'node:stream';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
 import type { FillJob, FillProgress } from '../../libs/members/backup/job.ts';
-import type { Access, Copying, KeptPart, WholeCheck } from '../../libs/reconciler/backup.ts';
+import type { BackupAccess, BackupDriver, IntegrityCheck, StoredFile } from '../../libs/reconciler/backup.ts';
 import { objectOf, partsOf, type Reading, readPart } from './read.ts';
 
 /** Loads a backup into a new, running cluster, after verifying all of it. */
 export async function fill(
   options: Reading & { job: FillJob; progress: (said: FillProgress) => void },
-  copying: Copying,
-  access: Access,
+  copying: BackupDriver,
+  access: BackupAccess,
 ): Promise<void> {
   const { job, store, cipher, signal, progress } = options;
   if (!copying.fill)
@@ -23,7 +23,7 @@ export async function fill(
   const sent = counting(sizeBytes, (percent) => progress({ stage: 'sending', percent, sizeBytes }));
   const left = new Set(parts.map(({ name }) => name));
   const kept = parts.map(
-    ({ name, check }): KeptPart => ({
+    ({ name, check }): StoredFile => ({
       name,
       async read(use) {
         const target = new PassThrough();
@@ -53,7 +53,7 @@ function counting(sizeBytes: number, tell: (percent: number) => void) {
     tell(Math.min(100, Math.floor((100 * doneBytes) / Math.max(1, sizeBytes))));
   }
   tell(0);
-  return (name: string, check: WholeCheck): WholeCheck => {
+  return (name: string, check: IntegrityCheck): IntegrityCheck => {
     let bytes = 0;
     note(name, bytes);
     return {

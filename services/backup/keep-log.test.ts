@@ -7,11 +7,11 @@ import { Readable } from 'node:stream';
 import { after, test } from 'node:test';
 import { isError, QuorateError } from '../../libs/errors/catalogue.ts';
 import type { Manifest } from '../../libs/members/backup/manifest.ts';
-import type { LogBlock, LogPlace, WrittenLog } from '../../libs/reconciler/backup.ts';
+import type { LogArchiving, LogBlock, LogPosition } from '../../libs/reconciler/backup.ts';
 import { folderStore } from '../../libs/store/folder.ts';
 import type { Store } from '../../libs/store/store.ts';
+import { archiveLog } from './archive-log.ts';
 import { cipherOf } from './cipher.ts';
-import { keepLog } from './keep-log.ts';
 import { fetchLog, findLog } from './read-log.ts';
 
 const folder = await mkdtemp(join(tmpdir(), 'quorate-log-'));
@@ -32,10 +32,10 @@ let confirmations = 0;
  * Keeps a log that says these blocks, as `file offset text`, until there are no more. With each `!`, all was confirmed that was
  * written within ten seconds more. Answers from where the log was followed.
  */
-async function keep(store: Store, life: string, ...blocks: string[]): Promise<(LogPlace | undefined)[]> {
-  const asked: (LogPlace | undefined)[] = [];
+async function keep(store: Store, life: string, ...blocks: string[]): Promise<(LogPosition | undefined)[]> {
+  const asked: (LogPosition | undefined)[] = [];
   const ended = new AbortController();
-  const log: WrittenLog = {
+  const log: LogArchiving = {
     async *follow(_host, last) {
       asked.push(last);
       for (let block = blocks.shift(); block; block = blocks.shift()) {
@@ -51,7 +51,7 @@ async function keep(store: Store, life: string, ...blocks: string[]): Promise<(L
   };
   const job = { ...place, engine: 'shop', cluster, host: 'orders-primary', life };
   const access = () => ({ signal: ended.signal });
-  const keeping = keepLog({ job, log, store, cipher, access, signal: ended.signal, told: {} });
+  const keeping = archiveLog({ job, log, store, cipher, access, signal: ended.signal, told: {} });
   await assert.rejects(keeping, { name: 'AbortError' });
   return asked;
 }

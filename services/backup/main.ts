@@ -1,10 +1,12 @@
 import { writeFileSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
 import type { z } from 'zod';
-import { copyingOf } from '../../libs/engines/backups.ts';
+import { backupDriverOf } from '../../libs/engines/backups.ts';
 import { messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
 import {
+  type BackupJob,
   type BackupSource,
+  backupJob,
   type dataRead,
   type Failed,
   type FetchJob,
@@ -19,24 +21,22 @@ import {
   logJob,
   type Progress,
   readJob,
-  type TakeJob,
-  takeJob,
   type verified,
   verifyJob,
 } from '../../libs/members/backup/job.ts';
 import type { CertificateFiles } from '../../libs/members/tls/certificates.ts';
-import type { Access } from '../../libs/reconciler/backup.ts';
+import type { BackupAccess } from '../../libs/reconciler/backup.ts';
 import { runProcess } from '../../libs/service/process.ts';
 import { version } from '../../libs/service/version.ts';
 import { openStore } from '../../libs/store/open.ts';
 import type { Store } from '../../libs/store/store.ts';
+import { archiveLog, reportedProgress } from './archive-log.ts';
 import { fetchBackup } from './fetch.ts';
 import { fill } from './fill.ts';
-import { keepLog, saidOf } from './keep-log.ts';
-import { sayNeeded } from './needed.ts';
+import { markNeeded } from './needed.ts';
 import { readManifest, verifyBackup } from './read.ts';
 import { readData } from './read-data.ts';
-import { checkRoom, fetchLog, findLog, verifyLog } from './read-log.ts';
+import { checkDiskSpace, fetchLog, findLog, verifyLog } from './read-log.ts';
 import { entriesIn } from './secrets.ts';
 import { databasesOf, take } from './take.ts';
 
@@ -50,14 +50,14 @@ import { databasesOf, take } from './take.ts';
  * The job is in the environment, Secrets are mounted, and the result is the termination message.
  */
 
-const lastWordsFile = '/dev/termination-log';
+const terminationLog = '/dev/termination-log';
 
 const [, , command, address = ''] = process.argv;
 
 async function run(signal: AbortSignal): Promise<void> {
   try {
     const words = await work(signal);
-    if (words) writeFileSync(lastWordsFile, JSON.stringify(words));
+    if (words) writeFileSync(terminationLog, JSON.stringify(words));
   } catch (error) {
     const known = error instanceof QuorateError ? error : undefined;
     const failed: Failed = {
@@ -67,7 +67,7 @@ async function run(signal: AbortSignal): Promise<void> {
     };
     // A reconcile parses the result of a job pod. That of an init container is for users.
     const isAsked = command !== 'fetch' && command !== 'settle';
-    writeFileSync(lastWordsFile, isAsked ? JSON.stringify(failed) : failed.message);
+    writeFileSync(terminationLog, isAsked ? JSON.stringify(failed) : failed.message);
     // An interrupted job must not look successful.
     if (signal.aborted) process.exit(1);
     throw error;
@@ -75,22 +75,22 @@ async function run(signal: AbortSignal): Promise<void> {
 }
 
 async function work(signal: AbortSignal): Promise<object | undefined> {
-  if (command === 'take') return takeFrom(jobAs<TakeJob>(takeJob), signal);
+  if (command === 'take') return takeFrom(jobAs<BackupJob>(backupJob), signal);
   if (command === 'log') return logOf(jobAs<LogJob>(logJob), signal);
   if (command === 'verify' || command === 'reach') {
     const job = jobAs(verifyJob);
-    const file = job.fileOf && (await copyingOf(job.fileOf)).file;
+    const file = job.fileOf && (await backupDriverOf(job.fileOf)).file;
     const place = await placeOf(job);
-    await sayNeeded(job, place.store, new Date(), signal);
+    await markNeeded(job, place.store, new Date(), signal);
     const reading = { ...place, job, ...(file && { file }), signal };
     if (job.at) await (command === 'reach' ? findLog : verifyLog)(reading, job.at);
-    else if (!job.fileOf) checkRoom(job, await readManifest(place.store, job.folder, signal), []);
+    else if (!job.fileOf) checkDiskSpace(job, await readManifest(place.store, job.folder, signal), []);
     if (command === 'verify') await verifyBackup(reading);
     return { isWhole: true } satisfies z.infer<typeof verified>;
   }
   if (command === 'load') {
     const job = jobAs(loadJob);
-    const [copying, place] = await Promise.all([copyingOf(job.into.engine), placeOf(job)]);
+    const [copying, place] = await Promise.all([backupDriverOf(job.into.engine), placeOf(job)]);
     const { load } = databasesOf(copying, job.into.engine);
     await verifyBackup({ ...place, job, file: copying.file, signal });
     if (Date.now() > job.notAfterMs)
@@ -101,26 +101,26 @@ async function work(signal: AbortSignal): Promise<object | undefined> {
   if (command === 'fill') {
     const job = jobAs(fillJob);
     const place = await placeOf(job);
-    await sayNeeded(job, place.store, new Date(), signal);
+    await markNeeded(job, place.store, new Date(), signal);
     const told: Partial<FillProgress> = {};
-    tell((_request, reply) => reply.end(JSON.stringify(told)));
+    serveProgress((_request, reply) => reply.end(JSON.stringify(told)));
     const progress = (said: FillProgress) => Object.assign(told, said);
-    await fill({ ...place, job, signal, progress }, await copyingOf(job.engine), accessFor(job, signal));
+    await fill({ ...place, job, signal, progress }, await backupDriverOf(job.engine), accessFor(job, signal));
     return { isWhole: true } satisfies z.infer<typeof verified>;
   }
   if (command === 'read') {
     const job = jobAs(readJob);
-    const counts = await readData(job, await copyingOf(job.engine), accessFor(job, signal));
+    const counts = await readData(job, await backupDriverOf(job.engine), accessFor(job, signal));
     return { counts } satisfies z.infer<typeof dataRead>;
   }
   const job = jobAs<FetchJob>(fetchJob);
-  const { settle, hasBegun, beginAgain, file, log, isEachAlone } = await copyingOf(job.engine);
+  const { settle, hasBegun, beginAgain, file, log, isEachAlone } = await backupDriverOf(job.engine);
   // A member with another uid accesses the files through `fsGroup`.
   process.umask(0o002);
   if (command === 'settle') await settle?.(job.dataFolder);
   else if (!hasBegun?.(job.dataFolder)) {
     const place = await placeOf(job);
-    await sayNeeded(job, place.store, new Date(), signal);
+    await markNeeded(job, place.store, new Date(), signal);
     await beginAgain?.(job.dataFolder);
     await fetchBackup({ ...place, job, file, isEachAlone, signal });
     if (job.at) await fetchLog({ ...place, job, log, signal }, job.at);
@@ -128,15 +128,15 @@ async function work(signal: AbortSignal): Promise<object | undefined> {
   return undefined;
 }
 
-async function takeFrom(job: TakeJob, ended: AbortSignal) {
+async function takeFrom(job: BackupJob, ended: AbortSignal) {
   const limit = job.timeoutSeconds && AbortSignal.timeout(job.timeoutSeconds * 1000);
   const signal = limit ? AbortSignal.any([ended, limit]) : ended;
   const told: Progress = { doneBytes: 0 };
-  tell((_request, reply) => reply.end(JSON.stringify(told)));
+  serveProgress((_request, reply) => reply.end(JSON.stringify(told)));
   return take({
     ...(await placeOf(job)),
     job,
-    copying: await copyingOf(job.engine),
+    copying: await backupDriverOf(job.engine),
     now: () => new Date(),
     ...accessFor(job, signal),
     progress: (doneBytes, expectedBytes) => Object.assign(told, { doneBytes, expectedBytes }),
@@ -144,20 +144,27 @@ async function takeFrom(job: TakeJob, ended: AbortSignal) {
 }
 
 async function logOf(job: LogJob, signal: AbortSignal): Promise<undefined> {
-  const { log } = await copyingOf(job.engine);
+  const { log } = await backupDriverOf(job.engine);
   if (!log) throw new QuorateError('CONFIG_INVALID', `${job.engine} does not support continuous archiving`);
   const told: LogProgress = {};
   // Also serves the readiness probe, which fails if archiving is behind.
-  tell((_request, reply) => {
-    const said = saidOf(told, Date.now());
+  serveProgress((_request, reply) => {
+    const said = reportedProgress(told, Date.now());
     reply.statusCode = said.trouble === undefined && said.untilMs === undefined && said.sinceMs ? 200 : 503;
     reply.end(JSON.stringify(said));
   });
-  return keepLog({ ...(await placeOf(job)), job, log, access: () => accessFor(job, signal), signal, told });
+  return archiveLog({
+    ...(await placeOf(job)),
+    job,
+    log,
+    access: () => accessFor(job, signal),
+    signal,
+    told,
+  });
 }
 
 /** Serves the progress over HTTP. */
-function tell(answer: RequestListener): void {
+function serveProgress(answer: RequestListener): void {
   const server = createServer(answer);
   const [host, port] = [
     address.slice(0, address.lastIndexOf(':')),
@@ -168,7 +175,7 @@ function tell(answer: RequestListener): void {
   server.listen(Number(port), host);
 }
 
-function accessFor({ tls }: Pick<TakeJob, 'tls'>, signal: AbortSignal): Access {
+function accessFor({ tls }: Pick<BackupJob, 'tls'>, signal: AbortSignal): BackupAccess {
   const passwords = entriesIn(folders.password);
   return {
     // Backups use the members' password, if there is one.
@@ -178,7 +185,7 @@ function accessFor({ tls }: Pick<TakeJob, 'tls'>, signal: AbortSignal): Access {
   };
 }
 
-const tlsIn = (entries: Record<string, string>, files: CertificateFiles): Access['tls'] => {
+const tlsIn = (entries: Record<string, string>, files: CertificateFiles): BackupAccess['tls'] => {
   const [authority = '', certificate = '', key = ''] = [files.authority, files.certificate, files.key].map(
     (name) => entries[name],
   );

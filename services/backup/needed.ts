@@ -13,7 +13,7 @@ const beginning = 'restoring-';
 /** How long a marker lasts. A pod may stay Pending over a weekend. */
 const neededMs = 3 * 24 * 3_600_000;
 
-export async function sayNeeded(
+export async function markNeeded(
   { folder, fileOf }: BackupSource,
   store: Store,
   now: Date,

@@ -1,10 +1,14 @@
 import { pipeline } from 'node:stream/promises';
 import type { ReadJob } from '../../libs/members/backup/job.ts';
-import type { Access, Copying, Counts } from '../../libs/reconciler/backup.ts';
+import type { BackupAccess, BackupDriver, Counts } from '../../libs/reconciler/backup.ts';
 import { nowhere } from './read.ts';
 
 /** Reads all data as a backup would, discards it, and returns the engine's counts. */
-export async function readData({ hosts }: ReadJob, copying: Copying, access: Access): Promise<Counts> {
+export async function readData(
+  { hosts }: ReadJob,
+  copying: BackupDriver,
+  access: BackupAccess,
+): Promise<Counts> {
   const copy = await copying.copy(hosts, access);
   for (const { open } of copy.parts) await pipeline(open(), nowhere(), { signal: access.signal });
   // Counting is optional.

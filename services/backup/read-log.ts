@@ -4,40 +4,40 @@ import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isError, QuorateError } from '../../libs/errors/catalogue.ts';
 import {
-  type LogPiece,
+  type ArchiveSegment,
   logFolder,
-  pieceName,
-  piecesIn,
-  piecesUntil,
+  segmentName,
+  segmentsIn,
+  segmentsUntil,
 } from '../../libs/members/backup/archive-segments.ts';
 import type { FetchJob, VerifyJob } from '../../libs/members/backup/job.ts';
 import type { Manifest } from '../../libs/members/backup/manifest.ts';
 import { sizeText } from '../../libs/members/backup/size.ts';
-import type { WrittenLog } from '../../libs/reconciler/backup.ts';
+import type { LogArchiving } from '../../libs/reconciler/backup.ts';
 import { fetchedFolder } from './fetch.ts';
 import { checkPart, type Reading, readManifest, readPart } from './read.ts';
 
 /** Finds, verifies and downloads the archive segments for PITR. */
 
 /** How long to wait for the archive to reach a recent target time. */
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 
 /** Most segments are small, so they are read concurrently. */
-const mostAtOnce = 16;
+const maxAtOnce = 16;
 
-const isRecent = (ms: number): boolean => Math.abs(Date.now() - ms) < patienceMs;
+const isRecent = (ms: number): boolean => Math.abs(Date.now() - ms) < timeoutMs;
 
 /**
  * Rejects with LOG_MISSING if the archive does not cover the target time, and with VOLUME_TOO_SMALL if the restore
  * would not fit.
  */
-export async function findLog({ job, store, signal }: Reading, at: string): Promise<LogPiece[]> {
+export async function findLog({ job, store, signal }: Reading, at: string): Promise<ArchiveSegment[]> {
   const backup = await readManifest(store, job.folder, signal);
   for (const atMs = Date.parse(at); ; await sleep(1000, undefined, { signal })) {
     const names = await store.list(join(dirname(job.folder), logFolder), signal);
     try {
-      const pieces = piecesUntil(atMs, backup, piecesIn(names.map(({ name }) => name)));
-      checkRoom(job, backup, pieces);
+      const pieces = segmentsUntil(atMs, backup, segmentsIn(names.map(({ name }) => name)));
+      checkDiskSpace(job, backup, pieces);
       return pieces;
     } catch (error) {
       if (!isError(error, 'LOG_MISSING') || !isRecent(atMs)) throw error;
@@ -46,7 +46,11 @@ export async function findLog({ job, store, signal }: Reading, at: string): Prom
 }
 
 /** The volume must hold both the backup and the data directory built from it. */
-export function checkRoom({ roomBytes }: VerifyJob, { parts }: Manifest, pieces: LogPiece[]): void {
+export function checkDiskSpace(
+  { roomBytes }: VerifyJob,
+  { parts }: Manifest,
+  pieces: ArchiveSegment[],
+): void {
   const sum = (some: { sizeBytes: number }[]) => some.reduce((bytes, { sizeBytes }) => bytes + sizeBytes, 0);
   const [backup, log] = [sum(parts), sum(pieces)];
   if (roomBytes === undefined || 2 * backup + log <= roomBytes) return;
@@ -54,14 +58,17 @@ export function checkRoom({ roomBytes }: VerifyJob, { parts }: Manifest, pieces:
   throw new QuorateError('VOLUME_TOO_SMALL', `${sizeText(roomBytes)} are less than ${needed}`);
 }
 
-async function inTurn(pieces: LogPiece[], read: (piece: LogPiece) => Promise<void>): Promise<void> {
-  for (let index = 0; index < pieces.length; index += mostAtOnce)
-    await Promise.all(pieces.slice(index, index + mostAtOnce).map(read));
+async function inTurn(
+  pieces: ArchiveSegment[],
+  read: (piece: ArchiveSegment) => Promise<void>,
+): Promise<void> {
+  for (let index = 0; index < pieces.length; index += maxAtOnce)
+    await Promise.all(pieces.slice(index, index + maxAtOnce).map(read));
 }
 
-const partOf = (reading: Reading, piece: LogPiece) => ({
+const partOf = (reading: Reading, piece: ArchiveSegment) => ({
   ...reading,
-  name: pieceName(piece),
+  name: segmentName(piece),
   check: checkPart({ ...piece, name: piece.file }),
 });
 
@@ -71,7 +78,7 @@ export async function verifyLog(reading: Reading, at: string): Promise<void> {
 
 /** Downloads once into the folder `log`, and writes the target time to the file `until`. */
 export async function fetchLog(
-  reading: Reading & { job: FetchJob; log?: WrittenLog | undefined },
+  reading: Reading & { job: FetchJob; log?: LogArchiving | undefined },
   at: string,
 ): Promise<void> {
   const folder = join(reading.job.dataFolder, fetchedFolder);

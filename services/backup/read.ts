@@ -7,7 +7,7 @@ import { refuseNewer } from '../../libs/compat/format.ts';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
 import type { BackupSource, VerifyJob } from '../../libs/members/backup/job.ts';
 import { type Manifest, manifest, manifestName } from '../../libs/members/backup/manifest.ts';
-import type { Copying, WholeCheck } from '../../libs/reconciler/backup.ts';
+import type { BackupDriver, IntegrityCheck } from '../../libs/reconciler/backup.ts';
 import type { Store } from '../../libs/store/store.ts';
 
 export interface Cipher {
@@ -42,7 +42,7 @@ export const objectOf = (
 ): string => (fileOf ? folder : `${folder}/${part}`);
 
 /** Checks a file against the manifest's checksum. */
-export function checkPart({ sha256 }: Manifest['parts'][number]): WholeCheck {
+export function checkPart({ sha256 }: Manifest['parts'][number]): IntegrityCheck {
   const hash = createHash('sha256');
   return { update: (block) => void hash.update(block), isWhole: () => hash.digest('hex') === sha256 };
 }
@@ -52,7 +52,7 @@ export async function readPart(options: {
   store: Store;
   cipher: Cipher | undefined;
   name: string;
-  check: WholeCheck;
+  check: IntegrityCheck;
   signal: AbortSignal;
   target?: Writable;
 }): Promise<void> {
@@ -74,7 +74,7 @@ export async function readPart(options: {
 export interface Reading {
   job: VerifyJob;
   /** The integrity check of a single-file backup. */
-  file?: Copying['file'];
+  file?: BackupDriver['file'];
   store: Store;
   cipher: Cipher | undefined;
   signal: AbortSignal;

@@ -6,12 +6,12 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { after, test } from 'node:test';
 import { isError, QuorateError } from '../../libs/errors/catalogue.ts';
-import type { TakeJob } from '../../libs/members/backup/job.ts';
-import type { Copying, Counts } from '../../libs/reconciler/backup.ts';
+import type { BackupJob } from '../../libs/members/backup/job.ts';
+import type { BackupDriver, Counts } from '../../libs/reconciler/backup.ts';
 import { folderStore } from '../../libs/store/folder.ts';
 import type { Store } from '../../libs/store/store.ts';
 import { fetchBackup } from './fetch.ts';
-import { sayNeeded } from './needed.ts';
+import { markNeeded } from './needed.ts';
 import { readManifest } from './read.ts';
 import { take } from './take.ts';
 
@@ -19,7 +19,7 @@ const folder = await mkdtemp(join(tmpdir(), 'quorate-backup-'));
 after(() => rm(folder, { recursive: true, force: true }));
 
 const { signal } = new AbortController();
-const copyOf = (open: () => Readable): Copying => ({
+const copyOf = (open: () => Readable): BackupDriver => ({
   smallest: {},
   copy: async () => ({ version: '1.0.0', from: 'orders-1', parts: [{ name: 'data', open }] }),
   settle: async () => undefined,
@@ -32,14 +32,14 @@ const cluster = { kind: 'Shop', namespace: 'ns', name: 'orders', uid: 'c' };
 function at(
   time: string,
   home: string,
-  more: Partial<TakeJob> = {},
+  more: Partial<BackupJob> = {},
   copying = blocks,
   store = folderStore(join(folder, home)),
 ) {
   const place = { to: { claim: { name: 'backups' } }, isEncrypted: false };
   const named = `${time.slice(0, 19).replaceAll(/[-:]/g, '')}-1`;
   const about = more.cluster ?? cluster;
-  const job: TakeJob = {
+  const job: BackupJob = {
     ...place,
     engine: 'shop',
     cluster: about,
@@ -73,7 +73,7 @@ test('a backup round-trips', async () => {
 });
 
 test('a backup records its counts, and succeeds without them', async () => {
-  const counting = (counts: () => Promise<Counts>): Copying => ({
+  const counting = (counts: () => Promise<Counts>): BackupDriver => ({
     ...blocks,
     copy: async (...asked) => ({ ...(await blocks.copy(...asked)), counts }),
   });
@@ -174,7 +174,7 @@ test('retention spares a newer backup, and one that is being restored', async ()
   await older.taken;
   assert.equal((await leftIn('both')).length, 2);
   await at('2026-12-12T04:00:00Z', 'both', { keep: 1, spared: [older.job.folder] }).taken;
-  await sayNeeded(older.job, older.store, new Date('2026-12-12T04:00:00Z'), signal);
+  await markNeeded(older.job, older.store, new Date('2026-12-12T04:00:00Z'), signal);
   await at('2026-12-13T03:00:00Z', 'both', { keep: 1 }).taken;
   assert.deepEqual(await leftIn('both'), ['20261211T030000-1', '20261213T030000-1']);
   await at('2026-12-16T03:00:00Z', 'both', { keep: 1 }).taken;
@@ -190,7 +190,7 @@ test('an extra backup does not count towards `keep`, and expires with its neighb
 });
 
 test('the archive is pruned with the oldest backup that needs it', async () => {
-  const writing = (logFile: string): Copying => ({
+  const writing = (logFile: string): BackupDriver => ({
     ...blocks,
     copy: async (...asked) => ({ ...(await blocks.copy(...asked)), logFile }),
   });
@@ -209,7 +209,7 @@ test('the archive is pruned with the oldest backup that needs it', async () => {
 });
 
 test('a permanent backup retains its archive during a restore', async () => {
-  const writing = (logFile: string): Copying => ({
+  const writing = (logFile: string): BackupDriver => ({
     ...blocks,
     copy: async (...asked) => ({ ...(await blocks.copy(...asked)), logFile }),
   });
@@ -220,7 +220,7 @@ test('a permanent backup retains its archive during a restore', async () => {
     for (const name of [piece, next])
       await store.write(name, Readable.from(['x'], { objectMode: false }), signal);
     await taken;
-    if (restoring) await sayNeeded(job, store, new Date('2026-12-10T04:00:00Z'), signal);
+    if (restoring) await markNeeded(job, store, new Date('2026-12-10T04:00:00Z'), signal);
     await at('2026-12-11T03:00:00Z', home, { keep: 1, spared }, writing('b')).taken;
     return (await store.list('shop/ns/orders/c/log', signal)).length;
   };
@@ -245,7 +245,7 @@ test('retention by age', async () => {
 
 test('single-file backups are named as by the CoreOS etcd-operator, and retention matches the exact name', async () => {
   const revisions = ['3', '9', '10', '11'];
-  const copying: Copying = {
+  const copying: BackupDriver = {
     ...blocks,
     copy: async (...asked) => ({ ...(await blocks.copy(...asked)), revision: revisions.shift() ?? '' }),
   };

@@ -2,18 +2,24 @@ import { createHash } from 'node:crypto';
 import { type Duplex, PassThrough, type Readable, Transform } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { isError, messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
-import type { TakeJob, Taken } from '../../libs/members/backup/job.ts';
+import type { BackupJob, Taken } from '../../libs/members/backup/job.ts';
 import { type Manifest, manifestName } from '../../libs/members/backup/manifest.ts';
-import type { Access, Copy, Copying, CopyPart, Counts } from '../../libs/reconciler/backup.ts';
+import type {
+  BackupAccess,
+  BackupDriver,
+  BackupFile,
+  Counts,
+  OpenBackup,
+} from '../../libs/reconciler/backup.ts';
 import type { Store } from '../../libs/store/store.ts';
 import { abortAbandoned } from './abandoned.ts';
 import { datedName, deleteOldFiles } from './dated.ts';
 import { deleteOld } from './delete-old.ts';
 import { type Cipher, checkPart, objectOf, readPart } from './read.ts';
 
-export interface Taking extends Access {
-  job: TakeJob;
-  copying: Copying;
+export interface Taking extends BackupAccess {
+  job: BackupJob;
+  copying: BackupDriver;
   store: Store;
   cipher: Cipher | undefined;
   now(): Date;
@@ -21,12 +27,15 @@ export interface Taking extends Access {
 }
 
 /** Throws CONFIG_INVALID if the engine cannot back up single databases. */
-export function databasesOf({ databases }: Copying, engine: string): NonNullable<Copying['databases']> {
+export function databasesOf(
+  { databases }: BackupDriver,
+  engine: string,
+): NonNullable<BackupDriver['databases']> {
   if (databases) return databases;
   throw new QuorateError('CONFIG_INVALID', `${engine} can back up only a whole cluster`);
 }
 
-function copyFor({ job, copying, password, tls, signal }: Taking): Promise<Copy> {
+function copyFor({ job, copying, password, tls, signal }: Taking): Promise<OpenBackup> {
   const access = { password, tls, signal };
   if (job.databases) return databasesOf(copying, job.engine).copy(job.hosts, job.databases, access);
   if (!job.isAlone) return copying.copy(job.hosts, access);
@@ -110,7 +119,7 @@ export async function take(taking: Taking): Promise<Taken> {
 }
 
 /** Counting is optional. */
-async function countsOf(copy: Copy): Promise<Counts | undefined> {
+async function countsOf(copy: OpenBackup): Promise<Counts | undefined> {
   try {
     return await copy.counts?.();
   } catch (error) {
@@ -129,7 +138,7 @@ async function discard(names: string[], store: Store): Promise<void> {
 
 /** Uploads one file atomically. */
 async function keep(
-  { name, open, mayBeEmpty }: CopyPart,
+  { name, open, mayBeEmpty }: BackupFile,
   { job, store, cipher, signal }: Taking,
   progress: (bytes: number) => void,
 ): Promise<Manifest['parts'][number]> {

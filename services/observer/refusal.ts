@@ -5,7 +5,7 @@ import { resourceTypes } from '../../libs/kube/object.ts';
 import type { Refusal } from '../../libs/kube/registered/registration.ts';
 
 /** Reports an invalid registration as an Event on its Secret, once per reason. */
-export async function tellRefusal(kube: Kube, { secret, error }: Refusal, now: Date): Promise<void> {
+export async function reportRefusal(kube: Kube, { secret, error }: Refusal, now: Date): Promise<void> {
   const { name, namespace, uid, resourceVersion } = secret.metadata;
   const message = `${messageOf(error)}. ${error.help}`;
   const hash = createHash('sha256').update(`${uid} ${resourceVersion} ${message}`).digest('hex').slice(0, 16);

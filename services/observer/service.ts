@@ -7,13 +7,13 @@ import { attributesOf } from '../../libs/reconciler/attributes.ts';
 import type { Engine } from '../../libs/reconciler/contract.ts';
 import { type Decision, readDecision } from '../../libs/reconciler/decision.ts';
 import { natsAccess } from '../../libs/service/access.ts';
-import { tellKubes } from '../../libs/service/metrics.ts';
+import { reportKubes } from '../../libs/service/metrics.ts';
 import type { Service } from '../../libs/service/run.ts';
 import { formatTraceparent } from '../../libs/service/traceparent.ts';
 import { type Tracing, traced } from '../../libs/service/tracing.ts';
 import { countingKubes } from './metrics.ts';
 import { writeDecision } from './observe.ts';
-import { tellRefusal } from './refusal.ts';
+import { reportRefusal } from './refusal.ts';
 import type { observerSettings } from './settings.ts';
 
 /**
@@ -23,7 +23,7 @@ import type { observerSettings } from './settings.ts';
 export function observerService(engines: Engine[]): Service<typeof observerSettings> {
   return async ({ config, log, signal, health, metrics, tracing }) => {
     const kubes = kubesOf(config);
-    tellKubes(metrics, kubes.present);
+    reportKubes(metrics, kubes.present);
     const name = `observer ${config.QUORATE_INSTANCE}`;
     const bus = await connectBus({ ...natsAccess(config), name, streams: retentionOf(config), log, signal });
     const counting = countingKubes(metrics, bus);
@@ -32,7 +32,7 @@ export function observerService(engines: Engine[]): Service<typeof observerSetti
       ...kubes,
       log,
       signal,
-      refused: (refusal) => tellRefusal(kubes.home, refusal, new Date()),
+      refused: (refusal) => reportRefusal(kubes.home, refusal, new Date()),
       serve: (kube, _log, kubeSignal) => {
         const counted = counting(kube);
         const consumed = { durable: `observer-${kube.id}`, kube: kube.id, signal: kubeSignal };

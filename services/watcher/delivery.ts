@@ -5,7 +5,7 @@ import { isError, messageOf, QuorateError } from '../../libs/errors/catalogue.ts
 import { backoffMs, wait } from '../../libs/service/backoff.ts';
 import { outlineOf } from './redact.ts';
 
-export interface Burial {
+export interface DeadLetter {
   reason: string;
   detail: string;
   subject: string;
@@ -19,7 +19,7 @@ export interface Burial {
 export interface Delivery {
   /** An oversized event is dead-lettered, and replaced by one with only the object's identity. */
   publish(subject: string, event: EventEnvelope, signal: AbortSignal): Promise<void>;
-  bury(burial: Burial, signal: AbortSignal): Promise<void>;
+  bury(burial: DeadLetter, signal: AbortSignal): Promise<void>;
   lastEvents(signal: AbortSignal): Promise<Map<string, EventEnvelope>>;
   /** How many events are no longer in the stream. */
   removedCount(signal: AbortSignal): Promise<number>;
@@ -30,7 +30,7 @@ const retry = { baseMs: 100, capMs: 5000 };
 export function createDelivery(bus: Bus, kube: string): Delivery {
   let reading: Promise<Map<string, EventEnvelope>> | undefined;
 
-  const bury = (burial: Burial, signal: AbortSignal) => answered(() => bus.bury(burial), signal);
+  const bury = (burial: DeadLetter, signal: AbortSignal) => answered(() => bus.bury(burial), signal);
 
   return {
     bury,

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../libs/kube/object.ts';
-import { withCleanLastWords } from '../../libs/reconciler/quoted-secrets.ts';
+import { withRedactedMessages } from '../../libs/reconciler/quoted-secrets.ts';
 import { redact as redactSecrets } from '../../libs/reconciler/secrets.ts';
 import { isTooDeep } from '../../libs/reconciler/spec-limits.ts';
 
@@ -7,7 +7,7 @@ import { isTooDeep } from '../../libs/reconciler/spec-limits.ts';
 export function redact(object: KubeObject, digestKey: string): KubeObject {
   if (isTooDeep(object)) return outlineOf(object);
   const { managedFields: _managedFields, ...metadata } = object.metadata;
-  return redactSecrets(withCleanLastWords({ ...object, metadata }), digestKey);
+  return redactSecrets(withRedactedMessages({ ...object, metadata }), digestKey);
 }
 
 /** Only the object's identity and version, which is enough to trigger a reconcile. */

@@ -4,7 +4,7 @@ import { serveKubes } from '../../libs/kube/registered/serve.ts';
 import { kubesOf } from '../../libs/kube/registered/settings.ts';
 import { natsAccess } from '../../libs/service/access.ts';
 import { digestKeyOf } from '../../libs/service/digest-key.ts';
-import { tellKubes } from '../../libs/service/metrics.ts';
+import { reportKubes } from '../../libs/service/metrics.ts';
 import type { Service } from '../../libs/service/run.ts';
 import { backupMetrics } from './backup-metrics.ts';
 import { changeLag, observedBus } from './metrics.ts';
@@ -15,7 +15,7 @@ import { runWatcher, type WatchedEngine } from './watcher.ts';
 export function watcherService(engines: WatchedEngine[]): Service<typeof watcherSettings> {
   return async ({ config, log, signal, health, metrics, tracing }) => {
     const kubes = kubesOf(config);
-    tellKubes(metrics, kubes.present);
+    reportKubes(metrics, kubes.present);
     const name = `watcher ${config.QUORATE_INSTANCE}`;
     const connected = await connectBus({
       ...natsAccess(config),

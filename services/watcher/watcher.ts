@@ -45,7 +45,7 @@ export interface WatcherOptions {
  * A comparison takes a second at 10,000 clusters, so most are skipped while the stream reports no removals. Some still
  * run, because messages lost in a server crash are not reported.
  */
-const mostSkipped = 9;
+const maxSkipped = 9;
 
 /**
  * Publishes every change of the custom resources and their objects until the signal is aborted. It is stateless: each
@@ -101,7 +101,7 @@ export async function runWatcher(options: WatcherOptions): Promise<void> {
       await wait(nextTickMs(compareMs), signal);
       if (signal.aborted || !bus.connected()) continue;
       const removed = await delivery.removedCount(signal);
-      if (removed === removedBefore && skipped++ < mostSkipped) continue;
+      if (removed === removedBefore && skipped++ < maxSkipped) continue;
       removedBefore = removed;
       skipped = 0;
       const before = followers.map((follower) => new Map(follower.published));

@@ -1,6 +1,6 @@
 import { isError, messageOf } from '../../libs/errors/catalogue.ts';
 import type { Lease, LeaseState } from '../../libs/kube/lease.ts';
-import { holdLock, type Lock, type Renewal } from '../../libs/queue/lock.ts';
+import { holdLock, type Lock, type RenewResult } from '../../libs/queue/lock.ts';
 import { wait } from '../../libs/service/backoff.ts';
 import type { Log } from '../../libs/service/log.ts';
 
@@ -86,7 +86,7 @@ function termOf(
   isNew: boolean,
 ): Term {
   const wanted = new AbortController();
-  async function writeIfHeld(next: string, attempts = 4): Promise<Renewal> {
+  async function writeIfHeld(next: string, attempts = 4): Promise<RenewResult> {
     try {
       const state = await lease.read();
       if (state && state.holder !== holder) return 'lost';

@@ -7,7 +7,7 @@ import { until } from '../../test/support/wait.ts';
 import { type Outbox, openOutbox } from './outbox.ts';
 
 const key = { engine: 'etcd', namespace: 'default', name: 'a' };
-const pass = (id: string, seen: number, name = 'a'): Decision =>
+const reconcile = (id: string, seen: number, name = 'a'): Decision =>
   readDecision({
     format: 1,
     id,
@@ -61,7 +61,12 @@ test('records are buffered in order while NATS is down', async () => {
   const nats = bus();
   const outbox = openOutbox(nats, async () => {}, createTestLog());
   nats.state.isThere = false;
-  for (const decision of [pass('one', 1), pass('the same', 1), pass('two', 2), pass('three', 1)])
+  for (const decision of [
+    reconcile('one', 1),
+    reconcile('the same', 1),
+    reconcile('two', 2),
+    reconcile('three', 1),
+  ])
     send(outbox, decision);
   nats.state.isThere = true;
   await until('all is stored', () => nats.stored.length === 3);
@@ -79,13 +84,13 @@ test('a record that is too large is stored without spec and facts, and refused o
   const outbox = openOutbox({ ...bus(), publishDecision }, async () => {}, createTestLog());
   const long = 'x'.repeat(1000);
   const plan = { reason: 'Well', message: 'all serve', steps: [], status: { conditions: [] } };
-  assert.equal(await outbox.send(key, { ...pass('long facts', 1), facts: { long }, plan }, held), true);
+  assert.equal(await outbox.send(key, { ...reconcile('long facts', 1), facts: { long }, plan }, held), true);
   assert.equal(
-    await outbox.send(key, { ...pass('long plan', 2), plan: { ...plan, message: long } }, held),
+    await outbox.send(key, { ...reconcile('long plan', 2), plan: { ...plan, message: long } }, held),
     true,
   );
   assert.deepEqual(stored, [
-    { ...pass('long facts', 1), sequence: 1, spec: null, facts: null, cut: true, plan },
+    { ...reconcile('long facts', 1), sequence: 1, spec: null, facts: null, cut: true, plan },
   ]);
   await outbox.close();
 });
@@ -93,10 +98,10 @@ test('a record that is too large is stored without spec and facts, and refused o
 test('after the streams were lost, a repeated reconcile is recorded again', async () => {
   const nats = bus();
   const outbox = openOutbox(nats, async () => {}, createTestLog());
-  send(outbox, pass('one', 1));
-  send(outbox, pass('two', 1));
+  send(outbox, reconcile('one', 1));
+  send(outbox, reconcile('two', 1));
   nats.restore();
-  send(outbox, pass('three', 1));
+  send(outbox, reconcile('three', 1));
   await until('all is stored', () => nats.stored.length === 2);
   assert.deepEqual(nats.stored, ['one', 'three']);
   await outbox.close();
@@ -112,9 +117,9 @@ test('clusters are sent concurrently, with one record in flight each', async () 
     return 'stored' as const;
   };
   const outbox = openOutbox({ ...nats, publishDecision }, async () => {}, createTestLog());
-  send(outbox, pass('a one', 1));
-  send(outbox, pass('a two', 2));
-  send(outbox, pass('b one', 1, 'b'), 'b');
+  send(outbox, reconcile('a one', 1));
+  send(outbox, reconcile('a two', 2));
+  send(outbox, reconcile('b one', 1, 'b'), 'b');
   await until('records are on their way', () => sent.length > 0);
   assert.deepEqual(sent, ['a one', 'b one']);
   answer();
@@ -129,19 +134,19 @@ test('a reconcile learns whether its record was stored in time, and a late recor
   const woken = new Map<string, string[]>();
   const wake = async (each: string) => void woken.set(each, [...nats.stored]);
   const outbox = openOutbox(nats, wake, createTestLog());
-  assert.equal(await outbox.send(key, pass('one', 1), held), true);
+  assert.equal(await outbox.send(key, reconcile('one', 1), held), true);
   nats.state.isThere = false;
-  assert.equal(await outbox.send(key, pass('two', 2), held), false);
+  assert.equal(await outbox.send(key, reconcile('two', 2), held), false);
   // While it waits, the same found again is no better known; nor what is found of other clusters.
-  assert.equal(await outbox.send(key, pass('three', 2), held), false);
-  assert.equal(await outbox.send({ ...key, name: 'b' }, pass('b one', 1, 'b'), held), false);
+  assert.equal(await outbox.send(key, reconcile('three', 2), held), false);
+  assert.equal(await outbox.send({ ...key, name: 'b' }, reconcile('b one', 1, 'b'), held), false);
   assert.equal(woken.size, 0);
   nats.state.isThere = true;
   await until('both clusters are woken', () => woken.size === 2);
   assert.ok(woken.get('etcd/default/a')?.includes('two'));
   assert.ok(woken.get('etcd/default/b')?.includes('b one'));
   assert.ok(!nats.stored.includes('three'));
-  assert.equal(await outbox.send(key, pass('four', 2), held), true);
+  assert.equal(await outbox.send(key, reconcile('four', 2), held), true);
   await outbox.close();
 });
 
@@ -156,11 +161,11 @@ test('a record is late if NATS is slow, or the lock is lost', async (t) => {
   const wake = async (each: string) => void woken.push(each);
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const outbox = openOutbox({ ...nats, publishDecision }, wake, createTestLog());
-  const silent = outbox.send(key, pass('one', 1), held);
+  const silent = outbox.send(key, reconcile('one', 1), held);
   t.mock.timers.tick(5000);
   assert.equal(await silent, false);
   const stop = new AbortController();
-  const lost = outbox.send({ ...key, name: 'b' }, pass('b one', 1, 'b'), stop.signal);
+  const lost = outbox.send({ ...key, name: 'b' }, reconcile('b one', 1, 'b'), stop.signal);
   stop.abort();
   assert.equal(await lost, false);
   assert.deepEqual(woken, []);
@@ -181,8 +186,8 @@ test('a rejected record does not block the others', async () => {
   const woken: string[] = [];
   const wake = async (each: string) => void woken.push(each);
   const outbox = openOutbox({ ...nats, publishDecision }, wake, createTestLog());
-  assert.equal(await outbox.send(key, pass('stuck', 1), held), false);
-  const next = (seen: number) => outbox.send({ ...key, name: 'b' }, pass(`b ${seen}`, seen, 'b'), held);
+  assert.equal(await outbox.send(key, reconcile('stuck', 1), held), false);
+  const next = (seen: number) => outbox.send({ ...key, name: 'b' }, reconcile(`b ${seen}`, seen, 'b'), held);
   assert.equal(await next(1), false);
   await until('that one is stored', () => nats.stored.includes('b 1'));
   let seen = 2;
@@ -200,7 +205,7 @@ test('a full buffer drops the oldest records, and their clusters are reconciled 
   const outbox = openOutbox(nats, wake, log);
   nats.state.isThere = false;
   const names = Array.from({ length: 1100 }, (_, index) => `c${index}`);
-  await Promise.all(names.map((name) => outbox.send({ ...key, name }, pass(name, 1, name), held)));
+  await Promise.all(names.map((name) => outbox.send({ ...key, name }, reconcile(name, 1, name), held)));
   nats.state.isThere = true;
   await until('every cluster is woken', () => woken.length === names.length);
   assert.deepEqual(woken.sort(), names.map((name) => `etcd/default/${name}`).sort());

@@ -2,16 +2,16 @@ import { randomUUID } from 'node:crypto';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
 import { type ClusterKey, parseKey } from '../../libs/kube/key.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
-import type { LookHandler } from '../../libs/queue/looks.ts';
+import type { PollHandler } from '../../libs/queue/health-polls.ts';
 import type { TaskHandler } from '../../libs/queue/run.ts';
 import type { Engine } from '../../libs/reconciler/contract.ts';
 import type { Decision } from '../../libs/reconciler/decision.ts';
-import { runPass } from '../../libs/reconciler/reconcile.ts';
+import { runReconcile } from '../../libs/reconciler/reconcile.ts';
 import type { Scope } from '../../libs/reconciler/scope.ts';
 import type { Log } from '../../libs/service/log.ts';
 import type { Tracing } from '../../libs/service/tracing.ts';
-import type { Looks } from './look.ts';
-import { startPassSpan } from './spans.ts';
+import type { Polls } from './health-polls.ts';
+import { startReconcileSpan } from './spans.ts';
 
 /** The requeue delay after a late record. */
 const unrecordedMs = 10_000;
@@ -27,7 +27,7 @@ export function reconcile(options: {
   digestKey: string;
   tracing: Tracing;
   scope: Scope;
-  looks: Looks;
+  looks: Polls;
   log: Log;
 }): TaskHandler {
   const { kube, engines, record, worker, digestKey, tracing, scope, looks, log } = options;
@@ -43,9 +43,9 @@ export function reconcile(options: {
       return {};
     }
     const [parent, ...links] = task.wokenBy.flatMap(({ traceparent }) => traceparent ?? []).reverse();
-    const span = startPassSpan(tracing, { parent, links, startMs: Date.now() });
+    const span = startReconcileSpan(tracing, { parent, links, startMs: Date.now() });
     const { traceId, spanId, sampled } = span.context;
-    const decision = await runPass({
+    const decision = await runReconcile({
       engine,
       kube,
       key,
@@ -78,15 +78,15 @@ export function reconcile(options: {
 }
 
 /** The health poll. An unmanaged cluster falls through to its task, which is dropped. */
-export function lookAt({
+export function pollHandler({
   engines,
   scope,
   looks,
 }: {
   engines: Engine[];
   scope: Scope;
-  looks: Looks;
-}): LookHandler {
+  looks: Polls;
+}): PollHandler {
   return async (text, note, signal) => {
     const key = parseKey(text);
     const engine = engines.find(({ name }) => name === key?.engine);

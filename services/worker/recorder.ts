@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
-import { type Decision, failsLastingly, type StepRecord } from '../../libs/reconciler/decision.ts';
+import { type Decision, failsPersistently, type StepRecord } from '../../libs/reconciler/decision.ts';
 
 /** An idle cluster still gets a record this often, to show that it is managed. */
 const longestMs = 3_600_000;
 
 /** The size of the LRU cache, about 3 MB. An evicted cluster's next reconcile is recorded. */
-const mostRemembered = 10_000;
+const maxRemembered = 10_000;
 
 /** A cluster's last record from this worker. Losing it is harmless. */
 interface Last {
@@ -26,7 +26,7 @@ export interface Recorder {
   forget(key?: string): void;
 }
 
-export function createRecorder(most = mostRemembered): Recorder {
+export function createRecorder(most = maxRemembered): Recorder {
   /** Least recently used first. */
   const lasts = new Map<string, Last>();
   return {
@@ -59,7 +59,7 @@ const hasDone = ({ outcome }: StepRecord): boolean => outcome === 'done';
 /** Ignores times and durations. */
 function digestOf(decision: Decision): string {
   const { engine, resource, spec, facts, plan, approval, error, nothingNew } = decision;
-  const failure = error && [error, failsLastingly(decision)];
+  const failure = error && [error, failsPersistently(decision)];
   return createHash('sha256')
     .update(JSON.stringify([engine, resource, spec, facts, plan, approval, failure, nothingNew]))
     .digest('base64');

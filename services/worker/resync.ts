@@ -5,8 +5,8 @@ import { formatKey } from '../../libs/kube/key.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
 import { type KubeObject, labels, type ResourceType, resourceTypes } from '../../libs/kube/object.ts';
 import type { Labels } from '../../libs/kube/path.ts';
+import type { JobRun } from '../../libs/queue/periodic-job.ts';
 import type { Tasks } from '../../libs/queue/tasks.ts';
-import type { Turn } from '../../libs/queue/turn.ts';
 import type { Engine } from '../../libs/reconciler/contract.ts';
 import { nextTickMs, wait } from '../../libs/service/backoff.ts';
 import type { Log } from '../../libs/service/log.ts';
@@ -42,7 +42,7 @@ export async function resync(options: {
   }
   const listing = async (type: ResourceType, labels?: Labels) =>
     (await Promise.all((kube.namespaces ?? [undefined]).map((each) => listIn(each, type, labels)))).flat();
-  const wake = async (turn: Turn) => {
+  const wake = async (turn: JobRun) => {
     for (const { key, version } of await clustersOf(engines, listing)) {
       if (turn === 'first') await tasks.wake(key, { eventId: `resync/${version}` });
       else await tasks.ensure(key);

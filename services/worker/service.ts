@@ -10,21 +10,21 @@ import type { Engine } from '../../libs/reconciler/contract.ts';
 import { natsAccess, redisAccess } from '../../libs/service/access.ts';
 import { digestKeyOf } from '../../libs/service/digest-key.ts';
 import type { Log } from '../../libs/service/log.ts';
-import { tellKubes } from '../../libs/service/metrics.ts';
+import { reportKubes } from '../../libs/service/metrics.ts';
 import { createOutage, shareOutage } from '../../libs/service/outage.ts';
 import type { Service } from '../../libs/service/run.ts';
 import { dispatch } from './dispatch.ts';
 import type { Term } from './election.ts';
-import { createLooks } from './look.ts';
+import { createPolls } from './health-polls.ts';
 import { workerMetrics } from './metrics.ts';
 import { openOutbox } from './outbox.ts';
-import { lookAt, reconcile } from './reconcile.ts';
+import { pollHandler, reconcile } from './reconcile.ts';
 import { resync } from './resync.ts';
 import type { workerSettings } from './settings.ts';
 import { sampleUsage, usageMetrics } from './usage.ts';
 
 /** The grace period of a running reconcile. The whole shutdown fits in a pod's default 30 s. */
-const finishPassMs = 15_000;
+const finishReconcileMs = 15_000;
 
 /**
  * Turns events into tasks, and tasks into reconciles. Workers are stateless, so any number may run. Each Kubernetes
@@ -34,7 +34,7 @@ export function workerService(engines: Engine[], term?: Term): Service<typeof wo
   return async ({ config, log, signal, health, metrics, tracing }) => {
     const { QUORATE_INSTANCE: instance, QUORATE_LOCK_MS: lockMs, QUORATE_RESYNC_MS: periodMs } = config;
     const kubes = kubesOf(config);
-    tellKubes(metrics, kubes.present);
+    reportKubes(metrics, kubes.present);
     const bus = await connectBus({
       ...natsAccess(config),
       name: `worker ${instance}`,
@@ -67,8 +67,8 @@ export function workerService(engines: Engine[], term?: Term): Service<typeof wo
         annotatedOnly: config.QUORATE_CLUSTER_WIDE === 'annotated',
         channel: config.QUORATE_CHANNEL,
       };
-      const looks = createLooks({ periodMs, count: counts.look });
-      const look = lookAt({ engines, scope, looks });
+      const looks = createPolls({ periodMs, count: counts.look });
+      const look = pollHandler({ engines, scope, looks });
       const pass = reconcile({
         kube,
         engines,
@@ -93,7 +93,7 @@ export function workerService(engines: Engine[], term?: Term): Service<typeof wo
               health.work(`the health poll of ${kube.id}: ${key}`, () => look(key, ...given)),
             lockDurationMs: lockMs,
             stalledIntervalMs: Math.round(lockMs / 2),
-            closeTimeoutMs: finishPassMs,
+            closeTimeoutMs: finishReconcileMs,
           },
           (task, lock) =>
             health.work(`the reconcile of ${kube.id}: ${task.key}`, () =>

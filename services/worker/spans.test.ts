@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Decision } from '../../libs/reconciler/decision.ts';
-import { type PassSpan, passSpans } from './spans.ts';
+import { type ReconcileSpan, reconcileSpans } from './spans.ts';
 
 const startMs = Date.parse('2026-01-01T00:00:00.000Z');
 
@@ -27,7 +27,7 @@ const decision: Decision = {
   error: { code: 'KUBE_BUSY', message: 'a text', retryable: true },
 };
 
-const times = (spans: PassSpan[]): unknown[] =>
+const times = (spans: ReconcileSpan[]): unknown[] =>
   spans.map(({ name, startMs: from, endMs: to, error, parts }) => [
     name,
     from - startMs,
@@ -37,7 +37,7 @@ const times = (spans: PassSpan[]): unknown[] =>
   ]);
 
 test('the phases of a reconcile are consecutive, and its steps end with the last', () => {
-  assert.deepEqual(times(passSpans(decision, startMs + 101)), [
+  assert.deepEqual(times(reconcileSpans(decision, startMs + 101)), [
     ['observe', 0, 50],
     ['plan', 50, 55],
     [
@@ -55,9 +55,9 @@ test('a failed phase ends with the reconcile, and is the last', () => {
   const none = { observe: 0, plan: 0, act: 0 };
   const { plan: _, ...undecided } = { ...decision, steps: [] };
   const unread = { ...undecided, facts: null, durationMs: none };
-  assert.deepEqual(times(passSpans(unread, startMs + 70)), [['observe', 0, 70, 'KUBE_BUSY']]);
+  assert.deepEqual(times(reconcileSpans(unread, startMs + 70)), [['observe', 0, 70, 'KUBE_BUSY']]);
   const unplanned = { ...undecided, durationMs: { ...none, observe: 50 } };
-  assert.deepEqual(times(passSpans(unplanned, startMs + 70)), [
+  assert.deepEqual(times(reconcileSpans(unplanned, startMs + 70)), [
     ['observe', 0, 50],
     ['plan', 50, 70, 'KUBE_BUSY'],
   ]);

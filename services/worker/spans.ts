@@ -4,22 +4,27 @@ import { formatTraceparent, type TraceContext } from '../../libs/service/tracepa
 import type { SpanAttributes, SpanOptions, Tracing } from '../../libs/service/tracing.ts';
 
 /** Spans are derived from the finished record, so the reconciler knows nothing of tracing. */
-export interface PassSpan {
+export interface ReconcileSpan {
   name: string;
   startMs: number;
   endMs: number;
   attributes: SpanAttributes;
   /** The code of the error that ended it. */
   error?: string;
-  parts: PassSpan[];
+  parts: ReconcileSpan[];
 }
 
 /** The observe, plan and act phases that ran, and the steps, which end with act. Pure. */
-export function passSpans(decision: Decision, endMs: number): PassSpan[] {
+export function reconcileSpans(decision: Decision, endMs: number): ReconcileSpan[] {
   const { time, facts, plan, durationMs, steps, error } = decision;
   const startMs = Date.parse(time);
   const failed = error === undefined ? {} : { error: error.code };
-  const part = (name: string, from: number, to: number, more: Partial<PassSpan> = {}): PassSpan => ({
+  const part = (
+    name: string,
+    from: number,
+    to: number,
+    more: Partial<ReconcileSpan> = {},
+  ): ReconcileSpan => ({
     name,
     startMs: from,
     endMs: to,
@@ -49,12 +54,12 @@ export function passSpans(decision: Decision, endMs: number): PassSpan[] {
 }
 
 /** `end` adds the child spans from the record. */
-export function startPassSpan(
+export function startReconcileSpan(
   tracing: Tracing,
   options: SpanOptions,
 ): { context: TraceContext; end(decision: Decision, endMs: number): void } {
   const span = tracing.start('pass', options);
-  const tell = (parts: PassSpan[], of: TraceContext): void => {
+  const tell = (parts: ReconcileSpan[], of: TraceContext): void => {
     const parent = formatTraceparent(of);
     for (const { name, startMs, endMs, attributes, error, parts: within } of parts) {
       const child = tracing.start(name, { parent, startMs, attributes });
@@ -65,7 +70,7 @@ export function startPassSpan(
   return {
     context: span.context,
     end(decision, endMs) {
-      if (span.context.sampled) tell(passSpans(decision, endMs), span.context);
+      if (span.context.sampled) tell(reconcileSpans(decision, endMs), span.context);
       const failed = decision.error === undefined ? {} : { error: decision.error.code };
       span.end({ endMs, attributes: attributesOf(decision), ...failed });
     },

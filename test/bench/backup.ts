@@ -8,7 +8,7 @@ import { generateX25519Identity } from 'age-encryption';
 import { connectEtcd } from '../../libs/engines/etcd/client/client.ts';
 import { encryptionKey, folders } from '../../libs/members/backup/job.ts';
 import { jobContainer } from '../../libs/members/backup/pod.ts';
-import type { BackupPlace } from '../../libs/members/backup/spec.ts';
+import type { BackupDestination } from '../../libs/members/backup/spec.ts';
 import { baseEnvironment, bubblewrapArguments } from '../../libs/sandbox/node/bubblewrap.ts';
 import { ownImage } from '../../services/cli/toolchain/images.ts';
 import { stores } from '../contract/store-setup.ts';
@@ -61,7 +61,7 @@ async function fill(endpoint: string): Promise<void> {
 async function measurePlace(options: {
   dir: string;
   host: string;
-  place: BackupPlace;
+  place: BackupDestination;
   log: (line: string) => void;
 }): Promise<void> {
   const { dir, host, place, log } = options;

@@ -1,5 +1,5 @@
 import type { Kube } from '../../libs/kube/kube.ts';
-import { measureLimitReady, openLimit } from './limit.ts';
+import { measureBaselineReady, openBaseline } from './limit.ts';
 import { measureReady, openHealing } from './members.ts';
 import { row, summary } from './report.ts';
 
@@ -7,17 +7,17 @@ import { row, summary } from './report.ts';
  * Compares Quorate with a baseline: a plain parallel StatefulSet of the same etcd. Rounds alternate, so that machine
  * load affects both equally.
  */
-export async function compareWithLimit(
+export async function compareWithBaseline(
   kube: Kube,
   rounds: number,
   log: (line: string) => void,
 ): Promise<void> {
   await side(log, 'apply → 3 ready', 1.2, rounds, {
     ours: () => measureReady(kube, 3),
-    limit: () => measureLimitReady(kube),
+    limit: () => measureBaselineReady(kube),
   });
   const ours = await openHealing(kube, 'pod deleted, with claim');
-  const limit = await openLimit(kube);
+  const limit = await openBaseline(kube);
   await side(log, 'pod deleted → healed', 1.3, rounds, { ours: ours.heal, limit: limit.heal });
   await ours.close();
   await limit.close();

@@ -5,7 +5,7 @@ import type { ProgramPaths } from '../../services/cli/toolchain/programs.ts';
 import { optionsOfPod, startStand } from '../pipeline/stand.ts';
 import { until } from '../support/wait.ts';
 import { createClusters } from './load/clusters.ts';
-import { untilResting } from './load/passes.ts';
+import { untilSteady } from './load/passes.ts';
 import { ownMiB } from './memory.ts';
 
 /** V8's format: flat arrays of fixed-width nodes and of their edges, in node order. */
@@ -33,7 +33,7 @@ export async function measureHeap(programs: ProgramPaths, log: (line: string) =>
   const options = `${optionsOfPod('worker')} --heapsnapshot-signal=SIGUSR2 --diagnostic-dir=${dir}`;
   await stand.startWorkers(1, () => ({ NODE_OPTIONS: options }));
   await createClusters(stand, { first: 0, end: clusterCount }, () => {});
-  await untilResting(stand, clusterCount);
+  await untilSteady(stand, clusterCount);
   const worker = stand.process('worker-1');
   log(`an idle worker with ${clusterCount} clusters has ${ownMiB(worker.pid).toFixed(1)} MiB of its own`);
   worker.kill('SIGUSR2');

@@ -7,7 +7,7 @@ import { selector } from '../../libs/members/objects/owned.ts';
 import { memberPod } from '../../libs/members/objects/pod.ts';
 import { headlessService } from '../../libs/members/objects/services.ts';
 import { until } from '../support/wait.ts';
-import { arePodsReady, claimPolicy, deletePod, measureLoss, namespace, pods } from './members.ts';
+import { arePodsReady, deletePod, measureLoss, namespace, pods, pvcPolicy } from './members.ts';
 
 /**
  * The baseline: the same etcd in a plain parallel StatefulSet, unaware of quorum. Its pods match ours in image, flags,
@@ -23,7 +23,7 @@ const statefulSets: ResourceType = {
 };
 
 /** From the creation of the StatefulSet to three pods Ready. */
-export async function measureLimitReady(kube: Kube): Promise<number> {
+export async function measureBaselineReady(kube: Kube): Promise<number> {
   const name = `limit-${randomBytes(4).toString('hex')}`;
   const startedMs = performance.now();
   await createSet(kube, name, false);
@@ -33,7 +33,7 @@ export async function measureLimitReady(kube: Kube): Promise<number> {
 }
 
 /** From the deletion of a pod with a PVC to three pods Ready. */
-export async function openLimit(kube: Kube): Promise<{
+export async function openBaseline(kube: Kube): Promise<{
   heal(round: number): Promise<number>;
   close(): Promise<void>;
 }> {
@@ -52,7 +52,7 @@ export async function openLimit(kube: Kube): Promise<{
   };
 }
 
-async function createSet(kube: Kube, name: string, withClaims: boolean): Promise<void> {
+async function createSet(kube: Kube, name: string, withPvcs: boolean): Promise<void> {
   const cluster = { namespace, name, uid: name };
   const withoutOwner = ({ metadata, ...rest }: KubeObject): KubeObject => ({
     ...rest,
@@ -62,11 +62,11 @@ async function createSet(kube: Kube, name: string, withClaims: boolean): Promise
     resourceTypes.service,
     withoutOwner(headlessService(etcdRules, cluster, etcdRules.template(etcdSpec.parse({ size: 3 })))),
   );
-  await kube.create(statefulSets, statefulSet(name, withClaims));
+  await kube.create(statefulSets, statefulSet(name, withPvcs));
   await until(`${name} is ready`, () => arePodsReady(kube, name, 3), 120_000);
 }
 
-function statefulSet(name: string, withClaims: boolean): KubeObject {
+function statefulSet(name: string, withPvcs: boolean): KubeObject {
   const cluster = { namespace, name, uid: name };
   const spec = etcdSpec.parse({ size: 3, version: '3.4.23' });
   // Use number 4, so that only references to this member contain that number.
@@ -78,7 +78,7 @@ function statefulSet(name: string, withClaims: boolean): KubeObject {
     template: etcdRules.template(spec),
     number: 4,
     start: { as: 'seed', seeds },
-    claimName: withClaims ? 'data' : undefined,
+    claimName: withPvcs ? 'data' : undefined,
   });
   const podSpec = JSON.parse(JSON.stringify(pod['spec']).replaceAll(own, '$(POD_NAME)')) as {
     hostname?: string;
@@ -88,7 +88,7 @@ function statefulSet(name: string, withClaims: boolean): KubeObject {
   };
   delete podSpec.hostname;
   delete podSpec.subdomain;
-  if (withClaims) delete podSpec.volumes;
+  if (withPvcs) delete podSpec.volumes;
   podSpec.containers[0]?.env.unshift({
     name: 'POD_NAME',
     valueFrom: { fieldRef: { fieldPath: 'metadata.name' } },
@@ -104,11 +104,11 @@ function statefulSet(name: string, withClaims: boolean): KubeObject {
       podManagementPolicy: 'Parallel',
       selector: { matchLabels: labels },
       template: { metadata: { labels }, spec: podSpec },
-      ...(withClaims && {
+      ...(withPvcs && {
         volumeClaimTemplates: [
           {
             metadata: { name: 'data' },
-            spec: { accessModes: ['ReadWriteOnce'], ...claimPolicy.persistentVolumeClaimSpec },
+            spec: { accessModes: ['ReadWriteOnce'], ...pvcPolicy.persistentVolumeClaimSpec },
           },
         ],
       }),

@@ -10,11 +10,11 @@ import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { installedImages } from '../../services/cli/toolchain/images.ts';
 import { programsNeeded } from '../../services/cli/toolchain/programs.ts';
 import { measureBackup } from './backup.ts';
-import { compareWithLimit } from './compare.ts';
+import { compareWithBaseline } from './compare.ts';
 import { measureHeap } from './heap.ts';
 import { measureLoad } from './load/load.ts';
 import { withNamespace } from './namespace.ts';
-import { measurePrice } from './price/price.ts';
+import { measureIdleUsage } from './price/price.ts';
 import { measureSandbox } from './sandbox.ts';
 
 /**
@@ -79,7 +79,7 @@ async function price(): Promise<void> {
       .number()
       .positive()
       .parse(process.env['IDLE_SECONDS'] ?? 3600) * 1000;
-  await measurePrice({ programs, sizes, counts: numbers('CLUSTERS', '1,10,1000'), idleMs, log });
+  await measureIdleUsage({ programs, sizes, counts: numbers('CLUSTERS', '1,10,1000'), idleMs, log });
 }
 
 async function load(): Promise<void> {
@@ -116,5 +116,5 @@ async function members(): Promise<void> {
 async function compare(kubeconfigPath: string): Promise<void> {
   const kube = connectKube({ id: 'local', kubeconfigPath });
   stop.push(() => kube.close());
-  await withNamespace(kube, () => compareWithLimit(kube, rounds, log));
+  await withNamespace(kube, () => compareWithBaseline(kube, rounds, log));
 }

@@ -51,7 +51,7 @@ export async function measureHealing(kube: Kube, cause: Cause, rounds: number): 
 /** A cluster for repeated recovery measurements. */
 export async function openHealing(kube: Kube, cause: Cause) {
   const name = `heal-${randomBytes(4).toString('hex')}`;
-  const spec = cause === 'pod deleted, with claim' ? { size: 3, pod: claimPolicy } : { size: 3 };
+  const spec = cause === 'pod deleted, with claim' ? { size: 3, pod: pvcPolicy } : { size: 3 };
   await kube.create(etcdClusters, etcdCluster(name, spec));
   await whole(kube, name, 3);
   const lose = (victim: KubeObject) => take(kube, victim, cause);
@@ -62,7 +62,7 @@ export async function openHealing(kube: Kube, cause: Cause) {
 }
 
 /** For members that keep their data when their pod goes. */
-export const claimPolicy = {
+export const pvcPolicy = {
   persistentVolumeClaimSpec: { resources: { requests: { storage: '1Gi' } } },
 };
 
@@ -72,7 +72,7 @@ export async function measureLoss(
   name: string,
   round: number,
   lose: (victim: KubeObject) => Promise<void>,
-  isWell: () => Promise<boolean>,
+  isHealthy: () => Promise<boolean>,
 ): Promise<number> {
   const victim = (await pods(kube, name))[round % 3];
   if (!victim) throw new Error(`${name} has no pods`);
@@ -84,7 +84,7 @@ export async function measureLoss(
     async () => {
       const present = await pods(kube, name);
       const isNew = present.every((pod) => incarnation(pod) !== lostId);
-      return isNew && present.length === 3 && present.every(isReady) && (await isWell());
+      return isNew && present.length === 3 && present.every(isReady) && (await isHealthy());
     },
     limitMs,
   );

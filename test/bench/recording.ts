@@ -13,7 +13,7 @@ const minutesOfDay = 24 * 60;
 /** Long enough for the reconcile that confirms the steady state. */
 const settleMs = 15_000;
 /** By default an idle cluster is reconciled every 1.5 to 2 hours, and each reconcile is recorded. */
-const passesOfDay = 16;
+const reconcilesOfDay = 16;
 
 /**
  * The cost of recording: stream bytes per idle cluster and day, extrapolated from a minute, and the share of a
@@ -43,7 +43,7 @@ export async function measureRecording(options: {
     if (last === undefined) throw new Error('no pass was recorded, so nothing was measured');
     return {
       bytesPerDay:
-        bytes([...events, ...decisions]) * minutesOfDay + passesOfDay * bytes([JSON.stringify(last)]),
+        bytes([...events, ...decisions]) * minutesOfDay + reconcilesOfDay * bytes([JSON.stringify(last)]),
       sharePercent: 100 * shareOf(records),
     };
   } finally {

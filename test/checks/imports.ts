@@ -18,10 +18,16 @@ const mayImport: Record<string, string[]> = {
     'libs/certificates',
     'libs/reconciler',
     'libs/kube',
-    'libs/store/place.ts',
+    'libs/store/destination.ts',
     'libs/service/version.ts',
   ],
-  'libs/controllers': ['libs/errors', 'libs/reconciler', 'libs/members', 'libs/kube', 'libs/store/place.ts'],
+  'libs/controllers': [
+    'libs/errors',
+    'libs/reconciler',
+    'libs/members',
+    'libs/kube',
+    'libs/store/destination.ts',
+  ],
   'libs/usage': ['libs/errors', 'libs/reconciler', 'libs/members', 'libs/kube'],
   'libs/inspect': ['libs'],
   'libs/engines': [

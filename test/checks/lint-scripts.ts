@@ -14,12 +14,12 @@ const included = shell.flatMap((path) =>
 );
 const whole = shell.filter((path) => !included.includes(path));
 
-const passes = (program: string, ...args: string[]): boolean =>
+const reconciles = (program: string, ...args: string[]): boolean =>
   spawnSync(program, args, { stdio: 'inherit' }).status === 0;
 
 const results = [
-  passes(shellcheck, '--norc', '--external-sources', '--check-sourced', '--format=gcc', ...whole),
-  passes(
+  reconciles(shellcheck, '--norc', '--external-sources', '--check-sourced', '--format=gcc', ...whole),
+  reconciles(
     ruff,
     'check',
     '--isolated',

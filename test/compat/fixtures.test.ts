@@ -11,11 +11,11 @@ import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import { parseKey } from '../../libs/kube/key.ts';
 import { createMemoryKube } from '../../libs/kube/memory-kube.ts';
 import { type KubeObject, labels, resourceTypes } from '../../libs/kube/object.ts';
-import { pieceName, piecesIn, piecesSince } from '../../libs/members/backup/archive-segments.ts';
-import { standingOf } from '../../libs/reconciler/blocked-status.ts';
+import { segmentName, segmentsIn, segmentsSince } from '../../libs/members/backup/archive-segments.ts';
+import { blockedStateOf } from '../../libs/reconciler/blocked-status.ts';
 import { type Engine, labelsOf } from '../../libs/reconciler/contract.ts';
 import { type Decision, readDecision } from '../../libs/reconciler/decision.ts';
-import { runPass } from '../../libs/reconciler/reconcile.ts';
+import { runReconcile } from '../../libs/reconciler/reconcile.ts';
 import { decodeRecording } from '../../libs/reconciler/recording.ts';
 import { replay } from '../../libs/reconciler/replay.ts';
 import { everything } from '../../libs/reconciler/scope.ts';
@@ -131,7 +131,7 @@ function adopted(fixture: Fixture, change: (resource: KubeObject, all: KubeObjec
   };
   const names = { id: 'pass', traceId: 'trace', worker: 'test', wokenBy: [], digestKey: 'a key' };
   const pass = (): Promise<Decision> =>
-    runPass({ engine, kube, key, scope: everything, now: () => last.nowMs, signal, ...names });
+    runReconcile({ engine, kube, key, scope: everything, now: () => last.nowMs, signal, ...names });
   return { kube, pass, key, annotations: () => kube.kept(type)[0]?.metadata.annotations ?? {} };
 }
 
@@ -161,7 +161,7 @@ describe('running clusters', () => {
 
   test('an edit that the first release was holding is still held', async () => {
     const decision = await adopted(named(first, 'guarded')).pass();
-    assert.partialDeepStrictEqual(standingOf(decision), { reason: 'ApprovalRequired' });
+    assert.partialDeepStrictEqual(blockedStateOf(decision), { reason: 'ApprovalRequired' });
     assert.partialDeepStrictEqual(decision.spec, { size: 3 });
   });
 
@@ -217,7 +217,7 @@ describe('running clusters', () => {
         const object = [resource, ...owned.filter(({ metadata }) => metadata.labels?.[labels.member])][at];
         Object.assign(object?.metadata.annotations ?? {}, { 'quorate.io/format': '2' });
       });
-      assert.match(JSON.stringify(standingOf(await pass())), /has format 2; this version reads up to 1/);
+      assert.match(JSON.stringify(blockedStateOf(await pass())), /has format 2; this version reads up to 1/);
       assert.deepEqual(kube.writes, []);
     }
   });
@@ -240,11 +240,11 @@ describe('backups', () => {
       const { store, folder } = unpacked(t, fixture);
       const manifest = await readManifest(store, folder, signal);
       const names = (await store.list(join(dirname(folder), 'log'), signal)).map(({ name }) => name);
-      const pieces = piecesIn(names);
-      assert.equal(piecesSince(manifest, pieces).length > 0, ['postgres', 'mysql'].includes(fixture.name));
+      const pieces = segmentsIn(names);
+      assert.equal(segmentsSince(manifest, pieces).length > 0, ['postgres', 'mysql'].includes(fixture.name));
       const parts = [
         ...manifest.parts.map((part) => ({ ...part, name: `${folder}/${part.name}` })),
-        ...pieces.map((piece) => ({ ...piece, name: pieceName(piece) })),
+        ...pieces.map((piece) => ({ ...piece, name: segmentName(piece) })),
       ];
       assert.ok(manifest.parts.length > 0);
       for (const part of parts)
@@ -255,6 +255,6 @@ describe('backups', () => {
     const { dir, store, folder } = unpacked(t, fixturesOf('backup.tar.zst')[0] ?? assert.fail());
     writeFileSync(join(dir, folder, 'manifest.json'), '{"format":2}');
     await assert.rejects(readManifest(store, folder, signal), { code: 'FORMAT_NEWER' });
-    assert.throws(() => piecesIn(['default/shop/log/format-2/anything']), { code: 'FORMAT_NEWER' });
+    assert.throws(() => segmentsIn(['default/shop/log/format-2/anything']), { code: 'FORMAT_NEWER' });
   });
 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { clusterOf } from '../../libs/engines/etcd/testing/cluster.ts';
 import { viewCluster } from '../../libs/inspect/fleet/cluster.ts';
-import { foreseeEdit } from '../../libs/inspect/forecast/forecast.ts';
+import { forecastEdit } from '../../libs/inspect/forecast/forecast.ts';
 import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import { createMemoryKube } from '../../libs/kube/memory-kube.ts';
 import type { Engine } from '../../libs/reconciler/contract.ts';
@@ -62,5 +62,5 @@ async function plan(edit: object): Promise<unknown> {
   dryKube.put(resourceTypeOf(engine.resource), structuredClone(resource));
   const object = { ...resource, spec: { ...(resource['spec'] as object), ...edit } };
   const looking = { kube: node.kube, dryKube, now: node.nowMs, signal: new AbortController().signal };
-  return foreseeEdit(looking, { engine: engine as Engine, key, object });
+  return forecastEdit(looking, { engine: engine as Engine, key, object });
 }

@@ -3,11 +3,11 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { copyingOf } from '../../libs/engines/backups.ts';
+import { backupDriverOf } from '../../libs/engines/backups.ts';
 import { outsideEngines } from '../../libs/engines/outside.ts';
 import { anyProgram } from '../../libs/members/simulator/any-program.ts';
 import { simulatedNode } from '../../libs/members/simulator/node.ts';
-import { storyWith } from '../../libs/members/testing/scenario.ts';
+import { scenarioWith } from '../../libs/members/testing/scenario.ts';
 import { movedModules } from '../../libs/sdk/moved.ts';
 import { promised } from './surface.ts';
 
@@ -25,9 +25,9 @@ function written(name: string, code: string): string {
 }
 
 /** Runs a cluster of the engine in the simulator until it is idle. */
-async function run(name: string, code: string): Promise<ReturnType<typeof storyWith>> {
+async function run(name: string, code: string): Promise<ReturnType<typeof scenarioWith>> {
   const [engine = assert.fail()] = await outsideEngines(written(name, code));
-  const story = storyWith(
+  const story = scenarioWith(
     engine,
     simulatedNode(engine.name, anyProgram()),
     engine.resource.spec.parse({}) as object,
@@ -52,7 +52,7 @@ test('the loader resolves every promised import, and every moved module', async 
 
 /** Counts to 3 in the persisted state, which it can only do if each reconcile reads what the last one wrote. */
 const counting = `
-  import { recordNotes as record } from 'quorate/sdk';
+  import { recordState as record } from 'quorate/sdk';
   const counting = {
     reason: 'Counting',
     decide(world) {
@@ -72,8 +72,8 @@ for (const [name, code] of Object.entries({
   });
 
 test('a backup pod finds the `copying` of an engine in QUORATE_ENGINES', async () => {
-  await assert.rejects(copyingOf('idler'), /no way to copy a cluster of idler/);
+  await assert.rejects(backupDriverOf('idler'), /no way to copy a cluster of idler/);
   const code = documented.replace('defineEngine({', '$& copying: { smallest: { members: 1 } },');
   process.env['QUORATE_ENGINES'] = written('copying', code);
-  assert.deepEqual((await copyingOf('idler')).smallest, { members: 1 });
+  assert.deepEqual((await backupDriverOf('idler')).smallest, { members: 1 });
 });

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { constants, gzipSync, zstdCompress } from 'node:zlib';
 import { labels } from '../../libs/kube/object.ts';
-import { backupNames } from '../e2e/lives/copy.ts';
-import type { Living } from '../e2e/lives/living.ts';
+import { backupNames } from '../e2e/lifecycles/backup.ts';
+import type { RunningCluster } from '../e2e/lifecycles/running-cluster.ts';
 import { checkoutOf } from './releases.ts';
 
 const run = promisify(execFile);
@@ -14,7 +14,7 @@ const run = promisify(execFile);
 /** Saves what a release has stored for a running cluster. It never overwrites a fixture. */
 export async function saveFixtures(
   commit: string,
-  { seen: { stage }, name, life, resource }: Living,
+  { seen: { stage }, name, life, resource }: RunningCluster,
 ): Promise<void> {
   const folder = join(import.meta.dirname, 'fixtures', commit);
   if (existsSync(join(folder, `${name}.quorate`))) return;

@@ -8,7 +8,7 @@ import { until } from '../support/wait.ts';
 
 export const sizes = { desk: { width: 1280, height: 800 }, phone: { width: 390, height: 844 } };
 
-export interface Look {
+export interface Poll {
   size?: keyof typeof sizes;
   scheme?: 'light' | 'dark';
 }
@@ -18,7 +18,7 @@ export const limitMs = 180_000;
 
 /** Starts Chromium for a test file. A page fails its test on any error, and on any request to another origin. */
 export async function openBrowser(): Promise<
-  (t: TestContext, address: string, look?: Look) => Promise<Page>
+  (t: TestContext, address: string, look?: Poll) => Promise<Page>
 > {
   const { paths } = await findPrograms(['chromium']);
   assert.ok(paths.chromium, 'there is no chromium on PATH; "npm test -- console" installs it');

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after } from 'node:test';
 import { promisify } from 'node:util';
-import { bound, endChild, hasEnded } from '../support/child.ts';
+import { bound, endChild, hasExited } from '../support/child.ts';
 import { until } from '../support/wait.ts';
 import { limitMs } from './browser.ts';
 
@@ -45,7 +45,7 @@ export async function startUi(args: string[], settings: Settings): Promise<Ui> {
   const address = await until(
     'it says where the console is',
     () => {
-      assert.ok(!hasEnded(child), said);
+      assert.ok(!hasExited(child), said);
       return /^The console is at (\S+)\n/m.exec(said)?.[1];
     },
     limitMs,

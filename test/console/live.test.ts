@@ -9,7 +9,7 @@ import { Redis } from 'ioredis';
 import type { Page } from 'playwright-core';
 import { servers as etcd } from '../../libs/engines/etcd/local-programs.ts';
 import { servers as redis } from '../../libs/engines/redis/local-programs.ts';
-import type { Foreseen } from '../../libs/inspect/forecast/forecast.ts';
+import type { EditForecast } from '../../libs/inspect/forecast/forecast.ts';
 import { startStack } from '../../services/cli/processes/stack.ts';
 import { findPrograms } from '../../services/cli/toolchain/find.ts';
 import { installedImages, installedVersion } from '../../services/cli/toolchain/images.ts';
@@ -21,10 +21,10 @@ import { until } from '../support/wait.ts';
 import {
   button,
   drop,
-  type Look,
   limitMs,
   membersIn,
   openBrowser,
+  type Poll,
   part,
   picture,
   tabTo,
@@ -77,7 +77,7 @@ after(async () => {
   await stack.stop();
 });
 
-const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+const pvc = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
 const own = (kind: string, name: string, spec: object) => ({
   apiVersion: 'quorate.io/v1alpha1',
   kind,
@@ -94,11 +94,11 @@ const items = [
   orders(3),
   own('Redis', 'sessions', { version: redisVersion }),
   own('Redis', 'tokens', { shards: 2 }),
-  { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' }, spec: claim },
+  { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' }, spec: pvc },
   etcdCluster('ledger', {
     size: 1,
     version,
-    pod: { persistentVolumeClaimSpec: claim },
+    pod: { persistentVolumeClaimSpec: pvc },
     backup: { ...place, drill: 'daily' },
   }),
 ];
@@ -107,7 +107,7 @@ await kubectl.feed('apply', { apiVersion: 'v1', kind: 'List', items });
 const row = (page: Page, name: string) =>
   page.getByRole('navigation').getByRole('link', { name: RegExp(`^${name} `) });
 
-async function openCluster(t: TestContext, name: string, look?: Look, at = address): Promise<Page> {
+async function openCluster(t: TestContext, name: string, look?: Poll, at = address): Promise<Page> {
   const page = await open(t, at, look);
   await row(page, name).click();
   return page;
@@ -386,7 +386,9 @@ test('Next: the schema helps, the steps are those of "quorate plan", and what is
   await steps.first().waitFor();
   const file = join(folder, 'edit.json');
   await writeFile(file, JSON.stringify(orders(4)));
-  const [{ forecast }] = JSON.parse(await quorate(['plan', '--json', '-f', file], settings)) as [Foreseen];
+  const [{ forecast }] = JSON.parse(await quorate(['plan', '--json', '-f', file], settings)) as [
+    EditForecast,
+  ];
   await untilTexts(
     steps,
     forecast.steps.map(({ step }) => step),

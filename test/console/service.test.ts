@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { after, type TestContext, test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { readRecording } from '../../libs/inspect/records/file.ts';
-import type { Right } from '../../libs/kube/client.ts';
+import type { Permission } from '../../libs/kube/client.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
 import { render, workloadsOf } from '../support/chart.ts';
 import { reply, startScriptedApi, testToken } from '../support/kube-api.ts';
@@ -46,7 +46,7 @@ function clusterOf(namespace: string, name: string, isServing = true): KubeObjec
   return objects.map((object, index) => (index === 0 && !isServing ? { ...object, status } : object));
 }
 
-const rights: Record<string, (right: Right) => boolean> = {
+const rights: Record<string, (right: Permission) => boolean> = {
   [testToken]: () => true,
   admin: () => true,
   shopkeeper: ({ verb, namespace }) => namespace === 'shop' && verb !== 'patch',

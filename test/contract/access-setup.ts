@@ -10,7 +10,7 @@ import {
   encodeUser,
   fmtCreds,
 } from '@nats-io/jwt';
-import { createAuthority, yearFrom } from '../../libs/certificates/authority.ts';
+import { createCa, yearFrom } from '../../libs/certificates/ca.ts';
 
 /** Server and client certificate files from one CA, in their own folder. */
 export interface Certificates {
@@ -37,7 +37,7 @@ export async function createCertificates(): Promise<Certificates> {
       keyPath: path('client-key'),
     },
     async renew() {
-      const authority = await createAuthority('quorate-test', yearFrom(new Date()));
+      const authority = await createCa('quorate-test', yearFrom(new Date()));
       const [server, client] = await Promise.all([
         authority.issue({ commonName: 'server', usages: ['server'], names: ['localhost', '127.0.0.1'] }),
         authority.issue({ commonName: 'client', usages: ['client'], names: ['localhost', '127.0.0.1'] }),

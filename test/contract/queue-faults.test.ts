@@ -3,14 +3,14 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isError } from '../../libs/errors/catalogue.ts';
+import type { JobRun } from '../../libs/queue/periodic-job.ts';
 import type { Task } from '../../libs/queue/run.ts';
 import { connectTasks } from '../../libs/queue/tasks.ts';
-import type { Turn } from '../../libs/queue/turn.ts';
 import { linkTo } from '../faults/run/link.ts';
 import { createTestLog } from '../support/log.ts';
 import { redisCommand, startRedis, type TestServer } from '../support/servers.ts';
 import { until } from '../support/wait.ts';
-import { idle, patience, type TestQueue, withQueue } from './queue-setup.ts';
+import { idle, type TestQueue, timeout, withQueue } from './queue-setup.ts';
 
 const lock = { lockDurationMs: 2000, stalledIntervalMs: 500 };
 /** For short runs that must keep their lock through a machine stall of seconds. */
@@ -61,7 +61,7 @@ async function takenByProcess(
 ): Promise<void> {
   const kube = `taken-${process.pid}-${redis.port}`;
   await withWorkerProcess(redis, kube, async (worker) => {
-    const tasks = connectTasks({ url: redis.url, kube, log: createTestLog(), ...patience });
+    const tasks = connectTasks({ url: redis.url, kube, log: createTestLog(), ...timeout });
     await tasks.wake('etcd/a/x', { eventId: '1' });
     await until('the process took it', () => worker.output().includes('began etcd/a/x'));
     await tasks.close();
@@ -174,7 +174,7 @@ describe('the work queue under faults', { concurrency: 3 }, () => {
   test('a lost task is recovered', () =>
     withRedis(async (redis) => {
       const kube = `lost-${process.pid}-${redis.port}`;
-      const tasks = connectTasks({ url: redis.url, kube, log: createTestLog(), ...patience });
+      const tasks = connectTasks({ url: redis.url, kube, log: createTestLog(), ...timeout });
       await tasks.wake('etcd/a/x', { eventId: '1' });
       const script = `for _, key in ipairs(redis.call('KEYS', ARGV[1])) do redis.call('DEL', key) end`;
       await redisCommand(redis, `EVAL "${script}" 0 quorate:reconcile-${kube}:*`);
@@ -231,7 +231,7 @@ describe('the work queue under faults', { concurrency: 3 }, () => {
       const anHourAhead = 'const now = Date.now; Date.now = () => now() + 3_600_000;';
       const options = ['--import', `data:text/javascript,${encodeURIComponent(anHourAhead)}`];
       const leave = async ({ child }: { child: ChildProcess }) => {
-        const tasks = connectTasks({ url: redis.url, kube, log: createTestLog(), ...patience });
+        const tasks = connectTasks({ url: redis.url, kube, log: createTestLog(), ...timeout });
         await tasks.wake('etcd/a/brief', { eventId: '1' });
         await until('it is due again', async () => (await tasks.counts()).delayed === 1);
         child.kill('SIGKILL');
@@ -244,9 +244,9 @@ describe('the work queue under faults', { concurrency: 3 }, () => {
 
   test('after Redis restarts or loses its data, every turn counts as the first', async () => {
     const redis = await startRedis({ arguments: ['--appendonly', 'yes', '--appendfsync', 'always'] });
-    const tasks = connectTasks({ url: redis.url, kube: 'turns', log: createTestLog(), ...patience });
+    const tasks = connectTasks({ url: redis.url, kube: 'turns', log: createTestLog(), ...timeout });
     try {
-      const turns: Turn[] = [];
+      const turns: JobRun[] = [];
       const take = () => tasks.takeTurn('resync', 3_600_000, async (turn) => void turns.push(turn));
       await take();
       await take();

@@ -20,7 +20,7 @@ export interface TestQueue {
 }
 
 /** A long timeout, so that a machine stall causes no retry. */
-export const patience = { answerTimeoutMs: 60_000 };
+export const timeout = { answerTimeoutMs: 60_000 };
 
 /** A separate queue without jitter, and one worker that records each run before calling the handler. */
 export async function withQueue(
@@ -32,7 +32,7 @@ export async function withQueue(
   const { kube = `test-${randomInt(1e12)}` } = options;
   const log = createTestLog();
   const runs: Run[] = [];
-  const tasks = connectTasks({ ...server, ...patience, kube, log });
+  const tasks = connectTasks({ ...server, ...timeout, kube, log });
   const worker = startWorker(
     { ...server, kube, concurrency: 10, log, random: () => 0, closeTimeoutMs: 100, ...options },
     (task, signal) => {

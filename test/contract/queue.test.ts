@@ -3,15 +3,15 @@ import { randomInt } from 'node:crypto';
 import { after, before, describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
+import { type JobRun, takeTurn } from '../../libs/queue/periodic-job.ts';
 import { keysOf, openRedis } from '../../libs/queue/redis.ts';
 import type { Task } from '../../libs/queue/run.ts';
 import { connectTasks } from '../../libs/queue/tasks.ts';
-import { type Turn, takeTurn } from '../../libs/queue/turn.ts';
 import { startWorker } from '../../libs/queue/worker.ts';
 import { createTestLog } from '../support/log.ts';
 import { redisCommand, startRedis, type TestServer } from '../support/servers.ts';
 import { until } from '../support/wait.ts';
-import { idle, patience, withQueue } from './queue-setup.ts';
+import { idle, timeout, withQueue } from './queue-setup.ts';
 
 let redis: TestServer;
 before(async () => {
@@ -302,7 +302,7 @@ describe('the work queue', { concurrency: 4 }, () => {
 
   test('one of many callers gets the turn, once per period, and again after a failure', async () => {
     await withQueue(redis, async ({ tasks }) => {
-      const turns: [Turn, number][] = [];
+      const turns: [JobRun, number][] = [];
       const take = (name: string, periodMs: number) =>
         tasks.takeTurn(name, periodMs, async (turn) => void turns.push([turn, performance.now()]));
       await assert.rejects(
@@ -382,7 +382,7 @@ describe('the work queue', { concurrency: 4 }, () => {
           return { requeueAfterMs: 3_600_000 };
         },
       );
-      const others = connectTasks({ url: redis.url, kube: `${kube}-leaving`, log, ...patience });
+      const others = connectTasks({ url: redis.url, kube: `${kube}-leaving`, log, ...timeout });
       await others.wake('etcd/a/brief', { eventId: '1' });
       await others.wake('etcd/a/long', { eventId: '1' });
       await until('both run', () => began.length === 2);

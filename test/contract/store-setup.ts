@@ -2,8 +2,8 @@ import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { BlobServiceClient, StorageSharedKeyCredential } from '@azure/storage-blob';
+import type { StoreDestination } from '../../libs/store/destination.ts';
 import { openStore } from '../../libs/store/open.ts';
-import type { StorePlace } from '../../libs/store/place.ts';
 import type { Store } from '../../libs/store/store.ts';
 import { type ServerKind, startServer, type TestServer } from '../support/servers.ts';
 import { storePrograms } from './store-programs.ts';
@@ -109,8 +109,8 @@ export const stores: Record<string, () => Promise<TestStore>> = {
 
 async function opened(
   server: TestServer,
-  place: StorePlace,
-  absent: StorePlace,
+  place: StoreDestination,
+  absent: StoreDestination,
   secret: Record<string, string>,
 ): Promise<TestStore> {
   return {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { notesAnnotation } from '../../libs/members/state.ts';
+import { stateAnnotation } from '../../libs/members/state.ts';
 import { until } from '../support/wait.ts';
 import { metricsAfterFailedDrill } from './backup-metrics.ts';
 import { agentImage } from './bench/agent.ts';
@@ -20,7 +20,7 @@ const own = (kind: string, name: string, spec: object) =>
   stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name }, spec });
 const backup = (name: string, more: object = place) =>
   own('Backup', name, { cluster: { kind: 'EtcdCluster', name: 'kept' }, ...more });
-const claim = (name: string) =>
+const pvc = (name: string) =>
   stage.apply({
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
@@ -32,14 +32,14 @@ const isComplete = async (name: string) =>
 
 /** Makes the backup report a million keys. */
 async function countMore(name: string): Promise<void> {
-  const text = (await stage.get('backups.quorate.io', name))?.metadata.annotations?.[notesAnnotation];
+  const text = (await stage.get('backups.quorate.io', name))?.metadata.annotations?.[stateAnnotation];
   const notes = JSON.parse(text ?? '');
   notes.ended.complete.counts = { keys: 1_000_000 };
-  const note = `${notesAnnotation}=${JSON.stringify(notes)}`;
+  const note = `${stateAnnotation}=${JSON.stringify(notes)}`;
   await stage.kubectl('annotate', 'backups.quorate.io', name, note, '--overwrite');
 }
 
-await claim('backups');
+await pvc('backups');
 
 describe('backups', () => {
   test('a schedule creates backups and prunes old ones; a drill restores the latest', async (t) => {
@@ -91,7 +91,7 @@ describe('backups', () => {
     const pod = 'interrupted-backup-1';
     await until('there is a pod', () => stage.get('pod', pod), limitMs);
     await stage.kubectl('delete', 'pod', pod, '--grace-period=0', '--force');
-    await claim('later');
+    await pvc('later');
     await until('it is complete', () => isComplete('interrupted'), limitMs);
     const { location } = statusOf(await stage.get('backups.quorate.io', 'interrupted'));
     assert.match(String(location), /-2$/, 'the second attempt has made it');

@@ -14,7 +14,7 @@ export const canaryEnvironment = [{ name: 'CANARY', value: canary }];
 
 /** Fails if the canary has leaked; returns the places searched. */
 export async function checkCanary(stage: Stage): Promise<string[]> {
-  const texts = await everythingSaid(stage);
+  const texts = await allOutput(stage);
   for (const [place, text] of texts) assert.ok(!text.includes(canary), `the canary is in ${place}`);
   return [...texts.keys()].filter((place) => texts.get(place) !== '');
 }
@@ -22,7 +22,7 @@ export async function checkCanary(stage: Stage): Promise<string[]> {
 /**
  * All of Quorate's output as text: streams, Redis, service logs, metrics, and what the observer wrote to Kubernetes.
  */
-async function everythingSaid(stage: Stage): Promise<Map<string, string>> {
+async function allOutput(stage: Stage): Promise<Map<string, string>> {
   return new Map([
     ...(await streams(stage)),
     ['Redis', await stage.operator.dumpRedis()],

@@ -3,9 +3,9 @@ import { describe } from 'node:test';
 import { type Value, valuesIn } from '../../libs/engines/cassandra/client/session.ts';
 import { type KubeObject, labels } from '../../libs/kube/object.ts';
 import { killWorkers } from './kill-workers.ts';
-import { askerOf, cassandraLife } from './lives/cassandra.ts';
-import { storyteller } from './lives/life.ts';
-import { watchedLife } from './lives/living.ts';
+import { cassandraLifecycle, queryRunnerOf } from './lifecycles/cassandra.ts';
+import { sequentialPhases } from './lifecycles/lifecycle.ts';
+import { watchedCluster } from './lifecycles/running-cluster.ts';
 import { conditionOf, openStage } from './stage.ts';
 
 /** Snapshot files are loaded into recreated tables, so every schema feature must be recreated exactly. */
@@ -14,20 +14,20 @@ const seen = await openStage({ killsServices: true });
 const { stage } = seen;
 
 /** A TTL or a list of TTLs, in units of 10,000 seconds, because time passes between two reads. */
-function livesIn(value: Value): unknown {
+function ttlsIn(value: Value): unknown {
   if (!value) return null;
   if (value.length === 4) return Math.round(value.readInt32BE() / 10_000);
-  return valuesIn(value.subarray(4), value.readInt32BE()).map(livesIn);
+  return valuesIn(value.subarray(4), value.readInt32BE()).map(ttlsIn);
 }
 
 const phaseOf = (pod: KubeObject | undefined) => (pod?.['status'] as { phase?: string } | undefined)?.phase;
 
 describe('a backup of all kinds of data', () => {
   const [cluster, again] = [
-    watchedLife(seen, 'kept', cassandraLife),
-    watchedLife(seen, 'again', cassandraLife),
+    watchedCluster(seen, 'kept', cassandraLifecycle),
+    watchedCluster(seen, 'again', cassandraLifecycle),
   ];
-  const ask = (...statements: string[]) => askerOf(cluster)('kept-1', ...statements);
+  const ask = (...statements: string[]) => queryRunnerOf(cluster)('kept-1', ...statements);
   const nodetool = (command: string) => stage.kubectl('exec', 'kept-1', '--', 'nodetool', command);
   const own = (kind: string, name: string, spec: object) =>
     stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name }, spec });
@@ -88,9 +88,9 @@ describe('a backup of all kinds of data', () => {
   async function contentOf(of: typeof cluster, member: string) {
     const content: Record<string, unknown> = {};
     for (const each of read) {
-      const rows = await askerOf(of)(member, `SELECT ${each}`);
+      const rows = await queryRunnerOf(of)(member, `SELECT ${each}`);
       assert.notEqual(rows.length, 0, each);
-      content[each] = each.startsWith('TTL') ? rows.flat().map(livesIn) : rows;
+      content[each] = each.startsWith('TTL') ? rows.flat().map(ttlsIn) : rows;
     }
     return content;
   }
@@ -120,7 +120,7 @@ describe('a backup of all kinds of data', () => {
     await again.until('it tells how far it is', () => /: [1-9]\d?% of [\d.]+ .iB are sent$/.test(said()));
     await goesOnWithoutWorkers(loader);
   }
-  const tell = storyteller();
+  const tell = sequentialPhases();
 
   tell(
     'a restore into a larger ring keeps values and their age, with TLS, killed workers and a retry',

@@ -3,9 +3,9 @@ import { randomBytes } from 'node:crypto';
 import { describe } from 'node:test';
 import { textOf, textsOf } from '../../libs/engines/cassandra/client/session.ts';
 import { killWorkers } from './kill-workers.ts';
-import { askerOf, cassandraLife } from './lives/cassandra.ts';
-import { storyteller } from './lives/life.ts';
-import { living } from './lives/living.ts';
+import { cassandraLifecycle, queryRunnerOf } from './lifecycles/cassandra.ts';
+import { sequentialPhases } from './lifecycles/lifecycle.ts';
+import { runningCluster } from './lifecycles/running-cluster.ts';
 import { namesOf } from './look.ts';
 import { conditionOf, openStage } from './stage.ts';
 
@@ -18,9 +18,9 @@ const seen = await openStage({ killsServices: true });
 const { stage, watched } = seen;
 
 describe('a ring scales from three members to five, and back', () => {
-  const cluster = living(seen, 'ring', cassandraLife);
+  const cluster = runningCluster(seen, 'ring', cassandraLifecycle);
   const { patch, rests, pods, until, resource, servesAll } = cluster;
-  const ask = askerOf(cluster);
+  const ask = queryRunnerOf(cluster);
   const [mebibytes, rows] = [64, 1024];
   const value = randomBytes((0.75 * mebibytes * 2 ** 20) / rows).toString('base64');
   const copies = (count: number) => `replication = {'class': 'NetworkTopologyStrategy', 'dc1': ${count}}`;
@@ -62,12 +62,12 @@ describe('a ring scales from three members to five, and back', () => {
     numbers.flatMap((number) => [`ring-${number} ${what}`, `ring-${number} ends`]);
   const passes = () => watched.decisions('ring').length;
 
-  const tell = storyteller();
+  const tell = sequentialPhases();
 
   tell('three members have a keyspace whose new replicas are still empty', async () => {
-    for (const object of cassandraLife.needs ?? []) await stage.apply(object);
+    for (const object of cassandraLifecycle.needs ?? []) await stage.apply(object);
     // Streaming entire SSTables would bypass the limit.
-    await cluster.apply({ ...cassandraLife.spec, config: { stream_entire_sstables: false } });
+    await cluster.apply({ ...cassandraLifecycle.spec, config: { stream_entire_sstables: false } });
     await rests(3);
     await ask('ring-1', `CREATE KEYSPACE IF NOT EXISTS bulk WITH ${copies(1)}`);
     await ask('ring-1', 'CREATE TABLE IF NOT EXISTS bulk.rows (key int PRIMARY KEY, value text)');

@@ -1,4 +1,4 @@
-import type { Authority } from '../../libs/certificates/authority.ts';
+import type { Ca } from '../../libs/certificates/ca.ts';
 import { type KubeObject, resourceTypes } from '../../libs/kube/object.ts';
 import { dataOf } from '../../libs/members/auth/password.ts';
 import { issuedFor } from '../../libs/members/testing/issuer.ts';
@@ -53,7 +53,7 @@ export function certManagerOn(stage: Stage) {
       });
     },
     /** Issues or renews the certificate. Returns the Secret's data. */
-    async issue(name: string, authority: Authority): Promise<Record<string, string>> {
+    async issue(name: string, authority: Ca): Promise<Record<string, string>> {
       const entries = await issuedFor(await asked(name), authority);
       await stage.apply({
         apiVersion: 'v1',

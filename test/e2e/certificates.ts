@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { connect } from 'node:tls';
-import { authorityOf } from '../../libs/certificates/authority.ts';
+import { caOf } from '../../libs/certificates/ca.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
 import { dataOf, entriesOf } from '../../libs/members/auth/password.ts';
 import { until } from '../support/wait.ts';
@@ -14,7 +14,7 @@ const hourMs = 3_600_000;
 export const ipOf = (pod: KubeObject): string | undefined => (pod['status'] as PodStatus | undefined)?.podIP;
 
 /** The serial number of the certificate that a member presents; empty if the member is too busy. */
-function shownBy(pod: KubeObject, port: number): Promise<string> {
+function presentedBy(pod: KubeObject, port: number): Promise<string> {
   return new Promise((resolve) => {
     const socket = connect({ host: ipOf(pod) ?? '', port, rejectUnauthorized: false }, () => {
       resolve(socket.getPeerX509Certificate()?.serialNumber ?? '');
@@ -26,17 +26,21 @@ function shownBy(pod: KubeObject, port: number): Promise<string> {
 }
 
 /** Whether all these members present the certificate with this serial number. */
-export const isShownBy = async (pods: KubeObject[], port: number, serialNumber: string): Promise<boolean> =>
-  (await Promise.all(pods.map((pod) => shownBy(pod, port)))).every((shown) => shown === serialNumber);
+export const isPresentedBy = async (
+  pods: KubeObject[],
+  port: number,
+  serialNumber: string,
+): Promise<boolean> =>
+  (await Promise.all(pods.map((pod) => presentedBy(pod, port)))).every((shown) => shown === serialNumber);
 
 /** Gives the cluster a certificate that expires within an hour. Returns the serial number of the renewed one. */
-export async function letRenew(stage: Stage, kind: string, cluster: string): Promise<string> {
+export async function forceRenewal(stage: Stage, kind: string, cluster: string): Promise<string> {
   const secret = async (name: string) => entriesOf(await stage.get('secret', `${cluster}-${name}`));
   const { 'tls.crt': certificate = '', 'tls.key': key = '' } = await secret('ca');
   const names = [cluster, `*.${cluster}`, `${cluster}-client`].map(
     (name) => `${name}.${stage.namespace}.svc`,
   );
-  const ending = await (await authorityOf({ certificate, key })).issue(
+  const ending = await (await caOf({ certificate, key })).issue(
     { commonName: cluster, usages: ['server', 'client'], names: [...names, 'localhost'] },
     { notBefore: new Date(Date.now() - 100 * hourMs), notAfter: new Date(Date.now() + hourMs) },
   );

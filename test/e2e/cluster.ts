@@ -10,7 +10,7 @@ import { olderVersion } from '../support/etcd-versions.ts';
 import { until } from '../support/wait.ts';
 import { startWriter, type Writer } from '../support/writer.ts';
 import { canaryEnvironment } from './canary.ts';
-import { checkNumbers, isGoing, lookOf, namesOf, type PodStatus } from './look.ts';
+import { checkNumbers, describeCluster, isDeleting, namesOf, type PodStatus } from './look.ts';
 import { conditionOf, etcdCluster, type Stage, statusOf } from './stage.ts';
 import { isReady, type Watched } from './watched.ts';
 
@@ -113,7 +113,7 @@ export function adoptCluster(
     try {
       await until(`${name} has ${size} members and rests`, condition, limitMs);
     } catch (error) {
-      throw new Error(`${name} does not come to rest: ${obstacle}\n${lookOf(watched, name)}`, {
+      throw new Error(`${name} does not come to rest: ${obstacle}\n${describeCluster(watched, name)}`, {
         cause: error,
       });
     }
@@ -122,7 +122,7 @@ export function adoptCluster(
     try {
       await until(what, condition, limitMs);
     } catch (error) {
-      throw new Error(`${name}: ${what}: never\n${lookOf(watched, name)}`, { cause: error });
+      throw new Error(`${name}: ${what}: never\n${describeCluster(watched, name)}`, { cause: error });
     }
   };
   // The writer backs off after each failure, so the cluster may settle before the first write.
@@ -191,11 +191,12 @@ async function obstacleTo(
   if (!resource) return 'there is no resource';
   const pods = watched.pods(name);
   const podNames = namesOf(pods);
-  if (pods.length !== size || !pods.every(isReady) || pods.some(isGoing)) return `its pods: ${podNames}`;
+  if (pods.length !== size || !pods.every(isReady) || pods.some(isDeleting)) return `its pods: ${podNames}`;
   const found = namesOf(watched.claims(name));
-  if (found !== (claims ? podNames : '') || watched.claims(name).some(isGoing)) return `its claims: ${found}`;
+  if (found !== (claims ? podNames : '') || watched.claims(name).some(isDeleting))
+    return `its claims: ${found}`;
   const services = watched.services(name);
-  if (namesOf(services) !== `${name} ${name}-client` || services.some(isGoing)) {
+  if (namesOf(services) !== `${name} ${name}-client` || services.some(isDeleting)) {
     return `its services: ${namesOf(services)}`;
   }
   const status = statusOf(resource);

@@ -5,22 +5,22 @@ import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
 import { gunzipSync } from 'node:zlib';
 import { memberNumber } from '../../libs/members/names.ts';
-import { notesAnnotation } from '../../libs/members/state.ts';
+import { stateAnnotation } from '../../libs/members/state.ts';
 import { olderVersion } from '../support/etcd-versions.ts';
 import { services } from './bench/operator.ts';
 import { canary } from './canary.ts';
 import { adoptCluster, createCluster, specOf, type TestCluster } from './cluster.ts';
 import { quorate } from './command-line.ts';
-import { storyteller } from './lives/life.ts';
+import { sequentialPhases } from './lifecycles/lifecycle.ts';
 import { loseAtOnce } from './lose.ts';
-import { morePasses, stepsDone } from './passes.ts';
+import { moreReconciles, stepsDone } from './reconciles.ts';
 import { etcdCluster, openStage, statusOf } from './stage.ts';
 import { assertUntouched, fingerprint } from './untouched.ts';
 import { containerOf, isReady } from './watched.ts';
 
 /**
  * etcd-specific behaviour on real servers. Two clusters run in parallel: one with PVCs, and one whose members lose
- * their data with their pods. lives/life.ts covers what all engines share.
+ * their data with their pods. lifecycles/lifecycle.ts covers what all engines share.
  */
 
 const seen = await openStage();
@@ -107,7 +107,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
     const options = { size: 5, claims: true };
     const cluster = adoptCluster(seen, { after }, 'kept', options);
     const manifest = etcdCluster(cluster.name, specOf(options));
-    const chapter = storyteller();
+    const chapter = sequentialPhases();
 
     chapter('it is created, with the variables that it asks for', async () => {
       await stage.apply(manifest);
@@ -207,7 +207,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
           stage.namespace,
         );
         assert.match(said, /(\d{2,}) of \1 events were delivered again/);
-        await morePasses(stage, watched, 'kept', 1);
+        await moreReconciles(stage, watched, 'kept', 1);
         assert.deepEqual(stepsDone(watched.decisions('kept').slice(known)), []);
         await assertUntouched(stage, 'kept', before);
       },
@@ -216,7 +216,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
 
   describe('without PVCs', { concurrency: 1 }, () => {
     const cluster = adoptCluster(seen, { after }, 'light', {});
-    const chapter = storyteller();
+    const chapter = sequentialPhases();
 
     chapter('it is created with one member, and grows to three', async () => {
       await stage.apply(etcdCluster('light', specOf({ size: 1 })));
@@ -250,9 +250,9 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       const url = 'http://somebody.elsewhere.example:2380';
       await changeMembers(cluster, leader, /already exists/, 'add', 'somebody', `--peer-urls=${url}`);
       await cluster.until('the stranger is removed', async () => !('somebody' in (await cluster.ids())));
-      await stage.kubectl('annotate', 'etcd', 'light', `${notesAnnotation}-`);
+      await stage.kubectl('annotate', 'etcd', 'light', `${stateAnnotation}-`);
       await cluster.until('the notes are recorded again', async () => {
-        return (await stage.get('etcd', 'light'))?.metadata.annotations?.[notesAnnotation];
+        return (await stage.get('etcd', 'light'))?.metadata.annotations?.[stateAnnotation];
       });
       await cluster.settled(3);
       assert.deepEqual(await cluster.ids(), before);
@@ -276,7 +276,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
         await loseAtOnce(stage, 'light', 'pod', leader, followers[0]);
         await cluster.says('Blocked', 'QuorumLost', RegExp(`${leader} has no pod and no claim`));
         assert.equal(statusOf(watched.resource('light')).phase, 'Failed');
-        assert.deepEqual(stepsDone(await morePasses(stage, watched, 'light', 2)), []);
+        assert.deepEqual(stepsDone(await moreReconciles(stage, watched, 'light', 2)), []);
         assert.deepEqual(await cluster.remembered(), before);
       },
     );
@@ -287,7 +287,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
         await stage.kubectl('delete', 'pod', '-l', 'etcd_cluster=light', ...byForce);
         await cluster.says('Blocked', 'QuorumLost', /every pod and every claim of its members is gone/);
         await scale(cluster, 5);
-        assert.deepEqual(stepsDone(await morePasses(stage, watched, 'light', 2)), []);
+        assert.deepEqual(stepsDone(await moreReconciles(stage, watched, 'light', 2)), []);
         assert.deepEqual(cluster.pods(), []);
         await stage.kubectl('delete', 'etcd', 'light');
         await cluster.until('nothing of it is left', () => watched.services('light').length === 0);

@@ -9,12 +9,19 @@ import type { Store } from '../support/writer.ts';
 import { ipOf } from './certificates.ts';
 import { quorate } from './command-line.ts';
 import { killWorkerPods, killWorkers } from './kill-workers.ts';
-import { etcdLife } from './lives/etcd.ts';
-import { type Life, storyteller } from './lives/life.ts';
-import { addressesOf, type Living, living, podName, uidsOf, watchedLife } from './lives/living.ts';
-import { redisLife } from './lives/redis.ts';
-import { askServer } from './lives/redis-keys.ts';
-import { isGoing } from './look.ts';
+import { etcdLifecycle } from './lifecycles/etcd.ts';
+import { type Lifecycle, sequentialPhases } from './lifecycles/lifecycle.ts';
+import { redisLifecycle } from './lifecycles/redis.ts';
+import { askServer } from './lifecycles/redis-keys.ts';
+import {
+  addressesOf,
+  podName,
+  type RunningCluster,
+  runningCluster,
+  uidsOf,
+  watchedCluster,
+} from './lifecycles/running-cluster.ts';
+import { isDeleting } from './look.ts';
 import { conditionOf, openStage, statusOf } from './stage.ts';
 import { startStoreForPods } from './store-for-pods.ts';
 
@@ -35,7 +42,7 @@ const large = new Map(
 const middleBytes = 2 << 20;
 
 interface Engine {
-  life: Life;
+  life: Lifecycle;
   /** The spec overrides and member count of the restored cluster. */
   copy: { spec: object; members: number };
   /** The members that the cluster cannot survive losing. */
@@ -43,12 +50,16 @@ interface Engine {
 }
 
 const engines: Record<string, Engine> = {
-  etcd: { life: etcdLife, copy: { spec: { size: 1 }, members: 1 }, needed: async (pods) => pods.slice(1) },
+  etcd: {
+    life: etcdLifecycle,
+    copy: { spec: { size: 1 }, members: 1 },
+    needed: async (pods) => pods.slice(1),
+  },
   redis: {
-    life: redisLife,
+    life: redisLifecycle,
     copy: { spec: { replicas: 0 }, members: 3 },
     async needed(pods) {
-      const [endpoint = ''] = addressesOf(pods, redisLife.port);
+      const [endpoint = ''] = addressesOf(pods, redisLifecycle.port);
       const slots = await askServer(endpoint, { timeoutMs: 30_000 }, 'CLUSTER', 'SLOTS');
       const [[, , ...shard] = []] = slots as [first: number, last: number, ...nodes: [ip: string][]][];
       return pods.filter((pod) => shard.some(([ip]) => ip === ipOf(pod)));
@@ -61,7 +72,7 @@ const sideOf = async ([name, engine]: [string, Engine]) => ({
   ...engine,
   ...(await startStoreForPods(stage)),
   name,
-  cluster: living(seen, name, engine.life),
+  cluster: runningCluster(seen, name, engine.life),
   /** By the name of a backup: verifies the writes that were acknowledged before it. */
   promised: new Map<string, (endpoints: string[]) => Promise<void>>(),
 });
@@ -119,7 +130,7 @@ const kills = {
 
 const cutSoon = ({ link }: Side) => link.cutAfter(middleBytes);
 const untilCut = () => each(({ cluster, link }) => cluster.until('it is in the middle', () => link.isCut));
-const mend = () => each(async ({ link }) => link.mend());
+const ensure = () => each(async ({ link }) => link.mend());
 
 /**
  * Applies all three kills to the running operation, pausing store traffic during each. The store is last: otherwise the
@@ -129,7 +140,7 @@ async function killAll(owner: (side: Side) => string): Promise<void> {
   await untilCut();
   await kills.worker();
   await kills.pod(owner);
-  await mend();
+  await ensure();
   sides.forEach(cutSoon);
   await untilCut();
   await kills.store();
@@ -137,7 +148,7 @@ async function killAll(owner: (side: Side) => string): Promise<void> {
 
 /** Retries if a member was too busy. */
 async function withClient(
-  { life, pods, until }: Living,
+  { life, pods, until }: RunningCluster,
   use: (client: Store) => Promise<unknown>,
 ): Promise<void> {
   await until('a client is served', async () => {
@@ -155,7 +166,7 @@ async function withClient(
 }
 
 /** The cluster has every write acknowledged before this backup, and none from after the last backup. */
-async function assertHas(cluster: Living, { promised }: Side, backup: string): Promise<void> {
+async function assertHas(cluster: RunningCluster, { promised }: Side, backup: string): Promise<void> {
   const verify = promised.get(backup);
   assert.ok(verify);
   await verify(addressesOf(cluster.pods(), cluster.life.port));
@@ -169,7 +180,7 @@ async function assertHas(cluster: Living, { promised }: Side, backup: string): P
 /** Waits until the old members terminate. From then on only the new ones use the store. */
 async function untilReplaced(side: Side, before: KubeObject[]): Promise<void> {
   const { until, pods } = side.cluster;
-  const isLeft = (pod: KubeObject) => uidsOf(before).includes(pod.metadata.uid) && !isGoing(pod);
+  const isLeft = (pod: KubeObject) => uidsOf(before).includes(pod.metadata.uid) && !isDeleting(pod);
   await until('the members of before end', () => !pods().some(isLeft));
   cutSoon(side);
 }
@@ -195,7 +206,7 @@ const without = ({ name }: Side, victim: keyof typeof kills) => `${name}-without
 describe('a worker, the pod and the store are killed in the middle', {
   skip: sides[0]?.skip ?? false,
 }, () => {
-  const chapter = storyteller();
+  const chapter = sequentialPhases();
 
   chapter('there are clusters with data', async () => {
     const secrets = { store: sides[0]?.credentials, key: { key: await generateX25519Identity() } };
@@ -232,7 +243,7 @@ describe('a worker, the pod and the store are killed in the middle', {
         }),
       );
       await kills[victim]((side) => without(side, victim));
-      await mend();
+      await ensure();
       await each(async (side) => {
         const { location } = await completed(side, 'backups', without(side, victim));
         if (victim === 'pod') assert.doesNotMatch(String(location), /-1$/, 'another attempt has made it');
@@ -252,7 +263,7 @@ describe('a worker, the pod and the store are killed in the middle', {
     await killAll(again);
     await each(async (side) => {
       await completed(side, 'restores', `${side.name}-new`);
-      const copy = watchedLife(seen, again(side), side.life);
+      const copy = watchedCluster(seen, again(side), side.life);
       await copy.rests(side.copy.members);
       await assertHas(copy, side, without(side, 'store'));
       await stage.kubectl('delete', copy.kind, copy.name, '--wait=false');
@@ -352,7 +363,7 @@ describe('a worker, the pod and the store are killed in the middle', {
       await each((side) => untilReplaced(side, side.cluster.pods()));
       await untilCut();
       await kills.worker();
-      await mend();
+      await ensure();
     };
     const recover = async (side: Side) => {
       const chosen = ['--with', without(side, 'worker'), '--confirm', side.name];

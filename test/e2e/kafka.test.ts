@@ -11,10 +11,10 @@ import { labels } from '../../libs/kube/object.ts';
 import { entriesOf } from '../../libs/members/auth/password.ts';
 import { until } from '../support/wait.ts';
 import { killWorkers } from './kill-workers.ts';
-import { brokersFactOf, kafkaLife, membersOf, small } from './lives/kafka.ts';
-import { fetchFrom, leaderOf, openConnection, type Stream, startStream } from './lives/kafka-stream.ts';
-import { storyteller } from './lives/life.ts';
-import { watchedLife } from './lives/living.ts';
+import { brokersFactOf, kafkaLifecycle, membersOf, small } from './lifecycles/kafka.ts';
+import { fetchFrom, leaderOf, openConnection, type Stream, startStream } from './lifecycles/kafka-stream.ts';
+import { sequentialPhases } from './lifecycles/lifecycle.ts';
+import { watchedCluster } from './lifecycles/running-cluster.ts';
 import { conditionOf, openStage } from './stage.ts';
 
 /**
@@ -40,7 +40,7 @@ const once = <Answer>(what: string, work: () => Promise<Answer>) =>
 
 describe('dedicated controllers and partition reassignment', () => {
   const name = 'apart';
-  const cluster = watchedLife(seen, name, kafkaLife);
+  const cluster = watchedCluster(seen, name, kafkaLifecycle);
   const { apply, patch, rests, pods, resource } = cluster;
   const inGroup = (group: string) =>
     pods().filter(({ metadata }) => metadata.labels?.[labels.group] === group);
@@ -68,7 +68,7 @@ describe('dedicated controllers and partition reassignment', () => {
   };
   const value = randomBytes(2 ** 19);
   const count = (mib * 2) / partitions;
-  const tell = storyteller();
+  const tell = sequentialPhases();
 
   tell('each group has its own volumes and PDB, and clients connect only to brokers', async (t) => {
     const topics = [
@@ -174,7 +174,10 @@ describe('dedicated controllers and partition reassignment', () => {
 });
 
 describe('a backup of a cluster with TLS and users', () => {
-  const [cluster, again] = [watchedLife(seen, 'kept', kafkaLife), watchedLife(seen, 'again', kafkaLife)];
+  const [cluster, again] = [
+    watchedCluster(seen, 'kept', kafkaLifecycle),
+    watchedCluster(seen, 'again', kafkaLifecycle),
+  ];
   const topic = 'orders';
   const own = (kind: string, spec: object) =>
     stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name: 'kept' }, spec });
@@ -207,7 +210,7 @@ describe('a backup of a cluster with TLS and users', () => {
     ...more,
   });
   const shop = { username: 'shop', password: 'That of the shop' };
-  const tell = storyteller();
+  const tell = sequentialPhases();
 
   tell('a user may do what the spec says, and nothing else', async () => {
     await stage.apply({
@@ -288,7 +291,7 @@ describe('a backup of a cluster with TLS and users', () => {
     // Without its key, the restore pod waits. Meanwhile, write what an interrupted attempt would have left in the
     // topic.
     await stage.kubectl('delete', 'secret', 'key');
-    const spec = { version: kafkaLife.upgrade.version };
+    const spec = { version: kafkaLifecycle.upgrade.version };
     await own('Restore', { backup: 'kept', cluster: { name: 'again', spec } });
     await again.until(
       'its members serve',
@@ -349,7 +352,7 @@ describe('a backup of a cluster with TLS and users', () => {
   });
 
   tell('dedicated controllers and brokers are upgraded', async () => {
-    await cluster.patch({ ...kafkaLife.upgrade.spec, featuresAfter: 0 });
+    await cluster.patch({ ...kafkaLifecycle.upgrade.spec, featuresAfter: 0 });
     await cluster.until('its features are used', () =>
       /"features":"4\./.test(cluster.resource()?.metadata.annotations?.['quorate.io/notes'] ?? ''),
     );

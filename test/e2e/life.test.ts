@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { after, describe } from 'node:test';
-import { chosenLives } from './lives/all.ts';
-import { shareCpuEvenly } from './lives/cpu-share.ts';
-import { tellLife } from './lives/life.ts';
-import { type Results, withRow } from './lives/readme-table.ts';
+import { chosenLifecycles } from './lifecycles/all.ts';
+import { shareCpuEvenly } from './lifecycles/cpu-share.ts';
+import { lifecycleTest } from './lifecycles/lifecycle.ts';
+import { type Results, withRow } from './lifecycles/readme-table.ts';
 import { openStage } from './stage.ts';
 
 const seen = await openStage();
@@ -12,9 +12,9 @@ const results: { engine: string; phases: Results }[] = [];
 
 // With higher concurrency, members time out on two cores.
 describe('the lifecycle of a cluster', { concurrency: 3 }, () => {
-  for (const [name, life] of chosenLives())
+  for (const [name, life] of chosenLifecycles())
     describe(`${name} (${life.engine})`, { concurrency: 1 }, () => {
-      results.push({ engine: life.engine, phases: tellLife(seen, name, life) });
+      results.push({ engine: life.engine, phases: lifecycleTest(seen, name, life) });
     });
 
   // Set by `npm run test:release`.

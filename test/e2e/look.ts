@@ -2,20 +2,20 @@ import assert from 'node:assert/strict';
 import { currentObject } from '../../libs/compat/objects.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
 import { memberNumber } from '../../libs/members/names.ts';
-import { notesAnnotation, parseNotes } from '../../libs/members/state.ts';
+import { parseState, stateAnnotation } from '../../libs/members/state.ts';
 import { isReady, type Watched } from './watched.ts';
 /** Observations of a cluster in Kubernetes, for any engine. */
 
 /** The cluster's objects and last decision, for failure messages. */
-export function lookOf(watched: Watched, name: string): string {
+export function describeCluster(watched: Watched, name: string): string {
   const pods = watched.pods(name).map((pod) => {
     const { phase, containerStatuses } = pod['status'] as PodStatus;
     const state = JSON.stringify(containerStatuses?.[0]?.state ?? {});
-    return `  pod ${pod.metadata.name} ${phase}${isReady(pod) ? ' ready' : ''}${isGoing(pod) ? ' going' : ''} ${state.slice(0, 200)}`;
+    return `  pod ${pod.metadata.name} ${phase}${isReady(pod) ? ' ready' : ''}${isDeleting(pod) ? ' going' : ''} ${state.slice(0, 200)}`;
   });
   const claims = watched
     .claims(name)
-    .map((claim) => `  claim ${claim.metadata.name}${isGoing(claim) ? ' going' : ''}`);
+    .map((claim) => `  claim ${claim.metadata.name}${isDeleting(claim) ? ' going' : ''}`);
   const decisions = watched.decisions(name).slice(-12);
   const passes = decisions.map(({ time, worker, plan, steps, error }) => {
     const done = steps.map(
@@ -31,8 +31,8 @@ export function checkNumbers(watched: Watched, name: string): void {
   const carriers = watched.carriers(name);
   for (const [member, uids] of carriers) assert.equal(uids.size, 1, `${member} has begun twice`);
   const resource = watched.resource(name);
-  const notes = parseNotes(
-    resource && currentObject(resource).metadata.annotations?.[notesAnnotation],
+  const notes = parseState(
+    resource && currentObject(resource).metadata.annotations?.[stateAnnotation],
     Number.POSITIVE_INFINITY,
   );
   assert.ok(notes.state === 'recorded' && notes.notes.formed, `${name} has no notes`);
@@ -50,7 +50,7 @@ export interface PodStatus {
 export const restartsOf = (pod: KubeObject): number =>
   (pod['status'] as PodStatus | undefined)?.containerStatuses?.[0]?.restartCount ?? 0;
 
-export const isGoing = (object: KubeObject): boolean => object.metadata.deletionTimestamp !== undefined;
+export const isDeleting = (object: KubeObject): boolean => object.metadata.deletionTimestamp !== undefined;
 
 export const namesOf = (objects: KubeObject[]): string =>
   objects.map(({ metadata }) => metadata.name).join(' ');

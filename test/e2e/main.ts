@@ -10,9 +10,9 @@ import { createHelm, releaseName } from './bench/helm.ts';
 import { createKubectl, type Kubectl } from './bench/kubectl.ts';
 import { assertPodsReachable } from './bench/reachable.ts';
 import { startSandbox } from './bench/sandbox.ts';
-import { compareRights } from './rights/compare.ts';
-import { dormantRights } from './rights/dormant.ts';
-import { readAuditLog, readRights } from './rights/read.ts';
+import { comparePermissions } from './rbac/compare.ts';
+import { dormantPermissions } from './rbac/dormant.ts';
+import { readAuditLog, readPermissions } from './rbac/read.ts';
 import { type FileResult, nameOf, runFiles } from './run/files.ts';
 import { chartArguments, cleanUp, install, operatorNamespace, presentKinds } from './run/install.ts';
 import { type Options, readOptions, usage } from './run/options.ts';
@@ -77,7 +77,7 @@ const isLong = (file: string): boolean => ['pages', 'life'].includes(nameOf(file
 
 /** These test forecasts or database internals, not Kubernetes. On a real Kubernetes they run only when named. */
 const sandboxOnly = [
-  ...['plan', 'moment', 'major-version', 'mysql-settings', 'waves'],
+  ...['plan', 'pitr', 'major-version', 'mysql-settings', 'waves'],
   ...['kafka', 'mongodb', 'cassandra', 'cassandra-backups'],
 ];
 
@@ -120,14 +120,14 @@ async function runInSandbox(options: Options): Promise<FileResult[]> {
 }
 
 /** Compares the services' RBAC permissions with their requests. `isWhole`: every test file has run. */
-async function checkRights(kubectl: Kubectl, auditLog: string, isWhole: boolean): Promise<FileResult> {
+async function checkPermissions(kubectl: Kubectl, auditLog: string, isWhole: boolean): Promise<FileResult> {
   title('rights');
   const startedMs = performance.now();
   const [granted, requests] = await Promise.all([
-    readRights(kubectl, operatorNamespace),
+    readPermissions(kubectl, operatorNamespace),
     readAuditLog(auditLog, operatorNamespace),
   ]);
-  const failed = compareRights(granted, requests, dormantRights, isWhole);
+  const failed = comparePermissions(granted, requests, dormantPermissions, isWhole);
   for (const finding of failed) console.log(styleText('red', `✖ a right ${finding}`));
   const passed = granted.length - failed.length;
   console.log(`${granted.length} rights, ${requests.length} requests`);
@@ -150,7 +150,7 @@ async function runOnReal(options: Options, kubeconfig: string): Promise<FileResu
     writeBench({ kubernetes: 'real', kubeconfig, operatorNamespace, image, nextImage, fromRelease });
     const files = globSync(['test/e2e/*.test.ts', 'test/e2e/real/*.test.ts']);
     const results = await runWanted(files, options, 'real');
-    if (auditLog !== undefined) results.push(await checkRights(kubectl, auditLog, only.length === 0));
+    if (auditLog !== undefined) results.push(await checkPermissions(kubectl, auditLog, only.length === 0));
     for (const name of last.filter((each) => only.length === 0 || only.includes(each))) {
       const file = files.filter((each) => nameOf(each) === name);
       results.push(...(await timed(name, () => runFiles(file, 1, title, stop.signal))));

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { until } from '../support/wait.ts';
 import { startWriter } from '../support/writer.ts';
-import { addressesOf } from './lives/living.ts';
-import { connectServer } from './lives/postgres.ts';
+import { connectServer } from './lifecycles/postgres.ts';
+import { addressesOf } from './lifecycles/running-cluster.ts';
 import { conditionOf, openStage, statusOf } from './stage.ts';
 import { isReady } from './watched.ts';
 

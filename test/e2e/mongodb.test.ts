@@ -3,10 +3,10 @@ import { describe, type TestContext } from 'node:test';
 import type { MongoClient } from 'mongodb';
 import { type MongodbFacts, nameOf } from '../../libs/engines/mongodb/facts.ts';
 import { minorOf } from '../../libs/members/spec/versions.ts';
-import { notesAnnotation } from '../../libs/members/state.ts';
+import { stateAnnotation } from '../../libs/members/state.ts';
 import { tlsAnnotation } from '../../libs/members/tls/certificates.ts';
-import { storyteller } from './lives/life.ts';
-import { uidsOf } from './lives/living.ts';
+import { sequentialPhases } from './lifecycles/lifecycle.ts';
+import { uidsOf } from './lifecycles/running-cluster.ts';
 import { oldServers, oldVersions } from './old-mongodb/servers.ts';
 import { type Counter, type ReplicaSet, replicaSet, startCounter } from './replica-set.ts';
 import { conditionOf, openStage } from './stage.ts';
@@ -26,7 +26,7 @@ describe('MongoDB', { concurrency: 2 }, () => {
 });
 
 function tellOfOldVersions(): void {
-  const tell = storyteller();
+  const tell = sequentialPhases();
   const set = replicaSet(seen, 'old');
   const [oldest, next, last] = oldVersions;
 
@@ -92,7 +92,7 @@ function tellOfOldVersions(): void {
 }
 
 function tellOfDefaultVersion(): void {
-  const tell = storyteller();
+  const tell = sequentialPhases();
   const set = replicaSet(seen, 'shop');
   let copy: ReplicaSet;
 
@@ -160,7 +160,7 @@ function tellOfDefaultVersion(): void {
     const known = watched.decisions(copy.name).length;
     await copy.loses(`pod/${member}`);
     // Also drop Quorate's record of the bootstrap.
-    await stage.kubectl('annotate', copy.kind, copy.name, `${notesAnnotation}-`);
+    await stage.kubectl('annotate', copy.kind, copy.name, `${stateAnnotation}-`);
     await staysFor(copy, 'it is not taken for new', () => stateOf(copy, member) === 'starting');
     await assert.rejects(copy.ask(member, { replSetGetStatus: 1 }), { codeName: 'NotYetInitialized' });
     const steps = watched

@@ -6,9 +6,9 @@ import { describe } from 'node:test';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { parseAllDocuments } from 'yaml';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import { storyteller } from './lives/life.ts';
-import { living } from './lives/living.ts';
-import { mysqlLife } from './lives/mysql.ts';
+import { sequentialPhases } from './lifecycles/lifecycle.ts';
+import { mysqlLifecycle } from './lifecycles/mysql.ts';
+import { runningCluster } from './lifecycles/running-cluster.ts';
 import { conditionOf, openStage, statusOf } from './stage.ts';
 import { startStoreForPods } from './store-for-pods.ts';
 
@@ -17,7 +17,7 @@ import { startStoreForPods } from './store-for-pods.ts';
 const seen = await openStage();
 const { stage } = seen;
 const { store, files, endpoint, skip } = await startStoreForPods(stage);
-const cluster = living(seen, 'mysql', mysqlLife);
+const cluster = runningCluster(seen, 'mysql', mysqlLifecycle);
 const { life, until, leader } = cluster;
 
 const page =
@@ -55,7 +55,7 @@ async function ended(kind: string, name: string) {
 }
 
 describe('the kinds of Oracle’s operator', { skip }, () => {
-  const tell = storyteller();
+  const tell = sequentialPhases();
   let dump = '';
 
   tell('a Backup contains only the databases that it names', async () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { storyteller } from './lives/life.ts';
-import { living } from './lives/living.ts';
-import { mysqlLife, settings } from './lives/mysql.ts';
+import { sequentialPhases } from './lifecycles/lifecycle.ts';
+import { mysqlLifecycle, settings } from './lifecycles/mysql.ts';
+import { runningCluster } from './lifecycles/running-cluster.ts';
 import { openStage } from './stage.ts';
 import { containerOf } from './watched.ts';
 
@@ -9,9 +9,9 @@ import { containerOf } from './watched.ts';
 
 const seen = await openStage();
 const { stage } = seen;
-const cluster = living(seen, 'settings', mysqlLife);
+const cluster = runningCluster(seen, 'settings', mysqlLifecycle);
 const { life, until, pods, rests, servesAll } = cluster;
-const tell = storyteller();
+const tell = sequentialPhases();
 
 /** Each member's result; empty for a member that does not respond. */
 const sql = (statement: string) =>

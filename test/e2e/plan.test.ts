@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { stringify } from 'yaml';
 import type { EtcdFacts } from '../../libs/engines/etcd/facts.ts';
-import type { Foreseen } from '../../libs/inspect/forecast/forecast.ts';
+import type { EditForecast } from '../../libs/inspect/forecast/forecast.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
 import type { Decision } from '../../libs/reconciler/decision.ts';
 import { spareOf } from '../../libs/reconciler/forecast.ts';
@@ -13,7 +13,7 @@ import { newerVersion } from '../support/etcd-versions.ts';
 import { until } from '../support/wait.ts';
 import { createCluster, specOf, type TestCluster } from './cluster.ts';
 import { loseAtOnce } from './lose.ts';
-import { leads } from './passes.ts';
+import { leads } from './reconciles.ts';
 import { conditionOf, type EtcdClusterStatus, etcdCluster, openStage, statusOf } from './stage.ts';
 
 // Compares the forecast of `quorate plan` with what the workers then do. Also covers `quorate apply`.
@@ -36,25 +36,25 @@ async function quorate(
 }
 
 /** The forecast for an edit. Retries, as the command advises, if no member responded on a busy machine. */
-const foresee = (manifest: object): Promise<Foreseen> =>
+const simulateEdit = (manifest: object): Promise<EditForecast> =>
   until(
     'members answer the command',
     async () => {
       const { code, out, said } = await quorate(['plan', '--json', '-f', '-'], manifest);
       if (said.includes('members do not answer here')) return undefined;
       assert.equal(code, 0, said);
-      const [foreseen] = JSON.parse(out) as Foreseen[];
+      const [foreseen] = JSON.parse(out) as EditForecast[];
       return foreseen ?? assert.fail('nothing was planned');
     },
     150_000,
   );
 
 /** The same, once every member responds: a slow one counts as down. */
-const foreseeOfAll = (manifest: object): Promise<Foreseen> =>
+const forecastOfAll = (manifest: object): Promise<EditForecast> =>
   until(
     'all members answer',
     async () => {
-      const foreseen = await foresee(manifest);
+      const foreseen = await simulateEdit(manifest);
       return foreseen.forecast.margin?.away.length === 0 && foreseen;
     },
     150_000,
@@ -92,7 +92,7 @@ function compare(foreseen: readonly Step[], done: readonly Step[]): void {
 }
 
 /** The desired state only: the status may change independently of the test. */
-function askedBy(resource: KubeObject | undefined): object {
+function desiredStateOf(resource: KubeObject | undefined): object {
   const { uid, generation, labels, annotations } = resource?.metadata ?? {};
   return { uid, generation, labels, annotations, spec: resource?.['spec'] };
 }
@@ -121,15 +121,15 @@ function isDisturbed(passes: readonly Decision[], leaderBefore: string): boolean
  * Forecasts an edit, checks that this changed nothing, applies it and compares the steps. `undefined` if events
  * invalidated the forecast.
  */
-async function foreseeThenApply(
+async function forecastThenApply(
   cluster: TestCluster,
   spec: Spec,
-): Promise<(Foreseen & { leader: string }) | undefined> {
+): Promise<(EditForecast & { leader: string }) | undefined> {
   const manifest = etcdCluster(cluster.name, spec);
   const { leader } = await cluster.roles();
-  const before = askedBy(await stage.get('etcd', cluster.name));
-  const foreseen = await foreseeOfAll(manifest);
-  assert.deepEqual(askedBy(await stage.get('etcd', cluster.name)), before);
+  const before = desiredStateOf(await stage.get('etcd', cluster.name));
+  const foreseen = await forecastOfAll(manifest);
+  assert.deepEqual(desiredStateOf(await stage.get('etcd', cluster.name)), before);
   assert.deepEqual([foreseen.forecast.end, foreseen.forecast.reason], ['rests', 'Healthy']);
 
   const known = watched.decisions(cluster.name).length;
@@ -158,7 +158,7 @@ interface Spec {
 }
 
 /** The members that are down at some step, in order of first occurrence. */
-const awayIn = ({ forecast }: Foreseen): string[] => [
+const downIn = ({ forecast }: EditForecast): string[] => [
   ...new Set(forecast.steps.flatMap(({ margin }) => margin?.away ?? [])),
 ];
 
@@ -167,7 +167,7 @@ interface Edit {
   from: number;
   to: Spec;
   /** Checks the rest of the forecast. */
-  check: (foreseen: Foreseen & { leader: string }, members: string[]) => void;
+  check: (foreseen: EditForecast & { leader: string }, members: string[]) => void;
 }
 
 const edits: Edit[] = [
@@ -178,7 +178,7 @@ const edits: Edit[] = [
     check: (foreseen) => {
       assert.deepEqual(foreseen.changes, [{ path: ['spec', 'size'], before: 3, after: 5 }]);
       assert.ok(foreseen.forecast.steps.every(({ margin }) => margin && spareOf(margin) >= 1));
-      assert.deepEqual(awayIn(foreseen), []);
+      assert.deepEqual(downIn(foreseen), []);
     },
   },
   {
@@ -194,7 +194,7 @@ const edits: Edit[] = [
     to: { ...specOf({ claims: true }), version: newerVersion },
     check: (foreseen, members) => {
       const { leader, forecast } = foreseen;
-      assert.deepEqual(awayIn(foreseen), [...members.filter((each) => each !== leader), leader]);
+      assert.deepEqual(downIn(foreseen), [...members.filter((each) => each !== leader), leader]);
       assert.equal(Math.min(...forecast.steps.map(({ margin }) => (margin ? spareOf(margin) : -1))), 0);
     },
   },
@@ -205,7 +205,7 @@ for (const { name, from, to, check } of edits)
     for (const cluster of [name, `${name}-again`, `${name}-once-more`]) {
       const present = await createCluster(seen, t, cluster, { size: from, claims: true });
       const members = Object.keys(await present.ids());
-      const foreseen = await foreseeThenApply(present, to);
+      const foreseen = await forecastThenApply(present, to);
       if (foreseen) {
         check(foreseen, members);
         return present.finish();
@@ -222,7 +222,7 @@ test('an edit that would lose quorum or that etcd cannot apply is blocked in the
     ['3.6.0', 'VersionRefused'],
   ] as const) {
     const manifest = etcdCluster(cluster.name, { ...specOf({ size: 2 }), version });
-    const foreseen = await foreseeOfAll(manifest);
+    const foreseen = await forecastOfAll(manifest);
     assert.deepEqual([foreseen.forecast.end, foreseen.forecast.reason], ['blocked', reason]);
     assert.deepEqual(foreseen.forecast.steps, []);
     const known = watched.decisions(cluster.name).length;
@@ -252,7 +252,7 @@ test('without quorum every edit is blocked, with the time of the loss, and no st
   await loseAtOnce(stage, 'lost', 'pod', ...lost);
   await cluster.until('it is blocked', () => isBlockedAs(cluster, 'QuorumLost'));
   const manifest = etcdCluster(cluster.name, specOf({ size: 5 }));
-  const foreseen = await foresee(manifest);
+  const foreseen = await simulateEdit(manifest);
   assert.deepEqual([foreseen.forecast.end, foreseen.forecast.reason], ['blocked', 'QuorumLost']);
   assert.deepEqual(foreseen.forecast.margin?.away, lost.toSorted());
   const known = watched.decisions(cluster.name).length;

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { passedOver } from '../../libs/engines/postgres/pod/files.ts';
-import { living } from './lives/living.ts';
-import { postgresLife } from './lives/postgres.ts';
+import { postgresLifecycle } from './lifecycles/postgres.ts';
+import { runningCluster } from './lifecycles/running-cluster.ts';
 import { conditionOf, openStage } from './stage.ts';
 import { containerOf } from './watched.ts';
 
@@ -15,10 +15,10 @@ rm standby.signal
 kill -9 $(head -n 1 postmaster.pid)`;
 
 test('a PostgreSQL replica that crashes during promotion does not become a second primary', async () => {
-  const { life, pods, pod, leader, apply, rests, until, servesAll, finish, name } = living(
+  const { life, pods, pod, leader, apply, rests, until, servesAll, finish, name } = runningCluster(
     seen,
     'promotion',
-    postgresLife,
+    postgresLifecycle,
   );
   for (const object of life.needs ?? []) await seen.stage.apply(object);
   await apply(life.spec);
@@ -49,10 +49,10 @@ const isHeldUp = `SELECT wait_event_type = 'Lock' OR wait_event LIKE 'RecoveryCo
   FROM pg_stat_activity WHERE backend_type = 'startup'`;
 
 test('a PostgreSQL server is never reinitialized empty, and a long query does not block promotion', async () => {
-  const { life, pods, pod, leader, apply, rests, until, loses, servesAll, finish } = living(
+  const { life, pods, pod, leader, apply, rests, until, loses, servesAll, finish } = runningCluster(
     seen,
     'reports',
-    postgresLife,
+    postgresLifecycle,
   );
   const ask = (member: string, statement: string) =>
     seen.stage.kubectl('exec', member, '--', 'psql', 'app', '-tAc', statement);
@@ -99,10 +99,10 @@ test('a PostgreSQL server is never reinitialized empty, and a long query does no
 });
 
 test('settings that PostgreSQL rejects reach no member, and limits that replicas need are not lowered', async () => {
-  const { life, kind, pods, apply, patch, rests, until, resource, servesAll, finish, name } = living(
+  const { life, kind, pods, apply, patch, rests, until, resource, servesAll, finish, name } = runningCluster(
     seen,
     'settings',
-    postgresLife,
+    postgresLifecycle,
   );
   for (const object of life.needs ?? []) await seen.stage.apply(object);
   await apply({ ...life.spec, members: 2 });

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { until } from '../support/wait.ts';
 import { createCluster } from './cluster.ts';
 import { quorate } from './command-line.ts';
-import { redisLife } from './lives/redis.ts';
+import { redisLifecycle } from './lifecycles/redis.ts';
 import { loseAtOnce } from './lose.ts';
 import { conditionOf, openStage } from './stage.ts';
 import { isReady } from './watched.ts';
@@ -51,7 +51,7 @@ test('part of the data is permanently lost: the user accepts the loss, and the c
   timeout: 10 * 60_000,
 }, async () => {
   const metadata = { name: 'cache' };
-  const spec = { ...redisLife.spec, replicas: 0 };
+  const spec = { ...redisLifecycle.spec, replicas: 0 };
   await stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind: 'Redis', metadata, spec });
   const says = (type: string, status: string, message: RegExp) =>
     until(

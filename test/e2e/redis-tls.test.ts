@@ -3,11 +3,11 @@ import { describe } from 'node:test';
 import { tlsPort } from '../../libs/engines/redis/ports.ts';
 import { changedAtAnnotation } from '../../libs/members/auth/binding.ts';
 import { tlsAnnotation } from '../../libs/members/tls/certificates.ts';
-import { isShownBy, letRenew } from './certificates.ts';
-import { storyteller } from './lives/life.ts';
-import { living } from './lives/living.ts';
-import { redisLife } from './lives/redis.ts';
-import { redisPrimaryLife } from './lives/redis-primary.ts';
+import { forceRenewal, isPresentedBy } from './certificates.ts';
+import { sequentialPhases } from './lifecycles/lifecycle.ts';
+import { redisLifecycle } from './lifecycles/redis.ts';
+import { redisPrimaryLifecycle } from './lifecycles/redis-primary.ts';
+import { runningCluster } from './lifecycles/running-cluster.ts';
 import { openStage } from './stage.ts';
 import { containerOf } from './watched.ts';
 
@@ -17,11 +17,11 @@ const seen = await openStage();
 const { stage } = seen;
 
 describe('Redis certificates', { concurrency: 2 }, () => {
-  for (const [name, life] of Object.entries({ sharded: redisLife, single: redisPrimaryLife }))
+  for (const [name, life] of Object.entries({ sharded: redisLifecycle, single: redisPrimaryLifecycle }))
     describe(name, { concurrency: 1 }, () => {
-      const cluster = living(seen, name, life);
+      const cluster = runningCluster(seen, name, life);
       const { until, pods, rests, readBinding } = cluster;
-      const chapter = storyteller();
+      const chapter = sequentialPhases();
 
       chapter('it bootstraps with TLS', async () => {
         await cluster.apply({ ...life.spec, tls: {} });
@@ -32,8 +32,8 @@ describe('Redis certificates', { concurrency: 2 }, () => {
 
       chapter('an expiring certificate is renewed without a restart', async () => {
         const runs = pods().map(containerOf);
-        const renewed = await letRenew(stage, cluster.kind, name);
-        await until('all members show it', () => isShownBy(pods(), tlsPort, renewed));
+        const renewed = await forceRenewal(stage, cluster.kind, name);
+        await until('all members show it', () => isPresentedBy(pods(), tlsPort, renewed));
         await until('nothing is left to do', () => {
           const { plan } = seen.watched.decisions(name).at(-1) ?? {};
           return plan?.reason === 'Healthy' && plan.steps.length === 0;

@@ -5,15 +5,15 @@ import { type Document, MongoClient, type MongoClientOptions } from 'mongodb';
 import { messageOf } from '../../libs/errors/catalogue.ts';
 import { entriesOf } from '../../libs/members/auth/password.ts';
 import type { Seen } from './cluster.ts';
-import { watchedLife } from './lives/living.ts';
-import { mongodbLife } from './lives/mongodb.ts';
+import { mongodbLifecycle } from './lifecycles/mongodb.ts';
+import { watchedCluster } from './lifecycles/running-cluster.ts';
 import type { PodStatus } from './look.ts';
 
 export type ReplicaSet = ReturnType<typeof replicaSet>;
 
 /** Application and administrator access to a MongoDB replica set. */
 export function replicaSet(seen: Seen, name: string) {
-  const living = watchedLife(seen, name, mongodbLife);
+  const living = watchedCluster(seen, name, mongodbLifecycle);
   const secret = async (ending: string) => entriesOf(await seen.stage.get('secret', `${name}-${ending}`));
 
   /** Replaces the cluster DNS, which tests cannot query. The Service resolves to any member. */

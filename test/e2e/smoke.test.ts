@@ -1,7 +1,7 @@
 import { describe } from 'node:test';
-import { chosenLives, inGate } from './lives/all.ts';
-import { shareCpuEvenly } from './lives/cpu-share.ts';
-import { smokeTest } from './lives/smoke.ts';
+import { chosenLifecycles, inGate } from './lifecycles/all.ts';
+import { shareCpuEvenly } from './lifecycles/cpu-share.ts';
+import { smokeTest } from './lifecycles/smoke.ts';
 import { openStage } from './stage.ts';
 
 /** What every commit has to pass, for every engine. */
@@ -10,5 +10,5 @@ const seen = await openStage();
 await shareCpuEvenly(seen.stage);
 
 describe('smoke test', { concurrency: 3 }, () => {
-  for (const [name, life] of chosenLives()) smokeTest(seen, name, inGate(life));
+  for (const [name, life] of chosenLifecycles()) smokeTest(seen, name, inGate(life));
 });

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { basename } from 'node:path';
 import { after } from 'node:test';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import type { StandingBlock } from '../../libs/reconciler/blocked.ts';
+import type { BlockedStatus } from '../../libs/reconciler/blocked.ts';
 import type { Servers } from '../../libs/reconciler/local-programs.ts';
 import { until } from '../support/wait.ts';
 import { type Bench, readBench } from './bench/bench.ts';
@@ -107,7 +107,7 @@ export interface EtcdClusterStatus {
   observedGeneration?: number;
   members?: { ready?: string[]; unready?: string[] };
   conditions?: { type: string; status: string; reason: string; message: string }[];
-  blocked?: StandingBlock;
+  blocked?: BlockedStatus;
   [field: string]: unknown;
 }
 

@@ -5,9 +5,9 @@ import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { engineOf } from '../../libs/engines/index.ts';
 import { createRandom } from '../support/random.ts';
-import { chosenLives, inGate } from './lives/all.ts';
-import { chapters } from './lives/life.ts';
-import { type Living, living } from './lives/living.ts';
+import { chosenLifecycles, inGate } from './lifecycles/all.ts';
+import { phases } from './lifecycles/lifecycle.ts';
+import { type RunningCluster, runningCluster } from './lifecycles/running-cluster.ts';
 import { openStage } from './stage.ts';
 
 /**
@@ -19,10 +19,12 @@ const { MINUTES = '30', BUSY = String(availableParallelism()), SEED = '1' } = pr
 const stallMs = 2000;
 
 const seen = await openStage();
-const clusters = chosenLives(['postgres', 'redis']).map(([name, life]) => living(seen, name, inGate(life)));
+const clusters = chosenLifecycles(['postgres', 'redis']).map(([name, life]) =>
+  runningCluster(seen, name, inGate(life)),
+);
 
 /** All members that a reconcile has seen as a primary, from the decision record of this index on. */
-function primariesOf({ name, life }: Living, from: number): string[] {
+function primariesOf({ name, life }: RunningCluster, from: number): string[] {
   const records = seen.watched.decisions(name).filter(({ facts }) => facts);
   const roles = records
     .slice(from)
@@ -30,7 +32,7 @@ function primariesOf({ name, life }: Living, from: number): string[] {
   return [...new Set(roles.filter(([, role]) => role === life.leader).map(([member]) => member))].sort();
 }
 
-async function stall(cluster: Living, untilMs: number): Promise<void> {
+async function stall(cluster: RunningCluster, untilMs: number): Promise<void> {
   const { name, pod } = cluster;
   const random = createRandom(Number(SEED), name);
   const from = seen.watched.decisions(name).filter(({ facts }) => facts).length - 1;
@@ -52,7 +54,7 @@ async function stall(cluster: Living, untilMs: number): Promise<void> {
 test('a primary that stalls for 2 s stays the primary', { timeout: (Number(MINUTES) + 10) * 60_000 }, async ({
   signal,
 }) => {
-  await Promise.all(clusters.map(chapters['it is created']));
+  await Promise.all(clusters.map(phases['it is created']));
   for (let count = 0; count < Number(BUSY); count++)
     spawn(process.execPath, ['-e', 'for (;;);'], { signal }).on('error', () => undefined);
   const untilMs = Date.now() + Number(MINUTES) * 60_000;

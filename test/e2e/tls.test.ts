@@ -3,17 +3,17 @@ import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { after, describe } from 'node:test';
 import { parse } from 'yaml';
-import { createAuthority, yearFrom } from '../../libs/certificates/authority.ts';
+import { createCa, yearFrom } from '../../libs/certificates/ca.ts';
 import { type ClientTls, type Connect, connectEtcd } from '../../libs/engines/etcd/client/client.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
 import { dataOf, entriesOf } from '../../libs/members/auth/password.ts';
 import { olderVersion } from '../support/etcd-versions.ts';
 import { until } from '../support/wait.ts';
 import { certManagerOn } from './cert-manager.ts';
-import { ipOf, isShownBy, letRenew } from './certificates.ts';
+import { forceRenewal, ipOf, isPresentedBy } from './certificates.ts';
 import { adoptCluster, specOf, type TestCluster } from './cluster.ts';
 import { createExample } from './coreos/examples.ts';
-import { storyteller } from './lives/life.ts';
+import { sequentialPhases } from './lifecycles/lifecycle.ts';
 import { conditionOf, etcdCluster, openStage } from './stage.ts';
 import { containerOf } from './watched.ts';
 
@@ -30,7 +30,7 @@ const speaksNothingElse = (pod: KubeObject): boolean =>
   speaksTls(pod) && !/--listen-peer-urls=\S*http:/.test(flagsOf(pod));
 
 /** A client that uses each member's current TLS mode, once it has the certificates. */
-function comingTo(name: string, known: Partial<ClientTls>): Connect {
+function connectorFor(name: string, known: Partial<ClientTls>): Connect {
   return (endpoint, options) => {
     const pod = watched.pods(name).find((each) => `${ipOf(each)}:2379` === endpoint);
     if (!pod || !speaksTls(pod)) return connectEtcd(endpoint, options);
@@ -52,9 +52,9 @@ const runsOf = (cluster: TestCluster) => cluster.pods().map(containerOf);
 describe('etcd certificates', { concurrency: 2 }, () => {
   describe('issued by Quorate', { concurrency: 1 }, () => {
     const known: Partial<ClientTls> = {};
-    const options = { claims: true, connect: comingTo('own', known) };
+    const options = { claims: true, connect: connectorFor('own', known) };
     const cluster = adoptCluster(seen, { after }, 'own', options);
-    const chapter = storyteller();
+    const chapter = sequentialPhases();
 
     chapter('TLS is enabled on a running cluster: no write is lost', async () => {
       await stage.apply(etcdCluster('own', specOf(options)));
@@ -112,10 +112,10 @@ describe('etcd certificates', { concurrency: 2 }, () => {
     chapter('a client with another CA or without TLS cannot connect', async () => {
       const [pod] = cluster.pods();
       assert.ok(pod);
-      const other = await createAuthority('somebody else', yearFrom(new Date()));
+      const other = await createCa('somebody else', yearFrom(new Date()));
       const endpoint = `${ipOf(pod)}:2379`;
       const wrong = { ...known, authority: other.certificate };
-      for (const client of [comingTo('own', wrong)(endpoint, {}), connectEtcd(endpoint)]) {
+      for (const client of [connectorFor('own', wrong)(endpoint, {}), connectEtcd(endpoint)]) {
         await assert.rejects(client.status(), { code: 'ETCD_UNREACHABLE' });
         client.close();
       }
@@ -123,9 +123,9 @@ describe('etcd certificates', { concurrency: 2 }, () => {
 
     chapter('an expiring certificate is renewed without a restart', async () => {
       const runs = runsOf(cluster);
-      const renewed = await letRenew(stage, 'etcd', 'own');
+      const renewed = await forceRenewal(stage, 'etcd', 'own');
       // A kubelet brings the files up to date within a minute or two.
-      await cluster.until('all members show it', () => isShownBy(cluster.pods(), 2379, renewed), 240_000);
+      await cluster.until('all members show it', () => isPresentedBy(cluster.pods(), 2379, renewed), 240_000);
       assert.deepEqual(runsOf(cluster), runs);
       await cluster.verify();
     });
@@ -141,15 +141,15 @@ describe('etcd certificates', { concurrency: 2 }, () => {
 
   describe('issued by cert-manager', { concurrency: 1 }, () => {
     const known: Partial<ClientTls> = {};
-    const cluster = adoptCluster(seen, { after }, 'accounts', { connect: comingTo('accounts', known) });
+    const cluster = adoptCluster(seen, { after }, 'accounts', { connect: connectorFor('accounts', known) });
     const certManager = certManagerOn(stage);
-    const ours = createAuthority('ours', yearFrom(new Date()));
+    const ours = createCa('ours', yearFrom(new Date()));
     const issue = async () => {
       const issued = await certManager.issue('accounts-tls', await ours);
       const { 'ca.crt': authority, 'tls.crt': certificate, 'tls.key': key } = issued;
       Object.assign(known, { authority, certificate, key });
     };
-    const chapter = storyteller();
+    const chapter = sequentialPhases();
     after(certManager.remove);
 
     chapter('it reports why issuance fails, and bootstraps once there is a certificate', async () => {
@@ -173,7 +173,7 @@ describe('etcd certificates', { concurrency: 2 }, () => {
       const runs = runsOf(cluster);
       await issue();
       const { serialNumber } = new X509Certificate(known.certificate ?? '');
-      const isShown = () => isShownBy(cluster.pods(), 2379, serialNumber);
+      const isShown = () => isPresentedBy(cluster.pods(), 2379, serialNumber);
       await cluster.until('all members show it', isShown, 240_000);
       assert.deepEqual(runsOf(cluster), runs);
     });
@@ -189,9 +189,9 @@ describe('etcd certificates', { concurrency: 2 }, () => {
 
   describe('user-provided, as for the coreos etcd-operator', { concurrency: 1 }, () => {
     const known: Partial<ClientTls> = {};
-    const cluster = adoptCluster(seen, { after }, 'example', { connect: comingTo('example', known) });
-    const theirs = createAuthority('somebody', yearFrom(new Date()));
-    const chapter = storyteller();
+    const cluster = adoptCluster(seen, { after }, 'example', { connect: connectorFor('example', known) });
+    const theirs = createCa('somebody', yearFrom(new Date()));
+    const chapter = sequentialPhases();
 
     chapter('its example bootstraps once the Secrets exist', async () => {
       await createExample(stage, 'tls-cluster');
@@ -236,12 +236,12 @@ describe('etcd certificates', { concurrency: 2 }, () => {
     chapter('a client without a certificate is rejected', async () => {
       const [pod] = cluster.pods();
       const { authority = '' } = known;
-      const { certificate, key } = await (await createAuthority('else', yearFrom(new Date()))).issue({
+      const { certificate, key } = await (await createCa('else', yearFrom(new Date()))).issue({
         commonName: 'else',
         usages: ['client'],
         names: ['else'],
       });
-      const client = comingTo('example', { authority, certificate, key })(
+      const client = connectorFor('example', { authority, certificate, key })(
         `${ipOf(pod as KubeObject)}:2379`,
         {},
       );

@@ -52,7 +52,7 @@ export function watch({ kubeconfigPath, namespace, operator: { natsUrl } }: Stag
     if (object.kind === 'Pod' || object.kind === 'PersistentVolumeClaim') past.set(uid, object);
     if (!isReady(object)) return;
     served.add(containerOf(object));
-    const claim = claimOf(object);
+    const claim = pvcOf(object);
     const carrier = claim === undefined ? object : find(resourceTypes.claim, clusterOf(object), claim);
     const ofCluster = entry(carriers, clusterOf(object), () => new Map<string, Set<string>>());
     if (carrier) entry(ofCluster, name, () => new Set<string>()).add(carrier.metadata.uid ?? '');
@@ -126,7 +126,7 @@ export const isReady = (object: KubeObject): boolean =>
     ({ type, status }) => type === 'Ready' && status === 'True',
   ) === true;
 
-const claimOf = (pod: KubeObject): string | undefined =>
+const pvcOf = (pod: KubeObject): string | undefined =>
   (pod as PodShape).spec?.volumes?.find((volume) => volume.persistentVolumeClaim)?.persistentVolumeClaim
     ?.claimName;
 

@@ -8,7 +8,7 @@ import { hitMembers } from './actions/hit-members.ts';
 import { lead } from './actions/lead.ts';
 import { loseDisk } from './actions/lose-disk.ts';
 import { losePod } from './actions/lose-pod.ts';
-import { mend } from './actions/mend.ts';
+import { ensure } from './actions/mend.ts';
 import { killNode, reviveNode } from './actions/node.ts';
 import { release } from './actions/release.ts';
 import { rest } from './actions/rest.ts';
@@ -48,7 +48,7 @@ export const actions: Record<string, Action> = {
   // Worker and network faults.
   start,
   cut,
-  mend,
+  mend: ensure,
   // API faults.
   apiFaults,
   // Member and node faults.

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { ImageRecipe } from '../../libs/members/testing/image-recipe.ts';
-import { createTurns } from '../../libs/service/turns.ts';
+import { createLimiter } from '../../libs/service/limiter.ts';
 import { checkoutOf, releases } from '../compat/releases.ts';
 import { runProgram } from '../support/program.ts';
 import { buildRoot, digestOf } from './build.ts';
@@ -57,7 +57,7 @@ function recipesOf(only: string | undefined): ImageRecipe[] {
 async function main({ nodes, only }: Options): Promise<boolean> {
   // Not /tmp, which may be in memory.
   const work = await mkdtemp('/var/tmp/quorate-images-');
-  const limited = createTurns(3);
+  const limited = createLimiter(3);
   const job = (name: string, provide: (root: string) => Promise<string>): Promise<boolean> =>
     limited(async () => {
       const [startedMs, root] = [performance.now(), join(work, name.replace(/\W/g, '-'))];

@@ -14,7 +14,7 @@ import { installCrds } from '../../libs/kube/install.ts';
 import { resourceTypes } from '../../libs/kube/object.ts';
 import type { Engine } from '../../libs/reconciler/contract.ts';
 import type { Decision } from '../../libs/reconciler/decision.ts';
-import { runPass } from '../../libs/reconciler/reconcile.ts';
+import { runReconcile } from '../../libs/reconciler/reconcile.ts';
 import { manageProcess } from '../../services/cli/processes/managed.ts';
 import { sandbox } from '../../services/cli/processes/sandbox.ts';
 import { freePort } from '../../services/cli/processes/servers.ts';
@@ -59,8 +59,8 @@ const spec = {
   leave: shell('test -e /data/copied || { echo still copying; exit 1; }'),
 };
 
-const pass = (): Promise<Decision> =>
-  runPass({
+const reconcile = (): Promise<Decision> =>
+  runReconcile({
     engine: app as Engine,
     kube,
     key: { engine: 'app', namespace, name: 'db' },
@@ -83,20 +83,20 @@ test('App members report their role, and are removed only when they allow it', a
     spec,
   });
   const { facts } = await until('all is well', async () => {
-    const decision = await pass();
+    const decision = await reconcile();
     return decision.plan?.reason === 'Healthy' && decision.plan.steps.length === 0 && decision;
   });
   assert.deepEqual(app.roles?.(facts as never), { 'db-0': 'primary', 'db-1': 'replica' });
 
   await kube.patch(type, namespace, 'db', { spec: { members: 1 } });
-  const { plan, steps } = await pass();
+  const { plan, steps } = await reconcile();
   assert.match(plan?.message ?? '', /it may not leave yet \(still copying\)/);
   assert.ok(steps.every(({ step }) => step !== 'deletePod'));
 
   const member = { namespace, name: 'db-1', container: 'app' };
   assert.equal((await kube.exec(member, ['touch', '/data/copied'], { timeoutMs: 60_000 })).exitCode, 0);
   await until('it has left', async () => {
-    await pass();
+    await reconcile();
     return (await kube.get(resourceTypes.pod, namespace, 'db-1')) === undefined;
   });
 });

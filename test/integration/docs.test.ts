@@ -6,8 +6,8 @@ import { anchorOf } from '../../deploy/docs/markdown.ts';
 import { engineOf, engines } from '../../libs/engines/index.ts';
 import { engineNames } from '../../libs/engines/names.ts';
 import { nameProblem } from '../../libs/members/names.ts';
-import { allLives } from '../e2e/lives/all.ts';
-import { columns, withRow } from '../e2e/lives/readme-table.ts';
+import { allLifecycles } from '../e2e/lifecycles/all.ts';
+import { columns, withRow } from '../e2e/lifecycles/readme-table.ts';
 import { helm, objectsIn, render, workloadsOf } from '../support/chart.ts';
 
 /** Checks the docs against the chart. The end-to-end tests cover commands that need a cluster. */
@@ -101,7 +101,7 @@ describe('documentation', () => {
   });
 
   test("every engine has a lifecycle test, whose results become its row in the README's table", () => {
-    assert.deepEqual(new Set(Object.values(allLives).map(({ engine }) => engine)), new Set(engineNames));
+    assert.deepEqual(new Set(Object.values(allLifecycles).map(({ engine }) => engine)), new Set(engineNames));
     const readme = readFileSync('README.md', 'utf8');
     assert.ok(readme.includes(`| Database | ${Object.keys(columns).join(' | ')} | Shown on |\n`));
     const results = {

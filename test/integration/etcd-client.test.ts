@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { connectEtcd, type EtcdClient } from '../../libs/engines/etcd/client/client.ts';
 import { type EtcdErrorCode, isEtcdError } from '../../libs/engines/etcd/client/errors.ts';
-import { askMember } from '../../libs/engines/etcd/client/facts.ts';
+import { queryMember } from '../../libs/engines/etcd/client/facts.ts';
 import { readinessPath } from '../../libs/engines/etcd/pod/start.ts';
 import { type EtcdProcess, type EtcdProcesses, startEtcdProcesses } from '../support/etcd.ts';
 import { until } from '../support/wait.ts';
@@ -13,7 +13,7 @@ import { startWriter } from '../support/writer.ts';
 
 const run = promisify(execFile);
 /** Long timeouts, so that a busy machine causes no spurious elections. */
-const patience = ['--heartbeat-interval', '300', '--election-timeout', '3000'];
+const timeout = ['--heartbeat-interval', '300', '--election-timeout', '3000'];
 /** The errors of a member that has no leader, or whose request to the previous leader was lost. */
 const leaderless = ['ETCD_NO_LEADER', 'ETCD_TIMEOUT'] as const;
 /**
@@ -73,7 +73,7 @@ function firstOf(processes: EtcdProcesses): EtcdProcess {
 }
 
 test('a cluster scales out through learners, transfers leadership and scales in, losing no acknowledged write', async (t) => {
-  const processes = await startEtcdProcesses({ count: 1, arguments: patience });
+  const processes = await startEtcdProcesses({ count: 1, arguments: timeout });
   t.after(() => processes.stop());
   const clients: EtcdClient[] = [];
   t.after(() => clients.map((client) => client.close()));
@@ -152,7 +152,7 @@ test('a cluster scales out through learners, transfers leadership and scales in,
 });
 
 test('a writer survives the loss of the leader, and its acknowledged writes are kept', async (t) => {
-  const processes = await startEtcdProcesses({ count: 3, arguments: patience });
+  const processes = await startEtcdProcesses({ count: 3, arguments: timeout });
   t.after(() => processes.stop());
   const writer = startWriter({ endpoints: processes.endpoints, prefix: 'w/' });
   t.after(() => writer.stop());
@@ -189,7 +189,7 @@ test('a writer survives the loss of the leader, and its acknowledged writes are 
 });
 
 test('a lagging member returns the current membership after a linearizable read', async (t) => {
-  const processes = await startEtcdProcesses({ count: 3, arguments: patience });
+  const processes = await startEtcdProcesses({ count: 3, arguments: timeout });
   t.after(() => processes.stop());
   const listed = await Promise.all(
     processes.members.map(async (member) => {
@@ -320,7 +320,7 @@ test('a member with authentication still reports its status, and that authentica
     await run('etcdctl', command.split(' '), {
       env: { ...process.env, ETCDCTL_API: '3', ETCDCTL_ENDPOINTS: endpoint },
     });
-  const { status, quorum, members, asksForUser } = await askMember(connectEtcd)(endpoint, t.signal);
+  const { status, quorum, members, asksForUser } = await queryMember(connectEtcd)(endpoint, t.signal);
   assert.deepEqual([status.ok, quorum.ok, members.ok, asksForUser], [true, true, true, true]);
 });
 

@@ -6,7 +6,7 @@ import type { Kube } from '../../libs/kube/kube.ts';
 import { createMemoryKube } from '../../libs/kube/memory-kube.ts';
 import { resourceTypes } from '../../libs/kube/object.ts';
 import { labelsOf } from '../../libs/reconciler/contract.ts';
-import { runPass } from '../../libs/reconciler/reconcile.ts';
+import { runReconcile } from '../../libs/reconciler/reconcile.ts';
 import { startEtcdProcesses } from '../support/etcd.ts';
 import { sumOf } from '../support/metrics.ts';
 
@@ -56,7 +56,7 @@ test('an idle etcd reconcile and a health poll make no more requests than docs/c
 
   const before = await callCount();
   const { signal } = new AbortController();
-  const decision = await runPass({
+  const decision = await runReconcile({
     engine,
     kube,
     key,
@@ -71,8 +71,8 @@ test('an idle etcd reconcile and a health poll make no more requests than docs/c
   });
   assert.deepEqual([decision.error, decision.steps], [undefined, []]);
   assert.equal(requests.length, kubeRequests, requests.join(', '));
-  const afterPass = await callCount();
-  assert.equal(afterPass - before, callsToEachMember);
+  const afterReconcile = await callCount();
+  assert.equal(afterReconcile - before, callsToEachMember);
   await engine.look?.ask(endpoint, signal);
-  assert.equal((await callCount()) - afterPass, callsToEachMember);
+  assert.equal((await callCount()) - afterReconcile, callsToEachMember);
 });

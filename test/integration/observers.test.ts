@@ -37,12 +37,12 @@ function randomFrom(seed: number): () => number {
 }
 
 /** The number of the record that each part of a status comes from. */
-interface Said {
+interface StatusSources {
   available: number;
   blocked: number;
 }
 
-function saidBy(resource: KubeObject): Said {
+function saidBy(resource: KubeObject): StatusSources {
   const { conditions = [] } = (resource['status'] ?? {}) as {
     conditions?: { type: string; message: string }[];
   };
@@ -58,7 +58,7 @@ function record(
   { metadata }: KubeObject,
   number: number,
   kind: number,
-): { decision: Decision; says: (keyof Said)[] } {
+): { decision: Decision; says: (keyof StatusSources)[] } {
   const available = { type: 'Available', status: 'True', reason: 'Quorum' } as const;
   const status = { conditions: [{ ...available, message: `record ${number}` }] };
   const parts = { rule: 'r', evidence: `record ${number}`, action: 'a' };
@@ -192,7 +192,7 @@ test('with observers killed and frozen, a status never regresses and ends at the
   const resources = new Map<string, KubeObject>();
   for (const name of clusters) resources.set(name, await create(kube, name));
 
-  const seen = new Map<string, Said>();
+  const seen = new Map<string, StatusSources>();
   const wentBack: string[] = [];
   const end = new AbortController();
   t.after(() => end.abort());
@@ -214,7 +214,7 @@ test('with observers killed and frozen, a status never regresses and ends at the
 
   const observers = [observer(), observer(), observer()];
   await Promise.all(observers.map(isReady));
-  const expected = new Map<string, Said>();
+  const expected = new Map<string, StatusSources>();
   for (let round = 1; round <= rounds; round++) {
     if (round % 5 === 1) await fault(delays(random));
     if (round === 8) observers[0]?.kill('SIGKILL');
@@ -278,7 +278,7 @@ async function createClusters(t: TestContext, ...names: string[]) {
       const { decision } = record(resources.get(name) as KubeObject, number, kind);
       await bus.publishDecision('local', { engine: 'etcd', namespace, name }, decision.id, decision);
     },
-    async says(name: string, wanted: Said) {
+    async says(name: string, wanted: StatusSources) {
       await until(`${name} is ${JSON.stringify(wanted)}`, async () => {
         const said = saidBy((await kube.get(type, namespace, name)) as KubeObject);
         return said.available === wanted.available && said.blocked === wanted.blocked;

@@ -11,7 +11,7 @@ import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { programsNeeded } from '../../services/cli/toolchain/programs.ts';
 import { createKubectl } from '../e2e/bench/kubectl.ts';
 import { render, replicated, workloadsOf } from '../support/chart.ts';
-import { hasEnded } from '../support/child.ts';
+import { hasExited } from '../support/child.ts';
 import { startService } from '../support/service-process.ts';
 import { until } from '../support/wait.ts';
 
@@ -57,7 +57,7 @@ test('quorate up runs a cluster of it, whose reconciles can be replayed', async 
   });
   let printed = '';
   for (const stream of [up.stdout, up.stderr]) stream.on('data', (part) => (printed += part));
-  await until('it runs', () => hasEnded(up) || printed.includes('Running until Ctrl-C'), 200_000);
+  await until('it runs', () => hasExited(up) || printed.includes('Running until Ctrl-C'), 200_000);
   assert.match(printed, /idler\/default\/example.*2 of 2/);
   assert.match(await quorate(['replay', 'example']), /^\d+ passes replayed: \d+ equal/);
 });

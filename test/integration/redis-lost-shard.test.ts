@@ -5,7 +5,7 @@ import { redisResource } from '../../libs/engines/redis/resource.ts';
 import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import { resourceTypes } from '../../libs/kube/object.ts';
 import { acceptLossAnnotation } from '../../libs/reconciler/blocked.ts';
-import { isWell, openRedisStand } from '../support/redis-stand.ts';
+import { isHealthy, openRedisStand } from '../support/redis-stand.ts';
 
 /** Redis Cluster shards are permanently lost, on real servers, and the user accepts the loss. */
 
@@ -38,7 +38,7 @@ async function keysAt(ips: string[]): Promise<string[]> {
 
 test('it bootstraps', async () => {
   specify({ shards: 3, replicas: 1 });
-  await passUntil(isWell);
+  await passUntil(isHealthy);
 });
 
 for (const count of [1, 2])
@@ -62,7 +62,7 @@ for (const count of [1, 2])
     const annotations = { [acceptLossAnnotation]: blocked?.loss };
     await kube.patch(resourceTypeOf(redisResource), 'default', 'example', { metadata: { annotations } });
 
-    await passUntil(isWell, movedWithinMs);
+    await passUntil(isHealthy, movedWithinMs);
     assert.equal(node.running().length, 6);
     const values = await withClient((client) => Promise.all(keys.map((each) => client.get(each))));
     assert.ok(kept.length > 0);

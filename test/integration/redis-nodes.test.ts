@@ -5,7 +5,7 @@ import { type Connect, connectRedis, type RedisNode } from '../../libs/engines/r
 import { redisError } from '../../libs/engines/redis/errors.ts';
 import { resourceTypes } from '../../libs/kube/object.ts';
 import { dataOf, entriesOf } from '../../libs/members/auth/password.ts';
-import { isWell, openRedisStand } from '../support/redis-stand.ts';
+import { isHealthy, openRedisStand } from '../support/redis-stand.ts';
 
 /** A Redis Cluster on real servers. */
 
@@ -56,7 +56,7 @@ const assertAllThere = () =>
 
 test('it bootstraps', async () => {
   specify(size);
-  await passUntil(isWell);
+  await passUntil(isHealthy);
   await withClient((client) => Promise.all(keys.map((each) => client.set(each, each))));
 });
 
@@ -70,7 +70,7 @@ test('a slot migration resumes after an interruption at any command', async () =
     commandsLeft = commands;
     await move(slot + commands).catch(() => undefined);
     commandsLeft = Number.POSITIVE_INFINITY;
-    await passUntil(isWell);
+    await passUntil(isHealthy);
     assert.deepEqual(
       (await look()).flatMap(({ moving }) => moving),
       [],
@@ -90,14 +90,14 @@ test('it never becomes one primary with replicas', async () => {
     [],
   );
   specify(size);
-  await passUntil(isWell);
+  await passUntil(isHealthy);
 });
 
 test('a changed setting is applied without a restart, and one that Redis rejects changes nothing', async () => {
   const uids = () => kube.kept(resourceTypes.pod).map(({ metadata }) => metadata.uid);
   const before = uids();
   specify({ ...size, config });
-  await passUntil(isWell);
+  await passUntil(isHealthy);
   const [any] = node.running();
   const client = new Redis({ host: any?.ip ?? '', port: 6379 });
   after(() => client.disconnect());
@@ -106,13 +106,13 @@ test('a changed setting is applied without a restart, and one that Redis rejects
   await assert.rejects(pass(), /hash-max-listpack-entries/);
   assert.deepEqual(await client.config('GET', 'maxmemory'), ['maxmemory', String(2 ** 30)]);
   specify({ ...size, config });
-  await passUntil(isWell);
+  await passUntil(isHealthy);
   assert.deepEqual(uids(), before);
 });
 
 test('all nodes come back at new addresses at once, and find each other', async () => {
   for (const pod of kube.kept(resourceTypes.pod)) pod.metadata.deletionTimestamp = new Date().toISOString();
-  await passUntil(isWell);
+  await passUntil(isHealthy);
   await assertAllThere();
 });
 
@@ -125,20 +125,20 @@ test('a fourth shard is added, then drained and removed with its replica', async
   });
   await passUntil(({ reason }) => reason === 'SlotsMoving');
   specify({ ...size, config });
-  await passUntil(isWell);
+  await passUntil(isHealthy);
   assert.equal(node.running().length, 6);
   await assertAllThere();
 });
 
 test('each shard gains a synced replica, which is then removed', async () => {
   specify({ ...size, replicas: 2, config });
-  await passUntil(isWell);
+  await passUntil(isHealthy);
   const replicas = (await look()).filter(({ of }) => of !== null);
   const perPrimary = [...Map.groupBy(replicas, ({ of }) => of).values()].map(({ length }) => length);
   assert.deepEqual(perPrimary, [2, 2, 2]);
   assert.ok(replicas.every(({ isLinked }) => isLinked));
   specify({ ...size, config });
-  await passUntil(isWell);
+  await passUntil(isHealthy);
   assert.equal(node.running().length, 6);
   await assertAllThere();
 });
@@ -162,7 +162,7 @@ test('a password is generated and rotated while clients connect', async () => {
       .finally(() => client.disconnect());
   };
   specify({ ...size, config, password: {} });
-  await passUntil(isWell);
+  await passUntil(isHealthy);
   const { password: first = '' } = current();
   assert.match(first, /^[0-9a-f]{32}$/);
   assert.match(await greet(undefined), /NOAUTH/);
@@ -179,7 +179,7 @@ test('a password is generated and rotated while clients connect', async () => {
   await passUntil(async (plan) => {
     assert.equal(await greet(current()['password']), 'PONG');
     assert.equal(await greet(entries('example-app')['password']), 'PONG');
-    return isWell(plan);
+    return isHealthy(plan);
   });
   assert.deepEqual(current(), { password: second });
   assert.equal(entries('example-app')['password'], second);
@@ -187,7 +187,7 @@ test('a password is generated and rotated while clients connect', async () => {
 
   const [killed] = node.running();
   node.kill(killed?.name ?? '');
-  await passUntil(async (plan) => isWell(plan) && (await greet(second)) === 'PONG');
+  await passUntil(async (plan) => isHealthy(plan) && (await greet(second)) === 'PONG');
   assert.match(await greet(first), /WRONGPASS/);
 
   const secret = kube
@@ -198,5 +198,5 @@ test('a password is generated and rotated while clients connect', async () => {
   assert.match((await pass()).blocked?.action ?? '', /create it again/);
   const again = { namespace: 'default', name: 'example-password' };
   kube.put(resourceTypes.secret, { ...secret, metadata: again });
-  await passUntil(isWell);
+  await passUntil(isHealthy);
 });

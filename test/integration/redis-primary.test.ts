@@ -6,8 +6,8 @@ import { redisResource } from '../../libs/engines/redis/resource.ts';
 import { messageOf } from '../../libs/errors/catalogue.ts';
 import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import { labels, resourceTypes } from '../../libs/kube/object.ts';
-import { notesAnnotation } from '../../libs/members/state.ts';
-import { isWell, openRedisStand } from '../support/redis-stand.ts';
+import { stateAnnotation } from '../../libs/members/state.ts';
+import { isHealthy, openRedisStand } from '../support/redis-stand.ts';
 import { until } from '../support/wait.ts';
 
 /** One primary with its replicas on real servers, without Redis Cluster. */
@@ -104,7 +104,7 @@ async function missing(keys: string[]): Promise<string[]> {
 
 test('one member is primary, the others replicate from it, and any client can use it', async () => {
   specify(size);
-  await passUntil(isWell);
+  await passUntil(isHealthy);
   const leader = await primary();
   assert.ok(leader);
   assert.deepEqual(found(), [leader.name]);
@@ -121,7 +121,7 @@ test('it never becomes a Redis Cluster', async () => {
   await passUntil(({ blocked }) => /set spec.shards back to 1/.test(blocked?.action ?? ''));
   assert.equal(node.running().length, 3);
   specify(size);
-  await passUntil(isWell);
+  await passUntil(isHealthy);
 });
 
 test('a frozen primary is failed over and rejoins as a replica: no replicated write is lost', async () => {
@@ -133,7 +133,7 @@ test('a frozen primary is failed over and rejoins as a replica: no replicated wr
   await passUntil(() => found().length === 1 && found()[0] !== before.name);
   await sleep(300);
   servers.signal(before.name, 'SIGCONT');
-  await passUntil(isWell);
+  await passUntil(isHealthy);
   const heir = await primary();
   assert.deepEqual([heir?.name], found());
   assert.notEqual(heir?.name, before.name);
@@ -145,15 +145,15 @@ test('a frozen primary is failed over and rejoins as a replica: no replicated wr
 test('a killed primary is failed over, but not when stale stored state is restored', async () => {
   const before = await primary();
   const notes = () => kube.kept(resourceTypeOf(redisResource))[0]?.metadata.annotations ?? {};
-  const earlier = notes()[notesAnnotation] ?? '';
+  const earlier = notes()[stateAnnotation] ?? '';
   const { confirms, stop } = startWriters();
   await confirms(before?.name ?? '');
   node.kill(before?.name ?? '');
-  await passUntil(async (plan) => isWell(plan) && (await primary())?.name !== before?.name);
+  await passUntil(async (plan) => isHealthy(plan) && (await primary())?.name !== before?.name);
   const successor = await primary();
-  notes()[notesAnnotation] = earlier;
+  notes()[stateAnnotation] = earlier;
   node.kill(before?.name ?? '');
-  await passUntil(isWell);
+  await passUntil(isHealthy);
   assert.equal((await primary())?.name, successor?.name);
   const { confirmed } = await stop();
   assert.deepEqual(await missing(confirmed), []);
@@ -163,7 +163,7 @@ test('a changed setting restarts all members, with a switchover: no acknowledged
   const before = await primary();
   const { stop } = startWriters();
   specify({ ...size, config: { 'tcp-backlog': 128 } });
-  await passUntil(isWell);
+  await passUntil(isHealthy);
   const { answered } = await stop();
   assert.notEqual((await primary())?.name, before?.name);
   assert.ok(answered.length > 100);
@@ -173,7 +173,7 @@ test('a changed setting restarts all members, with a switchover: no acknowledged
 test('writes continue while the only replica is down, and it is not promoted until it has caught up', async () => {
   const config = { 'tcp-backlog': 128 };
   specify({ ...size, replicas: 1, config });
-  await passUntil(isWell);
+  await passUntil(isHealthy);
   const leader = await primary();
   const replica = (await look()).find(({ of }) => of !== null);
   assert.ok(leader && replica);
@@ -184,7 +184,7 @@ test('writes continue while the only replica is down, and it is not promoted unt
   assert.equal(await client.set('alone', 'yes'), 'OK');
   servers.signal(replica.name, 'SIGCONT');
   node.kill(replica.name);
-  await passUntil(isWell);
+  await passUntil(isHealthy);
   assert.equal((await primary())?.name, leader.name);
   await until('it copies again', async () => (await client.wait(1, 1000)) === 1);
 });
@@ -205,7 +205,7 @@ test('while Quorate is down, writes resume after the only replica restarts', asy
       () => false,
     ),
   );
-  await passUntil(isWell);
+  await passUntil(isHealthy);
   assert.equal((await primary())?.name, leader.name);
   await until('it copies again', async () => (await client.wait(1, 1000)) === 1);
 });
@@ -226,6 +226,6 @@ test('a replica that may lack writes is promoted only on request', async () => {
   assert.deepEqual(steps, []);
   const pod = kube.kept(resourceTypes.pod).find(({ metadata }) => metadata.name === replica.name);
   Object.assign(pod?.metadata.labels ?? {}, { [labels.role]: 'primary' });
-  await passUntil(isWell);
+  await passUntil(isHealthy);
   assert.deepEqual([(await primary())?.name], [replica.name]);
 });

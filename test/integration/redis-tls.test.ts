@@ -9,7 +9,7 @@ import { entriesOf } from '../../libs/members/auth/password.ts';
 import { memberHost, memberNumber } from '../../libs/members/names.ts';
 import { parseMemberTls, tlsAnnotation } from '../../libs/members/tls/certificates.ts';
 import { modeOf, onlyTls } from '../../libs/members/tls/modes.ts';
-import { isWell, openRedisStand } from '../support/redis-stand.ts';
+import { isHealthy, openRedisStand } from '../support/redis-stand.ts';
 import { until } from '../support/wait.ts';
 
 /** Enables and disables TLS on a real Redis Cluster. */
@@ -31,7 +31,7 @@ const secret = (name: string) =>
   entriesOf(kube.kept(resourceTypes.secret).find(({ metadata }) => metadata.name === name));
 
 /** Whether the binding tells applications to use TLS. */
-const isTold = () => /^rediss:/.test(secret('example-app')['uri'] ?? '');
+const isTlsPublished = () => /^rediss:/.test(secret('example-app')['uri'] ?? '');
 
 type Slots = [first: number, last: number, owner: [host: string | null, port: number]][];
 
@@ -74,7 +74,7 @@ const isServing = async (isSecure: boolean) =>
   );
 
 /** Reconciles until the predicate holds. Meanwhile redirects must use IPs, or names that any cluster DNS resolves. */
-const turnUntil = (isSo: () => boolean | Promise<boolean>) =>
+const migrateUntil = (isSo: () => boolean | Promise<boolean>) =>
   passUntil(async () => {
     const found = (await Promise.all([allSentTo(false), allSentTo(true)])).flat();
     const unknown = found
@@ -88,34 +88,34 @@ const turnUntil = (isSo: () => boolean | Promise<boolean>) =>
 const hears = (what: string, isSo: () => Promise<boolean>) => until(what, isSo, 20_000);
 
 /** Skips the client grace period. */
-function passTime(): void {
+function skipGracePeriod(): void {
   for (let count = 0; count < 250; count++) node.tick();
 }
 
 test('redirects stay reachable while TLS is enabled', async () => {
   specify(size);
-  await passUntil(isWell);
+  await passUntil(isHealthy);
   specify({ ...size, tls: {} });
-  await turnUntil(() => areAll(2) && isTold());
+  await migrateUntil(() => areAll(2) && isTlsPublished());
   await hears(
     'all take both kinds of clients',
     async () => (await isServing(false)) && (await isServing(true)),
   );
-  passTime();
-  await turnUntil(() => areAll(onlyTls));
+  skipGracePeriod();
+  await migrateUntil(() => areAll(onlyTls));
   await hears('all take clients with TLS', () => isServing(true));
 });
 
 test('redirects stay reachable while TLS is disabled', async () => {
   specify(size);
-  await turnUntil(() => !isTold() && node.running().length === 3);
+  await migrateUntil(() => !isTlsPublished() && node.running().length === 3);
   await hears(
     'all take both kinds of clients',
     async () => (await isServing(false)) && (await isServing(true)),
   );
-  passTime();
-  await turnUntil(() => areAll(1));
+  skipGracePeriod();
+  await migrateUntil(() => areAll(1));
   await hears('all take clients without TLS', () => isServing(false));
-  await turnUntil(() => areAll(0));
+  await migrateUntil(() => areAll(0));
   await hears('all take clients without TLS', () => isServing(false));
 });

@@ -3,7 +3,7 @@ import { before, test } from 'node:test';
 import { workerSettings } from '../../services/worker/settings.ts';
 import { clusterOf, createClusters } from '../bench/load/clusters.ts';
 import { measureDelays } from '../bench/load/delay.ts';
-import { measurePasses } from '../bench/load/passes.ts';
+import { measureReconciles } from '../bench/load/passes.ts';
 import { sumOf } from '../support/metrics.ts';
 import { redisCommand } from '../support/servers.ts';
 import { until } from '../support/wait.ts';
@@ -117,5 +117,5 @@ test('the benchmark of many clusters (npm run bench -- load) measures what happe
   const delays = await measureDelays(stand, clusters, { events: count, perSecond: 100 });
   assert.equal(delays.namedShare, 1, 'every event has woken a pass');
   assert.ok(delays.p50 > 0 && delays.p50 <= delays.p99, `${delays.p50} ${delays.p99}`);
-  assert.ok((await measurePasses(stand, clusters, { atLeastMs: 500, atLeastPasses: count })) > 0);
+  assert.ok((await measureReconciles(stand, clusters, { atLeastMs: 500, atLeastPasses: count })) > 0);
 });

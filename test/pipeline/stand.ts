@@ -20,7 +20,7 @@ import { createKubectl } from '../e2e/bench/kubectl.ts';
 import { bound } from '../support/child.ts';
 import { readMetrics, sumOf } from '../support/metrics.ts';
 import { until } from '../support/wait.ts';
-import type { Part } from './processes/members.ts';
+import type { MemberBehaviour } from './processes/members.ts';
 
 /** A full Quorate with the minimal engine and fake members, each component in its own process. */
 export interface Stand {
@@ -36,7 +36,7 @@ export interface Stand {
   /** Where the members answer: `<membersUrl>/<name>`. */
   membersUrl: string;
   /** Changes a member's behaviour. By default it responds at once that it is healthy. */
-  tellMember(name: string, part: Part): Promise<void>;
+  tellMember(name: string, part: MemberBehaviour): Promise<void>;
   /** How often each member was asked so far, by name. */
   askedCounts(): Promise<Record<string, number>>;
   /** Stops the workers gracefully and starts this many new ones; resolves when they are ready. */

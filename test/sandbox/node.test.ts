@@ -6,8 +6,8 @@ import { after, before, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { servers } from '../../libs/engines/etcd/local-programs.ts';
 import { type KubeObject, resourceTypes } from '../../libs/kube/object.ts';
-import { startClaims } from '../../libs/sandbox/controllers/claims.ts';
 import { startEndpoints } from '../../libs/sandbox/controllers/endpoints.ts';
+import { startPvcs } from '../../libs/sandbox/controllers/pvcs.ts';
 import { createStore } from '../../libs/sandbox/memory.ts';
 import { SandboxNode } from '../../libs/sandbox/node/node.ts';
 import { type ContainerStatus, type PodStatus, podStatusOf } from '../../libs/sandbox/node/spec.ts';
@@ -24,7 +24,7 @@ const changes: StoreChange[] = [];
 before(async () => {
   store = createStore();
   store.watch((change) => changes.push(change));
-  startClaims(store);
+  startPvcs(store);
   startEndpoints(store);
   const images = new Map(Object.entries(await installedImages([servers])));
   node = await SandboxNode.start({ store, folder, images, log: createLog('test') });

@@ -43,7 +43,7 @@ async function startSandbox(t: TestContext): Promise<Sandbox> {
   return { process: child, folder, kubectl };
 }
 
-const claim = {
+const pvc = {
   apiVersion: 'v1',
   kind: 'PersistentVolumeClaim',
   metadata: { name: 'data' },
@@ -72,7 +72,7 @@ const pod = {
 
 /** Applies the pod and returns its local PIDs. */
 async function runPod({ kubectl }: Sandbox): Promise<number[]> {
-  await kubectl(['apply', '-f', '-'], [claim, pod].map((object) => JSON.stringify(object)).join('\n'));
+  await kubectl(['apply', '-f', '-'], [pvc, pod].map((object) => JSON.stringify(object)).join('\n'));
   await kubectl(['wait', '--for=condition=Ready', 'pod/writer', '--timeout=60s']);
   const id = await kubectl([
     'get',

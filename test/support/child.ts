@@ -6,13 +6,13 @@ const setpriv = '/usr/bin/setpriv';
 export const bound: readonly string[] = existsSync(setpriv) ? [setpriv, '--pdeathsig', 'KILL', '--'] : [];
 
 /** Whether the child has exited or never started. */
-export function hasEnded(child: ChildProcess): boolean {
+export function hasExited(child: ChildProcess): boolean {
   return child.pid === undefined || child.exitCode !== null || child.signalCode !== null;
 }
 
 /** Sends the signal and waits for the exit; SIGKILL after 5 s. Does nothing if the child is not running. */
 export async function endChild(child: ChildProcess | undefined, signal: NodeJS.Signals): Promise<void> {
-  if (child === undefined || hasEnded(child)) return;
+  if (child === undefined || hasExited(child)) return;
   const ended = new Promise((resolve) => child.once('exit', resolve));
   // A frozen process would not handle the signal.
   child.kill('SIGCONT');

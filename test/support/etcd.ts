@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connectEtcd, type EtcdMember } from '../../libs/engines/etcd/client/client.ts';
 import { messageOf } from '../../libs/errors/catalogue.ts';
-import { endChild, hasEnded } from './child.ts';
+import { endChild, hasExited } from './child.ts';
 
 /** One real etcd process of a test; its address and its data outlive the process. */
 export interface EtcdProcess {
@@ -155,7 +155,7 @@ async function waitUntilReady(child: ChildProcess, endpoint: string): Promise<vo
   });
   const client = connectEtcd(endpoint, { timeoutMs: 1000 });
   try {
-    for (const deadlineMs = Date.now() + 20_000; Date.now() < deadlineMs && !hasEnded(child); ) {
+    for (const deadlineMs = Date.now() + 20_000; Date.now() < deadlineMs && !hasExited(child); ) {
       try {
         if ((await client.status()).leaderId !== '0') return;
         failure = 'no leader';

@@ -4,7 +4,7 @@ import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createLocalServer } from '../../libs/certificates/authority.ts';
+import { createLocalServer } from '../../libs/certificates/ca.ts';
 
 /** A scripted HTTPS Kubernetes API, and its kubeconfig. */
 export interface ScriptedApi {

@@ -37,7 +37,7 @@ export interface RedisStand {
   look(): Promise<(NodeFact & { ip: string; name: string })[]>;
 }
 
-export const isWell = ({ reason }: Plan): boolean => reason === 'Healthy';
+export const isHealthy = ({ reason }: Plan): boolean => reason === 'Healthy';
 
 /** `restore` puts a backup into the members' data folders before they start. */
 export async function openRedisStand(

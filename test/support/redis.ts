@@ -4,14 +4,14 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Share } from '../../libs/members/backup/job.ts';
-import type { Likeness, Process } from '../../libs/members/simulator/node.ts';
+import type { Process, Simulator } from '../../libs/members/simulator/node.ts';
 import { bound, endChild } from './child.ts';
 
 /**
  * Real Redis in place of the simulator. A simulated Kubernetes starts each server with its pod's command on its pod's
  * IP, which must be loopback.
  */
-export interface RealRedis extends Likeness {
+export interface RealRedis extends Simulator {
   /** Sends a signal to the server of this member. */
   signal(member: string, signal: NodeJS.Signals): void;
   /** Sets the content of the members' mounted certificate Secret. */

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '../../services/cli/processes/servers.ts';
-import { endChild, hasEnded } from './child.ts';
+import { endChild, hasExited } from './child.ts';
 
 /** A real nats-server or redis-server of a test, on loopback and in a directory of its own. */
 export interface TestServer {
@@ -136,14 +136,14 @@ async function startProcess(
   });
   const deadlineMs = Date.now() + 60_000;
   while (!(await greets(port, kind.greeting))) {
-    if (failure !== undefined || hasEnded(child) || Date.now() > deadlineMs) {
+    if (failure !== undefined || hasExited(child) || Date.now() > deadlineMs) {
       await endChild(child, 'SIGKILL');
       throw new Error(`${kind.name} did not start on port ${port}: ${failure?.message ?? output}`);
     }
     await sleep(20);
   }
   // The response may have come from another server that holds the port.
-  if (hasEnded(child)) throw new Error(`${kind.name} did not start on port ${port}: ${output}`);
+  if (hasExited(child)) throw new Error(`${kind.name} did not start on port ${port}: ${output}`);
   return child;
 }
 

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import type { TestContext } from 'node:test';
-import { endChild, hasEnded } from './child.ts';
+import { endChild, hasExited } from './child.ts';
 import { descendantsOf } from './processes.ts';
 import { until } from './wait.ts';
 
@@ -45,7 +45,7 @@ export function startService(
       const port = await until(
         'the log names the port',
         () => {
-          if (hasEnded(child)) throw new Error(`the service ended: ${output}`);
+          if (hasExited(child)) throw new Error(`the service ended: ${output}`);
           return log().find(({ httpPort }) => httpPort !== undefined)?.httpPort;
         },
         60_000,

@@ -5,7 +5,7 @@ import { deleteObject } from '../../members/steps/objects.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { observeBackup } from './observe.ts';
 import { planner } from './planner.ts';
-import { forgetBackups, stepsOn, tellCluster } from './steps.ts';
+import { annotateCluster, forgetBackups, stepsOn } from './steps.ts';
 
 /**
  * A Backup has its own recorded reconciles. It only reads the source cluster, so it needs no lock on it. `databases`
@@ -20,7 +20,7 @@ export const backupEngine = (databases: readonly Engine[]): Engine<BackupSpec, B
   steps: {
     ...stepsOn(backupResource),
     deletePod: deleteObject,
-    tellCluster: tellCluster(databases),
+    tellCluster: annotateCluster(databases),
     forgetBackups,
   },
 });

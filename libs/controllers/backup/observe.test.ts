@@ -4,7 +4,7 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
 import { backupType } from '../../members/backup/backup-resource.ts';
 import { restoreType } from '../../members/backup/restore-resource.ts';
-import { notesAnnotation } from '../../members/state.ts';
+import { stateAnnotation } from '../../members/state.ts';
 import { cluster, rules } from '../../members/testing/rules.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { observeBackup } from './observe.ts';
@@ -23,7 +23,7 @@ test('a backup that a Restore may need is retained, whether the Restore names it
   const backUp = (of: string, cluster: string) => {
     const notes = { to: { claim: { name: 'b' } }, folder: `in/${of}`, isEncrypted: false, attempt: 1 };
     const spec = { cluster: { kind, name: cluster }, keep: 1 };
-    const object = about(of, { [notesAnnotation]: JSON.stringify(notes) });
+    const object = about(of, { [stateAnnotation]: JSON.stringify(notes) });
     return kube.put(backupType, { apiVersion: 'x/v1', kind: 'Backup', ...object, spec });
   };
   for (const [of, whose] of Object.entries({ own: name, other: 'other', named: 'third' })) backUp(of, whose);
@@ -33,7 +33,7 @@ test('a backup that a Restore may need is retained, whether the Restore names it
   const failed = { reason: 'ClusterExists', message: 'refused', generation: 1 };
   for (const [of, generation] of Object.entries({ refused: 1, corrected: 2 })) {
     backUp(of, 'third');
-    const { metadata } = about(of, { [notesAnnotation]: JSON.stringify({ isDone: true, failed }) });
+    const { metadata } = about(of, { [stateAnnotation]: JSON.stringify({ isDone: true, failed }) });
     const spec = { backup: of };
     kube.put(restoreType, {
       apiVersion: 'x/v1',

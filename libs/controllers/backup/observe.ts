@@ -4,17 +4,17 @@ import { type BackupSpec, backupType } from '../../members/backup/backup-resourc
 import type { BackupFacts, ClusterFact } from '../../members/backup/facts.ts';
 import { type Progress, progress } from '../../members/backup/job.ts';
 import { isReady, statusOf } from '../../members/backup/job-pod.ts';
-import { askPod, jobPodsOf, ownImage } from '../../members/backup/observe.ts';
+import { jobPodsOf, ownImage, pollJobPod } from '../../members/backup/observe.ts';
 import { type RestoreSpec, restoreType } from '../../members/backup/restore-resource.ts';
 import { roundedDown } from '../../members/backup/size.ts';
-import { backupPlace } from '../../members/backup/spec.ts';
-import { backupNotesOf } from '../../members/backup/state.ts';
+import { backupDestination } from '../../members/backup/spec.ts';
+import { backupStateOf } from '../../members/backup/state.ts';
 import { answer } from '../../members/facts/observe.ts';
-import { isOpen, notesAnnotation, parseNotes } from '../../members/state.ts';
+import { isOpen, parseState, stateAnnotation } from '../../members/state.ts';
 import { parseMemberTls, tlsAnnotation } from '../../members/tls/certificates.ts';
 import { inForce } from '../../reconciler/approval.ts';
 import { type Engine, labelsOf, type ObserveContext } from '../../reconciler/contract.ts';
-import { restoreNotesOf } from '../restore/notes.ts';
+import { restoreStateOf } from '../restore/state.ts';
 
 /** Reads what a backup depends on: the cluster, its members, and the pod that makes the backup. */
 export const observeBackup =
@@ -24,7 +24,7 @@ export const observeBackup =
     const { namespace, name } = key;
     const spec = resource?.['spec'] as BackupSpec | undefined;
     const database = databases.find(({ resource: { kind } }) => kind === spec?.cluster?.kind);
-    const notes = backupNotesOf(resource);
+    const notes = backupStateOf(resource);
     const [cluster, pods] = await Promise.all([
       answer(async () => {
         // A finished backup needs no further facts.
@@ -44,7 +44,7 @@ export const observeBackup =
       pods,
       resource: resource ? { uid, resourceVersion, notes } : null,
       kinds: databases.map(({ resource: { kind } }) => kind),
-      progress: runs?.ip ? roughly(await askPod(runs.ip, progress, signal)) : null,
+      progress: runs?.ip ? roughly(await pollJobPod(runs.ip, progress, signal)) : null,
       ...(needed.length > 0 && { needed }),
       image: ownImage(),
     };
@@ -57,7 +57,7 @@ export const observeBackup =
 async function neededFolders({ key: { namespace }, kube, signal }: ObserveContext): Promise<string[]> {
   const { items } = await kube.list(restoreType, { namespace, signal });
   const specs = items
-    .filter(({ metadata }) => !restoreNotesOf(metadata))
+    .filter(({ metadata }) => !restoreStateOf(metadata))
     .map((restore) => restore['spec'] as Partial<RestoreSpec> | undefined);
   const named = specs.flatMap((spec) => spec?.backup ?? []);
   // The backup is chosen when the restore starts.
@@ -71,7 +71,7 @@ async function neededFolders({ key: { namespace }, kube, signal }: ObserveContex
   const backups = isAny ? (await kube.list(backupType, { namespace, signal })).items : [];
   return [
     ...specs.flatMap((spec) => spec?.from?.location ?? []),
-    ...backups.filter(isNamed).flatMap((backup) => backupNotesOf(backup)?.folder ?? []),
+    ...backups.filter(isNamed).flatMap((backup) => backupStateOf(backup)?.folder ?? []),
   ];
 }
 
@@ -92,7 +92,7 @@ export async function clusterFact(
   const { backup, paused } = (cluster['spec'] ?? {}) as { backup?: unknown; paused?: boolean };
   const isAsked = (pod: KubeObject) =>
     member === undefined ? isReady(pod) : pod.metadata.name === member && statusOf(pod).phase === 'Running';
-  const noted = parseNotes(cluster.metadata.annotations?.[notesAnnotation], Number.POSITIVE_INFINITY);
+  const noted = parseState(cluster.metadata.annotations?.[stateAnnotation], Number.POSITIVE_INFINITY);
   // Before that, ready members may be empty or only partly restored.
   const hasOpened = noted.state !== 'recorded' || isOpen(noted.notes);
   const ready = items.filter(
@@ -105,7 +105,7 @@ export async function clusterFact(
     // During a TLS migration, the members that already use TLS suffice.
     .filter((pod) => tlsOf(pod)?.secret === tls?.secret)
     .map(({ metadata }) => `${metadata.name}.${name}.${namespace}.svc`);
-  const place = backupPlace.safeParse(backup).data ?? null;
+  const place = backupDestination.safeParse(backup).data ?? null;
   const program =
     copying?.program === undefined ? copying?.programOf?.(cluster['spec']) : { name: copying.program };
   return {

@@ -1,19 +1,19 @@
 import type { ResourceDefinition } from '../../kube/definition.ts';
 import { type BackupSpec, type BackupState, backupResource } from '../../members/backup/backup-resource.ts';
 import type { BackupFacts, BackupPodFact, ClusterFact } from '../../members/backup/facts.ts';
-import { clusterFolder, type Failed, type TakeJob, type Taken } from '../../members/backup/job.ts';
+import { type BackupJob, clusterFolder, type Failed, type Taken } from '../../members/backup/job.ts';
 import type { Outcome } from '../../members/backup/last-outcome.ts';
 import { deletePods, jobPod } from '../../members/backup/pod.ts';
 import { sizeText } from '../../members/backup/size.ts';
 import type { BackupNotes } from '../../members/backup/state.ts';
 import { isoSeconds, timeName } from '../../members/backup/time-name.ts';
 import type { CreateObject } from '../../members/steps/objects.ts';
-import type { RecordNotes } from '../../members/steps/state.ts';
+import type { RecordState } from '../../members/steps/state.ts';
 import { type Condition, labelsOf, type Plan, type Step } from '../../reconciler/contract.ts';
 
 export const engineName = 'backup';
 
-const mostAttempts = 6;
+const maxAttempts = 6;
 
 /** Backoff between attempts: 10 s, 50 s, 4 min, 21 min, 1.7 h. It outlasts a storage outage of an hour. */
 const pauseMs = (attempt: number): number => 2000 * 5 ** attempt;
@@ -31,7 +31,7 @@ export interface Asking {
   /** The previous backup has finished, and the next is due. */
   isDue?: boolean;
   /** Overrides for the pod's job. */
-  job?: Partial<TakeJob>;
+  job?: Partial<BackupJob>;
   /** Extra state to record with each attempt. */
   notes?: Partial<BackupNotes>;
 }
@@ -114,7 +114,7 @@ function begin(spec: BackupSpec, facts: BackupFacts, nowMs: number, asking: Aski
   const notes: BackupNotes = { ...source, attempt, ...(encryption && { encryption }), ...asking.notes };
   const { needed } = facts;
   const job = {
-    ...takeJob(spec, cluster, source, about),
+    ...backupJob(spec, cluster, source, about),
     ...(spec.keep !== undefined && needed?.length && { spared: needed }),
     ...asking.job,
   };
@@ -151,12 +151,12 @@ function begin(spec: BackupSpec, facts: BackupFacts, nowMs: number, asking: Aski
   };
 }
 
-const takeJob = (
+const backupJob = (
   { keep, extra, member }: BackupSpec,
   { engine, hosts, tls }: ClusterFact,
-  source: Pick<TakeJob, 'to' | 'folder' | 'isEncrypted'>,
-  cluster: TakeJob['cluster'],
-): TakeJob => ({
+  source: Pick<BackupJob, 'to' | 'folder' | 'isEncrypted'>,
+  cluster: BackupJob['cluster'],
+): BackupJob => ({
   ...source,
   engine,
   cluster,
@@ -214,14 +214,14 @@ function afterFailure(
     : (notes.refused?.message ?? 'its pod was lost');
   const failure: Failed = pod?.failed ?? { code: 'UNEXPECTED', message: lost, retryable: true };
   const message = `attempt ${notes.attempt} failed: ${failure.message}`;
-  if (!failure.retryable || notes.attempt >= mostAttempts) {
+  if (!failure.retryable || notes.attempt >= maxAttempts) {
     return closing(facts, { ...notes, ended: { at: isoSeconds(nowMs), failed: failure } }, message);
   }
   const leftMs = (pod?.endedAtMs ?? notes.refused?.atMs ?? 0) + pauseMs(notes.attempt) - nowMs;
   return leftMs > 0 ? waiting('Retrying', message, leftMs, 'Running') : undefined;
 }
 
-export interface TellCluster {
+export interface AnnotateCluster {
   kind: string;
   name: string;
   uid: string;
@@ -247,7 +247,7 @@ function closing(facts: BackupFacts, notes: BackupNotes, why: string): Plan {
   if (cluster?.uid && !notes.fileOf) {
     const { kind, name: subject, uid } = cluster;
     const last = { name, at, isComplete: complete !== undefined, message: end.message };
-    const args: TellCluster = { kind, name: subject, uid, of: 'backup', last };
+    const args: AnnotateCluster = { kind, name: subject, uid, of: 'backup', last };
     steps.push({
       step: 'tellCluster',
       subject,
@@ -320,6 +320,6 @@ function note(
   notes: BackupNotes,
   why: string,
 ): Step {
-  const args: RecordNotes<BackupNotes> = { uid, resourceVersion, notes };
+  const args: RecordState<BackupNotes> = { uid, resourceVersion, notes };
   return { step: 'recordNotes', why, args };
 }

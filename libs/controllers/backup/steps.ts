@@ -2,18 +2,18 @@ import { messageOf } from '../../errors/catalogue.ts';
 import { type ResourceDefinition, resourceTypeOf } from '../../kube/definition.ts';
 import { backupType } from '../../members/backup/backup-resource.ts';
 import { following, lastAnnotations, parseOutcome } from '../../members/backup/last-outcome.ts';
-import { backupNotesOf } from '../../members/backup/state.ts';
-import { notesAnnotation } from '../../members/state.ts';
+import { backupStateOf } from '../../members/backup/state.ts';
+import { stateAnnotation } from '../../members/state.ts';
 import { type CreateObject, createObject } from '../../members/steps/objects.ts';
-import { recordNotes } from '../../members/steps/state.ts';
+import { recordState } from '../../members/steps/state.ts';
 import type { ActContext, Engine, StepAction, StepOutcome } from '../../reconciler/contract.ts';
-import type { ForgetBackups, TellCluster } from './plan.ts';
+import type { AnnotateCluster, ForgetBackups } from './plan.ts';
 
 /** Records a backup's or drill's result on the cluster's resource, if that still exists. */
-export const tellCluster =
+export const annotateCluster =
   (databases: readonly Engine[]): StepAction =>
   async (
-    { kind, name, uid, of, last }: TellCluster,
+    { kind, name, uid, of, last }: AnnotateCluster,
     { kube, key, signal }: ActContext,
   ): Promise<StepOutcome> => {
     const database = databases.find(({ resource }) => resource.kind === kind);
@@ -34,7 +34,7 @@ export async function forgetBackups(
   { kube, key, signal }: ActContext,
 ): Promise<StepOutcome> {
   const { items } = await kube.list(backupType, { namespace: key.namespace, signal });
-  const gone = items.filter((backup) => folders.includes(backupNotesOf(backup)?.folder ?? ''));
+  const gone = items.filter((backup) => folders.includes(backupStateOf(backup)?.folder ?? ''));
   for (const { metadata } of gone) {
     const { name, uid = '' } = metadata;
     await kube.delete(backupType, key.namespace, name, { uid }, signal);
@@ -52,11 +52,11 @@ const createAttempt =
       const { kube, key, signal } = context;
       const type = resourceTypeOf(definition);
       const resource = await kube.get(type, key.namespace, key.name, signal);
-      const notes = backupNotesOf(resource);
+      const notes = backupStateOf(resource);
       if (resource && notes && !notes.ended) {
         const refused = { atMs: Date.now(), message: messageOf(error).slice(0, 1000) };
         const { uid, resourceVersion } = resource.metadata;
-        const annotations = { [notesAnnotation]: JSON.stringify({ ...notes, refused }) };
+        const annotations = { [stateAnnotation]: JSON.stringify({ ...notes, refused }) };
         await kube.patch(
           type,
           key.namespace,
@@ -71,6 +71,6 @@ const createAttempt =
 
 /** The steps that persist the state of a backup resource of this kind. */
 export const stepsOn = (definition: ResourceDefinition): Record<string, StepAction> => ({
-  recordNotes: recordNotes(definition),
+  recordNotes: recordState(definition),
   createPod: createAttempt(definition),
 });

@@ -7,7 +7,7 @@ import { resourceTypes } from '../../kube/object.ts';
 import { backupType } from '../../members/backup/backup-resource.ts';
 import { cluster, podOf, rules } from '../../members/testing/rules.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { runPass } from '../../reconciler/reconcile.ts';
+import { runReconcile } from '../../reconciler/reconcile.ts';
 import { everything } from '../../reconciler/scope.ts';
 import { backupEngine } from './engine.ts';
 
@@ -42,16 +42,16 @@ function backupTo(to: object) {
     kube,
     pod: () => kube.kept(resourceTypes.pod).at(-1) ?? assert.fail(),
     pass: async () =>
-      (await runPass({ ...given, now: () => Date.now(), signal: new AbortController().signal })).plan ??
+      (await runReconcile({ ...given, now: () => Date.now(), signal: new AbortController().signal })).plan ??
       assert.fail(),
   };
 }
 
-const claim = { claim: { name: 'backups' } };
+const pvc = { claim: { name: 'backups' } };
 
 test('a pod that a quota rejects is retried for over two hours, and the status has the reason', async (t) => {
   t.mock.timers.enable({ apis: ['Date'], now: 0 });
-  const { kube, pass } = backupTo(claim);
+  const { kube, pass } = backupTo(pvc);
   kube.create = () => Promise.reject(new QuorateError('KUBE_QUOTA_EXCEEDED', 'exceeded quota: pods'));
   let plan = await pass();
   for (; plan.reason !== 'Failed'; plan = await pass()) {
@@ -70,7 +70,7 @@ test('a missing Secret is named at once', async () => {
 });
 
 test('a sidecar that runs on does not keep the Backup running', async () => {
-  const { pass, pod } = backupTo(claim);
+  const { pass, pod } = backupTo(pvc);
   await pass();
   const message = JSON.stringify({ sizeBytes: 1, version: '1', from: 'example-1', deleted: [] });
   const own = { name: 'backup', state: { terminated: { exitCode: 0, message } } };

@@ -7,9 +7,9 @@ import { type ObjectMeta, resourceTypes } from '../../kube/object.ts';
 import { preset, storage } from '../../members/spec/fields.ts';
 import { podSpec } from '../../members/spec/pod.ts';
 import { ownKind } from '../../members/spec/resource.ts';
-import { notesAnnotation } from '../../members/state.ts';
+import { stateAnnotation } from '../../members/state.ts';
 import { type Engine, labelsOf } from '../../reconciler/contract.ts';
-import { runPass } from '../../reconciler/reconcile.ts';
+import { runReconcile } from '../../reconciler/reconcile.ts';
 import { replay } from '../../reconciler/replay.ts';
 import { everything } from '../../reconciler/scope.ts';
 import { withPresets } from './engine.ts';
@@ -56,7 +56,7 @@ function clusterWith(spec: object, metadata: Partial<ObjectMeta> = {}) {
     edit: (patch: object) => kube.patch(type, 'team', 'shop', { spec: patch }),
     spec: () => kube.kept(type)[0]?.['spec'] as z.infer<typeof schema>,
     async pass() {
-      const decision = await runPass({
+      const decision = await runReconcile({
         engine,
         kube,
         key,
@@ -150,7 +150,7 @@ test('an invalid preset changes nothing, and the field is named', async () => {
 });
 
 test('a cluster created without a preset takes only the limits of later ones', async () => {
-  const { offer, edit, spec, pass } = clusterWith({}, { annotations: { [notesAnnotation]: '{}' } });
+  const { offer, edit, spec, pass } = clusterWith({}, { annotations: { [stateAnnotation]: '{}' } });
   for (const name of ['small', 'other']) {
     offer(name, small);
     await edit({ preset: name });

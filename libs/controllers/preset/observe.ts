@@ -5,9 +5,9 @@ import { type KubeObject, resourceTypes } from '../../kube/object.ts';
 import { type Schema, structuralSchemaOf } from '../../kube/schema.ts';
 import { readAs } from '../../members/backup/state.ts';
 import { answer } from '../../members/facts/observe.ts';
-import { notesAnnotation } from '../../members/state.ts';
+import { stateAnnotation } from '../../members/state.ts';
 import { labelsOf, type ObserveContext } from '../../reconciler/contract.ts';
-import { whyUnfit } from '../../reconciler/spec-limits.ts';
+import { exceededLimit } from '../../reconciler/spec-limits.ts';
 import { beyond, leavesOf, valueAt } from './fields.ts';
 import { type PresetFact, type Taken, taken, takenAnnotation, type Unusable } from './plan.ts';
 import { type PresetSpec, presetSpec, presetType } from './resource.ts';
@@ -36,7 +36,7 @@ export async function observePreset(
     own: ownFields(definition, resource, before),
     found,
   };
-  if (annotations?.[notesAnnotation] !== undefined) return { ...fact, hasBegun: true };
+  if (annotations?.[stateAnnotation] !== undefined) return { ...fact, hasBegun: true };
   const hasClaims = await answer(async () => {
     const mine = { namespace: key.namespace, labels: labelsOf(key), signal };
     const { items } = await kube.list(resourceTypes.claim, mine);
@@ -50,7 +50,7 @@ export function readPreset(
   preset: KubeObject,
   definitions: readonly ResourceDefinition[],
 ): PresetSpec | Unusable {
-  const unfit = whyUnfit(preset['spec']);
+  const unfit = exceededLimit(preset['spec']);
   const { data: spec, error } = presetSpec.safeParse(preset['spec']);
   if (unfit || !spec) return { problem: `is invalid: ${unfit ?? error?.issues.map(issueText).join('; ')}` };
   const definition = definitions.find(({ kind }) => kind === spec.kind);

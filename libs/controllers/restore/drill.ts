@@ -5,7 +5,7 @@ import { drillTimeoutMs, engineName, ownerOf } from '../../members/backup/restor
 import type { CreateObject } from '../../members/steps/objects.ts';
 import type { Counts } from '../../reconciler/backup.ts';
 import { labelsOf, type Plan, type Step } from '../../reconciler/contract.ts';
-import type { TellCluster } from '../backup/plan.ts';
+import type { AnnotateCluster } from '../backup/plan.ts';
 import type { FoundSource, RestoreFacts, Target } from './plan.ts';
 import { waiting } from './status.ts';
 import type { Asked } from './verify.ts';
@@ -31,7 +31,7 @@ export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
       { step: 'deleteRequest', why: 'the drill has finished: deleting it and its cluster', args: forget },
     ];
     if (of && isTold) {
-      const tell: TellCluster = { kind, ...of, of: 'drill', last };
+      const tell: AnnotateCluster = { kind, ...of, of: 'drill', last };
       steps.unshift({ step: 'tellCluster', subject: of.name, why: `${of.name}: ${message}`, args: tell });
     }
     return { ...waiting(isComplete ? 'Proven' : 'Refuted', message, 'Running'), steps };

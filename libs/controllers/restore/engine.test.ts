@@ -6,9 +6,9 @@ import { type KubeObject, resourceTypes } from '../../kube/object.ts';
 import { backupType } from '../../members/backup/backup-resource.ts';
 import { originAnnotation, parseOrigin, replacementAnnotation } from '../../members/backup/origin.ts';
 import { restoreType } from '../../members/backup/restore-resource.ts';
-import { notesAnnotation } from '../../members/state.ts';
+import { stateAnnotation } from '../../members/state.ts';
 import type { CreateObject } from '../../members/steps/objects.ts';
-import { createClaim } from '../../members/steps/plan.ts';
+import { createPvc } from '../../members/steps/plan.ts';
 import { cluster, rules } from '../../members/testing/rules.ts';
 import type { World } from '../../members/world.ts';
 import type { Engine } from '../../reconciler/contract.ts';
@@ -97,7 +97,7 @@ test('a recreated Restore does not run again, and a rejected one continues once 
   assert.equal(await pass('back'), 'Replacing');
   const { [replacementAnnotation]: begun = '' } = annotations();
   const formed = JSON.stringify({ seeds: 1, lastNumber: 1, formed: true, version: '1' });
-  const restored = { [originAnnotation]: begun, [notesAnnotation]: formed };
+  const restored = { [originAnnotation]: begun, [stateAnnotation]: formed };
   (kube.kept(type)[0] as KubeObject).metadata.annotations = restored;
   const again = { ...refused.metadata, uid: 'another', creationTimestamp: '2026-12-18T03:00:00Z' };
   kube.remove(restoreType, kube.kept(restoreType)[0] as KubeObject);
@@ -136,7 +136,7 @@ test("PITR uses the latest backup at the archive's destination", async () => {
     kube.put(backupType, {
       apiVersion: 'quorate.io/v1alpha1',
       kind: 'Backup',
-      metadata: { namespace, name: of, annotations: { [notesAnnotation]: JSON.stringify(notes) } },
+      metadata: { namespace, name: of, annotations: { [stateAnnotation]: JSON.stringify(notes) } },
       spec: { cluster: { kind: resource.kind, name }, ...(place && { to: place }) },
     });
   }
@@ -159,7 +159,7 @@ test('an earlier Restore of the same name does not count for another backup, or 
   };
   const formed = JSON.stringify({ seeds: 1, lastNumber: 1, formed: true, version: '1' });
   kube.put(type, { apiVersion: 'x/v1', kind: resource.kind, metadata: { namespace, name }, spec: {} });
-  Object.assign(annotations(), { [originAnnotation]: JSON.stringify(origin), [notesAnnotation]: formed });
+  Object.assign(annotations(), { [originAnnotation]: JSON.stringify(origin), [stateAnnotation]: formed });
   put('back', { backup: 'mistyped', cluster: { name, replace: true } });
   assert.equal(await pass('back'), 'NoBackup');
   kube.remove(restoreType, kube.kept(restoreType)[0] as KubeObject);
@@ -181,7 +181,7 @@ test('a Restore recognizes its cluster after the backup is deleted', async () =>
   const backup = kube.put(backupType, {
     apiVersion: 'quorate.io/v1alpha1',
     kind: 'Backup',
-    metadata: { namespace, name: 'kept', annotations: { [notesAnnotation]: JSON.stringify(notes) } },
+    metadata: { namespace, name: 'kept', annotations: { [stateAnnotation]: JSON.stringify(notes) } },
     spec: { cluster: { kind: resource.kind, name: 'before' } },
   });
   put('back', { backup: 'kept', cluster: { name, spec: {} } });
@@ -189,7 +189,7 @@ test('a Restore recognizes its cluster after the backup is deleted', async () =>
   kube.remove(backupType, backup);
   assert.equal(await pass('back'), 'Beginning');
   const formed = { seeds: 1, lastNumber: 1, formed: true, version: '1' };
-  annotations()[notesAnnotation] = JSON.stringify(formed);
+  annotations()[stateAnnotation] = JSON.stringify(formed);
   assert.equal(await pass('back'), 'Complete');
 });
 
@@ -210,7 +210,7 @@ test('a Restore that is done replaces nothing again after kubectl replace has wi
     cluster,
     template: rules.template({ version: '1', pod: {}, claim: {} }),
   } as unknown as World;
-  for (const { args } of createClaim(world, 1)) kube.put(resourceTypes.claim, (args as CreateObject).object);
+  for (const { args } of createPvc(world, 1)) kube.put(resourceTypes.claim, (args as CreateObject).object);
   kube.put(type, structuredClone(ofCluster));
   for (let round = 0; round < 3; round++) assert.equal(await pass('back'), 'Beginning');
   assert.deepEqual(annotations(), {});

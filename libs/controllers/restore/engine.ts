@@ -18,12 +18,12 @@ import {
 } from '../../members/backup/origin.ts';
 import { restores } from '../../members/backup/pod.ts';
 import { type RestoreSpec, restoreResource, restoreType } from '../../members/backup/restore-resource.ts';
-import { backupNotesOf } from '../../members/backup/state.ts';
+import { backupStateOf } from '../../members/backup/state.ts';
 import { timeOf } from '../../members/facts/objects.ts';
 import { answer } from '../../members/facts/observe.ts';
-import { isOpen, notesAnnotation, parseNotes } from '../../members/state.ts';
+import { isOpen, parseState, stateAnnotation } from '../../members/state.ts';
 import { createObject, deleteObject } from '../../members/steps/objects.ts';
-import { recordNotes } from '../../members/steps/state.ts';
+import { recordState } from '../../members/steps/state.ts';
 import {
   type ActContext,
   type Engine,
@@ -33,13 +33,13 @@ import {
 } from '../../reconciler/contract.ts';
 import { patchAsRead } from '../../reconciler/patch.ts';
 import { clusterFact, pullSecretsOf } from '../backup/observe.ts';
-import { tellCluster } from '../backup/steps.ts';
+import { annotateCluster } from '../backup/steps.ts';
 import type { DeleteRequest } from './drill.ts';
 import { lastBackupOf } from './last-backup.ts';
-import { ownFacts } from './notes.ts';
 import { type CreateCluster, type RestoreFacts, type Source, sizeIn, type Target } from './plan.ts';
 import { planner } from './planner.ts';
 import type { ReplaceData } from './replace.ts';
+import { ownFacts } from './state.ts';
 
 /** A Restore has its own reconciles, like a Backup. They only create the target cluster's resource. */
 export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec, RestoreFacts> {
@@ -84,7 +84,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
         action: 'choose a Backup from "kubectl get backups"',
         isGone: true,
       };
-    const notes = backupNotesOf(backup);
+    const notes = backupStateOf(backup);
     if (notes?.ended?.failed) return { missing: `${said} failed`, action: 'choose a Complete backup' };
     if (!notes?.ended) return { awaited: `${said} is not complete yet` };
     const { to, folder, isEncrypted, encryption } = notes;
@@ -170,11 +170,11 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       ),
     );
     // `kubectl replace` wipes the annotations of the cluster and of this Restore. The PVCs still tell that it is done.
-    const onClaims = claims?.items.flatMap(
+    const onPvcs = claims?.items.flatMap(
       (claim) => (controllerOf(claim) && claim.metadata.annotations?.[originAnnotation]) || [],
     );
     const texts = [
-      annotations[originAnnotation] ?? (replace ? onClaims?.[0] : undefined),
+      annotations[originAnnotation] ?? (replace ? onPvcs?.[0] : undefined),
       annotations[replacementAnnotation],
     ];
     const [begun, next] = texts.map((text) => {
@@ -193,7 +193,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       return !replace || isNamed(origin, asked);
     };
     const later = [next, begun].find((origin) => origin && isLater(origin, asked));
-    const notes = parseNotes(annotations[notesAnnotation], Number.POSITIVE_INFINITY);
+    const notes = parseState(annotations[stateAnnotation], Number.POSITIVE_INFINITY);
     const warning = database.copying?.warning?.(cluster['spec'] ?? {});
     const serves = isAvailable(cluster);
     const formed = notes.state === 'recorded' && isOpen(notes.notes);
@@ -247,12 +247,12 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       ask: async () => null,
     },
     steps: {
-      recordNotes: recordNotes(restoreResource),
+      recordNotes: recordState(restoreResource),
       createCluster,
       createPod: createObject,
       deletePod: deleteObject,
       replaceData,
-      tellCluster: tellCluster(databases),
+      tellCluster: annotateCluster(databases),
       deleteRequest,
     },
   };

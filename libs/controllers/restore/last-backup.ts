@@ -2,8 +2,8 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ResourceType } from '../../kube/object.ts';
 import { type BackupSpec, backupType } from '../../members/backup/backup-resource.ts';
 import type { RestoreSpec } from '../../members/backup/restore-resource.ts';
-import type { BackupPlace } from '../../members/backup/spec.ts';
-import { backupNotesOf } from '../../members/backup/state.ts';
+import type { BackupDestination } from '../../members/backup/spec.ts';
+import { backupStateOf } from '../../members/backup/state.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
 
 /**
@@ -18,13 +18,13 @@ export async function lastBackupOf(
 ): Promise<string | undefined> {
   const { items } = await kube.list(backupType, { namespace: key.namespace, signal });
   const whose = type && (await kube.get(type, key.namespace, name, signal));
-  const place = ((whose?.['spec'] ?? {}) as { backup?: Partial<BackupPlace> }).backup;
+  const place = ((whose?.['spec'] ?? {}) as { backup?: Partial<BackupDestination> }).backup;
   const found = items.flatMap((backup) => {
     const { cluster, member, to, encryption } = backup['spec'] as BackupSpec;
     const isBesideLog =
       (to === undefined || isDeepStrictEqual(to, place?.to)) &&
       (encryption === undefined || isDeepStrictEqual(encryption, place?.encryption));
-    const { ended } = backupNotesOf(backup) ?? {};
+    const { ended } = backupStateOf(backup) ?? {};
     const isOfIt = cluster.kind === kind && cluster.name === name && member === undefined;
     const isInTime = ended?.complete && Date.parse(ended.at) <= Date.parse(at);
     return isOfIt && isInTime && isBesideLog ? [{ name: backup.metadata.name, endedAt: ended.at }] : [];

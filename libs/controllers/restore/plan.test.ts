@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import type { BackupPodFact } from '../../members/backup/facts.ts';
 import { restoreSpec } from '../../members/backup/restore-resource.ts';
 import { digest } from '../../reconciler/digest.ts';
-import type { TellCluster } from '../backup/plan.ts';
+import type { AnnotateCluster } from '../backup/plan.ts';
 import { plan, type RestoreFacts, type Target } from './plan.ts';
 
 const nowMs = Date.parse('2026-12-17T03:00:00Z');
@@ -197,7 +197,7 @@ test('a drill reads the restored data, reports the result on the cluster, and cl
     };
     const spec = restoreSpec.parse({ backup: 'b', cluster: { name: 'orders-drill' }, drill: true });
     const { reason, steps } = plan(spec, facts, nowMs + afterMs);
-    const [tell] = steps.map(({ args }) => (args as Partial<TellCluster>).last?.message);
+    const [tell] = steps.map(({ args }) => (args as Partial<AnnotateCluster>).last?.message);
     return [reason, steps.map(({ step }) => step), tell];
   };
   const told = ['tellCluster', 'deleteRequest'];

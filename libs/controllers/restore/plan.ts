@@ -12,8 +12,8 @@ import {
 import type { Counts } from '../../reconciler/backup.ts';
 import type { Answer, Plan, Step } from '../../reconciler/contract.ts';
 import { drilled } from './drill.ts';
-import { noteEnd, type RestoreNotes } from './notes.ts';
 import { replaced } from './replace.ts';
+import { type RestoreNotes, recordResult } from './state.ts';
 import { blocked, failed, served, waiting } from './status.ts';
 import { type Asked, verified } from './verify.ts';
 
@@ -148,7 +148,7 @@ function decide(spec: RestoreSpec | undefined, facts: RestoreFacts, nowMs: numbe
   if (found?.isOurs && found.formed) {
     const { wasBefore } = found;
     const said = wasBefore ? doneBefore : done;
-    return { ...served(said), steps: [noteEnd(resource, said, { wasBefore })] };
+    return { ...served(said), steps: [recordResult(resource, said, { wasBefore })] };
   }
   if (found?.isOurs)
     return waiting('Beginning', `${name} is restoring the backup: see its status`, 'Running');

@@ -1,6 +1,6 @@
 import type { RestoreState } from '../../members/backup/restore-resource.ts';
 import type { Plan } from '../../reconciler/contract.ts';
-import type { RestoreNotes } from './notes.ts';
+import type { RestoreNotes } from './state.ts';
 
 const lookAgainMs = 2000;
 

@@ -7,8 +7,8 @@ import { amountOf } from '../../members/spec/quantity.ts';
 import type { CreateObject } from '../../members/steps/objects.ts';
 import { labelsOf, type Plan } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
-import { noteEnd } from './notes.ts';
 import type { RestoreFacts } from './plan.ts';
+import { recordResult } from './state.ts';
 import { failed, waiting } from './status.ts';
 
 /** Before anything changes, a pod reads the backup, or at least checks that the log reaches the target time. Pure. */
@@ -35,7 +35,7 @@ export interface Verifying extends Pick<JobPod, 'clusterName' | 'imagePullSecret
  */
 export const over = ({ resource }: Asked, reason: string, message: string): Plan => ({
   ...failed({ reason, message }),
-  steps: [noteEnd(resource, message, { failed: { reason, message } })],
+  steps: [recordResult(resource, message, { failed: { reason, message } })],
 });
 
 /** The pod that verified the backup, or the plan until then. */

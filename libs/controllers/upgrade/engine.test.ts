@@ -6,7 +6,7 @@ import { createMemoryKube } from '../../kube/memory-kube.ts';
 import type { KubeObject } from '../../kube/object.ts';
 import { ownKind } from '../../members/spec/resource.ts';
 import type { Condition, Engine } from '../../reconciler/contract.ts';
-import { runPass } from '../../reconciler/reconcile.ts';
+import { runReconcile } from '../../reconciler/reconcile.ts';
 import { replay } from '../../reconciler/replay.ts';
 import { everything } from '../../reconciler/scope.ts';
 import { withPresets } from '../preset/engine.ts';
@@ -86,7 +86,7 @@ function upgradeOf(asked: object = {}) {
     });
   apply();
   const pass = (through = kube) =>
-    runPass({
+    runReconcile({
       engine,
       kube: through,
       key: { engine: 'upgrade', namespace: 'team', name: 'up' },

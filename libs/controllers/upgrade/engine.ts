@@ -1,7 +1,7 @@
 import { resourceTypeOf } from '../../kube/definition.ts';
 import type { KubeObject } from '../../kube/object.ts';
-import { notesAnnotation } from '../../members/state.ts';
-import { recordNotes } from '../../members/steps/state.ts';
+import { stateAnnotation } from '../../members/state.ts';
+import { recordState } from '../../members/steps/state.ts';
 import type { ActContext, Engine, StepOutcome } from '../../reconciler/contract.ts';
 import { patchAsRead } from '../../reconciler/patch.ts';
 import { editTo, isPinned, upgradeAnnotation, versionAndBuild } from './clusters.ts';
@@ -24,7 +24,7 @@ export function upgradeEngine(databases: readonly Engine[]): Engine<UpgradeSpec,
     if (!present || isPinned(present) || versionAndBuild(present, to).version !== from)
       return { outcome: 'moved', detail: 'the cluster has changed since it was read' };
     const upgrade = await kube.get(upgradeType, key.namespace, key.name, signal);
-    if (!upgrade || standingOf(upgrade) !== standingOf(resource))
+    if (!upgrade || blockedStateOf(upgrade) !== blockedStateOf(resource))
       return { outcome: 'moved', detail: 'the upgrade was paused, stopped or deleted meanwhile' };
 
     const { uid = '', resourceVersion } = present.metadata;
@@ -36,14 +36,14 @@ export function upgradeEngine(databases: readonly Engine[]): Engine<UpgradeSpec,
     ...planner,
     owned: [],
     observe: (context) => observeUpgrade(databases, context),
-    steps: { recordNotes: recordNotes(upgradeResource), setVersion },
+    steps: { recordNotes: recordState(upgradeResource), setVersion },
   };
 }
 
 /** The parts of an Upgrade that its plans depend on. */
-const standingOf = (upgrade: KubeObject | undefined): string =>
+const blockedStateOf = (upgrade: KubeObject | undefined): string =>
   JSON.stringify([
     upgrade?.metadata.uid,
     upgrade?.['spec'],
-    upgrade?.metadata.annotations?.[notesAnnotation],
+    upgrade?.metadata.annotations?.[stateAnnotation],
   ]);

@@ -5,15 +5,15 @@ import { mergePatch } from '../../kube/merge-patch.ts';
 import { apiVersionOf, type KubeObject } from '../../kube/object.ts';
 import { restoreType } from '../../members/backup/restore-resource.ts';
 import { readAs } from '../../members/backup/state.ts';
-import { notesAnnotation } from '../../members/state.ts';
+import { stateAnnotation } from '../../members/state.ts';
 import type { Engine, ObserveContext } from '../../reconciler/contract.ts';
 import { decide } from '../../reconciler/decide.ts';
 import { forecast } from '../../reconciler/forecast.ts';
-import { observeAhead } from '../../reconciler/observe-for-forecast.ts';
-import { whyUnfit } from '../../reconciler/spec-limits.ts';
+import { observeForForecast } from '../../reconciler/observe-for-forecast.ts';
+import { exceededLimit } from '../../reconciler/spec-limits.ts';
 import { presetReasons } from '../preset/plan.ts';
 import { clusterFact, editedTo, healthOf, isPinned, nameOf } from './clusters.ts';
-import { asking, planner, type UpgradeFacts, upgradeNotes } from './plan.ts';
+import { asking, planner, type UpgradeFacts, upgradeState } from './plan.ts';
 import { type UpgradeSpec, upgradeSpec, upgradesByLabel } from './resource.ts';
 
 /** The clusters that an Upgrade in this namespace may upgrade, in order. Throws like `Kube.list`. */
@@ -55,7 +55,7 @@ export async function observeUpgrade(
   const { key, resource } = context;
   if (!resource) return { resource: null, clusters: [] };
   const { uid = '', resourceVersion = '', annotations } = resource.metadata;
-  const notes = readAs(upgradeNotes, annotations?.[notesAnnotation] ?? '');
+  const notes = readAs(upgradeState, annotations?.[stateAnnotation] ?? '');
   const own = { uid, resourceVersion, notes };
   const spec = upgradeSpec.safeParse(resource['spec']).data;
   const database = databases.find((each) => each.resource.kind === spec?.kind);
@@ -91,10 +91,10 @@ async function ask(
 ): Promise<string | undefined> {
   const { kube, signal } = context;
   const { namespace = '', name, generation = 0 } = resource.metadata;
-  const unfit = whyUnfit(resource['spec']);
+  const unfit = exceededLimit(resource['spec']);
   if (unfit !== undefined) return unfit;
   const key = { engine: database.name, namespace, name };
-  const { facts, objects } = await observeAhead(database, { key, kube, resource, signal }, true);
+  const { facts, objects } = await observeForForecast(database, { key, kube, resource, signal }, true);
   const nowMs = Date.now();
   const { spec, plan } = decide(database, { spec: resource['spec'], deleting: false, facts, nowMs });
   // The database's rules apply only after the Preset is applied.

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { durationMs } from '../../members/spec/duration.ts';
-import type { RecordNotes } from '../../members/steps/state.ts';
+import type { RecordState } from '../../members/steps/state.ts';
 import type { Blocked, Plan, Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
 import { type ClusterFact, isBehind, overreach } from './clusters.ts';
@@ -11,7 +11,7 @@ import { type UpgradeSpec, type UpgradeState, upgradeResource, waveEnds } from '
  * state on its resource before acting on it. Pure.
  */
 
-export const upgradeNotes = z.object({
+export const upgradeState = z.object({
   /** A digest of what it began with. */
   begunAs: z.string(),
   /** In upgrade order, each with its previous version, and whether it was deleted before its wave. */
@@ -23,10 +23,10 @@ export const upgradeNotes = z.object({
   end: z.object({ state: z.enum(['Stopped', 'Complete']), message: z.string() }).optional(),
 });
 
-type Notes = z.infer<typeof upgradeNotes>;
+type State = z.infer<typeof upgradeState>;
 
 export interface UpgradeFacts {
-  resource: { uid: string; resourceVersion: string; notes: Notes | null } | null;
+  resource: { uid: string; resourceVersion: string; notes: State | null } | null;
   /** The eligible clusters, by name. `null` if no engine has that kind. */
   clusters: ClusterFact[] | null;
   /** Problems of the queried clusters, from their members' answers in this reconcile. */
@@ -45,11 +45,11 @@ export interface SetVersion {
 export const asking = 'Asking';
 
 /** The state of more clusters would not fit in an annotation. */
-const mostClusters = 1000;
+const maxClusters = 1000;
 /** Clusters edited per reconcile, before checking for failures again. */
-const mostAtOnce = 20;
+const maxAtOnce = 20;
 /** A cluster that is blocked or degraded for longer than this, or for `wellFor`, has failed. */
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 
 interface World {
   spec: UpgradeSpec;
@@ -114,9 +114,9 @@ function decide(world: World, isKnown: boolean): Decided {
 function begin(world: World): Decided {
   const { spec, clusters, answers } = world;
   const behind = clusters.filter((cluster) => isBehind(cluster, spec.to));
-  if (behind.length > mostClusters) {
+  if (behind.length > maxClusters) {
     return refused('TooMany', {
-      rule: `an Upgrade covers at most ${mostClusters} clusters`,
+      rule: `an Upgrade covers at most ${maxClusters} clusters`,
       evidence: `it selects ${behind.length}`,
       action: 'narrow spec.selector',
     });
@@ -140,7 +140,7 @@ function begin(world: World): Decided {
   return note(world, notes, 'Beginning', `starting wave 1; ${taken.length} clusters to upgrade`);
 }
 
-function goOn(world: World, notes: Notes): Decided {
+function goOn(world: World, notes: State): Decided {
   const { spec, clusters, answers, wellForMs, nowMs } = world;
   const ends = waveEnds(spec.waves, notes.clusters.length);
   const { well, ...unsettled } = notes;
@@ -161,7 +161,7 @@ function goOn(world: World, notes: Notes): Decided {
   const present = begun.flatMap(({ cluster }) => cluster ?? []);
   const unwell = present.filter((cluster) => cluster.unwell);
   if (well && unwell.length > 0) return note(world, unsettled, 'Waiting', waitingFor(unwell).message);
-  const next = present.filter(({ version, unwell }) => version !== spec.to && !unwell).slice(0, mostAtOnce);
+  const next = present.filter(({ version, unwell }) => version !== spec.to && !unwell).slice(0, maxAtOnce);
   if (next.length > 0) {
     const steps = next.map(({ name: cluster, version: from }): Step => {
       const args: SetVersion = { kind: spec.kind, cluster, from, to: spec.to };
@@ -210,11 +210,11 @@ function failureOf(
     return isTold || wasWell || version !== from
       ? `its version was changed to ${version} outside this Upgrade`
       : undefined;
-  const isLasting = nowMs - troubledSinceMs >= Math.min(wellForMs, patienceMs);
+  const isLasting = nowMs - troubledSinceMs >= Math.min(wellForMs, timeoutMs);
   return isLasting || (wasWell && !isBusy) ? unwell : undefined;
 }
 
-function progressOf({ spec, clusters }: World, notes: Notes): { wave: string; upgraded: string } {
+function progressOf({ spec, clusters }: World, notes: State): { wave: string; upgraded: string } {
   const waves = waveEnds(spec.waves, notes.clusters.length).length;
   const names = new Set(notes.clusters.flatMap(({ name, isGone }) => (isGone ? [] : name)));
   const count = names.size;
@@ -255,15 +255,15 @@ const refused = (reason: string, blocked: Blocked): Decided => ({
   requeueAfterMs: 60_000,
 });
 
-function note({ resource }: World, notes: Notes, reason: string, message: string): Decided {
-  const args: RecordNotes<Notes> = { uid: resource.uid, resourceVersion: resource.resourceVersion, notes };
+function note({ resource }: World, notes: State, reason: string, message: string): Decided {
+  const args: RecordState<State> = { uid: resource.uid, resourceVersion: resource.resourceVersion, notes };
   return { state: 'Running', reason, message, steps: [{ step: 'recordNotes', why: message, args }] };
 }
 
-const end = (world: World, notes: Notes, state: 'Stopped' | 'Complete', message: string): Decided =>
+const end = (world: World, notes: State, state: 'Stopped' | 'Complete', message: string): Decided =>
   note(world, { ...notes, end: { state, message } }, state === 'Stopped' ? 'Stopping' : 'Ending', message);
 
-function ended({ state, message }: NonNullable<Notes['end']>): Decided {
+function ended({ state, message }: NonNullable<State['end']>): Decided {
   const blocked = {
     rule: 'an Upgrade stops permanently at its first failure',
     evidence: message,

@@ -7,7 +7,7 @@ export interface Reply {
 }
 
 /** The results of `spec.role` and `spec.leave`. Absent if the command was not run. */
-export interface AppSaid {
+export interface AppStatus {
   role?: Answer<Reply>;
   leave?: Answer<Reply>;
 }

@@ -2,17 +2,17 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { resourceTypes } from '../../kube/object.ts';
 import { anyProgram } from '../../members/simulator/any-program.ts';
-import { type Likeness, simulatedNode } from '../../members/simulator/node.ts';
+import { type Simulator, simulatedNode } from '../../members/simulator/node.ts';
 import { runsAsAsked } from '../../members/testing/default-history.ts';
-import { type Stories, tellStories } from '../../members/testing/random-histories.ts';
+import { type HistoryOptions, runHistories } from '../../members/testing/random-histories.ts';
 import { restoredFrom } from '../../members/testing/restored.ts';
 import type { Engine, StepAction } from '../../reconciler/contract.ts';
-import { claimsInTheWay } from './backup/restore.ts';
+import { pvcsInTheWay } from './backup/restore.ts';
 import { engine } from './index.ts';
 import { type AppSpec, appSpec } from './resource.ts';
 import { appRules } from './rules.ts';
 
-const stories: Stories<AppSpec> = {
+const scenarios: HistoryOptions<AppSpec> = {
   file: 'libs/engines/app/histories.test.ts',
   mayBeginEmpty: true,
   hasSurprises: true,
@@ -39,7 +39,7 @@ const stories: Stories<AppSpec> = {
     const violations: string[] = [];
     /** When spec.leave last succeeded in each member. */
     const freeMs = new Map<string, number>();
-    const likeness: Likeness = {
+    const likeness: Simulator = {
       ...anyProgram(),
       exec({ name, disk }, [question]) {
         if (question === 'role') return { exitCode: 0, output: name.endsWith('-0') ? 'primary' : 'replica' };
@@ -77,20 +77,19 @@ const stories: Stories<AppSpec> = {
       spec,
       violations: () => violations,
       // An App that is blocked from starting also has no members, so it looks like one scaled to zero.
-      isAtGoal: (wanted, { reason }) =>
-        reason !== claimsInTheWay.reason && runsAsAsked(appRules, node)(wanted),
+      isAtGoal: (wanted, { reason }) => reason !== pvcsInTheWay.reason && runsAsAsked(appRules, node)(wanted),
     };
   },
 };
 
 test('under random faults, members converge one at a time, and none stops unless spec.leave allows it', () =>
-  tellStories(stories, 60));
+  runHistories(scenarios, 60));
 
 test('the same holds for an App that is restored from a backup and takes its own backups', () => {
-  const { storageGrown: _, ...edits } = stories.edits;
+  const { storageGrown: _, ...edits } = scenarios.edits;
   const backup = { to: { claim: { name: 'backups' } } };
   const more = { storage: { size: '1Gi' }, save: ['save'], load: ['load'], backup };
-  const spec = stories.spec.map((given) => appSpec.parse({ ...given, ...more }));
-  const begin = (given: AppSpec) => ({ ...stories.begin(given), annotations: restoredFrom });
-  return tellStories({ ...stories, spec, edits, begin }, 30);
+  const spec = scenarios.spec.map((given) => appSpec.parse({ ...given, ...more }));
+  const begin = (given: AppSpec) => ({ ...scenarios.begin(given), annotations: restoredFrom });
+  return runHistories({ ...scenarios, spec, edits, begin }, 30);
 });

@@ -1,15 +1,15 @@
 import type { Facts } from '../../members/index.ts';
 import { defineEngine } from '../../members/runtime.ts';
-import type { FamiliarLikeness } from '../../members/simulator/forecast.ts';
-import { copying } from './backup/index.ts';
+import type { SeededSimulator } from '../../members/simulator/forecast.ts';
+import { backupDriver } from './backup/index.ts';
 import { observeApp } from './client/exec.ts';
 import { example } from './example.ts';
-import type { AppSaid } from './facts.ts';
+import type { AppStatus } from './facts.ts';
 import { planner } from './planner.ts';
 import { appRules } from './rules.ts';
 
 /** Simulates any program: it starts, is ready, keeps its role and can always stop. */
-const anything: FamiliarLikeness<AppSaid> = {
+const anything: SeededSimulator<AppStatus> = {
   start: () => undefined,
   isReady: () => true,
   tick: () => undefined,
@@ -26,11 +26,11 @@ export const engine = defineEngine({
   commandFields: ['role', 'leave'],
   // The role command runs through `exec`, which only a reconcile can do.
   look: () => ({
-    answers: ({ resource, members }: Facts<AppSaid>) =>
+    answers: ({ resource, members }: Facts<AppStatus>) =>
       !resource || Object.values(members).some(({ role }) => role) ? undefined : {},
     ask: async () => null,
   }),
   simulator: () => anything,
-  copying,
+  copying: backupDriver,
   example,
 });

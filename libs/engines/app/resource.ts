@@ -6,10 +6,10 @@ import { ownKind } from '../../members/spec/resource.ts';
 
 /** The App resource: any ordered set of pods. */
 
-export const mostMembers = 1000;
+export const maxMembers = 1000;
 
 /** Runs in the member's container, which needs the pods/exec permission (chart value `worker.exec`). */
-const question = z.array(z.string()).min(1);
+const execCommand = z.array(z.string()).min(1);
 
 const port = z.number().int().min(1).max(65535);
 
@@ -20,7 +20,7 @@ const fields = z.object({
     .number()
     .int()
     .min(0)
-    .max(mostMembers)
+    .max(maxMembers)
     .default(3)
     .describe('Number of members. They are named <name>-0, <name>-1 and so on.'),
   image: z.string().min(1).describe('Container image, including the tag.'),
@@ -46,13 +46,13 @@ const fields = z.object({
     .describe(
       'Readiness probe, as in a container: {exec: {command: […]}} or {httpGet: {path: /, port: client}}.',
     ),
-  role: question
+  role: execCommand
     .optional()
     .describe(
       "Command that prints the member's role as its last line, e.g. `primary`. `quorate status` shows the role. " +
         'A `primary` or `leader` is restarted last.',
     ),
-  leave: question
+  leave: execCommand
     .optional()
     .describe(
       'Command that checks whether the member can stop or restart now. Exit code 0 allows it. Any other code ' +

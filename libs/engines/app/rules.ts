@@ -1,13 +1,13 @@
-import { claimFor, ownPaths, type Rules, type Template } from '../../members/index.ts';
+import { ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
 import { restoreCommand } from './backup/restore.ts';
-import type { AppSaid } from './facts.ts';
-import { type AppSpec, appResource, mostMembers } from './resource.ts';
+import type { AppStatus } from './facts.ts';
+import { type AppSpec, appResource, maxMembers } from './resource.ts';
 
-export const appRules: Rules<AppSpec, AppSaid> = {
+export const appRules: Rules<AppSpec, AppStatus> = {
   name: 'app',
   resource: appResource,
   firstNumber: 0,
-  mostMembers,
+  mostMembers: maxMembers,
   isGapless: true,
   role: ({ role }) => (role?.ok && role.value.exitCode === 0 && role.value.words) || undefined,
   template: ({ members, image, command, ports, storage, ready, backup, pod = {}, paused }): Template => ({
@@ -20,7 +20,7 @@ export const appRules: Rules<AppSpec, AppSaid> = {
     backup,
     // The application protocol is unknown.
     scheme: 'tcp',
-    ...(storage && claimFor(storage)),
+    ...(storage && pvcFor(storage)),
     settings: {
       'spec.command': command,
       'spec.ready': ready,

@@ -1,45 +1,51 @@
 import {
   badName,
-  claimMissing,
   correcting,
   dataFound,
+  ensuringObjects,
   type Facts,
+  healthy,
   imageCorrected,
-  noting,
   originDamaged,
   paused,
   planBy,
   podFinished,
   predecessorLeft,
-  renewing,
+  pvcMissing,
+  recordingState,
+  rollingUpdate,
   type Situation,
   specCorrected,
-  standing,
   starting,
   stopping,
   waiting,
-  well,
 } from '../../members/index.ts';
 import { owned } from '../../members/world.ts';
-import { claimsInTheWay } from './backup/restore.ts';
-import type { AppSaid } from './facts.ts';
+import { pvcsInTheWay } from './backup/restore.ts';
+import type { AppStatus } from './facts.ts';
 import type { AppSpec } from './resource.ts';
 import { appRules } from './rules.ts';
-import { askedFirst, notAsked, staying, takenAway, type World } from './situations/leave.ts';
+import {
+  execForbidden,
+  leaveRefused,
+  memberStoppedBy,
+  type World,
+  withLeaveCheck,
+} from './situations/leave.ts';
 
 /** Roles can change at any time and only the members know, so they are polled. */
-const askRolesMs = 30_000;
+const rolePollMs = 30_000;
 
-const wellForNow: Situation<World> = {
-  reason: well.reason,
+const healthyWithRolePoll: Situation<World> = {
+  reason: healthy.reason,
   decide(world) {
-    const decided = well.decide(world);
-    return decided && { ...decided, ...(world.spec.role && { requeueAfterMs: askRolesMs }) };
+    const decided = healthy.decide(world);
+    return decided && { ...decided, ...(world.spec.role && { requeueAfterMs: rolePollMs }) };
   },
 };
 
 const planAs = (ordered: (situations: Situation<World>[]) => Situation<World>[]) =>
-  planBy<AppSpec, AppSaid>({
+  planBy<AppSpec, AppStatus>({
     rules: appRules,
     // An App has no separate upgrade decision: the spec's image overrides the stored version.
     see: (world) => ({ ...world, template: { ...world.template, version: world.wantedVersion } }),
@@ -47,25 +53,27 @@ const planAs = (ordered: (situations: Situation<World>[]) => Situation<World>[])
       paused,
       badName,
       predecessorLeft,
-      claimsInTheWay,
+      pvcsInTheWay,
       dataFound,
       originDamaged,
-      noting,
-      ...standing([imageCorrected, specCorrected, claimMissing, podFinished]),
-      ...standing(ordered([starting, stopping, correcting, waiting, renewing, wellForNow])),
+      recordingState,
+      ...ensuringObjects([imageCorrected, specCorrected, pvcMissing, podFinished]),
+      ...ensuringObjects(
+        ordered([starting, stopping, correcting, waiting, rollingUpdate, healthyWithRolePoll]),
+      ),
     ],
-    causes: (world) => [...notAsked(world), ...staying(world)],
+    causes: (world) => [...execForbidden(world), ...leaveRefused(world)],
   });
 
 /** Operates the pods like a StatefulSet. The first matching situation wins. */
-export const plan = planAs(askedFirst);
+export const plan = planAs(withLeaveCheck);
 
-const planWithoutAsking = planAs((situations) => situations);
+const planWithoutLeaveCheck = planAs((situations) => situations);
 
 /** The next member to stop, in which `spec.leave` must run. */
-export function leaverOf(spec: AppSpec, facts: Facts<AppSaid>): string | undefined {
+export function nextToStop(spec: AppSpec, facts: Facts<AppStatus>): string | undefined {
   if (!facts.resource) return undefined;
   // The result does not depend on the time.
-  const { steps } = planWithoutAsking(spec, facts, 0);
-  return takenAway({ pods: owned(facts.pods, facts.resource.uid) }, steps);
+  const { steps } = planWithoutLeaveCheck(spec, facts, 0);
+  return memberStoppedBy({ pods: owned(facts.pods, facts.resource.uid) }, steps);
 }

@@ -2,25 +2,25 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { resourceTypes } from '../../kube/object.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
-import { storyWith } from '../../members/testing/scenario.ts';
+import { scenarioWith } from '../../members/testing/scenario.ts';
 import type { Engine, Plan } from '../../reconciler/contract.ts';
 import type { Connect } from './client/client.ts';
 import type { MemberFact } from './facts.ts';
 import { engine as cassandra } from './index.ts';
 import { cassandraSpec } from './resource.ts';
-import { cassandraLikeness } from './simulator/simulator.ts';
+import { cassandraSimulator } from './simulator/simulator.ts';
 import type { Command } from './steps/index.ts';
 
 /** `instead` overrides the member status. */
 async function begin() {
-  const likeness = cassandraLikeness(() => node.disks());
+  const likeness = cassandraSimulator(() => node.disks());
   const node = simulatedNode('cassandra', likeness);
   const instead: Partial<MemberFact> = {};
   const connect: Connect = (...at) => {
     const member = likeness.connect(...at);
     return { ...member, look: async () => ({ ...(await member.look()), ...instead }) };
   };
-  const story = storyWith(
+  const story = scenarioWith(
     cassandra.connectedTo(connect) as Engine,
     node,
     cassandraSpec.parse({ members: 3 }),

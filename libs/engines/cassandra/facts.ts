@@ -2,7 +2,7 @@ import type { Answer } from '../../reconciler/contract.ts';
 
 /** Facts reported by a Cassandra member. Values that change in a steady state are omitted. */
 
-export type CassandraSaid = Answer<MemberFact>;
+export type CassandraMemberStatus = Answer<MemberFact>;
 
 export interface MemberFact {
   /** The `host_id`. */

@@ -3,22 +3,22 @@ import fc from 'fast-check';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { controllerOf, labels, resourceTypes } from '../../kube/object.ts';
 import { type Disk, type SimulatedNode, simulatedNode } from '../../members/simulator/node.ts';
-import { announced } from '../../members/situations/tls.ts';
+import { awaitingClients } from '../../members/situations/tls.ts';
 import { runsAsAsked } from '../../members/testing/default-history.ts';
-import { tellStories } from '../../members/testing/random-histories.ts';
+import { runHistories } from '../../members/testing/random-histories.ts';
 import { putSecrets, usersChanged } from '../../members/testing/users.ts';
 import { onlyTls } from '../../members/tls/modes.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { engine as cassandra } from './index.ts';
 import { app, type CassandraSpec, cassandraSpec } from './resource.ts';
 import { cassandraRules } from './rules.ts';
-import { cassandraLikeness } from './simulator/simulator.ts';
+import { cassandraSimulator } from './simulator/simulator.ts';
 import { modeIn } from './tls.ts';
 
 const racks = ['a', 'b', 'c'].map((name) => ({ name, nodeSelector: { zone: name } }));
 
 test('under random faults, no acknowledged write is lost and the ring converges to the spec', () =>
-  tellStories(
+  runHistories(
     {
       file: 'libs/engines/cassandra/histories.test.ts',
       hasSurprises: true,
@@ -38,7 +38,7 @@ test('under random faults, no acknowledged write is lost and the ring converges 
         podChanged: (spec, pick) => ({ ...spec, pod: { labels: { team: String(pick % 3) } } }),
       },
       begin(spec) {
-        const likeness = cassandraLikeness(() => findable(node));
+        const likeness = cassandraSimulator(() => findable(node));
         const node = simulatedNode('cassandra', likeness);
         putSecrets(node.kube);
         const isRunning = runsAsAsked(cassandraRules, node);
@@ -53,7 +53,7 @@ test('under random faults, no acknowledged write is lost and the ring converges 
           // In both directions, the last restart waits for applications to read the new connection details.
           isAtGoal: (wanted, { reason }) =>
             isRunning(wanted) &&
-            (reason === announced.reason || speaksTls(wanted)) &&
+            (reason === awaitingClients.reason || speaksTls(wanted)) &&
             likeness.isWhole(names()) &&
             likeness.lets([app, ...(wanted.users ?? []).map(({ name }) => name)]),
           isRecoverable: likeness.isRecoverable,

@@ -1,11 +1,11 @@
-import { askLoader, observeLoaders } from '../../members/backup/observe.ts';
+import { observeLoaders, pollLoader } from '../../members/backup/observe.ts';
 import { defineEngine, memberClient } from '../../members/runtime.ts';
 import { copying } from './backup/index.ts';
 import { connectCassandra } from './client/client.ts';
 import { example } from './example.ts';
 import { planner } from './planner.ts';
 import { cassandraRules } from './rules.ts';
-import { cassandraLikeness } from './simulator/simulator.ts';
+import { cassandraSimulator } from './simulator/simulator.ts';
 import { cassandraSteps } from './steps/index.ts';
 
 export const engine = defineEngine({
@@ -15,10 +15,10 @@ export const engine = defineEngine({
   credentials: 'password',
   async observe(context, { observeMembers, isSimulated }) {
     const facts = await observeMembers();
-    return { ...facts, ...(await observeLoaders(isSimulated ? undefined : askLoader)(facts, context)) };
+    return { ...facts, ...(await observeLoaders(isSimulated ? undefined : pollLoader)(facts, context)) };
   },
   steps: cassandraSteps,
-  simulator: () => cassandraLikeness(),
+  simulator: () => cassandraSimulator(),
   copying,
   example,
 });

@@ -4,20 +4,20 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import { resourceTypes } from '../../kube/object.ts';
 import { originAnnotation } from '../../members/backup/origin.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
-import { notesAnnotation } from '../../members/state.ts';
+import { stateAnnotation } from '../../members/state.ts';
 import { restoredFrom } from '../../members/testing/restored.ts';
-import { storyWith } from '../../members/testing/scenario.ts';
+import { scenarioWith } from '../../members/testing/scenario.ts';
 import type { Engine, Plan } from '../../reconciler/contract.ts';
 import { engine as cassandra } from './index.ts';
 import { cassandraResource, cassandraSpec } from './resource.ts';
-import { cassandraLikeness } from './simulator/simulator.ts';
+import { cassandraSimulator } from './simulator/simulator.ts';
 
 /** Starts a restore, and runs until the restore pod is working. */
 async function begin() {
-  const likeness = cassandraLikeness(() => node.disks());
+  const likeness = cassandraSimulator(() => node.disks());
   const node = simulatedNode('cassandra', likeness);
   const { kube } = node;
-  const story = storyWith(
+  const story = scenarioWith(
     cassandra.connectedTo(likeness.connect) as Engine,
     node,
     cassandraSpec.parse({ members: 3 }),
@@ -83,10 +83,10 @@ test('the restore is repeated if a member loses its volume before clients are ad
 
 test('reapplying state saved during a restore neither locks clients out nor repeats the restore', async () => {
   const { annotations, finish, settle, until, isOpen } = await begin();
-  const saved = annotations()[notesAnnotation] ?? '';
+  const saved = annotations()[stateAnnotation] ?? '';
   finish();
   await settle();
-  annotations()[notesAnnotation] = saved;
+  annotations()[stateAnnotation] = saved;
   await until('the cluster is healthy', ({ reason }) => {
     assert.ok(isOpen() && reason !== 'Loading', reason);
     return reason === 'Healthy';

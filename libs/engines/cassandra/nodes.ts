@@ -6,7 +6,7 @@ import type { World } from './topology.ts';
 /** Handles the loss of a Kubernetes node, assuming that clients write at QUORUM. */
 
 /** The lowest replication factor of the users' keyspaces; infinite without any. */
-const fewestCopies = ({ ring }: World): number =>
+const minReplicationFactor = ({ ring }: World): number =>
   Math.min(...ring.members.map(({ said }) => said.fewestCopies ?? Number.POSITIVE_INFINITY));
 
 /** Two members may hold two replicas of a row, unless they are in one of at least three racks. */
@@ -18,7 +18,10 @@ export const survives: Survives<World> = (world, lost) => {
     new Set(names.map((name) => pods.find((pod) => pod.name === name)?.group));
   const isOneRack = racksOf(away).size === 1 && racksOf(wantedNames(world)).size >= 3;
   return (
-    left.length >= 2 && fewestCopies(world) >= 3 && ring.lost.length === 0 && (away.length <= 1 || isOneRack)
+    left.length >= 2 &&
+    minReplicationFactor(world) >= 3 &&
+    ring.lost.length === 0 &&
+    (away.length <= 1 || isOneRack)
   );
 };
 
@@ -34,5 +37,5 @@ export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
   if (others.some((other) => !places[other] || places[other].replaces))
     return 'another member is still joining';
   if (world.notes?.leaving !== undefined) return 'a member is being decommissioned';
-  return fewestCopies(world) < 2 ? 'a keyspace has a replication factor of 1' : undefined;
+  return minReplicationFactor(world) < 2 ? 'a keyspace has a replication factor of 1' : undefined;
 };

@@ -2,19 +2,19 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { resourceTypes } from '../../kube/object.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
-import { storyWith } from '../../members/testing/scenario.ts';
+import { scenarioWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { engine as cassandra } from './index.ts';
 import { cassandraSpec } from './resource.ts';
-import { cassandraLikeness } from './simulator/simulator.ts';
+import { cassandraSimulator } from './simulator/simulator.ts';
 
 const racksOf = (names: string) => [...names].map((name) => ({ name, nodeSelector: { zone: name } }));
 
 async function begun(members: number) {
-  const likeness = cassandraLikeness(() => node.disks());
+  const likeness = cassandraSimulator(() => node.disks());
   const node = simulatedNode('cassandra', likeness);
   const spec = cassandraSpec.parse({ members, racks: racksOf('abc'), repairEvery: 0 });
-  const story = storyWith(cassandra.connectedTo(likeness.connect) as Engine, node, spec);
+  const story = scenarioWith(cassandra.connectedTo(likeness.connect) as Engine, node, spec);
   await story.settle();
   /** The number of each member, and the zone of its node. */
   const zones = () =>

@@ -2,20 +2,20 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { resourceTypes } from '../../kube/object.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
-import { storyWith } from '../../members/testing/scenario.ts';
+import { scenarioWith } from '../../members/testing/scenario.ts';
 import type { Engine, Plan } from '../../reconciler/contract.ts';
 import type { Connect } from './client/client.ts';
 import type { MemberFact } from './facts.ts';
 import { engine as cassandra } from './index.ts';
 import { cassandraSpec } from './resource.ts';
-import { cassandraLikeness } from './simulator/simulator.ts';
+import { cassandraSimulator } from './simulator/simulator.ts';
 
 const dayMs = 24 * 3_600_000;
 
 const repairedIn = ({ status }: Plan) => status?.conditions.find(({ type }) => type === 'Repaired');
 
 async function begin(spec: object, more: Partial<MemberFact> = {}) {
-  const likeness = cassandraLikeness(
+  const likeness = cassandraSimulator(
     () => node.disks(),
     () => story.nowMs(),
   );
@@ -24,7 +24,7 @@ async function begin(spec: object, more: Partial<MemberFact> = {}) {
     const member = likeness.connect(...at);
     return { ...member, look: async () => ({ ...(await member.look()), ...more }) };
   };
-  const story = storyWith(cassandra.connectedTo(connect) as Engine, node, cassandraSpec.parse(spec));
+  const story = scenarioWith(cassandra.connectedTo(connect) as Engine, node, cassandraSpec.parse(spec));
   await story.settle();
   return { story, likeness };
 }

@@ -10,7 +10,7 @@ import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
 
-export const mostMembers = 50;
+export const maxMembers = 50;
 
 /** The application user. It can create keyspaces, owns them, and can grant access to them. */
 export const app = 'app';
@@ -52,7 +52,7 @@ const fields = z.object({
     .number()
     .int()
     .min(1)
-    .max(mostMembers)
+    .max(maxMembers)
     .default(3)
     .describe(
       'Number of members. They join or are decommissioned one at a time, streaming their share of the data.',

@@ -1,13 +1,13 @@
 import { passwordSecretName, withoutPassword } from '../../members/auth/password.ts';
-import { claimFor, memberHost, ownPaths, type Rules, type Template } from '../../members/index.ts';
+import { memberHost, ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
 import type { Groups, MemberProcess, NewMember } from '../../members/rules.ts';
 import { versions } from '../versions.ts';
 import { agent } from './backup/agent.ts';
 import { configText } from './config.ts';
-import type { CassandraSaid } from './facts.ts';
-import { begin, dataFolder, ports, tlsFolder } from './pod/start.ts';
-import { app, type CassandraSpec, cassandraResource, mostMembers } from './resource.ts';
-import { cassandraState, type Notes } from './state.ts';
+import type { CassandraMemberStatus } from './facts.ts';
+import { dataFolder, ports, startScript, tlsFolder } from './pod/start.ts';
+import { app, type CassandraSpec, cassandraResource, maxMembers } from './resource.ts';
+import { cassandraState, type State } from './state.ts';
 
 /** The numbers of its seed members. If they include its own, it bootstraps the cluster. */
 export type Start =
@@ -15,14 +15,14 @@ export type Start =
   /** `replaces`: the address of the dead node to replace. Empty if there is none, or once it has joined. */
   | { peers: number[]; replaces: string };
 
-export const cassandraRules: Rules<CassandraSpec, CassandraSaid, Start> = {
+export const cassandraRules: Rules<CassandraSpec, CassandraMemberStatus, Start> = {
   name: 'cassandra',
   resource: cassandraResource,
   state: cassandraState,
-  membersInState: ({ places = {} }: Notes) => Object.keys(places),
+  membersInState: ({ places = {} }: State) => Object.keys(places),
   versions: () => versions.cassandra,
   firstNumber: 1,
-  mostMembers,
+  mostMembers: maxMembers,
   isLoaded: true,
   template,
   process,
@@ -34,7 +34,7 @@ export const cassandraRules: Rules<CassandraSpec, CassandraSaid, Start> = {
 };
 
 /** Enough to discover the whole ring. */
-const mostSeeds = 3;
+const maxSeeds = 3;
 
 function template(spec: CassandraSpec): Template {
   const { version, image, members, storage, config, backup, password, users, pod = {}, paused } = spec;
@@ -51,7 +51,7 @@ function template(spec: CassandraSpec): Template {
     user: app,
     replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${image}:${tag}`,
-    ...claimFor(storage),
+    ...pvcFor(storage),
     tlsOption: 'tls=true',
     config: { path: 'spec.config', text: configText(config) },
     paths: ownPaths,
@@ -76,11 +76,11 @@ function process({
   template: { tls, group: rack = 'rack1' },
 }: NewMember<CassandraSpec, Start>): MemberProcess {
   const { peers, replaces } = Array.isArray(start) ? { peers: start, replaces: '' } : start;
-  const others = peers.filter((other) => other !== number).slice(0, mostSeeds);
+  const others = peers.filter((other) => other !== number).slice(0, maxSeeds);
   const client = { port: ports.client };
   return {
     command: [
-      ...['bash', '-c', begin, 'cassandra'],
+      ...['bash', '-c', startScript, 'cassandra'],
       others.map((other) => memberHost(cluster, other)).join(' '),
       // Kubernetes expands the variable on every start. Rings with the same name would accept each other's members.
       ...['$(FIRST_START)', replaces, `${cluster.namespace}/${cluster.name}`, rack, agent],

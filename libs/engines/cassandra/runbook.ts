@@ -1,30 +1,30 @@
 import { neededOf } from '../../members/facts/serving.ts';
 import {
-  claimMissing,
-  forming,
+  bootstrapping,
+  ensuringObjects,
   imageCorrected,
   opening,
   planBy,
   podFinished,
-  renewing,
+  pvcMissing,
+  rollingUpdate,
   type Situation,
   specCorrected,
-  standing,
   versionCorrected,
   versionProven,
   waiting,
 } from '../../members/index.ts';
-import { notBegunWith } from '../../members/situations/bootstrap.ts';
+import { notBootstrappedWith } from '../../members/situations/bootstrap.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
-import { configCorrected, configTaken } from '../../members/situations/config.ts';
+import { configCorrected, configReloaded } from '../../members/situations/config.ts';
 import { groupsChanged } from '../../members/situations/groups.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
 import { diskGone } from '../../members/situations/pod-repair.ts';
 import { loaderLeft, loadingInto } from '../../members/situations/restore.ts';
-import { announced } from '../../members/situations/tls.ts';
+import { awaitingClients } from '../../members/situations/tls.ts';
 import { statusOf } from '../../members/status/status.ts';
 import { wantedNames } from '../../members/world.ts';
-import type { CassandraSaid } from './facts.ts';
+import type { CassandraMemberStatus } from './facts.ts';
 import { survives, whyIrreplaceable } from './nodes.ts';
 import type { CassandraSpec } from './resource.ts';
 import { cassandraRules } from './rules.ts';
@@ -33,13 +33,13 @@ import {
   allLost,
   correcting,
   joinerHeldUp,
-  placeGivenUp,
-  placeTaken,
+  removingDeadNode,
+  replacingDeadNode,
   returning,
 } from './situations/recovery.ts';
-import { repaired, repairing, wellUntilRepair } from './situations/repairs.ts';
-import { growing, joining, leaving, left, ringNoted } from './situations/scaling.ts';
-import { guarding, passwordSet, usersChanged } from './situations/users.ts';
+import { healthyUntilRepair, repaired, repairing } from './situations/repairs.ts';
+import { joining, leaving, left, ringNoted, scalingOut } from './situations/scaling.ts';
+import { passwordSet, securingSuperuser, usersChanged } from './situations/users.ts';
 import { withTls } from './tls.ts';
 import { numbersIn, ringOf, type World } from './topology.ts';
 
@@ -50,7 +50,7 @@ const runbook: Situation<World>[] = [
   groupsChanged('spec.racks'),
   certificateFirst,
   // Members join one at a time. A restore starts once all have joined.
-  notBegunWith<World>(
+  notBootstrappedWith<World>(
     () => 1,
     ({ resource }) => (resource.origin ? { loading: true } : {}),
   ),
@@ -60,45 +60,45 @@ const runbook: Situation<World>[] = [
   specCorrected,
   configCorrected,
   diskGone,
-  claimMissing,
+  pvcMissing,
   podFinished,
-  guarding,
-  forming,
+  securingSuperuser,
+  bootstrapping,
   loaderLeft,
-  ...standing([
+  ...ensuringObjects([
     returning,
     allLost,
     ringNoted,
     left,
     joinerHeldUp,
-    placeTaken,
+    replacingDeadNode,
     correcting,
     joining,
     waiting,
     passwordSet,
-    configTaken,
+    configReloaded,
     passwordChanging,
     usersChanged,
     versionProven,
-    placeGivenUp,
-    growing,
-    renewing,
+    removingDeadNode,
+    scalingOut,
+    rollingUpdate,
     loadingInto(numbersIn),
     cleaningUp,
     leaving,
-    announced,
+    awaitingClients,
     repairing,
-    wellUntilRepair,
+    healthyUntilRepair,
   ]),
 ];
 
 /** The `Scaling` condition reports their progress. */
-const moving = [joining, cleaningUp, left, placeGivenUp].map(({ reason }) => reason);
+const moving = [joining, cleaningUp, left, removingDeadNode].map(({ reason }) => reason);
 
 /** QUORUM at the usual replication factor of 3. */
-const mostOfCopies = 2;
+const usualQuorum = 2;
 
-export const plan = planBy<CassandraSpec, CassandraSaid, World>({
+export const plan = planBy<CassandraSpec, CassandraMemberStatus, World>({
   rules: cassandraRules,
   survives,
   whyIrreplaceable,
@@ -106,7 +106,7 @@ export const plan = planBy<CassandraSpec, CassandraSaid, World>({
   runbook,
   status: (world, reason, decided) => {
     const { rules, template, notes } = world;
-    const least = Math.min(template.members, mostOfCopies);
+    const least = Math.min(template.members, usualQuorum);
     // Count existing members: a scale-out can take hours while all of them are available.
     const needed = () => Math.max(least, neededOf(rules, wantedNames(world).length));
     const formed = !notes?.loading && Object.keys(notes?.places ?? {}).length >= least;

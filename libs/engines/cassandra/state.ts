@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Notes as SharedNotes } from '../../members/index.ts';
+import type { StoredState as SharedNotes } from '../../members/index.ts';
 
 /** What Cassandra persists in the annotation `quorate.io/notes`, beside the shared fields. */
 export const cassandraState = z.object({
@@ -30,4 +30,4 @@ export const cassandraState = z.object({
   leaving: z.string().optional(),
 });
 
-export type Notes = SharedNotes & z.infer<typeof cassandraState>;
+export type State = SharedNotes & z.infer<typeof cassandraState>;

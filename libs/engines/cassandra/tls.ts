@@ -1,7 +1,7 @@
 import type { World } from '../../members/index.ts';
-import { turnTls } from '../../members/tls/certificates.ts';
+import { migrateTls } from '../../members/tls/certificates.ts';
 import { modeInTime, onlyTls, tlsIn } from '../../members/tls/modes.ts';
-import type { CassandraSaid } from './facts.ts';
+import type { CassandraMemberStatus } from './facts.ts';
 import { tlsFolder, tlsPair } from './pod/start.ts';
 import type { CassandraSpec } from './resource.ts';
 
@@ -15,7 +15,7 @@ const modes = [
   { internode_encryption: 'all', optional: true },
   { internode_encryption: 'all', optional: false },
 ];
-const [hears, comes] = [1, 2];
+const [acceptsTls, usesTls] = [1, 2];
 
 const lineOf = (name: string, settings: object): string => `${name}: ${JSON.stringify(settings)}\n`;
 const membersLine = (settings: object) => lineOf('server_encryption_options', settings);
@@ -28,19 +28,21 @@ export const modeIn = (text: string): number =>
   );
 
 /** Since 5.0, a failed TLS connection falls back to plaintext. */
-const comesAgain = (version: string): boolean => Number.parseInt(version, 10) >= 5;
+const fallsBackToPlaintext = (version: string): boolean => Number.parseInt(version, 10) >= 5;
 
 /** Whether a member of this version and mode can connect to one in mode `by`. */
-export function isHeard(version: string, mode: number, by: number): boolean {
-  const isPlain = mode < comes || (mode === comes && comesAgain(version));
-  return (isPlain && by !== onlyTls) || (mode >= comes && by >= hears);
+export function canConnect(version: string, mode: number, by: number): boolean {
+  const isPlain = mode < usesTls || (mode === usesTls && fallsBackToPlaintext(version));
+  return (isPlain && by !== onlyTls) || (mode >= usesTls && by >= acceptsTls);
 }
 
 /** Sets the template's TLS mode to the furthest one that is safe now. */
-export function withTls(world: World<CassandraSpec, CassandraSaid>): World<CassandraSpec, CassandraSaid> {
+export function withTls(
+  world: World<CassandraSpec, CassandraMemberStatus>,
+): World<CassandraSpec, CassandraMemberStatus> {
   const { spec, template, pods } = world;
   const present = pods.map(({ config = '' }) => modeIn(config));
-  const turn = turnTls(world, spec.tls !== undefined, onlyTls, present);
+  const turn = migrateTls(world, spec.tls !== undefined, onlyTls, present);
   const mode = modeInTime(world, turn.mode);
   const { files, issuesFor } = turn;
   const { config } = template;

@@ -1,13 +1,13 @@
-import { type World as AnyWorld, claimOf, isKept, memberNumber, type PodFact } from '../../members/index.ts';
+import { type World as AnyWorld, isKept, memberNumber, type PodFact, pvcOf } from '../../members/index.ts';
 import { balanceOf, groupOf } from '../../members/spec/groups.ts';
 import { wantedNames } from '../../members/world.ts';
-import type { CassandraSaid, MemberFact } from './facts.ts';
+import type { CassandraMemberStatus, MemberFact } from './facts.ts';
 import type { CassandraSpec } from './resource.ts';
-import type { Notes } from './state.ts';
+import type { State } from './state.ts';
 
 /** The token ring, merged from the status of all members. */
 
-export interface World extends AnyWorld<CassandraSpec, CassandraSaid, Notes> {
+export interface World extends AnyWorld<CassandraSpec, CassandraMemberStatus, State> {
   ring: Ring;
 }
 
@@ -15,7 +15,7 @@ export interface Ring {
   /** The reachable members. A member responds only after it has joined. */
   members: Member[];
   /** Dead nodes whose data is lost. */
-  lost: Place[];
+  lost: DeadNode[];
 }
 
 export interface Member {
@@ -25,7 +25,7 @@ export interface Member {
   said: MemberFact;
 }
 
-export interface Place {
+export interface DeadNode {
   id: string;
   /** `undefined` if the member name was never stored. */
   name: string | undefined;
@@ -45,7 +45,7 @@ export const numbersIn = (world: AnyWorld): number[] =>
     .sort((a, b) => a - b);
 
 export const hasData = (world: AnyWorld, name: string): boolean =>
-  world.pods.some((pod) => pod.name === name) || isKept(claimOf(world, numberIn(world, name)));
+  world.pods.some((pod) => pod.name === name) || isKept(pvcOf(world, numberIn(world, name)));
 
 export function isRackOverfull(world: AnyWorld, name: string): boolean {
   const rack = groupOf(world, numberIn(world, name));
@@ -64,7 +64,7 @@ export function sentSoFar({ members }: Ring): string {
   return `: ${percent}% of ${Math.ceil(sum('bytes') / mebibyte)} MiB sent`;
 }
 
-export function ringOf(world: AnyWorld<CassandraSpec, CassandraSaid, Notes>): Ring {
+export function ringOf(world: AnyWorld<CassandraSpec, CassandraMemberStatus, State>): Ring {
   const { facts, pods, notes, template } = world;
   const members = pods.flatMap((pod): Member[] => {
     const said = facts.members[pod.name];
@@ -75,7 +75,7 @@ export function ringOf(world: AnyWorld<CassandraSpec, CassandraSaid, Notes>): Ri
   const isNoted = ({ name }: PodFact) => places.some(([noted]) => noted === name);
   const lost = Object.entries(known)
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .flatMap(([id, ip]): Place[] => {
+    .flatMap(([id, ip]): DeadNode[] => {
       if (members.some(({ said }) => said.id === id)) return [];
       const name = places.find(([, noted]) => noted.id === id)?.[0];
       // An unknown host ID may belong to a member that has just joined.

@@ -1,6 +1,6 @@
 import type { PodFact } from '../../members/index.ts';
 import type { Cause } from '../../members/status/degraded.ts';
-import { hasHiddenQuota, mostInUse, notShrunk, safeFrom } from './database.ts';
+import { hasHiddenQuota, maxInUseShare, notShrunk, safeFrom } from './database.ts';
 import type { World } from './world.ts';
 
 /**
@@ -14,7 +14,7 @@ export function alarmCauses(world: World): Cause[] {
     return world.pods.find((pod) => pod.name === name);
   };
   const told = answers.flatMap(([, { status }]) => (status.ok ? status.value.alarms : []));
-  const causesFor = (kind: string, reason: string, say: SayOf) =>
+  const causesFor = (kind: string, reason: string, say: Diagnose) =>
     [...new Set(told.filter((alarm) => alarm.kind === kind).map(({ memberId }) => memberId))]
       .map((memberId): Cause => {
         const pod = podOf(memberId);
@@ -30,8 +30,8 @@ export function alarmCauses(world: World): Cause[] {
   ];
 }
 
-type Said = Pick<Cause, 'problem' | 'action'>;
-type SayOf = (pod: PodFact | undefined, memberId: string) => Said;
+type Diagnosis = Pick<Cause, 'problem' | 'action'>;
+type Diagnose = (pod: PodFact | undefined, memberId: string) => Diagnosis;
 
 /** The member ID in an alarm when the members differ and no majority agrees. */
 const unknownMember = '0';
@@ -59,7 +59,7 @@ function large(world: World): Cause[] {
 }
 
 /** The command works in any shell. It has no quotes, because YAML output would mangle them. */
-function full(world: World): Said {
+function full(world: World): Diagnosis {
   const { etcdctl } = commandsOf(world);
   const revision = `$(${etcdctl} endpoint status -w fields | grep Revision | tr -dc 0-9)`;
   // etcd accounts for compacted space only at its next write, such as the disarm. If the database is still full, the
@@ -70,17 +70,17 @@ function full(world: World): Said {
     ? `move the quota from the variable in spec.pod, which Quorate cannot read, to quota-backend-bytes in spec.config; then increase it, or ${forget}`
     : `${forget}; or set a larger quota-backend-bytes in spec.config`;
   const versions = world.membership?.voters.flatMap(({ runs }) => runs ?? []) ?? [];
-  const [oldest = ''] = versions.toSorted((a, b) => mostInUse(a) - mostInUse(b));
-  const isUnsafe = versions.length > 0 && mostInUse(oldest) === 0;
+  const [oldest = ''] = versions.toSorted((a, b) => maxInUseShare(a) - maxInUseShare(b));
+  const isUnsafe = versions.length > 0 && maxInUseShare(oldest) === 0;
   const version = isUnsafe ? `; this needs spec.version ${safeFrom(oldest)} or later` : '';
-  const share = mostInUse(oldest) || 0.8;
+  const share = maxInUseShare(oldest) || 0.8;
   return {
     problem: 'its database has reached its quota (alarm NOSPACE), so etcd accepts only reads and deletes',
     action: `${room}. Once less than ${share * 100} % of the quota is in use, Quorate defragments the members and writes resume${version}`,
   };
 }
 
-function corrupt(world: World, pod: PodFact | undefined, memberId: string): Said {
+function corrupt(world: World, pod: PodFact | undefined, memberId: string): Diagnosis {
   const { etcdctl, inNamespace } = commandsOf(world);
   const disarm = `${etcdctl} alarm disarm`;
   if (memberId === unknownMember)

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Hindrance } from '../../members/facts/facts.ts';
+import type { Problem } from '../../members/facts/facts.ts';
 import type { Plan } from '../../reconciler/contract.ts';
 import type { EtcdAlarm } from './client/messages.ts';
-import { idOf, planFor, type Sketch, stepsOf, type WorldSketch, well } from './testing/world.ts';
+import { healthy, idOf, planFor, type Sketch, stepsOf, type WorldSketch } from './testing/world.ts';
 
 /** The sketched worlds are 60 s old. */
 const nowMs = 60_000;
@@ -15,19 +15,19 @@ const degraded = ({ status }: Plan) => {
 };
 const hindered = (
   number: number,
-  reason: Hindrance['reason'],
+  reason: Problem['reason'],
   words: string,
-  more: Partial<Hindrance> = {},
+  more: Partial<Problem> = {},
 ): Sketch => ({
   number,
   silent: true,
   podFact: { nodeName: null, hindrance: { reason, words, sinceMs: 0, runsSinceMs: null, ...more } },
 });
 const withThird = (third: Sketch, more: WorldSketch = {}) =>
-  planFor({ members: [...well(1, 2), third], ...more });
+  planFor({ members: [...healthy(1, 2), third], ...more });
 
 test('a cluster without problems is not Degraded', () => {
-  const { status, reason } = degraded(planFor({ members: well(1, 2, 3) }));
+  const { status, reason } = degraded(planFor({ members: healthy(1, 2, 3) }));
   assert.deepEqual([status, reason], ['False', 'NoHindrance']);
 });
 
@@ -135,7 +135,7 @@ const alarmOf = (number: number, kind: string) => ({ memberId: idOf({ number }),
 
 test('a full database is reported immediately, with the affected members and the remedy', () => {
   const facts = alarmed(alarmOf(1, 'NOSPACE'), alarmOf(3, 'NOSPACE'));
-  const { reason, message } = degraded(planFor({ members: well(1, 2, 3), facts }));
+  const { reason, message } = degraded(planFor({ members: healthy(1, 2, 3), facts }));
   assert.equal(reason, 'DatabaseFull');
   assert.match(message, /^example-1, example-3: its database has reached its quota \(alarm NOSPACE\)/);
   for (const advice of [
@@ -146,7 +146,7 @@ test('a full database is reported immediately, with the affected members and the
 });
 
 test('a larger quota is rolled out although an old etcd is unready while full', () => {
-  const members = well(1, 2, 3).map((member) => ({ ...member, podFact: { ready: false } }));
+  const members = healthy(1, 2, 3).map((member) => ({ ...member, podFact: { ready: false } }));
   const sketch = { members, claims: true as const, version: '3.4.10', spec: { version: '3.4.38' } };
   const planWith = (kind: string) => planFor({ ...sketch, facts: alarmed(alarmOf(1, kind)) });
   assert.equal(planWith('CORRUPT').reason, 'MemberNotReady');
@@ -155,7 +155,7 @@ test('a larger quota is rolled out although an old etcd is unready while full', 
 
 test('the client Service includes old members that are unready from NOSPACE, but not from CORRUPT', () => {
   const planWith = (kind: string, ...ready: boolean[]) => {
-    const members = well(1, 2, 3).map((member, index) => ({
+    const members = healthy(1, 2, 3).map((member, index) => ({
       ...member,
       podFact: { ready: ready[index] ?? false },
     }));
@@ -168,14 +168,14 @@ test('the client Service includes old members that are unready from NOSPACE, but
 
 test('a corrupt member is reported with its pod and PVC, ahead of a full database', () => {
   const facts = alarmed(alarmOf(1, 'NOSPACE'), alarmOf(2, 'CORRUPT'));
-  const { reason, message } = degraded(planFor({ members: well(1, 2, 3), claims: true, facts }));
+  const { reason, message } = degraded(planFor({ members: healthy(1, 2, 3), claims: true, facts }));
   assert.equal(reason, 'DataCorrupt');
   assert.match(message, /^example-2: .*kubectl delete -n default --wait=false pvc\/example-2 pod\/example-2/);
 });
 
 test('if etcd cannot identify the corrupt member, no deletion is advised', () => {
   const facts = alarmed({ memberId: '0', kind: 'CORRUPT' });
-  const { reason, message } = degraded(planFor({ members: well(1, 2, 3), claims: true, facts }));
+  const { reason, message } = degraded(planFor({ members: healthy(1, 2, 3), claims: true, facts }));
   assert.equal(reason, 'DataCorrupt');
   assert.match(message, /^a member: .*hashkv --cluster/);
   assert.doesNotMatch(message, /delete/);
@@ -190,7 +190,7 @@ test('enabled authentication is reported as such, not as quorum loss', () => {
         Object.entries(members).map(([name, said]) => [name, { ...said, asksForUser: true, ...more }]),
       ),
     });
-    const plan = planFor({ members: well(1, 2, 3), facts });
+    const plan = planFor({ members: healthy(1, 2, 3), facts });
     assert.equal(degraded(plan).reason, 'AuthenticationOn');
     assert.deepEqual([plan.steps, plan.blocked], [[], undefined]);
     const available = plan.status?.conditions.find(({ type }) => type === 'Available');
@@ -208,7 +208,7 @@ test('without a member list, the status does not claim that all members respond'
       ]),
     ),
   });
-  const { status } = planFor({ members: [...well(1, 2), { number: 3, silent: true }], facts });
+  const { status } = planFor({ members: [...healthy(1, 2), { number: 3, silent: true }], facts });
   assert.deepEqual(status?.['members'], { ready: ['example-1', 'example-2'], unready: ['example-3'] });
   const told = status?.conditions.filter(({ type }) => type === 'Recovering' || type === 'Scaling');
   for (const { status: holds, message } of told ?? [])
@@ -221,7 +221,7 @@ const lostNode: WorldSketch['facts'] = () => ({
 });
 
 test('a NotReady node is reported while its members still respond', () => {
-  const plan = planFor({ members: well(1, 2, 3), facts: lostNode });
+  const plan = planFor({ members: healthy(1, 2, 3), facts: lostNode });
   const { reason, message } = degraded(plan);
   assert.equal(reason, 'NodeNotReady');
   assert.match(
@@ -234,14 +234,14 @@ test('a NotReady node is reported while its members still respond', () => {
 
 test('a pod on a deleted node is reported as needing no action', () => {
   const facts: WorldSketch['facts'] = () => ({ nodes: { node: { ok: true, value: null } } });
-  const { reason, message } = degraded(planFor({ members: well(1, 2, 3), facts }));
+  const { reason, message } = degraded(planFor({ members: healthy(1, 2, 3), facts }));
   assert.equal(reason, 'NodeNotReady');
   assert.match(message, /its node node no longer exists\. What you can do: nothing/);
 });
 
 test('an unreadable node is not a cause, and neither fails the reconcile nor hides another cause', () => {
   const facts: WorldSketch['facts'] = () => ({ nodes: { node: { ok: false, error: 'forbidden' } } });
-  assert.equal(degraded(planFor({ members: well(1, 2, 3), facts })).status, 'False');
+  assert.equal(degraded(planFor({ members: healthy(1, 2, 3), facts })).status, 'False');
 });
 
 test('a pod stuck terminating on a lost node is reported after the node, with recovery options', () => {
@@ -261,7 +261,7 @@ test('a terminating pod within its grace period is not a cause', () => {
 
 test('all causes are reported, and the most significant one sets the reason', () => {
   const members = [
-    ...well(1, 2),
+    ...healthy(1, 2),
     hindered(3, 'ImagePull', 'no such image'),
     hindered(4, 'Unschedulable', 'no room'),
   ];

@@ -12,11 +12,11 @@ export interface DatabaseFile {
 }
 
 /** Defragmentation blocks a member for seconds to minutes, which is not worth it for smaller files. */
-const leastWorthBytes = 100_000_000;
+const minDefragmentBytes = 100_000_000;
 
 export const isFragmented = ({ sizeBytes, inUseBytes }: DatabaseFile): boolean =>
   // Not reported before etcd 3.4.
-  inUseBytes > 0 && sizeBytes >= leastWorthBytes && inUseBytes < sizeBytes / 2;
+  inUseBytes > 0 && sizeBytes >= minDefragmentBytes && inUseBytes < sizeBytes / 2;
 
 /** Picks the release for this version's minor series. Older versions get that of 3.4, newer ones that of 3.6. */
 const releaseFor = (version: string, of34: string, of35: string, of36: string): string =>
@@ -37,7 +37,7 @@ export const mayDefragment = (version: string): boolean => compareVersions(versi
  * if interrupted (https://github.com/etcd-io/etcd/pull/14730), and releases before 3.4.4 can corrupt the file
  * (https://github.com/etcd-io/etcd/pull/11613).
  */
-export function mostInUse(version: string): number {
+export function maxInUseShare(version: string): number {
   if (mayDefragment(version)) return 0.8;
   return compareVersions(version, releaseFor(version, '3.4.4', '3.5.6', '3.6.0')) >= 0 ? 0.5 : 0;
 }
@@ -71,7 +71,7 @@ export function isJustFull({ facts }: World, name: string): boolean {
 }
 
 /** Keeps members before 3.4.19 in the client Service when NOSPACE has made all of them unready. */
-export function withWayToFull(world: World): World {
+export function withAccessWhileFull(world: World): World {
   const { pods, template } = world;
   const isShut = pods.every(({ ready }) => !ready) && pods.some(({ name }) => isJustFull(world, name));
   return isShut ? { ...world, template: { ...template, leadsToUnready: true } } : world;
@@ -80,14 +80,14 @@ export function withWayToFull(world: World): World {
 export const isNearlyFull = (sizeBytes: number, quota: number): boolean => sizeBytes > quota * 0.9;
 
 /** Backoff after a defragmentation that did not shrink the file. */
-const restMs = 6 * 3_600_000;
+const backoffMs = 6 * 3_600_000;
 
 /** The last defragmented member if its file is still large, and the end of the backoff. */
 export function notShrunk(world: World): { name: string; untilMs: number } | undefined {
   const { notes, nowMs } = world;
   if (!notes?.defragmented || !isLarge(world, notes.defragmented.name)) return undefined;
   const { name, atMs } = notes.defragmented;
-  return nowMs < atMs + restMs ? { name, untilMs: atMs + restMs } : undefined;
+  return nowMs < atMs + backoffMs ? { name, untilMs: atMs + backoffMs } : undefined;
 }
 
 /** `undefined` while the member does not respond: it may be defragmenting. */

@@ -1,9 +1,9 @@
-import type { Margin } from '../../reconciler/contract.ts';
+import type { FaultTolerance } from '../../reconciler/contract.ts';
 import type { EtcdFacts } from './facts.ts';
 import { membershipOf, quorumOf, rememberedMembers } from './topology.ts';
 
 /** Compares the healthy voters with the quorum size. Pure. */
-export function margin(facts: EtcdFacts): Margin | undefined {
+export function margin(facts: EtcdFacts): FaultTolerance | undefined {
   const uid = facts.resource?.uid;
   if (uid === undefined) return undefined;
   const membership = membershipOf(facts, uid);

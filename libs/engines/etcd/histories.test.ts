@@ -1,25 +1,25 @@
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { createAuthority } from '../../certificates/authority.ts';
+import { createCa } from '../../certificates/ca.ts';
 import { type KubeObject, resourceTypes } from '../../kube/object.ts';
 import { dataOf } from '../../members/auth/password.ts';
 import { madeForAnnotation, podMadeFor } from '../../members/objects/made-with.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
-import { notesAnnotation } from '../../members/state.ts';
-import { type Stories, type Story, tellStories } from '../../members/testing/random-histories.ts';
+import { stateAnnotation } from '../../members/state.ts';
+import { type HistoryOptions, runHistories, type Scenario } from '../../members/testing/random-histories.ts';
 import { ownCertificate } from '../../members/tls/certificates.ts';
 import type { Engine, Observed, Plan } from '../../reconciler/contract.ts';
 import { decide } from '../../reconciler/decide.ts';
 import type { Connect, EtcdClient } from './client/client.ts';
 import { toEtcdError } from './client/errors.ts';
 import type { EtcdMember } from './client/messages.ts';
-import { isFragmented, mayDefragment, mostInUse } from './database.ts';
+import { isFragmented, maxInUseShare, mayDefragment } from './database.ts';
 import type { EtcdFacts } from './facts.ts';
 import { engine as etcd } from './index.ts';
 import { type EtcdSpec, etcdResourceType, etcdSpec } from './resource.ts';
 import { etcdRules } from './rules.ts';
-import { type EtcdLikeness, etcdLikeness } from './simulator/simulator.ts';
-import { joiningIn, judged, nameOf, notesOf, type Truth } from './testing/judge.ts';
+import { type EtcdSimulator, etcdSimulator } from './simulator/simulator.ts';
+import { joiningIn, judged, nameOf, stateOf, type Truth } from './testing/judge.ts';
 import { isTlsUrl } from './tls.ts';
 
 /** No registry has this image until the scenario ends. */
@@ -31,8 +31,8 @@ const versions = [
 const repositories = ['quay.io/coreos/etcd', 'registry-1.example/etcd', 'registry-2.example/etcd'];
 
 /** User-provided Secrets, and the spec that references them. */
-const authority = await createAuthority('somebody', { notBefore: new Date(0), notAfter: new Date(1e12) });
-const issued = await authority.issue({
+const ca = await createCa('somebody', { notBefore: new Date(0), notAfter: new Date(1e12) });
+const issued = await ca.issue({
   commonName: 'all',
   usages: ['server', 'client'],
   names: ['localhost'],
@@ -44,7 +44,7 @@ const givenSecrets = ['peer', 'server', 'etcd-client'].map((name) => ({
   data: dataOf({
     [`${name}.crt`]: issued.certificate,
     [`${name}.key`]: issued.key,
-    [`${name}-ca.crt`]: authority.certificate,
+    [`${name}-ca.crt`]: ca.certificate,
   }),
 }));
 const givenTls = {
@@ -57,7 +57,7 @@ const givenTls = {
 /** One in this many observations also starts a forecast. */
 const looksPerForecast = 10;
 
-interface EtcdStory extends Story<EtcdSpec> {
+interface EtcdScenario extends Scenario<EtcdSpec> {
   truth: Truth;
   /** Every earlier stored state. */
   earlierNotes: string[];
@@ -89,17 +89,17 @@ function refusing(connect: Connect): Connect {
 
 /** A manual etcdctl operation on a bootstrapped cluster. */
 async function byHand(
-  { node, truth, truth: { likeness } }: EtcdStory,
+  { node, truth, truth: { likeness } }: EtcdScenario,
   run: (client: EtcdClient, members: EtcdMember[]) => Promise<unknown> | undefined,
 ): Promise<void> {
   const members = likeness.members();
   const leader = node.running().find(({ name }) => name === likeness.leader());
-  if (!members || !leader || leader.hiddenTicks > 0 || !notesOf(node)?.formed) return;
+  if (!members || !leader || leader.hiddenTicks > 0 || !stateOf(node)?.formed) return;
   truth.isOutdated = true;
   await run(likeness.connect(`${leader.ip}:2379`), members);
 }
 
-const stories: Stories<EtcdSpec, EtcdStory> = {
+const scenarios: HistoryOptions<EtcdSpec, EtcdScenario> = {
   file: 'libs/engines/etcd/histories.test.ts',
   hasSurprises: true,
   isLostWhenDeleted: ({ pod }) => !pod?.persistentVolumeClaimSpec,
@@ -183,13 +183,13 @@ const stories: Stories<EtcdSpec, EtcdStory> = {
     /** A user applies an older saved copy of the resource. */
     async earlierNotesApplied({ node, earlierNotes }, pick) {
       const notes = earlierNotes[pick % Math.max(1, earlierNotes.length)];
-      const patch = { metadata: { annotations: { [notesAnnotation]: notes } } };
+      const patch = { metadata: { annotations: { [stateAnnotation]: notes } } };
       for (const { metadata } of notes ? node.kube.kept(etcdResourceType) : [])
         await node.kube.patch(etcdResourceType, metadata.namespace, metadata.name, patch);
     },
   },
   begin(spec) {
-    const likeness = etcdLikeness(() => notesOf(node)?.formed === true);
+    const likeness = etcdSimulator(() => stateOf(node)?.formed === true);
     const node = simulatedNode('etcd', likeness);
     for (const secret of givenSecrets) node.kube.put(resourceTypes.secret, structuredClone(secret));
     for (const repository of repositories) node.weather.missingImages.add(`${repository}:v${missing}`);
@@ -221,7 +221,7 @@ const stories: Stories<EtcdSpec, EtcdStory> = {
       broken.push(...namedInWordsAlone(planned));
       truth.isOutdated = false;
       truth.ending = node.ending();
-      const notes = node.kube.kept(etcdResourceType)[0]?.metadata.annotations?.[notesAnnotation];
+      const notes = node.kube.kept(etcdResourceType)[0]?.metadata.annotations?.[stateAnnotation];
       if (notes !== undefined && notes !== earlierNotes.at(-1)) earlierNotes.push(notes);
       return planned;
     };
@@ -301,12 +301,12 @@ function isAtGoal({ node, likeness }: Truth, spec: EtcdSpec, { reason, blocked }
 }
 
 /** Files are defragmented, and no alarm remains if there is space. */
-function isCaredFor({ databases, files }: EtcdLikeness, { size, version, config }: EtcdSpec): boolean {
-  if (size < 3 || mostInUse(version) === 0) return true;
+function isCaredFor({ databases, files }: EtcdSimulator, { size, version, config }: EtcdSpec): boolean {
+  if (size < 3 || maxInUseShare(version) === 0) return true;
   const hasRoom = databases.inUseBytes < Number(config?.['quota-backend-bytes'] ?? 2 ** 31) / 2;
   const isSmall = !mayDefragment(version) || !files().some(isFragmented);
   return isSmall && (databases.full.length === 0 || !hasRoom);
 }
 
 test('under random faults, no acknowledged data is lost, no step breaks quorum, and the cluster converges', () =>
-  tellStories(stories, 60));
+  runHistories(scenarios, 60));

@@ -1,11 +1,11 @@
-import { defineEngine, lookAt } from '../../members/runtime.ts';
-import { copying } from './backup/index.ts';
+import { defineEngine, pollMembers } from '../../members/runtime.ts';
+import { backupDriver } from './backup/index.ts';
 import { etcdClient, observeEtcd } from './client/observe.ts';
 import { example } from './example.ts';
 import { clientPort } from './names.ts';
 import { planner } from './planner.ts';
 import { etcdRules } from './rules.ts';
-import { etcdLikeness } from './simulator/simulator.ts';
+import { etcdSimulator } from './simulator/simulator.ts';
 import { etcdSteps } from './steps/index.ts';
 
 /** The etcd engine. Start reading at runbook.ts. */
@@ -15,13 +15,13 @@ export const engine = defineEngine({
   client: etcdClient,
   observe: observeEtcd,
   look: ({ ask }) =>
-    lookAt({
+    pollMembers({
       port: clientPort,
       ask,
       isWell: ({ status, quorum, members }) => status.ok && quorum.ok && members.ok,
     }),
   steps: etcdSteps,
-  simulator: () => etcdLikeness(),
-  copying,
+  simulator: () => etcdSimulator(),
+  copying: backupDriver,
   example,
 });

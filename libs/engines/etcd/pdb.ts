@@ -11,7 +11,7 @@ import type { World } from './world.ts';
  * Steps of this reconcile that raise the number count immediately: a new member may vote before its pod is ready, and a
  * removed or restarted one stays ready briefly. Decreases wait for the next reconcile.
  */
-export function leastReady({ membership, pods }: World, steps: Step[] = []): number | undefined {
+export function minAvailable({ membership, pods }: World, steps: Step[] = []): number | undefined {
   if (!membership) return undefined;
   const added = steps.filter(({ step }) => step === 'addMember').map(({ args }) => (args as AddMember).name);
   const removed = steps.filter(

@@ -5,7 +5,16 @@ import type { DeleteObject } from '../../members/steps/objects.ts';
 import type { Step } from '../../reconciler/contract.ts';
 import { etcdRules } from './rules.ts';
 import type { Voter } from './steps/evidence.ts';
-import { firstArgs, madeFor, planFor, podFor, type Sketch, stepsOf, well, worldOf } from './testing/world.ts';
+import {
+  firstArgs,
+  healthy,
+  madeFor,
+  planFor,
+  podFor,
+  type Sketch,
+  stepsOf,
+  worldOf,
+} from './testing/world.ts';
 
 const labels = { labels: { team: 'b' } };
 const resources = { resources: { limits: { memory: '2Gi' } } };
@@ -43,9 +52,9 @@ test('no other member is stopped while a terminating one still responds', () => 
 
 test('a new repository restarts members in place, one at a time', () => {
   const spec = { repository: 'mirror.example/etcd' };
-  assert.deepEqual(stepsOf(planFor({ members: well(1, 2, 3), spec })), ['setImage example-2']);
+  assert.deepEqual(stepsOf(planFor({ members: healthy(1, 2, 3), spec })), ['setImage example-2']);
   const podFact = { image: 'mirror.example/etcd:v3.4.23', changedFrom: 'container' };
-  const told = planFor({ members: [...well(1), { number: 2, podFact }, ...well(3)], spec });
+  const told = planFor({ members: [...healthy(1), { number: 2, podFact }, ...healthy(3)], spec });
   assert.deepEqual([told.reason, stepsOf(told)], ['Upgrading', []]);
 });
 

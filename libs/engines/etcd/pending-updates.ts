@@ -1,28 +1,28 @@
 import { isKept } from '../../members/index.ts';
-import { type Renewal, renewalOf } from '../../members/situations/rolling-update.ts';
+import { type PodUpdate, pendingUpdateOf } from '../../members/situations/rolling-update.ts';
 import type { Member, PodMember } from './topology.ts';
 import type { QuorateWorld } from './world.ts';
 
 /** Members whose version or pod differs from the current spec. */
 
-export interface Behind {
+export interface OutdatedMember {
   member: PodMember;
-  renewal: Renewal;
+  renewal: PodUpdate;
 }
 
-export const behindOf = (world: QuorateWorld): Behind[] =>
+export const outdatedMembers = (world: QuorateWorld): OutdatedMember[] =>
   world.membership.voters.flatMap((member) => {
     const { pod, assigned = '' } = member;
-    const renewal = pod && !pod.deleting && renewalOf(world, { ...pod, version: assigned });
+    const renewal = pod && !pod.deleting && pendingUpdateOf(world, { ...pod, version: assigned });
     return renewal ? [{ member: { ...member, pod }, renewal }] : [];
   });
 
 /** The pod must be recreated and has no PVC, so the member must be replaced. */
-export const isReplaced = ({ member, renewal }: Behind): boolean =>
+export const isReplaced = ({ member, renewal }: OutdatedMember): boolean =>
   renewal.by === 'pod' && !isKept(member.claim);
 
 /** The PVC is terminating, and lasts only as long as the pod. */
-export const losesClaim = ({ pod, claim }: Member): boolean =>
+export const losesPvc = ({ pod, claim }: Member): boolean =>
   Boolean(pod?.claimName) && claim !== undefined && !isKept(claim);
 
 /**
@@ -32,10 +32,10 @@ export const losesClaim = ({ pod, claim }: Member): boolean =>
 export function replaced(world: QuorateWorld): Member[] {
   const { voters } = world.membership;
   if (voters.length < 3) return [];
-  const outdated = behindOf(world).filter(isReplaced);
-  return voters.filter((voter) => losesClaim(voter) || outdated.some(({ member }) => member.id === voter.id));
+  const outdated = outdatedMembers(world).filter(isReplaced);
+  return voters.filter((voter) => losesPvc(voter) || outdated.some(({ member }) => member.id === voter.id));
 }
 
 /** One extra voter is allowed during a replacement. */
-export const mostVoters = (world: QuorateWorld): number =>
+export const maxVoters = (world: QuorateWorld): number =>
   world.spec.size + (replaced(world).length > 0 ? 1 : 0);

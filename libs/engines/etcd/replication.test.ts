@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { EtcdClient } from './client/client.ts';
-import { askMember } from './client/facts.ts';
+import { queryMember } from './client/facts.ts';
 import { tie } from './replication.ts';
 
 /** A follower that has applied this many of 5,000 entries. */
 function factWith(raftAppliedIndex: string) {
   const status = { memberId: 'b', leaderId: 'a', alarms: [], raftIndex: '5000', raftAppliedIndex };
   const client = { status: async () => status, readLinearizable() {}, members: async () => [], close() {} };
-  return askMember(() => client as unknown as EtcdClient)('b:2379', new AbortController().signal);
+  return queryMember(() => client as unknown as EtcdClient)('b:2379', new AbortController().signal);
 }
 
 test('lag is the number of unapplied entries, and a small lag changes no fact', async () => {

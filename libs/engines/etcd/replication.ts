@@ -1,8 +1,12 @@
-import type { Tie } from '../../reconciler/contract.ts';
+import type { ReplicationLink } from '../../reconciler/contract.ts';
 import type { MemberFact } from './facts.ts';
 
 /** A member follows the leader that it reports. A linearizable read proves that it has every committed entry. */
-export function tie({ status, quorum }: MemberFact, _name: string, all: Record<string, MemberFact>): Tie {
+export function tie(
+  { status, quorum }: MemberFact,
+  _name: string,
+  all: Record<string, MemberFact>,
+): ReplicationLink {
   if (!status.ok || status.value.leaderId === status.value.memberId) return {};
   const { leaderId, isLearner, behind } = status.value;
   const leader = Object.entries(all).find(

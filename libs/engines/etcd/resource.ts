@@ -78,14 +78,14 @@ const givenTls = z
   .optional()
   .describe('Enables TLS with certificates that you provide. To have certificates issued, use spec.tls.');
 
-export const mostMembers = 7;
+export const maxMembers = 7;
 
 const fields = z.object({
   size: z
     .number()
     .int()
     .min(1)
-    .max(mostMembers)
+    .max(maxMembers)
     .describe(
       'Desired number of members, 1 to 7. Prefer an odd number: 3 tolerate one failure, 5 tolerate two.',
     ),

@@ -4,7 +4,7 @@ import type { MemberFact } from './facts.ts';
 import { clientPort, nameFromPeerUrls, peerPort } from './names.ts';
 import { process, type Start } from './pod/start.ts';
 import { tie } from './replication.ts';
-import { type EtcdSpec, etcdResource, mostMembers } from './resource.ts';
+import { type EtcdSpec, etcdResource, maxMembers } from './resource.ts';
 import { etcdState } from './state.ts';
 
 export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
@@ -13,7 +13,7 @@ export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
   state: etcdState,
   versions: () => versions.etcd,
   firstNumber: 1,
-  mostMembers,
+  mostMembers: maxMembers,
   // Users of the coreos etcd-operator select by these.
   labels: (cluster, member) => ({
     app: 'etcd',

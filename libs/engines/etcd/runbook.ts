@@ -1,13 +1,13 @@
 import { planBy } from '../../members/index.ts';
-import { withStanding } from '../../members/objects/ensure.ts';
+import { withEnsuredObjects } from '../../members/objects/ensure.ts';
 import { alarmCauses } from './alarms.ts';
-import { withWayToFull } from './database.ts';
+import { withAccessWhileFull } from './database.ts';
 import type { MemberFact } from './facts.ts';
 import { beforeReplacing, survives, switchover, whyIrreplaceable } from './nodes.ts';
-import { leastReady } from './pdb.ts';
+import { minAvailable } from './pdb.ts';
 import type { EtcdSpec } from './resource.ts';
 import { etcdRules } from './rules.ts';
-import { birth } from './situations/bootstrap.ts';
+import { bootstrap } from './situations/bootstrap.ts';
 import { members } from './situations/members.ts';
 import { noQuorum } from './situations/no-quorum.ts';
 import { size } from './situations/scaling.ts';
@@ -30,13 +30,13 @@ const formed = (situations: Situation[]): Situation[] =>
     reason,
     decide(world) {
       const decided = decide(world);
-      return decided && withStanding(world, decided, leastReady(world, decided.steps));
+      return decided && withEnsuredObjects(world, decided, minAvailable(world, decided.steps));
     },
   }));
 
 /** The etcd runbook, in order of precedence. Each situation plans a few steps, at most one of them disruptive. */
 const runbook: Situation[] = [
-  ...birth,
+  ...bootstrap,
   ...formed(withQuorum([...versionFirst, ...members, switchover, ...size])),
   ...formed(noQuorum),
 ];
@@ -44,7 +44,7 @@ const runbook: Situation[] = [
 export const plan = planBy<EtcdSpec, MemberFact, World>({
   rules: etcdRules,
   see: (world) =>
-    withWayToFull(withTls({ ...world, membership: membershipOf(world.facts, world.cluster.uid) })),
+    withAccessWhileFull(withTls({ ...world, membership: membershipOf(world.facts, world.cluster.uid) })),
   runbook,
   status: statusOf,
   causes: alarmCauses,

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
 import { resourceTypes } from '../../kube/object.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { runPass } from '../../reconciler/reconcile.ts';
+import { runReconcile } from '../../reconciler/reconcile.ts';
 import { replay } from '../../reconciler/replay.ts';
 import { everything } from '../../reconciler/scope.ts';
 import { engine as etcd } from './index.ts';
@@ -26,7 +26,7 @@ test('a secret value that collides with other names changes no step or message, 
     spec: { size: 1, pod: { annotations, etcdEnv } },
   });
   const pass = () =>
-    runPass({
+    runReconcile({
       engine: engine,
       kube,
       scope: everything,

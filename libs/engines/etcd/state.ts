@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Notes as SharedNotes } from '../../members/index.ts';
+import type { StoredState as SharedNotes } from '../../members/index.ts';
 
 /** What etcd persists in the annotation `quorate.io/notes`, beside the shared fields. */
 export const etcdState = z.object({
@@ -9,4 +9,4 @@ export const etcdState = z.object({
   defragmented: z.object({ name: z.string(), atMs: z.number().int() }).optional(),
 });
 
-export type Notes = SharedNotes & z.infer<typeof etcdState>;
+export type State = SharedNotes & z.infer<typeof etcdState>;

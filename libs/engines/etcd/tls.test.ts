@@ -4,7 +4,7 @@ import type { CertificateFact, CertificatesFact, PodFact } from '../../members/f
 import { type MemberTls, ownCertificate } from '../../members/tls/certificates.ts';
 import { type EtcdSpec, etcdResourceType, etcdSpec } from './resource.ts';
 import { clusterOf as simulated } from './testing/cluster.ts';
-import { flagsOf, planFor, stepsOf, type WorldSketch, well } from './testing/world.ts';
+import { flagsOf, healthy, planFor, stepsOf, type WorldSketch } from './testing/world.ts';
 
 const dayMs = 24 * 3_600_000;
 const files = ownCertificate('example');
@@ -34,7 +34,7 @@ const speaking = (isOnly: boolean): MemberTls => ({
 /** A cluster of three with spec.tls, whose members are in these TLS modes. */
 const clusterOf = (tls: (MemberTls | undefined)[], certificates: CertificatesFact, more: WorldSketch = {}) =>
   planFor({
-    members: well(1, 2, 3).map((member, index) => {
+    members: healthy(1, 2, 3).map((member, index) => {
       const podFact: Partial<PodFact> = tls[index] ? { tls: tls[index] } : {};
       return { ...member, podFact };
     }),

@@ -1,5 +1,5 @@
 import type { PodFact } from '../../members/index.ts';
-import { hasBegun } from '../../members/state.ts';
+import { hasBootstrapped } from '../../members/state.ts';
 import {
   type CertificateFiles,
   certificateIn,
@@ -20,13 +20,13 @@ import type { World } from './world.ts';
  * member never coexists with a possible http one.
  */
 
-interface Asked {
+interface RequestedTls {
   members?: CertificateFiles | undefined;
   clients?: { files: CertificateFiles; own: CertificateFiles; isChecked: boolean } | undefined;
 }
 
 /** The certificates that the spec asks for. */
-export function tlsAsked({ tls, TLS }: Pick<EtcdSpec, 'tls' | 'TLS'>, cluster: string): Asked {
+export function requestedTls({ tls, TLS }: Pick<EtcdSpec, 'tls' | 'TLS'>, cluster: string): RequestedTls {
   const files = ownCertificate(cluster);
   if (tls) return { members: files, clients: { files, own: files, isChecked: false } };
   const { member: { peerSecret, serverSecret } = {}, operatorSecret } = TLS?.static ?? {};
@@ -51,7 +51,7 @@ export function tlsAsked({ tls, TLS }: Pick<EtcdSpec, 'tls' | 'TLS'>, cluster: s
 
 /** The certificates in the spec and those in use, without duplicates. */
 export function filesOf(spec: EtcdSpec, cluster: string, pods: PodFact[]): CertificateFiles[] {
-  const { members, clients } = tlsAsked(spec, cluster);
+  const { members, clients } = requestedTls(spec, cluster);
   const asked = [members, clients?.files, clients?.own].flatMap((files) => files ?? []);
   const all = [...asked, ...filesUsed(pods)];
   return all.filter(({ secret }, index) => all.findIndex((each) => each.secret === secret) === index);
@@ -73,7 +73,7 @@ export const isTlsUrl = (url: string): boolean => url.startsWith('https:');
  */
 function membersGoal(world: World): CertificateFiles | undefined {
   const { spec, cluster, notes, pods } = world;
-  const { members } = tlsAsked(spec, cluster.name);
+  const { members } = requestedTls(spec, cluster.name);
   if (!members || (notes?.tls && !isSame(notes.tls, members))) return undefined;
   // A missing certificate does not reverse a migration, but keeps one from starting.
   const isUsed = notes?.tls !== undefined || pods.some(hasFiles(members));
@@ -86,7 +86,7 @@ function tlsOf(world: World): MemberTls | undefined {
   const trustsOf = (files: CertificateFiles, before: (tls: MemberTls) => string | undefined): string =>
     certificateIn(world, files)?.trusts ?? pods.flatMap(({ tls }) => (tls && before(tls)) ?? [])[0] ?? '';
   const goal = membersGoal(world);
-  const files = hasBegun(notes) && !notes?.formed ? notes?.tls : (goal ?? notes?.tls);
+  const files = hasBootstrapped(notes) && !notes?.formed ? notes?.tls : (goal ?? notes?.tls);
   const isMoved = membership
     ? membership.members.every(({ peerUrl }) => isTlsUrl(peerUrl))
     : notes?.onlyTls === true;
@@ -100,7 +100,7 @@ function tlsOf(world: World): MemberTls | undefined {
       isSame(before?.files, files) ? before?.trusts : undefined,
     ),
   };
-  const { clients: asked } = tlsAsked(spec, cluster.name);
+  const { clients: asked } = requestedTls(spec, cluster.name);
   const isUsed = pods.some(({ tls }) => asked && isSame(tls?.clients?.files, asked.files));
   const isThere = asked && (isUsed || [asked.files, asked.own].every((each) => certificateIn(world, each)));
   // Client TLS shares the last restart of the peer migration.

@@ -1,4 +1,4 @@
-import { type ClaimFact, isBeforeChange } from '../../members/facts/facts.ts';
+import { isBeforeChange, type PvcFact } from '../../members/facts/facts.ts';
 import { isKept, memberNumber, type PodFact } from '../../members/index.ts';
 import { addressOf } from '../../members/names.ts';
 import { lowestVersion } from '../../members/spec/versions.ts';
@@ -21,7 +21,7 @@ export interface Member {
   isLearner: boolean;
   isLeader: boolean;
   pod: PodFact | undefined;
-  claim: ClaimFact | undefined;
+  claim: PvcFact | undefined;
   /** The process responds with the listed member ID. */
   answering: boolean;
   /** Responds, is not about to stop, and has quorum if it is a voter. */
@@ -55,7 +55,7 @@ export const quorumOf = (voters: number): number => Math.floor(voters / 2) + 1;
  * by `uid` count.
  */
 export function membershipOf(facts: EtcdFacts, uid: string): Membership | undefined {
-  const vouching = vouchingMembers(facts, uid);
+  const vouching = membersWithQuorum(facts, uid);
   if (membersDisagree(facts, uid)) return undefined;
   const source = vouching.find(isLeader) ?? vouching[0];
   if (!source?.members.ok || !source.status.ok) return undefined;
@@ -63,7 +63,7 @@ export function membershipOf(facts: EtcdFacts, uid: string): Membership | undefi
 }
 
 /** The members that proved quorum and returned a member list. */
-const vouchingMembers = (facts: EtcdFacts, uid: string): MemberFact[] =>
+const membersWithQuorum = (facts: EtcdFacts, uid: string): MemberFact[] =>
   ownedPods(facts, uid)
     .map((pod) => facts.members[pod.name])
     .filter((fact): fact is MemberFact => fact?.quorum.ok === true && fact.members.ok);
@@ -73,7 +73,7 @@ const vouchingMembers = (facts: EtcdFacts, uid: string): MemberFact[] =>
  * persists there are two clusters, as after a manual restore, and Quorate must not pick one.
  */
 export function membersDisagree(facts: EtcdFacts, uid: string): boolean {
-  const lists = vouchingMembers(facts, uid).map(({ members }) =>
+  const lists = membersWithQuorum(facts, uid).map(({ members }) =>
     (members.ok ? members.value : [])
       .map((member) => `${member.id} ${member.isLearner}`)
       .sort()
@@ -159,6 +159,6 @@ export const endpointOf = (member: Member): string | undefined =>
 export function hasData({ pod, claim, answering, started }: Member): boolean {
   if (pod === undefined) return isKept(claim);
   if (answering) return true;
-  const isClaimGone = pod.claimName !== null && (claim === undefined || claim.phase === 'Lost');
-  return !isClaimGone && !isDataGone(pod, !started);
+  const isPvcGone = pod.claimName !== null && (claim === undefined || claim.phase === 'Lost');
+  return !isPvcGone && !isDataGone(pod, !started);
 }

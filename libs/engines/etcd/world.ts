@@ -1,10 +1,10 @@
 import type { Situation as AnySituation, World as AnyWorld } from '../../members/index.ts';
 import type { MemberFact } from './facts.ts';
 import type { EtcdSpec } from './resource.ts';
-import type { Notes } from './state.ts';
+import type { State } from './state.ts';
 import type { Membership } from './topology.ts';
 
-export interface World extends AnyWorld<EtcdSpec, MemberFact, Notes> {
+export interface World extends AnyWorld<EtcdSpec, MemberFact, State> {
   /** Confirmed by a quorum. `undefined` without one. */
   membership: Membership | undefined;
 }

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type * as Kafka from '@platformatic/kafka';
-import type { Access } from '../../reconciler/backup.ts';
-import { asOurs, connectionFor, type Use } from './client/connection.ts';
+import type { BackupAccess } from '../../reconciler/backup.ts';
+import { connectionFor, toKafkaError, type Use } from './client/connection.ts';
 import { isRefusal } from './client/refusals.ts';
 import { ports, tlsPorts } from './pod/start.ts';
 
@@ -11,7 +11,7 @@ import { ports, tlsPorts } from './pod/start.ts';
  */
 
 /** The total time for retries. */
-const patienceMs = 300_000;
+const timeoutMs = 300_000;
 const pauseMs = 500;
 
 export const answerTimeoutMs = 30_000;
@@ -23,7 +23,7 @@ type Where = (metadata: Metadata) => string | Promise<string>;
 
 export type Brokers = ReturnType<typeof openBrokers>;
 
-export function openBrokers(kafka: typeof Kafka, hosts: string[], { tls, signal }: Access) {
+export function openBrokers(kafka: typeof Kafka, hosts: string[], { tls, signal }: BackupAccess) {
   const open = new Map<string, Kafka.Connection>();
   let known: Metadata | undefined;
   let turn = 0;
@@ -43,7 +43,7 @@ export function openBrokers(kafka: typeof Kafka, hosts: string[], { tls, signal 
     } catch (error) {
       connection.socket?.destroy();
       open.delete(host);
-      throw asOurs(host, error);
+      throw toKafkaError(host, error);
     }
   }
 
@@ -58,8 +58,8 @@ export function openBrokers(kafka: typeof Kafka, hosts: string[], { tls, signal 
       throw error;
     });
 
-  async function patiently<Value>(run: (metadata: Metadata) => Promise<Value>): Promise<Value> {
-    for (const untilMs = performance.now() + patienceMs; ; turn++) {
+  async function withRetries<Value>(run: (metadata: Metadata) => Promise<Value>): Promise<Value> {
+    for (const untilMs = performance.now() + timeoutMs; ; turn++) {
       signal.throwIfAborted();
       try {
         known ??= await once(anyHost(), readMetadata);
@@ -73,7 +73,7 @@ export function openBrokers(kafka: typeof Kafka, hosts: string[], { tls, signal 
   }
 
   const at = <Value>(where: Where, use: Use<Value>) =>
-    patiently(async (metadata) => once(await where(metadata), use));
+    withRetries(async (metadata) => once(await where(metadata), use));
 
   function leaderOf({ brokers, topics }: Metadata, topic: string, index: number): string {
     const partition = topics
@@ -87,14 +87,14 @@ export function openBrokers(kafka: typeof Kafka, hosts: string[], { tls, signal 
   return {
     atAny: <Value>(use: Use<Value>) => at(anyHost, use),
     atEach: <Value>(use: Use<Value>) =>
-      patiently(({ brokers }) => Promise.all(brokers.map(({ host }) => once(host, use)))),
+      withRetries(({ brokers }) => Promise.all(brokers.map(({ host }) => once(host, use)))),
     atLeader: <Value>(topic: string, index: number, use: Use<Value>) =>
       at((metadata) => leaderOf(metadata, topic, index), use),
     /**
      * Like `atLeader`, but returns `undefined` for a deleted topic. Use it only for topics that all brokers have seen.
      */
     whileThere: <Value>(topic: string, index: number, use: Use<Value>) =>
-      patiently(async (metadata) =>
+      withRetries(async (metadata) =>
         metadata.topics.some(({ name }) => name === topic)
           ? once(leaderOf(metadata, topic, index), use)
           : undefined,

@@ -33,15 +33,15 @@ export function checkTlsSettings(
     });
 }
 
-const least = 'min.insync.replicas';
+const minIsrKey = 'min.insync.replicas';
 
 /** Defaults: a replication factor of up to 3, and a minimum ISR of one less. */
-export function copiesFor(members: number): Settings {
+export function replicationDefaults(members: number): Settings {
   const copies = Math.min(3, members);
   const inSync = Math.max(1, copies - 1);
   return {
     'default.replication.factor': copies,
-    [least]: inSync,
+    [minIsrKey]: inSync,
     'offsets.topic.replication.factor': copies,
     'transaction.state.log.replication.factor': copies,
     'transaction.state.log.min.isr': inSync,
@@ -51,12 +51,12 @@ export function copiesFor(members: number): Settings {
 }
 
 /** The cluster-wide min.insync.replicas. */
-export const leastInSync = (settings: Settings = {}, members: number): number =>
-  Number({ ...copiesFor(members), ...settings }[least]);
+export const minIsrOf = (settings: Settings = {}, members: number): number =>
+  Number({ ...replicationDefaults(members), ...settings }[minIsrKey]);
 
 /** Renders the settings in server.properties format. */
 export const configText = (settings: Settings = {}, members: number): string =>
-  Object.entries({ ...copiesFor(members), ...settings })
+  Object.entries({ ...replicationDefaults(members), ...settings })
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, value]) => propertyLine(name, value))
     .join('');

@@ -3,17 +3,17 @@ import { test } from 'node:test';
 import { type KubeObject, resourceTypes } from '../../kube/object.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { badName } from '../../members/situations/bootstrap.ts';
-import { storyWith } from '../../members/testing/scenario.ts';
+import { scenarioWith } from '../../members/testing/scenario.ts';
 import type { World } from '../../members/world.ts';
 import type { Engine, StepAction } from '../../reconciler/contract.ts';
 import { engine as kafka } from './index.ts';
 import { kafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
 import { externalAddress } from './simulator/listeners.ts';
-import { kafkaLikeness } from './simulator/simulator.ts';
+import { kafkaSimulator } from './simulator/simulator.ts';
 
-async function storyOf(given: object) {
-  const likeness = kafkaLikeness(() => node.disks());
+async function scenarioOf(given: object) {
+  const likeness = kafkaSimulator(() => node.disks());
   const node = simulatedNode('kafka', likeness);
   const engine = kafka.connectedTo(likeness.connect) as Engine;
   /** Steps that Kubernetes rejects, with their subjects. */
@@ -28,7 +28,7 @@ async function storyOf(given: object) {
   };
   const steps = Object.fromEntries(Object.keys(engine.steps).map((name) => [name, judged(name)]));
   const spec = kafkaSpec.parse({ members: 3, tls: {}, users: [], ...given });
-  const story = storyWith({ ...engine, steps }, node, spec);
+  const story = scenarioWith({ ...engine, steps }, node, spec);
   await story.settle();
   const services = () =>
     node.kube
@@ -56,7 +56,7 @@ async function storyOf(given: object) {
 const none = undefined;
 
 test('enabling and disabling external access each restart every member once', async () => {
-  const { edit, settle, services, madePods, addresses } = await storyOf({});
+  const { edit, settle, services, madePods, addresses } = await scenarioOf({});
   edit({ externalAccess: { type: 'NodePort', host: 'nodes.example' } });
   await settle();
   assert.equal(madePods(), 3);
@@ -81,7 +81,7 @@ test('a cluster created with node ports or host names needs no restart for them'
     { type: 'NodePort', host: '192.0.2.1' },
     { type: 'LoadBalancer', host: 'kafka.example' },
   ]) {
-    const { node, addresses } = await storyOf({ externalAccess });
+    const { node, addresses } = await scenarioOf({ externalAccess });
     assert.equal(node.kube.writes.filter((write) => write.startsWith('create Pod')).length, 3);
     assert.ok(addresses().every(Boolean));
   }
@@ -89,7 +89,7 @@ test('a cluster created with node ports or host names needs no restart for them'
 
 test('a member joins without an external port, and restarts once it has one', async () => {
   const externalAccess = { type: 'NodePort', host: 'nodes.example' };
-  const { edit, until, settle, refused, pods, addresses } = await storyOf({ externalAccess });
+  const { edit, until, settle, refused, pods, addresses } = await scenarioOf({ externalAccess });
   refused.add('applyService example-external-4');
   edit({ members: 4 });
   const { status } = await until('it is ready', ({ reason }) => reason === 'Healthy' && pods().length === 4);
@@ -103,7 +103,7 @@ test('a member joins without an external port, and restarts once it has one', as
 test('the old external name is advertised until the certificate covers the new one', async () => {
   const named = (host: string) => [1, 2, 3].map((number) => `example-${number}.${host}:9097`);
   const externalAccess = { type: 'LoadBalancer', host: 'kafka.example' };
-  const { edit, until, pass, settle, refused, pods, addresses } = await storyOf({ externalAccess });
+  const { edit, until, pass, settle, refused, pods, addresses } = await scenarioOf({ externalAccess });
   refused.add('issueCertificate');
   edit({ externalAccess: { ...externalAccess, host: 'other.example' } });
   const { status } = await pass();
@@ -121,7 +121,7 @@ test('the old external name is advertised until the certificate covers the new o
 test('Service annotations are added and removed with the spec', async () => {
   const annotations = { 'cloud.example/internal': 'true' };
   const externalAccess = { type: 'LoadBalancer', host: 'kafka.example' };
-  const { node, edit, settle } = await storyOf({ externalAccess: { ...externalAccess, annotations } });
+  const { node, edit, settle } = await scenarioOf({ externalAccess: { ...externalAccess, annotations } });
   const present = () => {
     const all = node.kube.kept(resourceTypes.service).map(({ metadata }) => metadata);
     return all.find(({ name }) => name === 'example-external')?.annotations ?? {};

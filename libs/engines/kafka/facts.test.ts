@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { leastInSync } from './config.ts';
+import { minIsrOf } from './config.ts';
 import { type Partition, partitionsFact } from './facts.ts';
 import { nextMoves } from './reassignment.ts';
 import { votersFor } from './situations/scaling.ts';
@@ -32,8 +32,8 @@ test('the number of voters maximizes fault tolerance', () => {
 
 test('min.insync.replicas defaults to the replication factor minus one', () => {
   assert.deepEqual(
-    [1, 2, 3, 9].map((members) => leastInSync(undefined, members)),
+    [1, 2, 3, 9].map((members) => minIsrOf(undefined, members)),
     [1, 1, 2, 2],
   );
-  assert.equal(leastInSync({ 'min.insync.replicas': 1 }, 3), 1);
+  assert.equal(minIsrOf({ 'min.insync.replicas': 1 }, 3), 1);
 });

@@ -1,17 +1,17 @@
 import type { Facts } from '../../members/facts/facts.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { TopicsFact } from './topics.ts';
-import type { UsersSaid } from './users.ts';
+import type { UsersStatus } from './users.ts';
 
 /** Facts reported by Kafka members. Values that change in a steady state are omitted. */
 
-export type KafkaSaid = Answer<MemberFact>;
+export type KafkaMemberStatus = Answer<MemberFact>;
 
-export interface KafkaFacts extends Facts<KafkaSaid> {
+export interface KafkaFacts extends Facts<KafkaMemberStatus> {
   /** The actual state of the topics in the spec. */
   topics?: Answer<TopicsFact>;
   /** Set only if the spec has users. */
-  access?: Answer<UsersSaid>;
+  access?: Answer<UsersStatus>;
 }
 
 export interface MemberFact {
@@ -113,7 +113,7 @@ export interface Partition {
 }
 
 /** A leaderless partition cannot be reassigned. */
-export const isLed = ({ leader }: Partition): boolean => leader !== undefined;
+export const hasLeader = ({ leader }: Partition): boolean => leader !== undefined;
 
 export const nameOf = ({ topic, index }: Partition): string => `${topic}-${index}`;
 
@@ -126,7 +126,7 @@ export const isMoving = ({ copies, wanted }: Partition): boolean => copies.join(
 export function partitionsFact(
   partitions: Partition[],
   brokers: number[],
-  leastOf: (topic: string) => number,
+  minOf: (topic: string) => number,
 ): PartitionsFact {
   const copies: Record<string, number> = {};
   const needed: Record<string, number> = {};
@@ -135,19 +135,19 @@ export function partitionsFact(
   const count = (counts: Record<string, number>, number: number) => {
     counts[number] = (counts[number] ?? 0) + 1;
   };
-  const led = partitions.filter(isLed);
+  const led = partitions.filter(hasLeader);
   for (const partition of led) {
     for (const number of partition.wanted) count(copies, number);
     const { inSync } = partition;
     if (inSync.length === 1) count(sole, inSync[0] ?? 0);
     if (inSync.length >= partition.copies.length) continue;
     for (const number of partition.copies) if (!inSync.includes(number)) count(behind, number);
-    const least = Math.min(leastOf(partition.topic), partition.copies.length - 1);
+    const least = Math.min(minOf(partition.topic), partition.copies.length - 1);
     if (inSync.length <= least) for (const number of inSync) count(needed, number);
   }
   const isOnItsWay = (each: Partition) =>
     isMoving(each) && each.wanted.every((number) => brokers.includes(number));
-  const leaderless = partitions.filter((each) => !isLed(each)).map(nameOf);
+  const leaderless = partitions.filter((each) => !hasLeader(each)).map(nameOf);
   const [firstLeaderless] = leaderless.sort();
   return {
     copies,

@@ -4,16 +4,16 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import { resourceTypes } from '../../kube/object.ts';
 import { externalFact } from '../../members/objects/services.ts';
 import { type Process, type SimulatedNode, simulatedNode } from '../../members/simulator/node.ts';
-import { announced } from '../../members/situations/tls.ts';
+import { awaitingClients } from '../../members/situations/tls.ts';
 import { runsAsAsked } from '../../members/testing/default-history.ts';
-import { tellStories } from '../../members/testing/random-histories.ts';
+import { runHistories } from '../../members/testing/random-histories.ts';
 import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.ts';
 import type { Engine, StepAction } from '../../reconciler/contract.ts';
 import { engine as kafka } from './index.ts';
 import { type KafkaSpec, kafkaResource, kafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
 import { externalAddress, isBroker } from './simulator/listeners.ts';
-import { kafkaLikeness } from './simulator/simulator.ts';
+import { kafkaSimulator } from './simulator/simulator.ts';
 import { votersFor } from './situations/scaling.ts';
 
 const accesses: KafkaSpec['externalAccess'][] = [
@@ -44,7 +44,7 @@ function isReachedOutside(node: SimulatedNode, { externalAccess, members }: Kafk
 }
 
 test('under random faults, no acknowledged message is lost, no restart blocks a partition, and members converge to the spec', () =>
-  tellStories(
+  runHistories(
     {
       file: 'libs/engines/kafka/histories.test.ts',
       hasSurprises: true,
@@ -82,7 +82,7 @@ test('under random faults, no acknowledged message is lost, no restart blocks a 
         podChanged: (spec, pick) => ({ ...spec, pod: { labels: { team: String(pick % 3) } } }),
       },
       begin(spec) {
-        const likeness = kafkaLikeness(() => node.disks());
+        const likeness = kafkaSimulator(() => node.disks());
         const node = simulatedNode('kafka', likeness);
         putSecrets(node.kube);
         const isRunning = runsAsAsked(kafkaRules, node);
@@ -120,7 +120,7 @@ test('under random faults, no acknowledged message is lost, no restart blocks a 
             likeness.isWhole(names(), votersFor(wanted.controllers?.members ?? wanted.members)) &&
             (!wanted.users || hasUsers(likeness.users().access, wanted)) &&
             // In both directions, the last restart waits for applications to read the new connection details.
-            (reason === announced.reason ||
+            (reason === awaitingClients.reason ||
               likeness.listeners().join() === (wanted.tls ? 'CLIENT_TLS' : 'CLIENT')),
           isRecoverable: () => likeness.isRecoverable(members()),
         };

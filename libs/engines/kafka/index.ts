@@ -1,4 +1,4 @@
-import { type AskLoader, askLoader, observeLoaders } from '../../members/backup/observe.ts';
+import { observeLoaders, type PollLoader, pollLoader } from '../../members/backup/observe.ts';
 import { answer, defineEngine, memberClient } from '../../members/runtime.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import { copying } from './backup/index.ts';
@@ -8,7 +8,7 @@ import type { KafkaFacts } from './facts.ts';
 import { planner } from './planner.ts';
 import { kafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
-import { kafkaLikeness } from './simulator/simulator.ts';
+import { kafkaSimulator } from './simulator/simulator.ts';
 import { kafkaSteps } from './steps/index.ts';
 import { overviewOf } from './topology.ts';
 
@@ -19,7 +19,7 @@ async function observeMore(
   facts: KafkaFacts,
   context: ObserveContext,
   connect: Connect,
-  ask: AskLoader | undefined,
+  ask: PollLoader | undefined,
 ): Promise<Pick<KafkaFacts, 'topics' | 'access' | 'loaders'>> {
   const { resource, signal } = context;
   const { topics = [], users } = kafkaSpec.safeParse(resource?.['spec']).data ?? {};
@@ -44,11 +44,14 @@ export const engine = defineEngine({
   credentials: 'password',
   async observe(context, { observeMembers, connect, isSimulated }): Promise<KafkaFacts> {
     const facts = await observeMembers();
-    return { ...facts, ...(await observeMore(facts, context, connect, isSimulated ? undefined : askLoader)) };
+    return {
+      ...facts,
+      ...(await observeMore(facts, context, connect, isSimulated ? undefined : pollLoader)),
+    };
   },
   steps: kafkaSteps,
   simulator: ({ facts: { topics, access } }) =>
-    kafkaLikeness(undefined, {
+    kafkaSimulator(undefined, {
       topics: topics?.ok ? topics.value : {},
       ...(access?.ok && { users: access.value }),
     }),

@@ -4,11 +4,11 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import { resourceTypes } from '../../kube/object.ts';
 import { formatOrigin, originAnnotation } from '../../members/backup/origin.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
-import { storyWith } from '../../members/testing/scenario.ts';
+import { scenarioWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { engine as kafka } from './index.ts';
 import { kafkaResource, kafkaSpec } from './resource.ts';
-import { kafkaLikeness } from './simulator/simulator.ts';
+import { kafkaSimulator } from './simulator/simulator.ts';
 
 const origin = formatOrigin({
   to: { s3: { bucket: 'backups' } },
@@ -20,9 +20,9 @@ const origin = formatOrigin({
 });
 
 test('a restored cluster gets no clients until the restore completes, even if the restore pod fails', async () => {
-  const likeness = kafkaLikeness(() => node.disks());
+  const likeness = kafkaSimulator(() => node.disks());
   const node = simulatedNode('kafka', likeness);
-  const { until, settle, pods } = storyWith(
+  const { until, settle, pods } = scenarioWith(
     kafka.connectedTo(likeness.connect) as Engine,
     node,
     kafkaSpec.parse({}),

@@ -1,4 +1,4 @@
-import { isLed, isMoving, nameOf, type Partition, type Zones } from './facts.ts';
+import { hasLeader, isMoving, nameOf, type Partition, type Zones } from './facts.ts';
 
 /** Plans partition reassignments. */
 
@@ -11,7 +11,7 @@ export interface Move {
 }
 
 /** Small batches let a pause take effect quickly. */
-export const mostAtOnce = 50;
+export const maxMovesPerBatch = 50;
 
 type Copies = Record<string, number>;
 
@@ -19,7 +19,7 @@ const zonesIn = (members: number[], zones: Zones): number =>
   new Set(members.flatMap((number) => zones[number] ?? [])).size;
 
 /** The number of replicas on brokers other than these. */
-export const copiesElsewhere = (copies: Copies, members: number[]): number =>
+export const replicasElsewhere = (copies: Copies, members: number[]): number =>
   Object.entries(copies).reduce(
     (sum, [number, each]) => sum + (members.includes(Number(number)) ? 0 : each),
     0,
@@ -33,7 +33,7 @@ export const copiesElsewhere = (copies: Copies, members: number[]): number =>
 export function nextMoves(partitions: Partition[], members: number[], known: Zones = {}): Move[] {
   // Otherwise the only broker with a zone would get every replica.
   const zones = members.every((number) => known[number] !== undefined) ? known : {};
-  const ordered = partitions.filter(isLed).sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
+  const ordered = partitions.filter(hasLeader).sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
   const wanted = new Map(ordered.map((partition) => [partition, partition.wanted]));
   const copies = new Map(members.map((number) => [number, 0]));
   const add = (number: number, change: number) => {
@@ -51,7 +51,7 @@ export function nextMoves(partitions: Partition[], members: number[], known: Zon
   const changed = () => ordered.filter((each) => wanted.get(each) !== each.wanted);
 
   for (const partition of ordered) {
-    if (changed().length >= mostAtOnce) break;
+    if (changed().length >= maxMovesPerBatch) break;
     for (const number of partition.wanted.filter((each) => !members.includes(each))) {
       const spread = (heir: number) => zonesIn(replaced(partition, number, heir), zones);
       const [heir] = byCopies()
@@ -64,7 +64,7 @@ export function nextMoves(partitions: Partition[], members: number[], known: Zon
   // Tolerate a small imbalance, or every new topic would trigger a reassignment.
   const share = Math.floor((0.9 * [...wanted.values()].flat().length) / members.length);
   const count = (member: number) => copies.get(member) ?? 0;
-  const nextGift = () => {
+  const nextTransfer = () => {
     const order = byCopies();
     for (const poor of order.filter((member) => count(member) < share))
       for (const rich of order.filter((member) => count(member) > count(poor) + 1).reverse()) {
@@ -77,8 +77,8 @@ export function nextMoves(partitions: Partition[], members: number[], known: Zon
       }
     return undefined;
   };
-  while (changed().length < mostAtOnce) {
-    const gift = nextGift();
+  while (changed().length < maxMovesPerBatch) {
+    const gift = nextTransfer();
     if (!gift) break;
     replace(gift.partition, gift.rich, gift.poor);
   }
@@ -91,7 +91,7 @@ export function nextMoves(partitions: Partition[], members: number[], known: Zon
 }
 
 /** Kafka throttles only the listed replicas, each given as `<partition>:<member>`. */
-export function throttledCopies(moves: Move[]): Map<string, { senders: string; receivers: string }> {
+export function throttledReplicas(moves: Move[]): Map<string, { senders: string; receivers: string }> {
   const listed = (some: Move[], of: (move: Move) => number[]) =>
     some.flatMap((move) => of(move).map((number) => `${move.index}:${number}`)).join();
   return new Map(

@@ -1,8 +1,12 @@
-import type { Tie } from '../../reconciler/contract.ts';
-import { isCurrent, type KafkaSaid } from './facts.ts';
+import type { ReplicationLink } from '../../reconciler/contract.ts';
+import { isCurrent, type KafkaMemberStatus } from './facts.ts';
 
 /** The active controller reports metadata lag, and a broker reports partition lag. */
-export function tie(_said: KafkaSaid, name: string, all: Record<string, KafkaSaid>): Tie {
+export function tie(
+  _said: KafkaMemberStatus,
+  name: string,
+  all: Record<string, KafkaMemberStatus>,
+): ReplicationLink {
   const members = Object.entries(all)
     .flatMap(([member, said]) => (said.ok ? [{ member, ...said.value }] : []))
     .sort((one, other) => (other.quorum?.epoch ?? -1) - (one.quorum?.epoch ?? -1));

@@ -10,8 +10,8 @@ import { checkSettings, checkTlsSettings } from './config.ts';
 import { checkTopics, topics } from './topics.ts';
 import { app, checkUsers, users } from './users.ts';
 
-const mostBrokers = 50;
-export const mostMembers = mostBrokers + 5;
+const maxBrokers = 50;
+export const maxMembers = maxBrokers + 5;
 
 /** The member groups with dedicated controllers. */
 export const groups = { controller: 'controller', broker: 'broker' } as const;
@@ -59,7 +59,7 @@ const fields = z.object({
     .number()
     .int()
     .min(1)
-    .max(mostBrokers)
+    .max(maxBrokers)
     .default(3)
     .describe(
       'Number of brokers. Without spec.controllers, each broker is also a controller, and up to five are voters.',

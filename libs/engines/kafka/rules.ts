@@ -1,38 +1,31 @@
 import { createHash } from 'node:crypto';
-import {
-  claimFor,
-  majorityOf,
-  memberHost,
-  ownPaths,
-  type Rules,
-  type Template,
-} from '../../members/index.ts';
+import { majorityOf, memberHost, ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
 import { readinessBy } from '../../members/objects/probe.ts';
 import type { Groups, MemberProcess, NewMember } from '../../members/rules.ts';
 import { withoutVoters } from '../../members/scripts/voters.ts';
 import type { PodSpec } from '../../members/spec/pod.ts';
 import { versions } from '../versions.ts';
 import { configText } from './config.ts';
-import type { KafkaSaid } from './facts.ts';
-import { beginWith, dataFolder, externalPort, ports, tlsFolder, tlsPorts } from './pod/start.ts';
+import type { KafkaMemberStatus } from './facts.ts';
+import { dataFolder, externalPort, ports, startScript, tlsFolder, tlsPorts } from './pod/start.ts';
 import { tie } from './replication.ts';
-import { groups, type KafkaSpec, kafkaResource, mostMembers } from './resource.ts';
+import { groups, type KafkaSpec, kafkaResource, maxMembers } from './resource.ts';
 import { kafkaState } from './state.ts';
-import { listeningWith, portsOf } from './tls.ts';
+import { listenerSettings, portsOf } from './tls.ts';
 import { app } from './users.ts';
 import { usersOption, usersPort } from './users-listener.ts';
-import { takenBy } from './users-migration.ts';
+import { authModeOf } from './users-migration.ts';
 
 /** The IDs of the controllers to contact. If they include the member's own, they are the initial voters. */
 export type Start = number[];
 
-export const kafkaRules: Rules<KafkaSpec, KafkaSaid, Start> = {
+export const kafkaRules: Rules<KafkaSpec, KafkaMemberStatus, Start> = {
   name: 'kafka',
   resource: kafkaResource,
   state: kafkaState,
   versions: () => versions.kafka,
   firstNumber: 1,
-  mostMembers,
+  mostMembers: maxMembers,
   isLoaded: true,
   template,
   process,
@@ -53,7 +46,7 @@ const podOf = (asked: PodSpec = {}): PodSpec => ({
 
 function groupsOf({ controllers, members, storage, pod }: KafkaSpec): Groups | undefined {
   if (!controllers) return undefined;
-  const { claim } = claimFor({ ...storage, ...controllers.storage });
+  const { claim } = pvcFor({ ...storage, ...controllers.storage });
   return {
     wanted: [...Array(controllers.members).fill(groups.controller), ...Array(members).fill(groups.broker)],
     own: { [groups.controller]: { pod: podOf({ ...pod, ...controllers.pod }), claim }, [groups.broker]: {} },
@@ -73,7 +66,7 @@ function template(spec: KafkaSpec): Template {
     groups: groupsOf(spec),
     replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${image}:${tag}`,
-    ...claimFor(storage),
+    ...pvcFor(storage),
     config: { path: 'spec.config', text: configText(config, members) },
     user: app,
     ...(users
@@ -109,7 +102,7 @@ function process({ cluster, number, start, template }: NewMember<KafkaSpec, Star
       ...[
         'sh',
         '-c',
-        beginWith(listeningWith(template, takenBy(template)), group !== groups.broker),
+        startScript(listenerSettings(template, authModeOf(template)), group !== groups.broker),
         'kafka',
         String(number),
         memberHost(cluster, number),

@@ -1,30 +1,30 @@
 import { servesIn } from '../../members/facts/serving.ts';
 import {
-  claimMissing,
   imageCorrected,
   majorityOf,
   opening,
   planBy,
   podFinished,
+  pvcMissing,
   type Situation,
   specCorrected,
   versionCorrected,
   versionProven,
   waiting,
 } from '../../members/index.ts';
-import { type Least, withStanding } from '../../members/objects/ensure.ts';
-import { toldWhoVotes } from '../../members/scripts/voters.ts';
-import { notBegunWith } from '../../members/situations/bootstrap.ts';
+import { type MinAvailable, withEnsuredObjects } from '../../members/objects/ensure.ts';
+import { withVoterConfig } from '../../members/scripts/voters.ts';
+import { notBootstrappedWith } from '../../members/situations/bootstrap.ts';
 import { certificateFirst, certificateOverdue } from '../../members/situations/certificates.ts';
-import { configCorrected, configTaken } from '../../members/situations/config.ts';
+import { configCorrected, configReloaded } from '../../members/situations/config.ts';
 import { groupsChanged } from '../../members/situations/groups.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
 import { diskGone } from '../../members/situations/pod-repair.ts';
-import { formingWith } from '../../members/situations/quorum.ts';
+import { bootstrappingWith } from '../../members/situations/quorum.ts';
 import { loaderLeft, loadingInto } from '../../members/situations/restore.ts';
-import { announced } from '../../members/situations/tls.ts';
+import { awaitingClients } from '../../members/situations/tls.ts';
 import { type Health, statusOf } from '../../members/status/status.ts';
-import type { KafkaSaid } from './facts.ts';
+import type { KafkaMemberStatus } from './facts.ts';
 import { survives, whyIrreplaceable } from './nodes.ts';
 import { groups, type KafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
@@ -42,17 +42,17 @@ import {
   copiesBehind,
   featuresNoted,
   featuresRaised,
-  leastInSyncSet,
+  healthy,
   metadataVersionMissing,
+  minInSyncSet,
   rolling,
   versionRefused,
-  well,
 } from './situations/rolling-update.ts';
 import {
   brokersGone,
   electing,
-  growing,
   leaving,
+  scalingOut,
   voterGone,
   votersFor,
   votersNoted,
@@ -61,35 +61,35 @@ import {
 } from './situations/scaling.ts';
 import { listenersChanging } from './situations/tls.ts';
 import { settingsNoted, topicsChanged } from './situations/topics.ts';
-import { memberStrange, passwordSet, rightsChanged, usersChanged, usersUnread } from './situations/users.ts';
+import { aclsChanged, passwordSet, usersChanged, usersUnread, wrongSubject } from './situations/users.ts';
 import { withTls } from './tls.ts';
 import { topicCauses } from './topics.ts';
-import { brokersIn, foundersOf, isReadable, overviewOf, type World } from './topology.ts';
+import { brokersIn, initialVotersOf, isReadable, overviewOf, type World } from './topology.ts';
 import { withUsers } from './users-migration.ts';
 
 /**
  * Bootstraps the voters, and lets other members join later. Dedicated brokers, and all members of a restore, start with
  * the voters.
  */
-const notBegun = notBegunWith<World>(
+const notBootstrapped = notBootstrappedWith<World>(
   ({ template: { members }, spec, resource }) =>
     spec.controllers || resource.origin ? members : votersFor(members),
   ({ template: { tls } }) => (tls?.members ? { tls: tls.members.files } : {}),
 );
 
 /** The PDB allows no broker eviction while a partition needs its whole ISR. */
-function leastReady({ overview, spec: { members, controllers } }: World): Least | undefined {
+function minAvailable({ overview, spec: { members, controllers } }: World): MinAvailable | undefined {
   if (!overview) return undefined;
   const brokers = members - (Object.keys(overview.partitions.needed).length > 0 ? 0 : 1);
   return controllers ? { [groups.controller]: controllers.members - 1, [groups.broker]: brokers } : brokers;
 }
 
-const standing = (situations: Situation<World>[]): Situation<World>[] =>
+const withEnsured = (situations: Situation<World>[]): Situation<World>[] =>
   situations.map(({ reason, decide }) => ({
     reason,
     decide(world) {
       const decided = decide(world);
-      return decided && withStanding(world, decided, leastReady(world));
+      return decided && withEnsuredObjects(world, decided, minAvailable(world));
     },
   }));
 
@@ -97,20 +97,20 @@ const runbook: Situation<World>[] = [
   ...opening(),
   groupsChanged('spec.controllers'),
   certificateFirst,
-  memberStrange,
-  notBegun,
+  wrongSubject,
+  notBootstrapped,
   passwordMissing,
   versionCorrected,
   imageCorrected,
   specCorrected,
   configCorrected,
   diskGone,
-  claimMissing,
+  pvcMissing,
   podFinished,
   loaderLeft,
   loadingInto(brokersIn),
-  formingWith(foundersOf),
-  ...standing([
+  bootstrappingWith(initialVotersOf),
+  ...withEnsured([
     returning,
     metadataVersionMissing,
     majorityLost,
@@ -124,9 +124,9 @@ const runbook: Situation<World>[] = [
     votersNoted,
     passwordSet,
     usersChanged,
-    rightsChanged,
+    aclsChanged,
     voterGone,
-    growing,
+    scalingOut,
     voting,
     movesCancelled,
     rateChanged,
@@ -135,8 +135,8 @@ const runbook: Situation<World>[] = [
     partitionsLost,
     unlessPaused(leaving),
     voteTaken,
-    configTaken,
-    leastInSyncSet,
+    configReloaded,
+    minInSyncSet,
     passwordChanging,
     listenersChanging,
     rolling,
@@ -147,21 +147,21 @@ const runbook: Situation<World>[] = [
     versionRefused,
     copiesBehind,
     usersUnread,
-    announced,
+    awaitingClients,
     restoringCopies,
     leaving,
     movesPaused,
     settingsNoted,
-    well,
+    healthy,
   ]),
 ];
 
-export const plan = planBy<KafkaSpec, KafkaSaid, World>({
+export const plan = planBy<KafkaSpec, KafkaMemberStatus, World>({
   rules: kafkaRules,
   survives,
   whyIrreplaceable,
   see: (world) => ({
-    ...toldWhoVotes(withUsers(withTls(world))),
+    ...withVoterConfig(withUsers(withTls(world))),
     overview: overviewOf(world.facts, world.pods),
     askedVersion: world.wantedVersion,
     wantedVersion: isReadable(world) ? world.wantedVersion : world.template.version,

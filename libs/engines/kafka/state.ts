@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Notes as SharedNotes } from '../../members/index.ts';
+import type { StoredState as SharedNotes } from '../../members/index.ts';
 
 /** What Kafka persists in the annotation `quorate.io/notes`, beside the shared fields. */
 export const kafkaState = z.object({
@@ -11,4 +11,4 @@ export const kafkaState = z.object({
   topicSettings: z.record(z.string(), z.array(z.string())).optional(),
 });
 
-export type Notes = SharedNotes & z.infer<typeof kafkaState>;
+export type State = SharedNotes & z.infer<typeof kafkaState>;

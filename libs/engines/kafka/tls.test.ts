@@ -4,23 +4,23 @@ import { resourceTypes } from '../../kube/object.ts';
 import { entriesOf } from '../../members/auth/password.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { renewals } from '../../members/testing/certificate-renewal.ts';
-import { storyWith } from '../../members/testing/scenario.ts';
+import { scenarioWith } from '../../members/testing/scenario.ts';
 import { assertInTime, assertReturnsWithTls } from '../../members/testing/tls-migration.ts';
 import type { Engine, Plan } from '../../reconciler/contract.ts';
 import { engine as kafka } from './index.ts';
 import { kafkaSpec } from './resource.ts';
-import { kafkaLikeness } from './simulator/simulator.ts';
+import { kafkaSimulator } from './simulator/simulator.ts';
 
-async function storyOf(given: object) {
-  const likeness = kafkaLikeness(() => node.disks());
+async function scenarioOf(given: object) {
+  const likeness = kafkaSimulator(() => node.disks());
   const node = simulatedNode('kafka', likeness);
-  const story = storyWith(kafka.connectedTo(likeness.connect) as Engine, node, kafkaSpec.parse(given));
+  const story = scenarioWith(kafka.connectedTo(likeness.connect) as Engine, node, kafkaSpec.parse(given));
   await story.settle();
   return { ...story, likeness };
 }
 
 test('a lost CA is replaced once all pods are deleted, even if they terminate one by one', async () => {
-  const { node, pods, pass, secret, settle } = await storyOf({ members: 3, tls: {} });
+  const { node, pods, pass, secret, settle } = await scenarioOf({ members: 3, tls: {} });
   for (const name of ['example-ca', 'example-tls']) {
     const lost = secret(name);
     assert.ok(lost);
@@ -45,7 +45,7 @@ const messageOf = ({ status }: Plan): string | undefined =>
   status?.conditions?.find(({ type }) => type === 'Degraded')?.message;
 
 test('reports members that still use an old certificate, and a certificate that is not renewed', async () => {
-  const { pass, edit, skip } = await storyOf({ members: 3, tls: {} });
+  const { pass, edit, skip } = await scenarioOf({ members: 3, tls: {} });
   skip(65 * dayMs);
   await pass();
   edit({ paused: true });
@@ -59,21 +59,21 @@ test('reports members that still use an old certificate, and a certificate that 
 });
 
 for (const [what, holds] of Object.entries(renewals))
-  test(what, async () => holds(await storyOf({ members: 3, tls: {} })));
+  test(what, async () => holds(await scenarioOf({ members: 3, tls: {} })));
 
 for (const members of [1, 3])
   test(`${members} members close a port only after the other is published`, async () => {
-    const { likeness, ...story } = await storyOf({ members });
+    const { likeness, ...story } = await scenarioOf({ members });
     await assertInTime(story);
     assert.deepEqual(likeness.violations, []);
   });
 
 test('members return TLS-only after a full outage', async () => {
-  await assertReturnsWithTls(await storyOf({ members: 3, tls: {} }));
+  await assertReturnsWithTls(await scenarioOf({ members: 3, tls: {} }));
 });
 
 test('members also return TLS-only while applications migrate to the SASL port', async () => {
-  const story = await storyOf({ members: 3, tls: {} });
+  const story = await scenarioOf({ members: 3, tls: {} });
   story.edit({ users: [] });
   await story.until(
     'the connection details are published',

@@ -1,20 +1,20 @@
 import type { Template, World } from '../../members/index.ts';
-import { hasBegun } from '../../members/state.ts';
+import { hasBootstrapped } from '../../members/state.ts';
 import type { MemberTls } from '../../members/tls/certificates.ts';
 import { modeOf, modesOf, onlyTls, withTlsMode } from '../../members/tls/modes.ts';
-import type { KafkaSaid } from './facts.ts';
+import type { KafkaMemberStatus } from './facts.ts';
 import { externalPort, ports, tlsFolder, tlsPair, tlsPorts } from './pod/start.ts';
 import { groups, type KafkaSpec } from './resource.ts';
-import { listenerForUsers, noListener, type Taken } from './users-listener.ts';
+import { type AuthMode, listenerForUsers, noListener } from './users-listener.ts';
 
 /**
  * Kafka uses separate ports for TLS. Controllers connect to the voters' registered endpoints, and exit if their own
  * listener is missing there. So TLS is stored after all voters have a TLS endpoint and before the first member uses it.
  * Disabling works the same way with plaintext endpoints. Recreated members follow the stored state.
  */
-export function withTls(world: World<KafkaSpec, KafkaSaid>): World<KafkaSpec, KafkaSaid> {
+export function withTls(world: World<KafkaSpec, KafkaMemberStatus>): World<KafkaSpec, KafkaMemberStatus> {
   const { notes } = world;
-  if (!hasBegun(notes)) return withTlsMode(world, []);
+  if (!hasBootstrapped(notes)) return withTlsMode(world, []);
   const modes = modesOf(world);
   // The stored state may be lost or stale. Members in the first or last mode imply its value.
   const isNoted = modes.includes(onlyTls) || (notes?.tls !== undefined && !modes.includes(0));
@@ -22,23 +22,23 @@ export function withTls(world: World<KafkaSpec, KafkaSaid>): World<KafkaSpec, Ka
 }
 
 /** Plaintext or TLS. */
-interface Way {
+interface Transport {
   /** The suffix of the listener names. */
   ending: string;
   ports: typeof ports;
 }
 
-const plain: Way = { ending: '', ports };
-const secure: Way = { ending: '_TLS', ports: tlsPorts };
+const plain: Transport = { ending: '', ports };
+const secure: Transport = { ending: '_TLS', ports: tlsPorts };
 
 /** The transports that a member accepts. It uses the first for outgoing connections. */
-const waysOf = (tls: MemberTls | undefined): [Way, ...Way[]] => {
-  const ways: [Way, ...Way[]][] = [[plain], [plain, secure], [secure, plain], [secure]];
+const transportsOf = (tls: MemberTls | undefined): [Transport, ...Transport[]] => {
+  const ways: [Transport, ...Transport[]][] = [[plain], [plain, secure], [secure, plain], [secure]];
   return ways[modeOf(tls)] ?? [plain];
 };
 
 /** The ports for probes and joining members. */
-export const portsOf = (tls: MemberTls | undefined): typeof ports => waysOf(tls)[0].ports;
+export const portsOf = (tls: MemberTls | undefined): typeof ports => transportsOf(tls)[0].ports;
 
 /** A controller endpoint. */
 export interface Listener {
@@ -47,20 +47,20 @@ export interface Listener {
   port: number;
 }
 
-const controllerName = ({ ending }: Way): string => `CONTROLLER${ending}`;
+const controllerName = ({ ending }: Transport): string => `CONTROLLER${ending}`;
 
 export const listenersOf = (tls: MemberTls | undefined, host: string): Listener[] =>
-  waysOf(tls).map((way) => ({ name: controllerName(way), host, port: way.ports.controller }));
+  transportsOf(tls).map((way) => ({ name: controllerName(way), host, port: way.ports.controller }));
 
 /** The controller listener that must be registered for TLS or plaintext. */
 export const listenerFor = (isTls: boolean): string => controllerName(isTls ? secure : plain);
 
 /** The listener and TLS lines of server.properties. The start script expands `$host`. */
-export function listeningWith(
+export function listenerSettings(
   { tls, external, externalAddress, group }: Template,
-  taken: Taken | undefined,
+  taken: AuthMode | undefined,
 ): string[] {
-  const ways = waysOf(tls);
+  const ways = transportsOf(tls);
   const more = taken && tls?.members ? listenerForUsers(tls.members, taken) : noListener;
   const at = (host: string, address = `${host}:${externalPort}`) => {
     const ofBroker = [

@@ -1,21 +1,21 @@
 import {
   type World as AnyWorld,
-  claimOf,
   isKept,
   memberName,
   memberNumber,
   type PodFact,
+  pvcOf,
 } from '../../members/index.ts';
 import { groupOf } from '../../members/spec/groups.ts';
 import { compareVersions, minorOf } from '../../members/spec/versions.ts';
 import { seedNumbers } from '../../members/state.ts';
-import { isCurrent, type KafkaFacts, type KafkaSaid, type OverviewFact } from './facts.ts';
+import { isCurrent, type KafkaFacts, type KafkaMemberStatus, type OverviewFact } from './facts.ts';
 import { groups, type KafkaSpec } from './resource.ts';
-import type { Notes } from './state.ts';
+import type { State } from './state.ts';
 
 /** The cluster topology, as the active controller reports it. */
 
-export interface World extends AnyWorld<KafkaSpec, KafkaSaid, Notes> {
+export interface World extends AnyWorld<KafkaSpec, KafkaMemberStatus, State> {
   facts: KafkaFacts;
   /** `undefined` if no active controller or no broker is reachable. */
   overview: Overview | undefined;
@@ -24,11 +24,11 @@ export interface World extends AnyWorld<KafkaSpec, KafkaSaid, Notes> {
 }
 
 export interface Overview extends OverviewFact {
-  place: Place;
+  place: AdminEndpoints;
 }
 
 /** Where admin requests are sent. */
-export interface Place {
+export interface AdminEndpoints {
   /** The active controller. */
   ip: string;
   /** The broker to query for partitions, if the active controller is not a broker. */
@@ -79,8 +79,8 @@ export const controllersIn = (world: AnyWorld): number[] =>
   numbersIn(world).filter((number) => isController(world, number));
 
 /** The initial voters. */
-export const foundersOf = (notes: Notes): number[] =>
+export const initialVotersOf = (notes: State): number[] =>
   seedNumbers(notes).filter((_, index) => notes.seedGroups?.[index] !== groups.broker);
 
 export const hasData = (world: AnyWorld, number: number): boolean =>
-  world.pods.some(({ name }) => name === nameIn(world, number)) || isKept(claimOf(world, number));
+  world.pods.some(({ name }) => name === nameIn(world, number)) || isKept(pvcOf(world, number));

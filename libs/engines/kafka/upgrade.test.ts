@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { simulatedNode } from '../../members/simulator/node.ts';
-import { storyWith } from '../../members/testing/scenario.ts';
+import { scenarioWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { engine as kafka } from './index.ts';
 import { kafkaSpec } from './resource.ts';
-import { kafkaLikeness } from './simulator/simulator.ts';
+import { kafkaSimulator } from './simulator/simulator.ts';
 
 async function upgrade(loseAt: 'before' | 'meanwhile') {
-  const likeness = kafkaLikeness(() => node.disks());
+  const likeness = kafkaSimulator(() => node.disks());
   const node = simulatedNode('kafka', likeness);
-  const story = storyWith(
+  const story = scenarioWith(
     kafka.connectedTo(likeness.connect) as Engine,
     node,
     kafkaSpec.parse({ version: '4.4.0' }),

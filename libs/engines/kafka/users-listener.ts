@@ -19,10 +19,13 @@ interface MoreListeners {
 export const noListener: MoreListeners = { at: () => [], protocols: [], settings: [] };
 
 /** Which clients a member accepts: only authenticated users, or also anonymous clients with full access. */
-export type Taken = 'users' | 'everybody';
+export type AuthMode = 'users' | 'everybody';
 
-export function listenerForUsers({ files }: NonNullable<MemberTls['members']>, taken: Taken): MoreListeners {
-  const mayDoAll = [certificateUser(files), app, ...(taken === 'users' ? [] : ['ANONYMOUS'])];
+export function listenerForUsers(
+  { files }: NonNullable<MemberTls['members']>,
+  taken: AuthMode,
+): MoreListeners {
+  const superUsers = [certificateUser(files), app, ...(taken === 'users' ? [] : ['ANONYMOUS'])];
   return {
     at: (host) => [`USERS://${host}:${usersPort}`],
     protocols: ['USERS:SASL_SSL'],
@@ -33,7 +36,7 @@ export function listenerForUsers({ files }: NonNullable<MemberTls['members']>, t
         `listener.name.${name}.${mechanism.toLowerCase()}.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;`,
       ]),
       'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer',
-      `super.users=${mayDoAll.map((name) => `User:${name}`).join(';')}`,
+      `super.users=${superUsers.map((name) => `User:${name}`).join(';')}`,
     ],
   };
 }

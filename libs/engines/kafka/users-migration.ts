@@ -2,33 +2,33 @@ import { withoutPassword } from '../../members/auth/password.ts';
 import type { World as AnyWorld, Template } from '../../members/index.ts';
 import { isKnown } from '../../members/tls/modes.ts';
 import { digest } from '../../reconciler/digest.ts';
-import type { KafkaFacts, KafkaSaid } from './facts.ts';
+import type { KafkaFacts, KafkaMemberStatus } from './facts.ts';
 import { tlsPorts } from './pod/start.ts';
 import type { KafkaSpec } from './resource.ts';
-import { type Taken, usersPort } from './users-listener.ts';
+import { type AuthMode, usersPort } from './users-listener.ts';
 
 /**
  * Enables and disables authentication online. Members first get the SASL listener and accept all clients. Then the new
  * connection details are published. After a grace period, a second restart rejects the old way of connecting.
  */
 
-type World = AnyWorld<KafkaSpec, KafkaSaid> & { facts: KafkaFacts };
+type World = AnyWorld<KafkaSpec, KafkaMemberStatus> & { facts: KafkaFacts };
 
 const setting = 'spec.users';
 
 /** `undefined` if authentication is off. */
-export const takenBy = ({ settings }: Pick<Template, 'settings'>): Taken | undefined =>
-  settings?.[setting] as Taken | undefined;
+export const authModeOf = ({ settings }: Pick<Template, 'settings'>): AuthMode | undefined =>
+  settings?.[setting] as AuthMode | undefined;
 
 /** Each member's current mode, if its pod records it. */
-const takenNow = ({ pods }: World): (Taken | undefined)[] =>
+const currentAuthModes = ({ pods }: World): (AuthMode | undefined)[] =>
   pods.flatMap(({ madeWith }) =>
     madeWith
       ? [(['users', 'everybody'] as const).find((each) => madeWith.parts[setting] === digest(each))]
       : [],
   );
 
-function nextTaken(world: World, present: (Taken | undefined)[]): Taken | undefined {
+function nextAuthMode(world: World, present: (AuthMode | undefined)[]): AuthMode | undefined {
   const { template, spec, notes, services } = world;
   if (!template.tls?.members) return undefined;
   const [wanted, opposite] = spec.users ? (['users', undefined] as const) : ([undefined, 'users'] as const);
@@ -49,8 +49,8 @@ const portBefore = ({ users }: KafkaSpec): number => (users ? tlsPorts.client : 
 export function withUsers<Where extends World>(world: Where): Where {
   const { template, spec, facts } = world;
   const { config, settings } = template;
-  const present = takenNow(world);
-  const taken = nextTaken(world, present);
+  const present = currentAuthModes(world);
+  const taken = nextAuthMode(world, present);
   const { access, password } = facts;
   const hasPassword = access?.ok && password?.ok && access.value.app === password.value?.version;
   const areReady = spec.users

@@ -2,25 +2,25 @@ import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
 import { test } from 'node:test';
 import * as kafka from '@platformatic/kafka';
-import { authorityOf } from '../../certificates/authority.ts';
+import { caOf } from '../../certificates/ca.ts';
 import { resourceTypes } from '../../kube/object.ts';
 import { dataOf, entriesOf } from '../../members/auth/password.ts';
 import { serviceShape } from '../../members/objects/services.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
-import { storyWith } from '../../members/testing/scenario.ts';
+import { scenarioWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { aclOf, rightOf } from './client/users.ts';
+import { formatAcl, parseAcl } from './client/users.ts';
 import { engine } from './index.ts';
 import { kafkaSpec } from './resource.ts';
-import { kafkaLikeness } from './simulator/simulator.ts';
+import { kafkaSimulator } from './simulator/simulator.ts';
 import { usersUnread } from './situations/users.ts';
 import type { World } from './topology.ts';
-import { rightsChange } from './users.ts';
+import { aclChange } from './users.ts';
 
-function storyOf(given: object) {
-  const likeness = kafkaLikeness(() => node.disks());
+function scenarioOf(given: object) {
+  const likeness = kafkaSimulator(() => node.disks());
   const node = simulatedNode('kafka', likeness);
-  const story = storyWith(engine.connectedTo(likeness.connect) as Engine, node, kafkaSpec.parse(given));
+  const story = scenarioWith(engine.connectedTo(likeness.connect) as Engine, node, kafkaSpec.parse(given));
   const put = (password: string) =>
     node.kube.put(resourceTypes.secret, {
       apiVersion: 'v1',
@@ -35,7 +35,7 @@ function storyOf(given: object) {
 const shop = { name: 'shop', secret: 'of-shop', writes: ['orders'], reads: ['mail-*'] };
 
 test('creates users, applies their ACLs, rotates their passwords and removes them', async () => {
-  const { likeness, put, edit, settle, secret } = storyOf({ tls: {}, users: [shop] });
+  const { likeness, put, edit, settle, secret } = scenarioOf({ tls: {}, users: [shop] });
   await settle();
   const { uri = '', username } = entriesOf(secret('example-app'));
   assert.match(
@@ -68,7 +68,7 @@ test('creates users, applies their ACLs, rotates their passwords and removes the
 });
 
 test('enabling TLS and users together accepts all clients until the grace period ends', async () => {
-  const { likeness, edit, until, tls } = storyOf({ members: 3 });
+  const { likeness, edit, until, tls } = scenarioOf({ members: 3 });
   await until('it runs', ({ reason }) => reason === 'Healthy');
   edit({ tls: {}, users: [shop] });
   await until('only TLS is accepted', () => {
@@ -80,7 +80,7 @@ test('enabling TLS and users together accepts all clients until the grace period
 });
 
 test('a deleted cluster with users is recreated without ever accepting anonymous clients', async () => {
-  const { node, settle, undo, until } = storyOf({ tls: {}, users: [shop] });
+  const { node, settle, undo, until } = scenarioOf({ tls: {}, users: [shop] });
   await settle();
   await undo();
   await until('the cluster is healthy again', ({ reason }) => {
@@ -94,7 +94,7 @@ test('a deleted cluster with users is recreated without ever accepting anonymous
 
 for (const members of [1, 3])
   test(`${members} TLS members enable and disable users, and always accept the published connection details`, async () => {
-    const { node, likeness, edit, pass, settle, secret, nowMs } = storyOf({ members, tls: {} });
+    const { node, likeness, edit, pass, settle, secret, nowMs } = scenarioOf({ members, tls: {} });
     await settle();
     const told = () => entriesOf(secret('example-app')).port ?? '';
     const isOpen = (port: string) =>
@@ -129,13 +129,13 @@ for (const members of [1, 3])
   });
 
 test('no member restarts to enable users if its peers would reject the certificate subject', async () => {
-  const { node, edit, pass, pods, settle, secret } = storyOf({ members: 3, tls: {} });
+  const { node, edit, pass, pods, settle, secret } = scenarioOf({ members: 3, tls: {} });
   await settle();
   const found = secret('example-tls');
   const [authority, before] = [entriesOf(secret('example-ca')), entriesOf(found)];
   assert.ok(found);
   const { certificate, key } = await (
-    await authorityOf({ certificate: authority['tls.crt'] ?? '', key: authority['tls.key'] ?? '' })
+    await caOf({ certificate: authority['tls.crt'] ?? '', key: authority['tls.key'] ?? '' })
   ).issue({
     commonName: 'example-tls, O=Shop',
     usages: ['server', 'client'],
@@ -180,10 +180,10 @@ test('rejects users without TLS, and the authentication settings that Quorate ma
 
 test('a manual DENY ACL is distinguished from ALLOW, and removed', () => {
   const rights = ['shop DENY READ TOPIC LITERAL mail', 'shop ALLOW READ GROUP LITERAL my own group'];
-  for (const right of rights) assert.equal(rightOf(kafka, aclOf(kafka, right)), right);
+  for (const right of rights) assert.equal(formatAcl(kafka, parseAcl(kafka, right)), right);
   const asked = [{ name: 'shop', secret: 'of-shop', reads: ['mail'], groups: [] }];
   const access = { users: { shop: '1' }, databases: {} };
-  assert.deepEqual(rightsChange(asked, { app: '1', access, rights }), {
+  assert.deepEqual(aclChange(asked, { app: '1', access, rights }), {
     given: ['shop ALLOW READ TOPIC LITERAL mail'],
     taken: rights.toSorted(),
   });

@@ -60,7 +60,7 @@ export function checkUsers(spec: Asked, context: z.RefinementCtx): void {
   checkNames({ users: spec.users }, context);
 }
 
-export interface UsersSaid {
+export interface UsersStatus {
   /** The password version of `app`, or `null` if the user does not exist. */
   app: string | null;
   /** The other users that Quorate created. */
@@ -75,7 +75,7 @@ const patternOf = (name: string): string =>
   isPrefix(name) ? `PREFIXED ${name.slice(0, -1)}` : `LITERAL ${name}`;
 
 /** READ and WRITE imply DESCRIBE. */
-function rightsOf({ name, reads = [], writes = [], groups = [`${name}*`] }: KafkaUser): string[] {
+function aclsOf({ name, reads = [], writes = [], groups = [`${name}*`] }: KafkaUser): string[] {
   const may = (what: string, some: string[]) =>
     some.map((each) => `${name} ALLOW ${what} ${patternOf(each)}`);
   return [
@@ -87,15 +87,15 @@ function rightsOf({ name, reads = [], writes = [], groups = [`${name}*`] }: Kafk
   ];
 }
 
-export interface RightsChange {
+export interface AclChange {
   given: string[];
   taken: string[];
 }
 
 /** Returns `undefined` if the ACLs of all existing users match the spec. */
-export function rightsChange(asked: KafkaUser[], { access, rights }: UsersSaid): RightsChange | undefined {
+export function aclChange(asked: KafkaUser[], { access, rights }: UsersStatus): AclChange | undefined {
   const there = asked.filter(({ name }) => Object.hasOwn(access.users, name));
-  const wanted = new Set(there.flatMap(rightsOf));
+  const wanted = new Set(there.flatMap(aclsOf));
   const given = [...wanted].filter((right) => !rights.includes(right)).sort();
   const taken = rights.filter((right) => !wanted.has(right)).sort();
   return given.length + taken.length === 0 ? undefined : { given, taken };

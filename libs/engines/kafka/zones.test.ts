@@ -2,20 +2,20 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { zoneAnnotation } from '../../members/objects/pod.ts';
 import { type Process, simulatedNode } from '../../members/simulator/node.ts';
-import { storyWith } from '../../members/testing/scenario.ts';
+import { scenarioWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { type Partition, partitionsFact } from './facts.ts';
 import { engine as kafka } from './index.ts';
 import { nextMoves } from './reassignment.ts';
 import { kafkaSpec } from './resource.ts';
-import { kafkaLikeness } from './simulator/simulator.ts';
+import { kafkaSimulator } from './simulator/simulator.ts';
 
 for (const [labels, zone] of [
   [{ 'topology.kubernetes.io/zone': 'south' }, 'south'],
   [{}, 'none'],
 ] as const)
   test(`members on a node with ${JSON.stringify(labels)} get the zone: ${zone}`, async () => {
-    const likeness = kafkaLikeness(() => node.disks());
+    const likeness = kafkaSimulator(() => node.disks());
     const zones = () =>
       story.pods().map(({ metadata }) => [metadata.name, metadata.annotations?.[zoneAnnotation]]);
     // Like the start script, a member waits for its zone.
@@ -25,7 +25,7 @@ for (const [labels, zone] of [
       isReady: (process) => isTold(process) && likeness.isReady(process),
     });
     node.machines.add('node', Object.values(labels)[0]);
-    const story = storyWith(kafka.connectedTo(likeness.connect) as Engine, node, kafkaSpec.parse({}));
+    const story = scenarioWith(kafka.connectedTo(likeness.connect) as Engine, node, kafkaSpec.parse({}));
     await story.settle();
     assert.deepEqual(
       zones().map(([, told]) => told),

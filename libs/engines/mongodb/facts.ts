@@ -8,8 +8,8 @@ import { versions } from '../versions.ts';
 
 /** Facts reported by a MongoDB member. Values that change in a steady state are omitted. */
 
-export type MongodbSaid = Answer<MemberFact>;
-export type MongodbFacts = Facts<MongodbSaid>;
+export type MongodbMemberStatus = Answer<MemberFact>;
+export type MongodbFacts = Facts<MongodbMemberStatus>;
 
 /**
  * `new`: never in a replica set.
@@ -52,7 +52,7 @@ export interface SetFact {
 }
 
 /** MongoDB's limit. */
-export const mostVoters = 7;
+export const maxVoters = 7;
 
 /** MongoDB's ordering. A forced config has no term. */
 export const isNewer = (one: SetFact, other: SetFact): boolean =>

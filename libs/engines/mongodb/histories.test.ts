@@ -2,17 +2,17 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { runsAsAsked } from '../../members/testing/default-history.ts';
-import { type Stories, type Story, tellStories } from '../../members/testing/random-histories.ts';
+import { type HistoryOptions, runHistories, type Scenario } from '../../members/testing/random-histories.ts';
 import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { engine as mongodb } from './index.ts';
 import { type MongodbSpec, mongodbSpec } from './resource.ts';
 import { mongodbRules } from './rules.ts';
-import { type MongodbLikeness, mongodbLikeness } from './simulator/simulator.ts';
+import { type MongodbSimulator, mongodbSimulator } from './simulator/simulator.ts';
 
 const versions = ['7.0.34', '8.0.22', '8.0.23'];
 
-const stories: Stories<MongodbSpec, Story<MongodbSpec> & { likeness: MongodbLikeness }> = {
+const scenarios: HistoryOptions<MongodbSpec, Scenario<MongodbSpec> & { likeness: MongodbSimulator }> = {
   file: 'libs/engines/mongodb/histories.test.ts',
   hasSurprises: true,
   mayBeginEmpty: true,
@@ -30,7 +30,7 @@ const stories: Stories<MongodbSpec, Story<MongodbSpec> & { likeness: MongodbLike
     startedWithoutNames: ({ likeness }) => likeness.startWithoutNames(),
   },
   begin(spec) {
-    const likeness = mongodbLikeness(() => node.disks());
+    const likeness = mongodbSimulator(() => node.disks());
     const node = simulatedNode('mongodb', likeness);
     putSecrets(node.kube);
     const isRunning = runsAsAsked(mongodbRules, node);
@@ -49,4 +49,4 @@ const stories: Stories<MongodbSpec, Story<MongodbSpec> & { likeness: MongodbLike
 };
 
 test('under random faults, the members converge to one replica set and no acknowledged write is lost', () =>
-  tellStories(stories, 60));
+  runHistories(scenarios, 60));

@@ -4,7 +4,7 @@ import { connectMongodb } from './client/client.ts';
 import { example } from './example.ts';
 import { planner } from './planner.ts';
 import { mongodbRules } from './rules.ts';
-import { mongodbLikeness } from './simulator/simulator.ts';
+import { mongodbSimulator } from './simulator/simulator.ts';
 import { mongodbSteps } from './steps/index.ts';
 
 export const engine = defineEngine({
@@ -13,7 +13,7 @@ export const engine = defineEngine({
   client: timedClient(connectMongodb),
   credentials: 'password',
   steps: mongodbSteps,
-  simulator: () => mongodbLikeness(),
+  simulator: () => mongodbSimulator(),
   copying,
   example,
 });

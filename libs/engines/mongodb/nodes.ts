@@ -23,10 +23,10 @@ export const switchover: Situation<World> = {
   decide(world) {
     const { primary, members } = world;
     const because = whyLeaving(world, primary?.pod);
-    const hasHeir = staying(world, members).some(
+    const hasCandidate = staying(world, members).some(
       ({ name, said }) => said?.isCurrent && electableIn(world).includes(name),
     );
-    if (!primary || !because || !hasHeir || !survives(world, [primary.name]) || primary.pod.deleting)
+    if (!primary || !because || !hasCandidate || !survives(world, [primary.name]) || primary.pod.deleting)
       return undefined;
     const why = `switchover from ${primary.name}, because ${because}`;
     return { message: why, steps: [handOver(primary, why)], requeueAfterMs: 500 };

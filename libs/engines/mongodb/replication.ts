@@ -1,7 +1,7 @@
-import type { Tie } from '../../reconciler/contract.ts';
-import type { MongodbSaid } from './facts.ts';
+import type { ReplicationLink } from '../../reconciler/contract.ts';
+import type { MongodbMemberStatus } from './facts.ts';
 
-export function tie(said: MongodbSaid): Tie {
+export function tie(said: MongodbMemberStatus): ReplicationLink {
   if (!said.ok || said.value.state === 'primary') return {};
   const { primary, isCurrent, behind } = said.value;
   if (primary === null) return { lag: 'cut off' };

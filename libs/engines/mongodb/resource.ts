@@ -10,7 +10,7 @@ import { checkSettings } from './config.ts';
 /** The MongoDB resource: a replica set. */
 
 /** MongoDB's limit. */
-export const mostMembers = 50;
+export const maxMembers = 50;
 
 /** The system databases and the application database. */
 const reserved = /^(app|admin|config|local)$/;
@@ -38,7 +38,7 @@ const fields = z.object({
     .number()
     .int()
     .min(1)
-    .max(mostMembers)
+    .max(maxMembers)
     .default(3)
     .describe('Number of members. 3 tolerate one failure, 5 tolerate two. At most 7 vote.'),
   storage: storage.default({ size: '10Gi' }).describe('The PVC of each member.'),

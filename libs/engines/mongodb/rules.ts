@@ -1,28 +1,21 @@
 import { passwordSecretName } from '../../members/auth/password.ts';
-import {
-  claimFor,
-  majorityOf,
-  memberHost,
-  ownPaths,
-  type Rules,
-  type Template,
-} from '../../members/index.ts';
+import { majorityOf, memberHost, ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
 import type { MemberProcess, NewMember } from '../../members/rules.ts';
 import { versions } from '../versions.ts';
 import { configText, layoutFlags, withSetting } from './config.ts';
-import type { MongodbSaid } from './facts.ts';
-import { begin, dataFolder, restore, tlsFolder } from './pod/start.ts';
+import type { MongodbMemberStatus } from './facts.ts';
+import { dataFolder, restore, startScript, tlsFolder } from './pod/start.ts';
 import { clientPort, setName } from './ports.ts';
 import { tie } from './replication.ts';
-import { type MongodbSpec, mongodbResource, mostMembers } from './resource.ts';
-import { canTurn, modeIn } from './tls.ts';
+import { type MongodbSpec, maxMembers, mongodbResource } from './resource.ts';
+import { canSwitchOnline, modeIn } from './tls.ts';
 
-export const mongodbRules: Rules<MongodbSpec, MongodbSaid> = {
+export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   name: 'mongodb',
   resource: mongodbResource,
   versions: () => versions.mongodb,
   firstNumber: 1,
-  mostMembers,
+  mostMembers: maxMembers,
   template,
   listed: (said) => (said.ok && said.value.set ? [...said.value.set.voters, ...said.value.set.others] : []),
   serves: (said) => said.ok && said.value.isCurrent,
@@ -30,7 +23,8 @@ export const mongodbRules: Rules<MongodbSpec, MongodbSaid> = {
   tie,
   role: (said) => (said.ok ? said.value.state : undefined),
   // Only the TLS mode can change without a restart.
-  takes: (text, before) => canTurn(modeIn(before), modeIn(text)) && withoutMode(text) === withoutMode(before),
+  takes: (text, before) =>
+    canSwitchOnline(modeIn(before), modeIn(text)) && withoutMode(text) === withoutMode(before),
   process,
 };
 
@@ -59,7 +53,7 @@ function template(spec: MongodbSpec): Template {
     options: `w=majority&replicaSet=${setName}`,
     tlsOption: 'tls=true',
     tellsTlsLast: true,
-    ...claimFor(storage),
+    ...pvcFor(storage),
     config: { path: 'spec.config', text: configText(config) },
     paths: ownPaths,
   };
@@ -74,7 +68,7 @@ function process({
   const key = { secretKeyRef: { name: passwordSecretName(cluster.name), key: 'members' } };
   return {
     command: [
-      ...['sh', '-c', begin, 'mongod', memberHost(cluster, number), '--replSet', setName],
+      ...['sh', '-c', startScript, 'mongod', memberHost(cluster, number), '--replSet', setName],
       ...['--bind_ip', '0.0.0.0', '--port', String(clientPort), '--nounixsocket'],
     ],
     variables: [{ name: 'KEY', valueFrom: key }],

@@ -1,45 +1,45 @@
 import {
-  claimMissing,
   correctingDown,
+  ensuringObjects,
   imageCorrected,
   opening,
   planBy,
   podFinished,
+  pvcMissing,
   returning,
   type Situation,
   specCorrected,
-  standing,
   versionCorrected,
   versionProven,
   waiting,
 } from '../../members/index.ts';
-import { toldWhoVotes } from '../../members/scripts/voters.ts';
+import { withVoterConfig } from '../../members/scripts/voters.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
-import { configCorrected, configTaken } from '../../members/situations/config.ts';
+import { configCorrected, configReloaded } from '../../members/situations/config.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
-import { notesOutdated } from '../../members/situations/state.ts';
-import { accessChanged } from '../../members/situations/users.ts';
-import type { MongodbSaid } from './facts.ts';
+import { stateOutdated } from '../../members/situations/state.ts';
+import { usersUpdated } from '../../members/situations/users.ts';
+import type { MongodbMemberStatus } from './facts.ts';
 import { survives, switchover, whyIrreplaceable } from './nodes.ts';
 import type { MongodbSpec } from './resource.ts';
 import { mongodbRules } from './rules.ts';
-import { forming, notBegun } from './situations/bootstrap.ts';
+import { bootstrapping, notBootstrapped } from './situations/bootstrap.ts';
 import {
   allApart,
   electing,
-  growing,
   joining,
   leaving,
   majorityLost,
   memberGone,
   passwordSet,
+  scalingOut,
   staleReplaced,
   votersNoted,
   voting,
 } from './situations/membership.ts';
 import { featuresBetween, featuresChanged, rolling, versionRefused } from './situations/rolling-update.ts';
 import { statusOf } from './status.ts';
-import { placeOf } from './steps/plan.ts';
+import { endpointOf } from './steps/plan.ts';
 import { withTls } from './tls.ts';
 import { namesIn, see, type World } from './topology.ts';
 
@@ -48,7 +48,7 @@ import { namesIn, see, type World } from './topology.ts';
  * never lost, and majority is the default write concern.
  */
 
-const well: Situation<World> = {
+const healthy: Situation<World> = {
   reason: 'Healthy',
   decide: ({ primary, members }) => ({
     message: `healthy: ${primary?.name} is the primary of ${members.length} members`,
@@ -57,9 +57,9 @@ const well: Situation<World> = {
 };
 
 /** A member that has been in use never gets an empty volume under the same name. */
-const claimOfNewcomerMissing: Situation<World> = {
-  reason: claimMissing.reason,
-  decide: (world) => (world.notes?.formed ? undefined : claimMissing.decide(world)),
+const pvcOfNewcomerMissing: Situation<World> = {
+  reason: pvcMissing.reason,
+  decide: (world) => (world.notes?.formed ? undefined : pvcMissing.decide(world)),
 };
 
 /**
@@ -74,31 +74,31 @@ const versionOfFirstCorrected: Situation<World> = {
       : undefined,
 };
 
-const usersChanged = accessChanged<World>(({ primary }) => {
+const usersChanged = usersUpdated<World>(({ primary }) => {
   const { access } = primary?.said ?? {};
-  return primary && access && { name: primary.name, access, place: placeOf(primary) };
+  return primary && access && { name: primary.name, access, place: endpointOf(primary) };
 });
 
 const runbook: Situation<World>[] = [
   ...opening({
     instead: {
-      notesOutdated: notesOutdated<World>(({ set }) =>
+      notesOutdated: stateOutdated<World>(({ set }) =>
         namesIn(set).length > 1 ? `its members are ${namesIn(set).join(', ')}` : undefined,
       ),
     },
   }),
   certificateFirst,
-  notBegun,
+  notBootstrapped,
   passwordMissing,
   versionOfFirstCorrected,
   imageCorrected,
   specCorrected,
   configCorrected,
-  claimOfNewcomerMissing,
+  pvcOfNewcomerMissing,
   podFinished,
   allApart,
-  forming,
-  ...standing([
+  bootstrapping,
+  ...ensuringObjects([
     returning,
     majorityLost,
     electing,
@@ -111,23 +111,23 @@ const runbook: Situation<World>[] = [
     voting,
     staleReplaced,
     leaving,
-    growing,
+    scalingOut,
     joining,
     waiting,
-    configTaken,
+    configReloaded,
     passwordChanging,
     usersChanged,
     rolling,
     featuresBetween,
     featuresChanged,
     versionRefused,
-    well,
+    healthy,
   ]),
 ];
 
-export const plan = planBy<MongodbSpec, MongodbSaid, World>({
+export const plan = planBy<MongodbSpec, MongodbMemberStatus, World>({
   rules: mongodbRules,
-  see: (world) => see(toldWhoVotes(withTls(world))),
+  see: (world) => see(withVoterConfig(withTls(world))),
   runbook,
   status: statusOf,
   survives,

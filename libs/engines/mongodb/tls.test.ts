@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { simulatedNode } from '../../members/simulator/node.ts';
-import { storyWith } from '../../members/testing/scenario.ts';
+import { scenarioWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { engine as mongodb } from './index.ts';
 import { mongodbSpec } from './resource.ts';
-import { mongodbLikeness } from './simulator/simulator.ts';
+import { mongodbSimulator } from './simulator/simulator.ts';
 
 /** The time from the Secret's change until members reject plaintext clients. */
 async function gracePeriodMs(tls: object) {
-  const likeness = mongodbLikeness(() => node.disks());
+  const likeness = mongodbSimulator(() => node.disks());
   const node = simulatedNode('mongodb', likeness);
-  const { until, edit } = storyWith(
+  const { until, edit } = scenarioWith(
     mongodb.connectedTo(likeness.connect) as Engine,
     node,
     mongodbSpec.parse({}),

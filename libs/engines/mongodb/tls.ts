@@ -1,8 +1,8 @@
 import type { World } from '../../members/index.ts';
-import { type MemberTls, memberTls, turnTls } from '../../members/tls/certificates.ts';
+import { type MemberTls, memberTls, migrateTls } from '../../members/tls/certificates.ts';
 import { isKnown, onlyTls } from '../../members/tls/modes.ts';
 import { settingsIn, withSetting } from './config.ts';
-import type { MongodbSaid } from './facts.ts';
+import type { MongodbMemberStatus } from './facts.ts';
 import { tlsFolder, tlsPair } from './pod/start.ts';
 import type { MongodbSpec } from './resource.ts';
 
@@ -18,14 +18,16 @@ export const modeIn = (text: string): string => {
 };
 
 /** Whether this mode change works without a restart. */
-export const canTurn = (from: string, to: string): boolean =>
+export const canSwitchOnline = (from: string, to: string): boolean =>
   from === to || (from !== 'disabled' && modes.indexOf(to) > modes.indexOf(from));
 
 /** Sets the template's TLS mode to the furthest one that is safe now. */
-export function withTls(world: World<MongodbSpec, MongodbSaid>): World<MongodbSpec, MongodbSaid> {
+export function withTls(
+  world: World<MongodbSpec, MongodbMemberStatus>,
+): World<MongodbSpec, MongodbMemberStatus> {
   const { spec, template, pods } = world;
   const present = pods.map(({ config = '' }) => modes.indexOf(modeIn(config)));
-  const turn = turnTls(world, spec.tls !== undefined, onlyTls, present);
+  const turn = migrateTls(world, spec.tls !== undefined, onlyTls, present);
   // Applications must see the new Secret before TLS is required, and Secret updates reach pods late.
   const isEarly = world.notes?.formed && present.length > 0 && !present.includes(onlyTls) && !isKnown(world);
   const mode = isEarly ? Math.min(turn.mode, onlyTls - 1) : turn.mode;

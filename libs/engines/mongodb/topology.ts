@@ -7,7 +7,7 @@ import {
   type PodFact,
 } from '../../members/index.ts';
 import { minorOf } from '../../members/spec/versions.ts';
-import { canRun, isNewer, type MemberFact, type MongodbSaid, type SetFact } from './facts.ts';
+import { canRun, isNewer, type MemberFact, type MongodbMemberStatus, type SetFact } from './facts.ts';
 import type { MongodbSpec } from './resource.ts';
 
 /** The replica set topology, merged from the status of all members. */
@@ -15,26 +15,26 @@ import type { MongodbSpec } from './resource.ts';
 export type Member = AnyMember<MemberFact>;
 
 /** A reachable member. */
-export type Living = Member & { pod: PodFact; said: MemberFact };
+export type ReachableMember = Member & { pod: PodFact; said: MemberFact };
 
-export interface World extends AnyWorld<MongodbSpec, MongodbSaid> {
+export interface World extends AnyWorld<MongodbSpec, MongodbMemberStatus> {
   /** All members with a pod or PVC, sorted by number. */
   members: Member[];
   /** The newest config that any member has. */
   set: SetFact | undefined;
   /** The member that reports itself as primary. */
-  primary: Living | undefined;
+  primary: ReachableMember | undefined;
   /** The FCV. Empty if unknown. */
   features: string;
   /** The version in the spec, even if it cannot read the data. `wantedVersion` always can. */
   askedVersion: string;
 }
 
-export function see(world: AnyWorld<MongodbSpec, MongodbSaid>): World {
+export function see(world: AnyWorld<MongodbSpec, MongodbMemberStatus>): World {
   const { template, wantedVersion } = world;
   const members = membersOf(world);
   // A partitioned member may still consider itself primary.
-  const known = members.filter(isLiving).sort((a, b) => newestFirst(a.said.set, b.said.set));
+  const known = members.filter(isReachable).sort((a, b) => newestFirst(a.said.set, b.said.set));
   const primary = known.find(({ said }) => said.state === 'primary');
   const { features = '' } = [primary, ...known].find((each) => each?.said.features)?.said ?? {};
   return {
@@ -56,7 +56,7 @@ const isReadable = ({ notes, wantedVersion, template }: AnyWorld, features: stri
 const newestFirst = (one: SetFact | null, other: SetFact | null): number =>
   !one || !other ? Number(!one) - Number(!other) : Number(isNewer(other, one)) - Number(isNewer(one, other));
 
-export const isLiving = (member: Member | undefined): member is Living =>
+export const isReachable = (member: Member | undefined): member is ReachableMember =>
   member?.said !== undefined && member.pod !== undefined;
 
 /** A scheduled pod whose PVC was deleted keeps its data until the pod ends. */
@@ -66,7 +66,7 @@ export const hasData = ({ pod, claim }: Member): boolean =>
 export const namesIn = (set: SetFact | undefined): string[] => (set ? [...set.voters, ...set.others] : []);
 
 /** The members that have a pod but are unavailable. */
-export const silentIn = (world: World): string[] =>
+export const unavailableIn = (world: World): string[] =>
   world.pods.filter((pod) => !servesIn(world, pod)).map(({ name }) => name);
 
 export const electableIn = ({ set }: World): string[] =>

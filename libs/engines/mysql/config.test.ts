@@ -3,12 +3,12 @@ import { test } from 'node:test';
 import { resourceTypes } from '../../kube/object.ts';
 import { configAnnotation } from '../../members/objects/pod.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
-import { storyWith } from '../../members/testing/scenario.ts';
+import { scenarioWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { literalOf } from './client/set-variables.ts';
 import { changeBetween, serverLines, settingsText } from './config.ts';
 import { engine as mysql } from './index.ts';
-import { mysqlLikeness } from './simulator/simulator.ts';
+import { mysqlSimulator } from './simulator/simulator.ts';
 
 test("only the server's options are read from my.cnf, in any spelling", () => {
   const file = [
@@ -37,9 +37,9 @@ test('option values are converted to SQL literals', () => {
 });
 
 function begin(spec: object = {}) {
-  const likeness = mysqlLikeness();
+  const likeness = mysqlSimulator();
   const node = simulatedNode('mysql', likeness);
-  const story = storyWith(mysql.connectedTo(likeness.connect) as Engine, node, {
+  const story = scenarioWith(mysql.connectedTo(likeness.connect) as Engine, node, {
     config: { name: 'settings' },
     ...spec,
   });

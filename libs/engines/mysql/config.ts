@@ -65,7 +65,7 @@ const nameIn = (line: string): string => line.slice(0, line.indexOf('='));
  * What a pod records once all of `text` except `names` is applied. Those keep their old values. The pending restart is
  * tied to this exact text, so reverting the edit cancels it.
  */
-export function takenBut(names: string[], text: string, before: string): string {
+export function appliedExcept(names: string[], text: string, before: string): string {
   if (names.length === 0) return text;
   const isKept = (line: string) => !line.startsWith('#') && names.includes(nameIn(line));
   const lines = [...linesOf(text).filter((line) => !isKept(line)), ...linesOf(before).filter(isKept)];
@@ -80,7 +80,7 @@ const sourceOf = (text: string): string | undefined =>
   text.startsWith(sourceLine) ? text.slice(sourceLine.length, text.indexOf('\n')) : undefined;
 
 /** Whether this text can be applied online. A pod is bound to the name of its ConfigMap. */
-export const takes = (text: string, before: string): boolean =>
+export const canApplyOnline = (text: string, before: string): boolean =>
   (sourceOf(before) ?? sourceOf(text)) === sourceOf(text) &&
   !before.includes(`\n${restartLine}${digest(text)}`);
 

@@ -8,12 +8,12 @@ import { membersUser } from './pod/start.ts';
  */
 
 /** Events from a previous primary. */
-const areAsleep = "(status NOT IN ('ENABLED', 'DISABLED') AND originator <> @@server_id)";
+const fromPreviousPrimary = "(status NOT IN ('ENABLED', 'DISABLED') AND originator <> @@server_id)";
 
 const key = 'CAST(JSON_ARRAY(event_schema, event_name) AS CHAR)';
 
 const off = `(SELECT COALESCE(CAST(JSON_OBJECTAGG(${key}, 1) AS CHAR), '{}') FROM information_schema.events
-  WHERE status <> 'ENABLED' AND NOT ${areAsleep})`;
+  WHERE status <> 'ENABLED' AND NOT ${fromPreviousPrimary})`;
 
 /** Stored as text, because MySQL would merge an object with the previous value. */
 const noted = `(SELECT COALESCE(JSON_UNQUOTE(JSON_EXTRACT(attribute, '$.eventsOff')), '{}')
@@ -21,7 +21,7 @@ const noted = `(SELECT COALESCE(JSON_UNQUOTE(JSON_EXTRACT(attribute, '$.eventsOf
 
 /** Whether the primary has events to enable or to record. */
 export const areEventsLate = `(SELECT ${off} <> ${noted} OR EXISTS
-  (SELECT * FROM information_schema.events WHERE ${areAsleep}))`;
+  (SELECT * FROM information_schema.events WHERE ${fromPreviousPrimary}))`;
 
 interface Event {
   schema: string;
@@ -31,14 +31,14 @@ interface Event {
 }
 
 /** Enables the previous primary's events, and records which are disabled. */
-export async function takeEvents(
+export async function enableEvents(
   ask: <Row extends object>(sql: string, values?: string[]) => Promise<Row[]>,
 ): Promise<void> {
   const [before] = await ask<{ noted: string }>(`SELECT ${noted} AS noted`);
   const areOff = JSON.parse(before?.noted ?? '{}') as Record<string, 1>;
   const asleep = await ask<Event>(
     `SELECT event_schema AS \`schema\`, event_name AS name, definer AS definer, ${key} AS \`key\`
-      FROM information_schema.events WHERE ${areAsleep}`,
+      FROM information_schema.events WHERE ${fromPreviousPrimary}`,
   );
   for (const event of asleep) {
     const state = event.key in areOff ? 'DISABLE' : 'ENABLE';

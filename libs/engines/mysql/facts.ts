@@ -5,9 +5,9 @@ import type { Behind } from '../../reconciler/lag.ts';
 
 /** The status of a MySQL server. Omits values that change in steady state. Pure. */
 
-export type MysqlSaid = Answer<ServerFact>;
+export type MysqlStatus = Answer<ServerFact>;
 
-export interface MysqlFacts extends Facts<MysqlSaid> {
+export interface MysqlFacts extends Facts<MysqlStatus> {
   /** The server options from spec.config, if set. `null` if the ConfigMap or its "my.cnf" is missing. */
   settings?: Answer<string[] | null>;
 }

@@ -4,17 +4,17 @@ import { labels, resourceTypes } from '../../kube/object.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { runsAsAsked } from '../../members/testing/default-history.ts';
 import { key } from '../../members/testing/faults.ts';
-import { type Stories, tellStories } from '../../members/testing/random-histories.ts';
+import { type HistoryOptions, runHistories } from '../../members/testing/random-histories.ts';
 import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { engine as mysql } from './index.ts';
 import { type MysqlSpec, mysqlSpec } from './resource.ts';
 import { mysqlRules, roles } from './rules.ts';
-import { mysqlLikeness } from './simulator/simulator.ts';
+import { mysqlSimulator } from './simulator/simulator.ts';
 
 const versions = ['8.4.2', '8.4.3', '9.6.0'];
 
-const stories: Stories<MysqlSpec> = {
+const scenarios: HistoryOptions<MysqlSpec> = {
   file: 'libs/engines/mysql/histories.test.ts',
   hasSurprises: true,
   mayBeginEmpty: true,
@@ -34,7 +34,7 @@ const stories: Stories<MysqlSpec> = {
         .kept(resourceTypes.pod)
         .filter(({ metadata }) => metadata.labels?.[labels.role] === roles.primary)
         .map(({ metadata }) => metadata.name);
-    const likeness = mysqlLikeness({
+    const likeness = mysqlSimulator({
       disks: () => node.disks(),
       // From then on, clients connect to every server regardless of its role.
       isOpen: () => (hasOpened ||= found().length > 0),
@@ -77,4 +77,4 @@ const stories: Stories<MysqlSpec> = {
 };
 
 test('under random faults, one group accepts writes and no acknowledged write is lost', () =>
-  tellStories(stories, 60));
+  runHistories(scenarios, 60));

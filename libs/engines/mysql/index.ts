@@ -1,8 +1,8 @@
 import { resourceTypes } from '../../kube/object.ts';
-import { askLog, observeLog } from '../../members/backup/observe.ts';
-import { answer, defineEngine, lookAt, timedClient } from '../../members/runtime.ts';
+import { observeArchiver, pollArchiver } from '../../members/backup/observe.ts';
+import { answer, defineEngine, pollMembers, timedClient } from '../../members/runtime.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
-import { copying } from './backup/index.ts';
+import { backupDriver } from './backup/index.ts';
 import { connectMysql } from './client/client.ts';
 import { serverLines } from './config.ts';
 import { example } from './example.ts';
@@ -10,7 +10,7 @@ import type { MysqlFacts } from './facts.ts';
 import { planner } from './planner.ts';
 import { mysqlSpec } from './resource.ts';
 import { mysqlRules } from './rules.ts';
-import { mysqlLikeness } from './simulator/simulator.ts';
+import { mysqlSimulator } from './simulator/simulator.ts';
 import { mysqlSteps } from './steps/index.ts';
 
 /** Reads the ConfigMap in spec.config, if set. */
@@ -31,19 +31,19 @@ export const engine = defineEngine({
   client: timedClient(connectMysql, ({ passwords }) => ({ password: passwords?.members })),
   credentials: 'password',
   async observe(context, { observeMembers, isSimulated }): Promise<MysqlFacts> {
-    const log = observeLog(isSimulated ? undefined : askLog, context);
+    const log = observeArchiver(isSimulated ? undefined : pollArchiver, context);
     const settings = readSettings(context);
     return { ...(await observeMembers()), log: await log, ...(settings && { settings: await settings }) };
   },
   look(defaults) {
-    const look = lookAt({ ...defaults, watchesPrimary: true });
+    const look = pollMembers({ ...defaults, watchesPrimary: true });
     return {
       ...look,
       isUnwatched: (facts: MysqlFacts) => facts.settings !== undefined || look.isUnwatched?.(facts) === true,
     };
   },
   steps: mysqlSteps,
-  simulator: () => mysqlLikeness(),
-  copying,
+  simulator: () => mysqlSimulator(),
+  copying: backupDriver,
   example,
 });

@@ -1,8 +1,8 @@
 import type { Situation } from '../../members/index.ts';
 import { type WhyIrreplaceable, whyNoMajority } from '../../members/nodes/replace.ts';
 import { staying, whyLeaving } from '../../members/nodes/state.ts';
-import { heirOf } from './situations/rolling-update.ts';
-import { handOver } from './steps/plan.ts';
+import { candidateOf } from './situations/rolling-update.ts';
+import { setPrimary } from './steps/plan.ts';
 import type { World } from './topology.ts';
 
 /** What a replication group needs when a node is lost or drained. Pure. */
@@ -26,13 +26,13 @@ export const switchover: Situation<World> = {
     if (!primary || !because || primary.said.isMultiPrimary || primary.pod.deleting) return undefined;
     // The group only changes its primary while all members are reachable.
     const heir =
-      primary.said.group.every(({ isOnline }) => isOnline) && heirOf(primary, staying(world, group));
+      primary.said.group.every(({ isOnline }) => isOnline) && candidateOf(primary, staying(world, group));
     if (!heir) return undefined;
     const why = `switchover from ${primary.name} to ${heir.name}, because ${because}`;
     return {
       message: why,
       about: [primary.name],
-      steps: [handOver(primary, heir, why)],
+      steps: [setPrimary(primary, heir, why)],
       requeueAfterMs: 100,
     };
   },

@@ -1,10 +1,10 @@
-import type { Tie } from '../../reconciler/contract.ts';
-import type { MysqlSaid } from './facts.ts';
+import type { ReplicationLink } from '../../reconciler/contract.ts';
+import type { MysqlStatus } from './facts.ts';
 
 const lags = { online: 'in step', recovering: 'behind', offline: 'cut off' } as const;
 
 /** A member's upstream is the primary in its own view of the group. */
-export function tie(said: MysqlSaid): Tie {
+export function tie(said: MysqlStatus): ReplicationLink {
   if (!said.ok || said.value.isPrimary) return {};
   const { group, state, behind } = said.value;
   return {

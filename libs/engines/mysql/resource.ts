@@ -15,7 +15,7 @@ import { versions } from '../versions.ts';
  */
 
 /** The Group Replication limit. */
-export const mostMembers = 9;
+export const maxMembers = 9;
 
 /** MySQL's limit. */
 const longestUserName = 32;
@@ -28,7 +28,7 @@ export const named = z.object({ name: z.string().min(1).describe('Name of the re
 const reference = (description: string) => named.optional().describe(description);
 
 /** A full PVC, of which only the spec is used. */
-const claimTemplate = z.looseObject({ spec: passedOn });
+const pvcTemplate = z.looseObject({ spec: passedOn });
 
 /** Field names from that operator's early guides. */
 const renamed = { replicas: 'members', secretRef: 'rootPasswordSecret', configRef: 'config' };
@@ -38,7 +38,7 @@ const fields = z.looseObject({
     .number()
     .int()
     .min(1)
-    .max(mostMembers)
+    .max(maxMembers)
     .default(3)
     .describe('Number of members, one of which is the primary. 3 tolerate one failure, 5 tolerate two.'),
   version: z
@@ -73,10 +73,10 @@ const fields = z.looseObject({
   affinity: passedOn.optional().describe('Scheduling affinity of the member pods, as in a pod.'),
   tolerations: z.array(passedOn).optional().describe('Tolerations of the member pods, as in a pod.'),
   securityContext: passedOn.optional().describe('Security context of the member pods, as in a pod.'),
-  volumeClaimTemplate: claimTemplate
+  volumeClaimTemplate: pvcTemplate
     .default({ spec: { resources: { requests: { storage: '10Gi' } } } })
     .describe("Template for each member's PVC. The data survives the loss of the pod."),
-  backupVolumeClaimTemplate: claimTemplate
+  backupVolumeClaimTemplate: pvcTemplate
     .optional()
     .describe('Ignored, and accepted for compatibility. Backups need no volume.'),
   rootPasswordSecret: reference(

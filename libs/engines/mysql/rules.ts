@@ -5,21 +5,21 @@ import { readinessBy } from '../../members/objects/probe.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
 import { script } from '../../members/scripts/load.ts';
 import { versions } from '../versions.ts';
-import { takes } from './config.ts';
-import { hasMajority, isServing, type MysqlSaid } from './facts.ts';
-import { begin, clientFile, clientPort, dataFolder, restore, tlsFolder } from './pod/start.ts';
+import { canApplyOnline } from './config.ts';
+import { hasMajority, isServing, type MysqlStatus } from './facts.ts';
+import { clientFile, clientPort, dataFolder, restore, startScript, tlsFolder } from './pod/start.ts';
 import { tie } from './replication.ts';
-import { type MysqlSpec, mostMembers, mysqlResource } from './resource.ts';
+import { type MysqlSpec, maxMembers, mysqlResource } from './resource.ts';
 
 /** Values of the role label, and suffixes of the Service names. */
 export const roles = { primary: 'primary', replica: 'replica' };
 
-export const mysqlRules: Rules<MysqlSpec, MysqlSaid> = {
+export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
   name: 'mysql',
   resource: mysqlResource,
   versions: () => versions.mysql,
   firstNumber: 1,
-  mostMembers,
+  mostMembers: maxMembers,
   formerLabels: ({ name }) => ({ 'v1alpha1.mysql.oracle.com/cluster': name }),
   template,
   listed: (said) =>
@@ -30,7 +30,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlSaid> = {
   lacksRoom: (said) => said.ok && said.value.lacksRoom === true,
   role: (said) =>
     said.ok && isServing(said.value) ? (said.value.isPrimary ? roles.primary : roles.replica) : undefined,
-  takes,
+  takes: canApplyOnline,
   restoreLogin:
     'each member restores the account at startup. Restart them one at a time: kubectl delete pod POD',
   process,
@@ -107,7 +107,7 @@ function process({ cluster, spec, number }: NewMember<MysqlSpec, unknown>): Memb
     : { value: '' };
   const serverId = String(spec.baseServerId + number);
   return {
-    command: ['sh', '-c', begin, 'mysql', serverId, memberHost(cluster, number), cluster.uid],
+    command: ['sh', '-c', startScript, 'mysql', serverId, memberHost(cluster, number), cluster.uid],
     variables: [
       secret('PASSWORD', 'password'),
       secret('NEXT_PASSWORD', 'next', true),

@@ -1,15 +1,15 @@
 import {
-  claimMissing,
   correctingDown,
+  ensuringObjects,
   giveRole,
   imageCorrected,
   opening,
   planBy,
   podFinished,
+  pvcMissing,
   returning,
   type Situation,
   specCorrected,
-  standing,
   takeRole,
   versionCorrected,
   versionProven,
@@ -17,31 +17,31 @@ import {
 import { allLost, runByAnother } from '../../members/situations/bootstrap.ts';
 import { configCorrected } from '../../members/situations/config.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
-import { accessChanged } from '../../members/situations/users.ts';
-import type { MysqlSaid } from './facts.ts';
+import { usersUpdated } from '../../members/situations/users.ts';
+import type { MysqlStatus } from './facts.ts';
 import { switchover, whyIrreplaceable } from './nodes.ts';
 import type { MysqlSpec } from './resource.ts';
 import { mysqlRules, roles } from './rules.ts';
-import { forming, growing, joining, notBegun } from './situations/bootstrap.ts';
+import { bootstrapping, joining, notBootstrapped, scalingOut } from './situations/bootstrap.ts';
 import {
   modeChanged,
+  settingsApplied,
   settingsAwaited,
   settingsMissing,
-  settingsTaken,
   templateOf,
   withLines,
   withSettings,
 } from './situations/config.ts';
-import { groupLost, groupsApart } from './situations/recovery.ts';
-import { leaving, rolling, unready, versionRefused } from './situations/rolling-update.ts';
+import { groupLost, splitBrain } from './situations/recovery.ts';
+import { rolling, scalingIn, unready, versionRefused } from './situations/rolling-update.ts';
 import { statusOf } from './status.ts';
-import { beginGroup, noteGroup, processOf, takeEvents } from './steps/plan.ts';
+import { bootstrapGroup, enableEvents, processOf, recordGroup } from './steps/plan.ts';
 import { groupOf, type World } from './topology.ts';
 import { versionToRun } from './upgrade-path.ts';
 
 /** The runbook for MySQL Group Replication. The group elects its own primary. */
 
-const well: Situation<World> = {
+const healthy: Situation<World> = {
   reason: 'Healthy',
   decide: ({ primary, group }) => ({
     message: `healthy: ${primary?.name} is primary, and ${group.length} members are in the group`,
@@ -49,8 +49,8 @@ const well: Situation<World> = {
 };
 
 /** Keeps the role labels, the recorded membership and scheduled events current in each of these situations. */
-const kept = (situations: Situation<World>[]): Situation<World>[] =>
-  standing(situations).map(({ reason, decide }) => ({
+const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
+  ensuringObjects(situations).map(({ reason, decide }) => ({
     reason,
     decide(world) {
       const decided = decide(world);
@@ -70,7 +70,7 @@ const kept = (situations: Situation<World>[]): Situation<World>[] =>
         ...group.filter((server) => server !== primary).flatMap(({ pod }) => giveRole(roles.replica, pod)),
         ...(primary.said.isBeginning
           ? [
-              beginGroup(
+              bootstrapGroup(
                 world,
                 primary,
                 [],
@@ -78,53 +78,53 @@ const kept = (situations: Situation<World>[]): Situation<World>[] =>
               ),
             ]
           : []),
-        ...(isNoting ? [] : noteGroup(world)),
+        ...(isNoting ? [] : recordGroup(world)),
       ];
-      const all = [...steps, ...(decided.steps ?? []), ...takeEvents(world)];
+      const all = [...steps, ...(decided.steps ?? []), ...enableEvents(world)];
       return all.length > 0 ? { ...decided, steps: all } : decided;
     },
   }));
 
-const usersChanged = accessChanged<World>(
+const usersChanged = usersUpdated<World>(
   ({ primary }) => primary && { name: primary.name, access: primary.said.access, place: processOf(primary) },
 );
 
 const runbook: Situation<World>[] = [
   ...opening({ after: { badName: runByAnother } }),
-  notBegun,
+  notBootstrapped,
   passwordMissing,
   settingsAwaited,
   versionCorrected,
   imageCorrected,
   specCorrected,
   configCorrected,
-  claimMissing,
+  pvcMissing,
   podFinished,
-  forming,
-  ...kept([
+  bootstrapping,
+  ...withRoleLabels([
     allLost,
     groupLost,
-    groupsApart,
+    splitBrain,
     returning,
     switchover,
     withSettings(correctingDown),
     versionProven,
-    growing,
+    scalingOut,
     joining,
-    leaving,
+    scalingIn,
     usersChanged,
-    settingsTaken,
+    settingsApplied,
     passwordChanging,
     settingsMissing,
     unready,
     rolling,
     modeChanged,
     versionRefused,
-    well,
+    healthy,
   ]),
 ];
 
-const planWithLines = planBy<MysqlSpec, MysqlSaid, World>({
+const planWithLines = planBy<MysqlSpec, MysqlStatus, World>({
   rules: mysqlRules,
   see(world) {
     const { version, refusal } = versionToRun(world);

@@ -1,7 +1,7 @@
 import { type World as AnyWorld, isKept, type Member, membersOf, type PodFact } from '../../members/index.ts';
 import { compareVersions } from '../../members/spec/versions.ts';
 import type { Blocked } from '../../reconciler/blocked.ts';
-import { isAlive, isServing, type MysqlFacts, type MysqlSaid, type ServerFact } from './facts.ts';
+import { isAlive, isServing, type MysqlFacts, type MysqlStatus, type ServerFact } from './facts.ts';
 import type { MysqlSpec } from './resource.ts';
 import { roles } from './rules.ts';
 
@@ -10,33 +10,33 @@ import { roles } from './rules.ts';
 export type Server = Member<ServerFact>;
 
 /** A server that responds. */
-export type Living = Server & { pod: PodFact; said: ServerFact };
+export type Responding = Server & { pod: PodFact; said: ServerFact };
 
-export interface World extends AnyWorld<MysqlSpec, MysqlSaid> {
+export interface World extends AnyWorld<MysqlSpec, MysqlStatus> {
   facts: MysqlFacts;
   /** Members with a pod or data, sorted by number. */
   servers: Server[];
   /** The ONLINE members of a group with a majority. */
-  group: Living[];
+  group: Responding[];
   /** In multi-primary mode, the member behind the primary Service. */
-  primary: Living | undefined;
+  primary: Responding | undefined;
   /** spec.version, even if it cannot run on the data. `wantedVersion` always can. */
   askedVersion: string;
   /** Why these two differ. */
   versionRefusal: Blocked | undefined;
 }
 
-export const isLiving = (server: Server): server is Living =>
+export const isResponding = (server: Server): server is Responding =>
   server.said !== undefined && server.pod !== undefined;
 
 /** Has a pod, or a PVC that will get one. */
 export const isExpected = ({ pod, claim }: Server): boolean => pod !== undefined || isKept(claim);
 
 export function groupOf(
-  world: Pick<AnyWorld<MysqlSpec, MysqlSaid>, 'facts' | 'cluster' | 'pods' | 'claims'>,
+  world: Pick<AnyWorld<MysqlSpec, MysqlStatus>, 'facts' | 'cluster' | 'pods' | 'claims'>,
 ): Pick<World, 'servers' | 'group' | 'primary'> {
   const servers = membersOf(world);
-  const serving = servers.filter(isLiving).filter(({ said }) => isServing(said));
+  const serving = servers.filter(isResponding).filter(({ said }) => isServing(said));
   const group = serving.filter((server) => !serving.some((other) => hasExpelled(other, server)));
   // A member may briefly still report the previous primary.
   const votes = group.flatMap(({ said }) => said.group.filter(({ isPrimary }) => isPrimary));
@@ -46,18 +46,19 @@ export function groupOf(
   return { servers, group, primary };
 }
 
-const sees = ({ said }: Living, { name }: Living): boolean => said.group.some((peer) => peer.name === name);
+const sees = ({ said }: Responding, { name }: Responding): boolean =>
+  said.group.some((peer) => peer.name === name);
 
 /** After a partition heals, an expelled member reports itself ONLINE for a few seconds. */
-const hasExpelled = (one: Living, other: Living): boolean => sees(other, one) && !sees(one, other);
+const hasExpelled = (one: Responding, other: Responding): boolean => sees(other, one) && !sees(one, other);
 
-const isFound = ({ pod }: Living): number => Number(pod.role === roles.primary);
+const isFound = ({ pod }: Responding): number => Number(pod.role === roles.primary);
 
 /** Among several primaries, only those on the lowest version are writable. Prefer the one that clients already use. */
-const byRank = (a: Living, b: Living): number =>
+const byRank = (a: Responding, b: Responding): number =>
   compareVersions(a.said.version, b.said.version) || isFound(b) - isFound(a) || a.number - b.number;
 
 /** In a group that accepts writes, or is about to. */
-export const isGrouped = ({ said }: Living): boolean => said.state !== 'offline' && isAlive(said);
+export const isGrouped = ({ said }: Responding): boolean => said.state !== 'offline' && isAlive(said);
 
 export const namesOf = (servers: { name: string }[]): string => servers.map(({ name }) => name).join(', ');

@@ -1,4 +1,4 @@
-import type { Access } from '../../reconciler/backup.ts';
+import type { BackupAccess } from '../../reconciler/backup.ts';
 import { createConnection } from './client/driver.ts';
 import { sessionWith } from './client/session.ts';
 
@@ -13,7 +13,7 @@ const statements = `SELECT CONCAT('CREATE TABLESPACE \`', REPLACE(name, '\`', '\
   WHERE srs_id > 32767 AND srs_id < 2000000000 AND srs_id NOT BETWEEN 60000000 AND 69999999`;
 
 /** SQL that creates general tablespaces and user-defined spatial reference systems. It precedes a full dump. */
-export async function unlistedOf(host: string, { password }: Access): Promise<Buffer> {
+export async function unlistedOf(host: string, { password }: BackupAccess): Promise<Buffer> {
   const session = await createConnection(sessionWith({ host, password }));
   try {
     const [rows] = await session.query({ sql: statements, timeout: 10_000 });

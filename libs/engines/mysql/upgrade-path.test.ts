@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { imageAnnotation } from '../../members/objects/pod.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
-import { storyWith } from '../../members/testing/scenario.ts';
+import { scenarioWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { engine as mysql } from './index.ts';
-import { mysqlLikeness } from './simulator/simulator.ts';
+import { mysqlSimulator } from './simulator/simulator.ts';
 
 /** A running cluster of 8.4.2. `crashing`: a version whose server exits before it touches the data. */
 async function running(crashing = 'none') {
-  const likeness = mysqlLikeness();
+  const likeness = mysqlSimulator();
   const node = simulatedNode('mysql', {
     ...likeness,
     start: (process) =>
@@ -17,7 +17,7 @@ async function running(crashing = 'none') {
         ? "unknown variable 'mysql_native_password=ON'"
         : likeness.start(process),
   });
-  const story = storyWith(mysql.connectedTo(likeness.connect) as Engine, node, { version: '8.4.2' });
+  const story = scenarioWith(mysql.connectedTo(likeness.connect) as Engine, node, { version: '8.4.2' });
   await story.settle();
   const versions = () =>
     story.pods().map(({ metadata }) => metadata.annotations?.[imageAnnotation]?.split(':').at(-1));

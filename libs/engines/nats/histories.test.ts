@@ -1,14 +1,14 @@
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { defaultHistory } from '../../members/testing/default-history.ts';
-import { tellStories } from '../../members/testing/random-histories.ts';
+import { runHistories } from '../../members/testing/random-histories.ts';
 import { engine } from './index.ts';
 import { natsSpec } from './resource.ts';
 import { natsRules } from './rules.ts';
-import { natsLikeness, withoutVoice } from './simulator/simulator.ts';
+import { natsSimulator, unheardProcesses } from './simulator/simulator.ts';
 
 test('under random faults, the members converge to the spec', () =>
-  tellStories(
+  runHistories(
     {
       file: 'libs/engines/nats/histories.test.ts',
       mayBeginEmpty: true,
@@ -22,10 +22,10 @@ test('under random faults, the members converge to the spec', () =>
         startedWithoutVoice({ node }, pick) {
           const running = node.running();
           const process = running[pick % Math.max(1, running.length)];
-          if (process) withoutVoice.add(process);
+          if (process) unheardProcesses.add(process);
         },
       },
-      begin: defaultHistory(engine, natsRules, natsLikeness),
+      begin: defaultHistory(engine, natsRules, natsSimulator),
     },
     60,
   ));

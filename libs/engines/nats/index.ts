@@ -4,8 +4,8 @@ import { copying } from './backup/index.ts';
 import { connectMember, type Member } from './client/client.ts';
 import { example } from './example.ts';
 import { planner } from './planner.ts';
-import { natsRules, type Said } from './rules.ts';
-import { natsLikeness } from './simulator/simulator.ts';
+import { type NatsMemberStatus, natsRules } from './rules.ts';
+import { natsSimulator } from './simulator/simulator.ts';
 import { natsSteps } from './steps/index.ts';
 import { observeStreams } from './streams.ts';
 
@@ -22,7 +22,7 @@ export const engine = defineEngine({
     };
   },
   steps: natsSteps,
-  simulator: () => anyProgram<Said, Member>(natsLikeness),
+  simulator: () => anyProgram<NatsMemberStatus, Member>(natsSimulator),
   copying,
   example,
 });

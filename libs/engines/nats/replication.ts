@@ -1,8 +1,12 @@
-import type { Answer, Tie } from '../../reconciler/contract.ts';
-import type { Said } from './rules.ts';
+import type { Answer, ReplicationLink } from '../../reconciler/contract.ts';
+import type { NatsMemberStatus } from './rules.ts';
 
 /** Only the meta leader reports peers. Each member reports whether its own streams are current. */
-export function tie(said: Answer<Said>, name: string, all: Record<string, Answer<Said>>): Tie {
+export function tie(
+  said: Answer<NatsMemberStatus>,
+  name: string,
+  all: Record<string, Answer<NatsMemberStatus>>,
+): ReplicationLink {
   const leader = Object.entries(all).find(([, other]) => other.ok && other.value.peers)?.[0];
   if (!said.ok || leader === name) return {};
   const { isLed, isCurrent } = said.value;

@@ -2,7 +2,7 @@ import { majorityOf } from '../../members/facts/serving.ts';
 import { memberHost } from '../../members/names.ts';
 import type { Rules } from '../../members/rules.ts';
 import { script } from '../../members/scripts/load.ts';
-import { claimFor, ownPaths } from '../../members/spec/fields.ts';
+import { ownPaths, pvcFor } from '../../members/spec/fields.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import { versions } from '../versions.ts';
 import { tie } from './replication.ts';
@@ -22,7 +22,7 @@ export interface Peer {
 }
 
 /** A member's status. */
-export interface Said {
+export interface NatsMemberStatus {
   /** It knows the leader, and all its streams have caught up. */
   isCurrent: boolean;
   /** The `/healthz` error. */
@@ -41,11 +41,11 @@ export interface Said {
 /** The numbers of the members in its initial routes. */
 type Start = number[];
 
-const begin = script('libs/engines/nats/pod/start.sh');
+const startScript = script('libs/engines/nats/pod/start.sh');
 
 const hasJetStream = { httpGet: { path: '/healthz?js-enabled-only=true', port: ports.monitor } };
 
-export const natsRules: Rules<NatsSpec, Answer<Said>, Start> = {
+export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
   name: 'nats',
   resource: natsResource,
   versions: () => versions.nats,
@@ -62,12 +62,12 @@ export const natsRules: Rules<NatsSpec, Answer<Said>, Start> = {
     ports,
     // The image without Alpine has no shell.
     imageOf: (tag) => `${image}:${tag}-alpine`,
-    ...claimFor(storage),
+    ...pvcFor(storage),
     paths: ownPaths,
   }),
   process: ({ cluster, name, start }) => ({
     command: [
-      ...['sh', '-c', begin, 'nats-server', '--name', name],
+      ...['sh', '-c', startScript, 'nats-server', '--name', name],
       ...['--addr', '0.0.0.0', '--port', String(ports.client)],
       ...['--http_port', String(ports.monitor), '--jetstream', '--store_dir', '/data'],
       ...['--cluster_name', cluster.name, '--cluster', `nats://0.0.0.0:${ports.cluster}`],

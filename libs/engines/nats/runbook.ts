@@ -1,40 +1,40 @@
 import {
-  claimMissing,
-  claimOf,
+  bootstrapping,
   correctingDown,
-  forming,
-  growing,
+  ensuringObjects,
+  healthy,
   imageCorrected,
   memberNumber,
-  notBegun,
+  notBootstrapped,
   opening,
   planBy,
   podFinished,
-  renewing,
+  pvcMissing,
+  pvcOf,
   returning,
+  rollingUpdate,
   type Situation as SituationIn,
+  scalingOut,
   specCorrected,
-  standing,
   versionCorrected,
   versionProven,
   type World,
   waiting,
-  well,
 } from '../../members/index.ts';
 import { loaderLeft, loadingInto } from '../../members/situations/restore.ts';
 import type { Cause } from '../../members/status/degraded.ts';
 import { statusOf } from '../../members/status/status.ts';
-import { deleteClaim, deletePod } from '../../members/steps/plan.ts';
+import { deletePod, deletePvc } from '../../members/steps/plan.ts';
 import { byName, memberNumbers } from '../../members/world.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import { whyIrreplaceable } from './nodes.ts';
 import type { NatsSpec } from './resource.ts';
-import { natsRules, type Said } from './rules.ts';
-import { voiceless } from './unheard-members.ts';
+import { type NatsMemberStatus, natsRules } from './rules.ts';
+import { unheard } from './unheard-members.ts';
 
 /** The NATS runbook. A new server joins the meta group as a voter automatically, and stays until it is removed. */
 
-type Situation = SituationIn<World<NatsSpec, Answer<Said>>>;
+type Situation = SituationIn<World<NatsSpec, Answer<NatsMemberStatus>>>;
 
 /** Replacement members would form a majority that knows no streams. */
 const majorityLost: Situation = {
@@ -90,7 +90,7 @@ const leaving: Situation = {
     if (!last || pods.length <= template.members) return undefined;
     const { name, ip } = last;
     const why = `${name}: ${pods.length} members, ${template.members} desired`;
-    const claim = claimOf(world, numberOf(name));
+    const claim = pvcOf(world, numberOf(name));
     return {
       message: why,
       steps: [
@@ -101,7 +101,7 @@ const leaving: Situation = {
           args: { ip, name },
         },
         { ...deletePod(last, why), disruptive: true },
-        ...(claim ? [deleteClaim(claim, why)] : []),
+        ...(claim ? [deletePvc(claim, why)] : []),
       ],
       requeueAfterMs: 1000,
     };
@@ -112,24 +112,24 @@ const leaving: Situation = {
  * After a snapshot restore, a 2.10 server stays unhealthy until it restarts ("monitor goroutine not running"). There
  * are no clients yet, so all can restart at once.
  */
-const startingAfterLoad: Situation = {
+const restartingAfterRestore: Situation = {
   reason: 'StartingAfterLoad',
   decide({ notes, pods, facts: { loaders, members } }) {
     const [loader] = loaders?.ok && !notes?.formed ? loaders.value : [];
-    const unwell = pods.filter(({ name, deleting }) => {
+    const unhealthy = pods.filter(({ name, deleting }) => {
       const said = members[name];
       return (
         !deleting && said?.ok && !said.value.isCurrent && said.value.startedAtMs < (loader?.endedAtMs ?? 0)
       );
     });
-    if (unwell.length === 0) return undefined;
+    if (unhealthy.length === 0) return undefined;
     const why = 'unhealthy since the restore; only a restart fixes this';
-    const steps = unwell.map((pod) => deletePod(pod, `pod ${pod.name}: ${why}`));
-    return { message: `${unwell[0]?.name}: ${why}`, steps, requeueAfterMs: 500 };
+    const steps = unhealthy.map((pod) => deletePod(pod, `pod ${pod.name}: ${why}`));
+    return { message: `${unhealthy[0]?.name}: ${why}`, steps, requeueAfterMs: 500 };
   },
 };
 
-const storeFull = ({ facts }: World<NatsSpec, Answer<Said>>): Cause[] =>
+const storeFull = ({ facts }: World<NatsSpec, Answer<NatsMemberStatus>>): Cause[] =>
   Object.entries(facts.members)
     .filter(([, said]) => said.ok && said.value.isAtLimit)
     .map(([object]) => ({
@@ -141,34 +141,34 @@ const storeFull = ({ facts }: World<NatsSpec, Answer<Said>>): Cause[] =>
       sinceMs: 0,
     }));
 
-export const plan = planBy<NatsSpec, Answer<Said>>({
+export const plan = planBy<NatsSpec, Answer<NatsMemberStatus>>({
   rules: natsRules,
   whyIrreplaceable,
   causes: storeFull,
   runbook: [
     ...opening(),
-    notBegun,
+    notBootstrapped,
     versionCorrected,
     imageCorrected,
     specCorrected,
-    claimMissing,
+    pvcMissing,
     podFinished,
-    voiceless,
+    unheard,
     loaderLeft,
-    startingAfterLoad,
+    restartingAfterRestore,
     loadingInto(memberNumbers),
-    forming,
-    ...standing([
+    bootstrapping,
+    ...ensuringObjects([
       returning,
       majorityLost,
       correctingDown,
       waiting,
       versionProven,
       voterGone,
-      growing,
+      scalingOut,
       leaving,
-      renewing,
-      well,
+      rollingUpdate,
+      healthy,
     ]),
   ],
   // During a restore the members are up, but no Service routes to them.

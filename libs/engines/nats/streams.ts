@@ -4,11 +4,11 @@ import type { Facts } from '../../members/index.ts';
 import type { Answer, ObserveContext } from '../../reconciler/contract.ts';
 import type { Member } from './client/client.ts';
 import type { StreamsFact } from './nodes.ts';
-import type { Said } from './rules.ts';
+import type { NatsMemberStatus } from './rules.ts';
 
 /** Counts the streams of each member, but only while a member may have to be replaced. */
 export async function observeStreams(
-  { pods, members, nodes, resource }: Facts<Answer<Said>>,
+  { pods, members, nodes, resource }: Facts<Answer<NatsMemberStatus>>,
   { signal }: ObserveContext,
   connect: Connect<Member>,
 ): Promise<{ streams?: Answer<StreamsFact> }> {

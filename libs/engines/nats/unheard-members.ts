@@ -1,10 +1,10 @@
-import { isEnding } from '../../members/facts/facts.ts';
+import { isTerminating } from '../../members/facts/facts.ts';
 import type { PodFact, Situation, World } from '../../members/index.ts';
 import { deletePod } from '../../members/steps/plan.ts';
 import { wantedNames } from '../../members/world.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { NatsSpec } from './resource.ts';
-import type { Said } from './rules.ts';
+import type { NatsMemberStatus } from './rules.ts';
 
 /**
  * NATS 2.10.23 and later 2.10 releases occasionally start in a state where they receive Raft messages but never send
@@ -20,7 +20,7 @@ const heardAfterMs = 10_000;
 const ledAfterMs = 60_000;
 
 /** Members that respond to Quorate but to no peer since they started. The longest-running comes first. */
-export function voicelessIn(members: Record<string, Answer<Said>>, nowMs: number): string[] {
+export function unheardIn(members: Record<string, Answer<NatsMemberStatus>>, nowMs: number): string[] {
   const answers = Object.entries(members).flatMap(([name, said]) =>
     said.ok ? [{ name, ...said.value }] : [],
   );
@@ -44,14 +44,14 @@ export function voicelessIn(members: Record<string, Answer<Said>>, nowMs: number
     .map(({ name }) => name);
 }
 
-export const voiceless: Situation<World<NatsSpec, Answer<Said>>> = {
+export const unheard: Situation<World<NatsSpec, Answer<NatsMemberStatus>>> = {
   reason: 'Voiceless',
   decide(world) {
     const { pods, facts, nowMs } = world;
-    const [name] = voicelessIn(facts.members, nowMs);
+    const [name] = unheardIn(facts.members, nowMs);
     const pod = pods.find((each) => each.name === name);
     // Let missing members return first, which may be enough.
-    const isAboutToGo = (each: PodFact) => each.ready && isEnding(each);
+    const isAboutToGo = (each: PodFact) => each.ready && isTerminating(each);
     if (!pod || pods.some(isAboutToGo) || pods.length < wantedNames(world).length) return undefined;
     const isLed = Object.values(facts.members).some((said) => said.ok && said.value.isLed);
     const evidence = isLed

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { configText, loweredLimits, patience } from './config.ts';
+import { configText, loweredLimits, walRetention } from './config.ts';
 import { postgresSpec } from './resource.ts';
 
 test('a hot standby limit stays at the highest value of any member', () => {
@@ -19,7 +19,7 @@ test('a hot standby limit stays at the highest value of any member', () => {
 });
 
 test('wal_keep_size is a tenth of the smallest volume, within bounds', () => {
-  const kept = (...sizes: string[]) => patience(sizes)['wal_keep_size'];
+  const kept = (...sizes: string[]) => walRetention(sizes)['wal_keep_size'];
   assert.deepEqual([kept('20Gi'), kept('1Ti', '10Gi'), kept('1Gi')], ['2048MB', '1024MB', '512MB']);
   assert.equal(kept('1Ti'), '4096MB');
 });

@@ -18,7 +18,7 @@ const own = new Set([
 ]);
 
 /** Weaker levels acknowledge writes that no replica has. */
-const lastingCommits = ['on', 'remote_apply', 'true'];
+const durableCommitLevels = ['on', 'remote_apply', 'true'];
 
 export const checkSettings = refuseSettings(problemOf);
 
@@ -26,7 +26,7 @@ function problemOf(spelt: string, value: unknown): string | undefined {
   const name = spelt.toLowerCase();
   if (own.has(name) || /^(recovery_target|ssl)/.test(name)) return 'Quorate sets this itself: remove it';
   if (!/^[a-z][a-z0-9_]*(\.[a-z][a-z0-9_]*)*$/.test(name)) return 'is not a PostgreSQL setting';
-  if (name === 'synchronous_commit' && !lastingCommits.includes(String(value)))
+  if (name === 'synchronous_commit' && !durableCommitLevels.includes(String(value)))
     return 'must be on or remote_apply, or acknowledged writes could be lost; a session can still lower it for itself';
   if (name === 'wal_level' && value !== 'replica' && value !== 'logical') return 'must be replica or logical';
   return settingValue.safeParse(value).success
@@ -54,24 +54,24 @@ export function loweredLimits(text: string, running: string[]): string[] {
 }
 
 /** Bounds of `wal_keep_size`. The minimum is the default in pod/start.sh. */
-const leastKeptMib = 512;
-const mostKeptMib = 4096;
+const minWalKeepMib = 512;
+const maxWalKeepMib = 4096;
 
 /**
  * WAL archiving can stall on object storage or on the archiver pod, so members retain more WAL. The size follows the
  * smallest volume, which may be smaller than the current spec says.
  */
-export function patience(sizes: readonly string[]): Settings {
-  const tenthMib = Math.min(mostKeptMib, Math.floor(smallestMib(sizes) / 10));
-  return { wal_keep_size: `${Math.max(leastKeptMib, tenthMib)}MB` };
+export function walRetention(sizes: readonly string[]): Settings {
+  const tenthMib = Math.min(maxWalKeepMib, Math.floor(smallestMib(sizes) / 10));
+  return { wal_keep_size: `${Math.max(minWalKeepMib, tenthMib)}MB` };
 }
 
 const smallestMib = (sizes: readonly string[]): number =>
   Math.min(...sizes.map((size) => amountOf(size) ?? 0)) / 2 ** 20;
 
 /** WAL retained for a stalled upgrade target: a quarter of the smallest volume. Beyond that, the copy starts over. */
-export const longestWait = (sizes: readonly string[]): string =>
-  `${Math.max(leastKeptMib, Math.floor(smallestMib(sizes) / 4))}MB`;
+export const maxSlotWalSize = (sizes: readonly string[]): string =>
+  `${Math.max(minWalKeepMib, Math.floor(smallestMib(sizes) / 4))}MB`;
 
 /** postgresql.conf syntax: names are case-insensitive, and a backslash is an escape. */
 export const configText = (settings: Settings = {}): string =>

@@ -7,8 +7,8 @@ import type { SlotSync } from './slots.ts';
 
 /** The status of a PostgreSQL server. Omits values that change in steady state. Pure. */
 
-export type PostgresSaid = Answer<ServerFact>;
-export type PostgresFacts = Facts<PostgresSaid>;
+export type PostgresStatus = Answer<ServerFact>;
+export type PostgresFacts = Facts<PostgresStatus>;
 
 export interface Position {
   timeline: number;
@@ -17,7 +17,7 @@ export interface Position {
 }
 
 /** The synchronous standbys: a commit is acknowledged once `count` of them have flushed it. */
-export interface Confirming {
+export interface SyncStandbys {
   count: number;
   names: string[];
 }
@@ -36,7 +36,7 @@ export interface ServerFact {
   /** Replica: set once it is detached and has replayed all its WAL. */
   position: Position | null;
   /** Primary only. */
-  confirming: Confirming;
+  confirming: SyncStandbys;
   /** Primary: the streaming replicas. */
   copies: string[];
   /** Primary: the replay lag of lagging replicas, by name. */
@@ -62,11 +62,11 @@ export interface ServerFact {
 }
 
 /** A standby name that does not exist: it blocks every commit and so fences the primary. */
-export const nobodyEver: Confirming = { count: 1, names: ['nobody'] };
+export const fencingStandbys: SyncStandbys = { count: 1, names: ['nobody'] };
 
 /** A primary that can have all data: not an upgrade target before the switchover, nor the source after it. */
-export const hasAll = ({ isPrimary, uncopied, confirming }: ServerFact): boolean =>
-  isPrimary && uncopied === undefined && !isDeepStrictEqual(confirming, nobodyEver);
+export const hasAllData = ({ isPrimary, uncopied, confirming }: ServerFact): boolean =>
+  isPrimary && uncopied === undefined && !isDeepStrictEqual(confirming, fencingStandbys);
 
 export const isAhead = (one: Position, other: Position): boolean =>
   one.timeline > other.timeline || (one.timeline === other.timeline && one.bytes > other.bytes);
@@ -82,14 +82,14 @@ export const bytesOf = (location: string): string =>
 /** The inverse of `bytesOf`. */
 export const locationOf = (bytes: string): string => `${bytes.slice(0, 8)}/${bytes.slice(8)}`;
 
-export const nobody: Confirming = { count: 0, names: [] };
+export const noStandbys: SyncStandbys = { count: 0, names: [] };
 
 /** Parses `synchronous_standby_names` in Quorate's format. Any other format counts as no standbys. */
-export function readConfirming(text: string): Confirming {
+export function parseSyncStandbys(text: string): SyncStandbys {
   const [, count, names = ''] = /^ANY (\d+) \((.*)\)$/.exec(text) ?? [];
-  if (count === undefined) return nobody;
+  if (count === undefined) return noStandbys;
   return { count: Number(count), names: names.split(', ').map((name) => name.replaceAll('"', '')) };
 }
 
-export const formatConfirming = ({ count, names }: Confirming): string =>
+export const formatSyncStandbys = ({ count, names }: SyncStandbys): string =>
   count === 0 ? '' : `ANY ${count} (${names.map((name) => `"${name}"`).join(', ')})`;

@@ -4,7 +4,7 @@ import { labels, resourceTypes } from '../../kube/object.ts';
 import { continuousBackup } from '../../members/backup/spec.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { runsAsAsked } from '../../members/testing/default-history.ts';
-import { type Stories, tellStories } from '../../members/testing/random-histories.ts';
+import { type HistoryOptions, runHistories } from '../../members/testing/random-histories.ts';
 import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.ts';
 import { parseMemberTls, tlsAnnotation } from '../../members/tls/certificates.ts';
 import { modeOf, onlyTls } from '../../members/tls/modes.ts';
@@ -12,7 +12,7 @@ import type { Engine } from '../../reconciler/contract.ts';
 import { engine as postgres } from './index.ts';
 import { type PostgresSpec, postgresSpec } from './resource.ts';
 import { postgresRules, roles } from './rules.ts';
-import { postgresLikeness } from './simulator/simulator.ts';
+import { postgresSimulator } from './simulator/simulator.ts';
 
 const versions = ['17.5', '17.6', '17.7', '18.1', '18.2'];
 
@@ -22,7 +22,7 @@ const backup = continuousBackup.parse({
   to: { claim: { name: 'backups' } },
 });
 
-const stories: Stories<PostgresSpec> = {
+const scenarios: HistoryOptions<PostgresSpec> = {
   file: 'libs/engines/postgres/histories.test.ts',
   hasSurprises: true,
   mayBeginEmpty: true,
@@ -53,7 +53,7 @@ const stories: Stories<PostgresSpec> = {
       node.kube
         .kept(resourceTypes.claim)
         .some(({ metadata }) => metadata.name === claim && metadata.labels?.[labels.keepUntil] === 'forever');
-    const likeness = postgresLikeness({
+    const likeness = postgresSimulator({
       // PVCs retained by an upgrade are only for a manual rollback.
       disks: () => new Map([...node.disks()].filter(([name]) => !isAside(name))),
       // From then on, clients connect to every server regardless of its role.
@@ -97,4 +97,4 @@ const stories: Stories<PostgresSpec> = {
 };
 
 test('under random faults, there is one primary and no acknowledged write is lost', () =>
-  tellStories(stories, 60));
+  runHistories(scenarios, 60));

@@ -5,19 +5,19 @@ import { type KubeObject, labels, type ResourceType, resourceTypes } from '../..
 import { replaceAnnotation } from '../../members/nodes/state.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { addNodes } from '../../members/testing/node-loss.ts';
-import { storyWith } from '../../members/testing/scenario.ts';
+import { scenarioWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { decide } from '../../reconciler/decide.ts';
 import { engine as postgres } from './index.ts';
 import { postgresResource, postgresSpec } from './resource.ts';
-import { postgresLikeness } from './simulator/simulator.ts';
+import { postgresSimulator } from './simulator/simulator.ts';
 
 /** example-N runs on nodeN, with a local volume, and example-1 is the primary. */
 async function onFourNodes(spec = {}) {
-  const likeness = postgresLikeness();
+  const likeness = postgresSimulator();
   const node = simulatedNode('postgres', likeness);
   addNodes(node, true);
-  const story = storyWith(
+  const story = scenarioWith(
     postgres.connectedTo(likeness.connect) as Engine,
     node,
     postgresSpec.parse({ members: 3, ...spec }),

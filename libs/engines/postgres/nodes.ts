@@ -3,25 +3,25 @@ import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
 import { staying, whySwitchOver } from '../../members/nodes/state.ts';
 import type { Survives } from '../../members/nodes/survival.ts';
 import { preStopSeconds } from './pod/probes.ts';
-import { handOver } from './steps/plan.ts';
-import { copying, isLeading, type World } from './topology.ts';
+import { startSwitchover } from './steps/plan.ts';
+import { isRunningPrimary, streamingReplicas, type World } from './topology.ts';
 
 /** What PostgreSQL needs when a node is lost or drained. Pure. */
 
 /** Whether enough replicas remain that one of them has every acknowledged write. See situations/failover.ts. */
 function canFailOver(world: World, lost: string[]): boolean {
   const { followers = {}, copies } = world.notes?.leader ?? {};
-  const left = copying(world).filter(({ name }) => name in followers && !lost.includes(name));
+  const left = streamingReplicas(world).filter(({ name }) => name in followers && !lost.includes(name));
   return copies !== undefined && left.length > Object.keys(followers).length - copies;
 }
 
 export const survives: Survives<World> = (world, lost) =>
-  isLeading(world.primary) && (!lost.includes(world.primary.name) || canFailOver(world, lost));
+  isRunningPrimary(world.primary) && (!lost.includes(world.primary.name) || canFailOver(world, lost));
 
 /** A replica has nothing that its primary lacks. */
 export const whyIrreplaceable: WhyIrreplaceable<World> = ({ primary, notes }, name) => {
   if (primary?.name === name) return 'it is the primary';
-  if (!isLeading(primary) || primary.pod.deleting) return 'no primary is available';
+  if (!isRunningPrimary(primary) || primary.pod.deleting) return 'no primary is available';
   return notes?.leader?.heir || notes?.successor
     ? 'a switchover or a major upgrade is in progress'
     : undefined;
@@ -32,10 +32,15 @@ export const switchover: Situation<World> = {
   decide(world) {
     const { primary, notes } = world;
     const because = primary?.pod && whySwitchOver(world, primary.pod, preStopSeconds);
-    const [heir] = staying(world, copying(world));
-    if (!because || !heir || !isLeading(primary) || notes?.successor || !canFailOver(world, []))
+    const [heir] = staying(world, streamingReplicas(world));
+    if (!because || !heir || !isRunningPrimary(primary) || notes?.successor || !canFailOver(world, []))
       return undefined;
     const why = `switchover from ${primary.name}, because ${because}`;
-    return { message: why, about: [primary.name], steps: handOver(world, heir, why), requeueAfterMs: 50 };
+    return {
+      message: why,
+      about: [primary.name],
+      steps: startSwitchover(world, heir, why),
+      requeueAfterMs: 50,
+    };
   },
 };

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { spareOf } from '../../reconciler/forecast.ts';
 import { planner } from './planner.ts';
-import { storyOf } from './testing/scenario.ts';
+import { scenarioOf } from './testing/scenario.ts';
 
 /** The fault tolerance of a healthy cluster, and its availability after losing the primary and others at once. */
 async function afterLoss(members: number, lost: number) {
-  const story = await storyOf({ members });
+  const story = await scenarioOf({ members });
   const facts = await story.observe();
   const roles = planner.roles?.(facts) ?? {};
   const isPrimary = ({ name }: { name: string }) => Number(roles[name] === 'primary');

@@ -1,8 +1,12 @@
-import type { Tie } from '../../reconciler/contract.ts';
-import type { PostgresSaid } from './facts.ts';
+import type { ReplicationLink } from '../../reconciler/contract.ts';
+import type { PostgresStatus } from './facts.ts';
 
 /** A replica reports its upstream and whether it is streaming. The primary reports the lag. */
-export function tie(said: PostgresSaid, name: string, all: Record<string, PostgresSaid>): Tie {
+export function tie(
+  said: PostgresStatus,
+  name: string,
+  all: Record<string, PostgresStatus>,
+): ReplicationLink {
   if (!said.ok || said.value.isPrimary) return {};
   const follows = said.value.follows ?? undefined;
   if (!said.value.isLinked) return { follows, lag: 'cut off' };

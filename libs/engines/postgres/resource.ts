@@ -10,7 +10,7 @@ import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
 
 /** More replicas only slow down commits, which wait for a share of them. */
-export const mostMembers = 9;
+export const maxMembers = 9;
 
 /** Built-in role and database names. */
 const reserved = /^(postgres|public|none|template[01]|pg_.*)$/;
@@ -28,7 +28,7 @@ const fields = z.object({
     .number()
     .int()
     .min(1)
-    .max(mostMembers)
+    .max(maxMembers)
     .default(3)
     .describe(
       'Number of members, one of which is the primary. Replication is synchronous: a commit is acknowledged once ' +

@@ -1,16 +1,16 @@
 import { passwordSecretName } from '../../members/auth/password.ts';
-import { claimFor, ownPaths, type Rules, type Template } from '../../members/index.ts';
+import { ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
 import { roleServiceName } from '../../members/names.ts';
 import type { MemberProcess, NewMember } from '../../members/rules.ts';
 import { versions } from '../versions.ts';
 import { ownRole } from './account.ts';
 import { configText } from './config.ts';
-import type { PostgresSaid } from './facts.ts';
+import type { PostgresStatus } from './facts.ts';
 import { clientPort, dataFolder, passwordFile, tlsFolder } from './pod/files.ts';
 import { livenessProbe, preStop, readinessProbe } from './pod/probes.ts';
-import { asPostgres, begin, unpack } from './pod/start.ts';
+import { asPostgres, startScript, unpack } from './pod/start.ts';
 import { tie } from './replication.ts';
-import { mostMembers, type PostgresSpec, postgresResource } from './resource.ts';
+import { maxMembers, type PostgresSpec, postgresResource } from './resource.ts';
 import { postgresState } from './state.ts';
 
 /** Values of the role label, and suffixes of the Service names. */
@@ -23,16 +23,16 @@ export const roles = { primary: 'primary', replica: 'replica' };
 export type Start = 'first' | 'later' | 'successor';
 
 /** Responds, and is not the target of an unfinished major upgrade. */
-const isMember = (said: PostgresSaid): said is Extract<PostgresSaid, { ok: true }> =>
+const isMember = (said: PostgresStatus): said is Extract<PostgresStatus, { ok: true }> =>
   said.ok && said.value.uncopied === undefined;
 
-export const postgresRules: Rules<PostgresSpec, PostgresSaid, Start> = {
+export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   name: 'postgres',
   resource: postgresResource,
   state: postgresState,
   versions: () => versions.postgres,
   firstNumber: 1,
-  mostMembers,
+  mostMembers: maxMembers,
   template,
   serves: (said) => isMember(said) && (said.value.isPrimary || said.value.isLinked),
   tie,
@@ -63,7 +63,7 @@ function template(spec: PostgresSpec): Template {
     user: 'app',
     database: 'app',
     tlsOption: 'sslmode=verify-ca',
-    ...claimFor(storage),
+    ...pvcFor(storage),
     config: {
       path: 'spec.config',
       text: configText(config),
@@ -80,7 +80,7 @@ function process({ cluster, start, template: { tls } }: NewMember<PostgresSpec, 
   });
   const primary = `${roleServiceName(cluster.name, roles.primary)}.${cluster.namespace}.svc`;
   return {
-    command: ['sh', '-c', asPostgres, begin, start],
+    command: ['sh', '-c', asPostgres, startScript, start],
     variables: [
       // Lets psql connect to the local server.
       { name: 'PGHOST', value: dataFolder },

@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
 import {
-  claimMissing,
   correctingDown,
   giveRole,
   imageCorrected,
@@ -8,47 +7,54 @@ import {
   paused,
   planBy,
   podFinished,
+  pvcMissing,
   type Situation,
   specCorrected,
   takeRole,
   versionCorrected,
   versionProven,
 } from '../../members/index.ts';
-import { withStanding } from '../../members/objects/ensure.ts';
+import { withEnsuredObjects } from '../../members/objects/ensure.ts';
 import { allLost } from '../../members/situations/bootstrap.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
-import { accessChanged } from '../../members/situations/users.ts';
+import { usersUpdated } from '../../members/situations/users.ts';
 import { partsOf } from '../../members/spec/versions.ts';
 import { meanwhile } from '../../members/world.ts';
-import { configText, loweredLimits, patience } from './config.ts';
-import { nobodyEver, type PostgresSaid } from './facts.ts';
+import { configText, loweredLimits, walRetention } from './config.ts';
+import { fencingStandbys, type PostgresStatus } from './facts.ts';
 import { survives, switchover, whyIrreplaceable } from './nodes.ts';
 import { formedLine } from './pod/files.ts';
 import type { PostgresSpec } from './resource.ts';
 import { postgresRules, roles } from './rules.ts';
-import { forming, growing, notBegun, returning, settingsTaken } from './situations/bootstrap.ts';
-import { goingBack, versionRefused } from './situations/downgrade.ts';
-import { handingOver, leaderOutdated, takingOver } from './situations/failover.ts';
-import { accountMissing, confirming, deposed, joining, unready } from './situations/replication.ts';
-import { leaving, limitsKept, rolling } from './situations/rolling-update.ts';
+import {
+  bootstrapping,
+  notBootstrapped,
+  returning,
+  scalingOut,
+  settingsReloaded,
+} from './situations/bootstrap.ts';
+import { rollingBack, versionRefused } from './situations/downgrade.ts';
+import { failingOver, leaderOutdated, switchingOver } from './situations/failover.ts';
+import { accountMissing, deposed, joining, syncStandbysChanged, unready } from './situations/replication.ts';
+import { limitsKept, rolling, scalingIn } from './situations/rolling-update.ts';
 import { withSlots } from './situations/slots.ts';
 import {
   formerLeaving,
-  givingLines,
-  released,
-  succeeding,
-  successorOutdated,
+  unsubscribing,
+  upgradeSourceLines,
+  upgradeSwitchover,
+  upgradeTargetOutdated,
   upgrading,
 } from './situations/upgrade.ts';
 import { statusOf } from './status.ts';
 import { processOf } from './steps/plan.ts';
 import { withTls } from './tls.ts';
-import { copying, isLeading, serversOf, type World } from './topology.ts';
+import { isRunningPrimary, serversOf, streamingReplicas, type World } from './topology.ts';
 
 /** The runbook for a PostgreSQL primary and its replicas. Invariant: no acknowledged write is lost. */
 
-const well: Situation<World> = {
+const healthy: Situation<World> = {
   reason: 'Healthy',
   decide: ({ primary, replicas }) => ({
     message: `healthy: ${primary?.name} is primary, with ${replicas.length} streaming replicas`,
@@ -57,12 +63,12 @@ const well: Situation<World> = {
 };
 
 /** One member may be down if a replica could be promoted. A member without a pod is already down. */
-const leastReady = (world: World): number =>
+const minAvailable = (world: World): number =>
   Math.max(world.servers.length, world.template.members) -
-  (isLeading(world.primary) && copying(world).length > 0 ? 1 : 0);
+  (isRunningPrimary(world.primary) && streamingReplicas(world).length > 0 ? 1 : 0);
 
 /** Keeps the role labels current in each of these situations. */
-const kept = (situations: Situation<World>[]): Situation<World>[] =>
+const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
   situations.map(({ reason, decide }) => ({
     reason,
     decide(world) {
@@ -73,7 +79,7 @@ const kept = (situations: Situation<World>[]): Situation<World>[] =>
       const { leader, successor } = world.notes ?? {};
       const isHandingOver = leader?.heir !== undefined || successor?.takingAtMs !== undefined;
       const steps =
-        isLeading(primary) && primary.said.uncopied === undefined
+        isRunningPrimary(primary) && primary.said.uncopied === undefined
           ? [
               ...takeRole({ ...world, pods: [...pods, ...former.pods] }, roles.primary, [primary.pod]),
               ...(isHandingOver ? [] : giveRole(roles.primary, primary.pod)),
@@ -83,7 +89,7 @@ const kept = (situations: Situation<World>[]): Situation<World>[] =>
             ]
           : [];
       const found = steps.length > 0 ? { ...decided, steps: [...steps, ...(decided.steps ?? [])] } : decided;
-      return withStanding(world, isHandingOver ? found : withSlots(world, found), leastReady(world));
+      return withEnsuredObjects(world, isHandingOver ? found : withSlots(world, found), minAvailable(world));
     },
   }));
 
@@ -91,67 +97,67 @@ const kept = (situations: Situation<World>[]): Situation<World>[] =>
  * Failover comes before recreating missing members, because a pod can be rejected for hours. But a failover with
  * nothing left to do may be waiting for one of those members.
  */
-const promoting = [handingOver, takingOver].map((first) =>
-  meanwhile<World>(first, returning, settingsTaken, correctingDown),
+const promoting = [switchingOver, failingOver].map((first) =>
+  meanwhile<World>(first, returning, settingsReloaded, correctingDown),
 );
 
-const usersChanged = accessChanged<World>(({ primary }) =>
-  isLeading(primary)
+const usersChanged = usersUpdated<World>(({ primary }) =>
+  isRunningPrimary(primary)
     ? { name: primary.name, access: primary.said.access, place: processOf(primary) }
     : undefined,
 );
 
 /** Pausing during an upgrade's switchover would leave writes blocked, so the switchover finishes first. */
-const pausedWhole: Situation<World> = {
+const pausedAfterSwitchover: Situation<World> = {
   reason: paused.reason,
   decide(world) {
     const rests = paused.decide(world);
     if (!rests) return undefined;
     const { primary } = world;
-    const isFenced = isLeading(primary) && isDeepStrictEqual(primary.said.confirming, nobodyEver);
-    const served = isFenced ? confirming.decide(world) : undefined;
-    return released.decide(world) ?? succeeding.decide(world) ?? served ?? rests;
+    const isFenced = isRunningPrimary(primary) && isDeepStrictEqual(primary.said.confirming, fencingStandbys);
+    const served = isFenced ? syncStandbysChanged.decide(world) : undefined;
+    return unsubscribing.decide(world) ?? upgradeSwitchover.decide(world) ?? served ?? rests;
   },
 };
 
 const runbook: Situation<World>[] = [
-  ...opening({ instead: { paused: pausedWhole }, after: { replacing: goingBack } }),
+  ...opening({ instead: { paused: pausedAfterSwitchover }, after: { replacing: rollingBack } }),
   certificateFirst,
-  notBegun,
+  notBootstrapped,
   passwordMissing,
   versionCorrected,
   imageCorrected,
   specCorrected,
-  claimMissing,
+  pvcMissing,
   podFinished,
-  forming,
-  ...kept([
+  bootstrapping,
+  ...withRoleLabels([
     allLost,
-    released,
+    unsubscribing,
     formerLeaving,
-    succeeding,
+    upgradeSwitchover,
     leaderOutdated,
     ...promoting,
     accountMissing,
     deposed,
     joining,
-    confirming,
+    syncStandbysChanged,
     switchover,
     returning,
     correctingDown,
     versionProven,
-    growing,
-    leaving,
-    settingsTaken,
+    scalingOut,
+    scalingIn,
+    settingsReloaded,
     passwordChanging,
     usersChanged,
-    successorOutdated,
+    upgradeTargetOutdated,
     unready,
     rolling,
     upgrading,
     versionRefused,
     limitsKept,
-    well,
+    healthy,
   ]),
 ];
 
@@ -166,14 +172,14 @@ function withOwnLines(world: Omit<World, 'keptLimits'>): Pick<World, 'template' 
   const lines = [
     ...(notes?.formed ? [formedLine] : []),
     ...keptLimits,
-    ...givingLines(
+    ...upgradeSourceLines(
       world,
       sizes.filter((size) => typeof size === 'string'),
     ),
   ].map((line) => `${line}\n`);
   // spec.config can override this.
   const patient = template.backup?.continuous
-    ? configText(patience(sizes.filter((size) => typeof size === 'string')))
+    ? configText(walRetention(sizes.filter((size) => typeof size === 'string')))
     : '';
   return {
     template: { ...template, config: { ...config, text: [patient, config.text, ...lines].join('') } },
@@ -181,7 +187,7 @@ function withOwnLines(world: Omit<World, 'keptLimits'>): Pick<World, 'template' 
   };
 }
 
-export const plan = planBy<PostgresSpec, PostgresSaid, World>({
+export const plan = planBy<PostgresSpec, PostgresStatus, World>({
   rules: postgresRules,
   see(seen) {
     const world = withTls(seen);

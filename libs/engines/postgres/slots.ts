@@ -28,7 +28,7 @@ const slotsWhere = (condition: string): string =>
 
 const isCopy = `(pg_is_in_recovery() AND to_jsonb(slot) @> '{"synced": true}')`;
 
-export const slotSyncQuestion = `json_build_object(
+export const slotSyncQuery = `json_build_object(
   'own', ${slotsWhere(`to_jsonb(slot) @> '{"failover": true}' AND NOT ${isCopy}`)},
   'synced', ${slotsWhere(`${isCopy} AND to_jsonb(slot) @> '{"invalidation_reason": null}'`)},
   'physical', ${slotsWhere(`starts_with(slot_name, '${memberSlotPrefix}')`)},

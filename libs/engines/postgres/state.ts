@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Notes as SharedNotes } from '../../members/index.ts';
+import type { StoredState as SharedNotes } from '../../members/index.ts';
 import { storedNumber } from '../../members/state.ts';
 
 /** What PostgreSQL persists in the annotation `quorate.io/notes`, beside the shared fields. */
@@ -28,4 +28,4 @@ export const postgresState = z.object({
     .optional(),
 });
 
-export type Notes = SharedNotes & z.infer<typeof postgresState>;
+export type State = SharedNotes & z.infer<typeof postgresState>;

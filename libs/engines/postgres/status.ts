@@ -3,7 +3,7 @@ import { lowestVersion } from '../../members/spec/versions.ts';
 import { statusFor } from '../../members/status/status.ts';
 import type { ClusterStatus } from '../../reconciler/contract.ts';
 import { slotsSurvive } from './situations/slots.ts';
-import { isLeading, type Server, type World } from './topology.ts';
+import { isRunningPrimary, type Server, type World } from './topology.ts';
 
 /** A PostgreSQL cluster is available while its primary accepts writes. Pure. */
 export function statusOf(world: World, reason: string, decided: Decided): ClusterStatus {
@@ -16,7 +16,7 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
   const formed = notes?.formed === true;
   const status = statusFor(world, reason, decided, {
     // A primary that Quorate cannot reach may still serve clients.
-    serves: formed && (isLeading(primary) || replicas.some(({ said }) => said?.isLinked)),
+    serves: formed && (isRunningPrimary(primary) || replicas.some(({ said }) => said?.isLinked)),
     sentence: 'the primary accepts writes',
     ready,
     unready: servers.map(({ name }) => name).filter((name) => !ready.includes(name)),

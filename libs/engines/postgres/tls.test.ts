@@ -5,21 +5,21 @@ import { resourceTypes } from '../../kube/object.ts';
 import { parseMemberTls, tlsAnnotation } from '../../members/tls/certificates.ts';
 import { modeOf, onlyTls } from '../../members/tls/modes.ts';
 import { postgresResource } from './resource.ts';
-import { storyOf } from './testing/scenario.ts';
+import { scenarioOf } from './testing/scenario.ts';
 
-type Story = Awaited<ReturnType<typeof storyOf>>;
+type Scenario = Awaited<ReturnType<typeof scenarioOf>>;
 
 const areAll =
-  (mode: number, { pods }: Story) =>
+  (mode: number, { pods }: Scenario) =>
   (): boolean =>
     pods().length === 3 &&
     pods().every(({ metadata }) => modeOf(parseMemberTls(metadata.annotations?.[tlsAnnotation])) === mode);
 
-const secretsOf = ({ node: { kube } }: Story, ...names: string[]) =>
+const secretsOf = ({ node: { kube } }: Scenario, ...names: string[]) =>
   kube.kept(resourceTypes.secret).filter(({ metadata }) => names.includes(metadata.name));
 
 test('enabling TLS takes one restart, and rotating the certificate takes none', async () => {
-  const story = await storyOf({ members: 3 });
+  const story = await scenarioOf({ members: 3 });
   const { node, pods, pass } = story;
   const { kube } = node;
   const runs = new Set<string | undefined>();
@@ -53,7 +53,7 @@ test('enabling TLS takes one restart, and rotating the certificate takes none', 
 });
 
 test('if the CA is lost, recreated members get a new one', async () => {
-  const story = await storyOf({ members: 3, tls: {} });
+  const story = await scenarioOf({ members: 3, tls: {} });
   const { node, pods, pass } = story;
   for (const secret of secretsOf(story, 'example-ca', 'example-tls'))
     node.kube.remove(resourceTypes.secret, secret);

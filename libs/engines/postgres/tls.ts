@@ -1,7 +1,7 @@
 import type { World } from '../../members/index.ts';
-import { turnTls } from '../../members/tls/certificates.ts';
+import { migrateTls } from '../../members/tls/certificates.ts';
 import { isKnown, modesOf, onlyTls, tlsIn } from '../../members/tls/modes.ts';
-import type { PostgresSaid } from './facts.ts';
+import type { PostgresStatus } from './facts.ts';
 import { onlyTlsLine } from './pod/files.ts';
 import type { PostgresSpec } from './resource.ts';
 
@@ -14,15 +14,16 @@ import type { PostgresSpec } from './resource.ts';
 const clientsLine = '# clients come with TLS';
 
 /** Sets the template to the furthest TLS mode that is safe now. */
-export function withTls(world: World<PostgresSpec, PostgresSaid>): World<PostgresSpec, PostgresSaid> {
+export function withTls(world: World<PostgresSpec, PostgresStatus>): World<PostgresSpec, PostgresStatus> {
   const { spec, template, notes } = world;
   const present = modesOf(world);
-  const turn = turnTls(world, spec.tls !== undefined, onlyTls, present);
+  const turn = migrateTls(world, spec.tls !== undefined, onlyTls, present);
   // If all members are down, they return in a mode that accepts every client.
   const [first = Math.min(turn.mode, onlyTls - 1)] = present;
   // The first and last modes each reject some clients.
-  const isChoosy = turn.mode === 0 || turn.mode === onlyTls;
-  const isWaiting = notes?.formed && isChoosy && !isKnown(world) && present.every((each) => each === first);
+  const rejectsSomeClients = turn.mode === 0 || turn.mode === onlyTls;
+  const isWaiting =
+    notes?.formed && rejectsSomeClients && !isKnown(world) && present.every((each) => each === first);
   const mode = isWaiting ? first : turn.mode;
   const { issuesFor } = turn;
   const { config } = template;

@@ -7,20 +7,20 @@ import {
   membersOf,
   type PodFact,
 } from '../../members/index.ts';
-import type { PostgresSaid, ServerFact } from './facts.ts';
+import type { PostgresStatus, ServerFact } from './facts.ts';
 import type { PostgresSpec } from './resource.ts';
-import type { Notes } from './state.ts';
+import type { State } from './state.ts';
 
 /** The primary and its replicas, from the members' status and the stored state, which names the primary. Pure. */
 
-export type Leader = NonNullable<Notes['leader']>;
+export type Leader = NonNullable<State['leader']>;
 
 export type Server = Member<ServerFact>;
 
 /** A server that responds. */
-export type Living = Server & { pod: PodFact; said: ServerFact };
+export type Responding = Server & { pod: PodFact; said: ServerFact };
 
-export interface World extends AnyWorld<PostgresSpec, PostgresSaid, Notes> {
+export interface World extends AnyWorld<PostgresSpec, PostgresStatus, State> {
   /** Members with a pod or data, sorted by number. */
   servers: Server[];
   /** The recorded primary. `undefined` if there is none, or its data is permanently lost. */
@@ -37,7 +37,7 @@ export interface World extends AnyWorld<PostgresSpec, PostgresSaid, Notes> {
   keptLimits: string[];
 }
 
-type Seen = AnyWorld<PostgresSpec, PostgresSaid, Notes>;
+type Seen = AnyWorld<PostgresSpec, PostgresStatus, State>;
 
 /** Splits pods and PVCs into current members, pre-upgrade members and the upgrade target. */
 function generationsOf({ cluster, notes, resource, pods, claims }: Seen) {
@@ -66,20 +66,20 @@ export function serversOf(
   return { ...present, servers, primary, replicas, former, successor: membersOf({ ...seen, ...next })[0] };
 }
 
-export const isLiving = (server: Server | undefined): server is Living =>
+export const isResponding = (server: Server | undefined): server is Responding =>
   server?.said !== undefined && server.pod !== undefined;
 
 /** Reports itself as primary. */
-export const isLeading = (server: Server | undefined): server is Living =>
-  isLiving(server) && server.said.isPrimary;
+export const isRunningPrimary = (server: Server | undefined): server is Responding =>
+  isResponding(server) && server.said.isPrimary;
 
 /** Has a pod, or a PVC that will get one. */
 export const hasReturned = ({ pod, claim }: Server): boolean => pod !== undefined || isKept(claim);
 
 /** Streaming replicas that are not about to stop. */
-export const copying = ({ primary, replicas }: World): Living[] =>
+export const streamingReplicas = ({ primary, replicas }: World): Responding[] =>
   replicas
-    .filter(isLiving)
+    .filter(isResponding)
     .filter(
       ({ said, pod, name }) =>
         said.isLinked &&

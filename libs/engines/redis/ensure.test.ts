@@ -1,19 +1,19 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { resourceTypes } from '../../kube/object.ts';
-import { budgetShape } from '../../members/objects/pdb.ts';
-import { storyOf } from './testing/scenario.ts';
+import { pdbShape } from '../../members/objects/pdb.ts';
+import { scenarioOf } from './testing/scenario.ts';
 
-type Told = Awaited<ReturnType<typeof storyOf>>;
+type Told = Awaited<ReturnType<typeof scenarioOf>>;
 
 /** The PDB's minAvailable. */
 const least = ({ node }: Told) =>
-  node.kube.kept(resourceTypes.budget).map((budget) => budgetShape(budget).minAvailable);
+  node.kube.kept(resourceTypes.budget).map((budget) => pdbShape(budget).minAvailable);
 
 test('the PDB allows an eviction only while every shard has a connected replica', async () => {
   /** A ready, reachable replica whose replication link is down. */
   let cutOff: string | undefined;
-  const story = await storyOf(
+  const story = await scenarioOf(
     { shards: 3, replicas: 1 },
     {
       speaking: (connect) => (ip, options) => {
@@ -36,5 +36,5 @@ test('the PDB allows an eviction only while every shard has a connected replica'
 });
 
 test('the PDB allows no eviction in a cluster without replicas', async () => {
-  assert.deepEqual(least(await storyOf({ shards: 3, replicas: 0 })), [3]);
+  assert.deepEqual(least(await scenarioOf({ shards: 3, replicas: 0 })), [3]);
 });

@@ -1,13 +1,13 @@
 import type { Situation } from '../../members/index.ts';
-import { mendLabels, withStanding } from '../../members/objects/ensure.ts';
-import { readingSteps } from './tls.ts';
+import { ensureLabels, withEnsuredObjects } from '../../members/objects/ensure.ts';
+import { certificateReloadSteps } from './tls.ts';
 import type { Shard, World } from './topology.ts';
 
 /**
  * The PDB's minAvailable: all but one if every shard has a promotable replica. A member without a pod counts as that
  * one.
  */
-function leastReady({ ring, pods, claims, template }: World): number {
+function minAvailable({ ring, pods, claims, template }: World): number {
   const isSpare = ({ replicas }: Shard) => replicas.some((node) => node.said?.isLinked);
   return (
     Math.max(pods.length, claims.length, template.members) -
@@ -19,20 +19,20 @@ function leastReady({ ring, pods, claims, template }: World): number {
  * Adds label repair to every decision, because a node whose pod is not found looks unreachable. After bootstrap, it
  * also ensures the Services, PDB and PVCs.
  */
-export const kept = <Where extends World>(situations: Situation<Where>[]): Situation<Where>[] =>
+export const withEnsured = <Where extends World>(situations: Situation<Where>[]): Situation<Where>[] =>
   situations.map(({ reason, decide }) => ({
     reason,
     decide(world) {
       const decided = decide(world);
       if (!decided) return undefined;
       const { steps = [] } = decided;
-      if (!world.notes?.formed) return { ...decided, steps: [...steps, ...mendLabels(world)] };
+      if (!world.notes?.formed) return { ...decided, steps: [...steps, ...ensureLabels(world)] };
       // A certificate reload neither waits for unavailable members nor delays other steps.
-      const reading = steps.length === 0 ? readingSteps(world) : [];
-      return withStanding(
+      const reading = steps.length === 0 ? certificateReloadSteps(world) : [];
+      return withEnsuredObjects(
         world,
         reading.length > 0 ? { ...decided, steps: reading } : decided,
-        leastReady(world),
+        minAvailable(world),
       );
     },
   }));

@@ -1,12 +1,12 @@
 import type { Facts } from '../../members/facts/facts.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import { type Behind, behindByName } from '../../reconciler/lag.ts';
-import type { Copy } from './primary/facts.ts';
+import type { Replication } from './primary/facts.ts';
 
 /** Parses the status of a Redis Cluster node into facts. */
 
-export type RedisSaid = Answer<NodeFact>;
-export type RedisFacts = Facts<RedisSaid>;
+export type RedisMemberStatus = Answer<NodeFact>;
+export type RedisFacts = Facts<RedisMemberStatus>;
 
 /** First and last slot. */
 export type Range = [number, number];
@@ -47,7 +47,7 @@ export interface NodeFact {
   /** Unreachable peers. */
   lost: LostNode[];
   /** Set only outside cluster mode. See primary/facts.ts. */
-  copy?: Copy;
+  copy?: Replication;
 }
 
 export interface LostNode {
@@ -73,7 +73,7 @@ function isElectable(info: string): boolean {
 }
 
 /** Ignores offset 0: a replica that has just finished a full sync has not reported its offset yet. */
-export function lateReplicas(info: string): Pick<NodeFact, 'behind'> {
+export function laggingReplicas(info: string): Pick<NodeFact, 'behind'> {
   const written = Number(fieldOf(info, 'master_repl_offset'));
   const replicas = [...info.matchAll(/^slave\d+:ip=([^,]+),port=\d+,state=online,offset=([1-9]\d*)/gm)];
   const behind = behindByName(
@@ -83,7 +83,7 @@ export function lateReplicas(info: string): Pick<NodeFact, 'behind'> {
   return behind ? { behind } : {};
 }
 
-export const roomOf = (info: string): Pick<NodeFact, 'lacksRoom'> =>
+export const diskStatusOf = (info: string): Pick<NodeFact, 'lacksRoom'> =>
   fieldOf(info, 'aof_last_write_status') === 'err' ? { lacksRoom: true } : {};
 
 /** Valkey pins `redis_version` at 7.2.4. */
@@ -112,8 +112,8 @@ export function nodeFact(nodes: string, clusterInfo: string, info: string): Node
     isLinked,
     isElectable: isElectable(info),
     ...(own.of !== null && !isLinked && { offset: Number(fieldOf(info, 'slave_repl_offset') ?? 0) }),
-    ...lateReplicas(info),
-    ...roomOf(info),
+    ...laggingReplicas(info),
+    ...diskStatusOf(info),
     follows: fieldOf(info, 'master_host') ?? null,
     slots: own.slots,
     moving: own.moving,

@@ -5,7 +5,7 @@ import { resourceTypes } from '../../kube/object.ts';
 import { configAnnotation } from '../../members/objects/pod.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { key } from '../../members/testing/faults.ts';
-import { type Stories, type Story, tellStories } from '../../members/testing/random-histories.ts';
+import { type HistoryOptions, runHistories, type Scenario } from '../../members/testing/random-histories.ts';
 import { restoredFrom } from '../../members/testing/restored.ts';
 import { modeOf, onlyTls } from '../../members/tls/modes.ts';
 import { acceptLossAnnotation } from '../../reconciler/blocked.ts';
@@ -16,8 +16,8 @@ import { redisError } from './errors.ts';
 import { type RedisFacts, shortId } from './facts.ts';
 import { engine as redis } from './index.ts';
 import { type RedisSpec, redisSpec } from './resource.ts';
-import { redisLikeness } from './simulator/simulator.ts';
-import { announced } from './tls.ts';
+import { redisSimulator } from './simulator/simulator.ts';
+import { awaitingClients } from './tls.ts';
 import { wantedNodes } from './topology.ts';
 
 const versions = ['7.0.15', '7.0.16', '8.0.2'];
@@ -45,7 +45,7 @@ function cutOff(connect: Connect): Connect {
 }
 
 /** Destroys every member of a shard, and accepts the loss. */
-async function giveUpShard({ engine, node: { kube } }: Story<RedisSpec>, pick: number): Promise<void> {
+async function giveUpShard({ engine, node: { kube } }: Scenario<RedisSpec>, pick: number): Promise<void> {
   const [resource] = kube.kept(resourceTypeOf(engine.resource));
   const { signal } = new AbortController();
   const { members } = (await engine.observe({ key, kube, resource, signal })) as RedisFacts;
@@ -63,7 +63,7 @@ async function giveUpShard({ engine, node: { kube } }: Story<RedisSpec>, pick: n
 }
 
 /** `backupShards`: the number of shards in the backup to restore from. */
-const storiesOf = (backupShards: number): Stories<RedisSpec> => ({
+const scenariosOf = (backupShards: number): HistoryOptions<RedisSpec> => ({
   file: 'libs/engines/redis/histories.test.ts',
   hasSurprises: true,
   spec: fc
@@ -85,7 +85,7 @@ const storiesOf = (backupShards: number): Stories<RedisSpec> => ({
   // These scenarios assume that restored data is never lost.
   ...(backupShards === 0 && { disturbances: { shardGivenUp: giveUpShard } }),
   begin(spec) {
-    const likeness = redisLikeness(backupShards);
+    const likeness = redisSimulator(backupShards);
     const node = simulatedNode('redis', likeness);
     return {
       engine: redis.connectedTo(cutOff(likeness.connect), node.nowMs) as Engine,
@@ -105,7 +105,7 @@ const storiesOf = (backupShards: number): Stories<RedisSpec> => ({
             metadata.annotations?.[configAnnotation]?.startsWith(configText(wanted.config)),
           ) &&
           running.every(({ image }) => image.endsWith(`:${wanted.version}`)) &&
-          (reason === announced.reason ||
+          (reason === awaitingClients.reason ||
             running.every(({ tls }) => modeOf(tls) === (wanted.tls ? onlyTls : 0)))
         );
       },
@@ -114,9 +114,9 @@ const storiesOf = (backupShards: number): Stories<RedisSpec> => ({
 });
 
 test('under random faults, no replicated key is lost and the shards converge to the spec', () =>
-  tellStories(storiesOf(0), 60));
+  runHistories(scenariosOf(0), 60));
 
 // Only the bootstrap differs from the scenarios above, so a few runs are enough.
 for (const shards of [1, 3, 5])
   test(`a cluster restored from a backup of ${shards} shards serves all of its keys or none`, () =>
-    tellStories(storiesOf(shards), 12));
+    runHistories(scenariosOf(shards), 12));

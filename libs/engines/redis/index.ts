@@ -1,24 +1,24 @@
-import { answerTimeoutMs, askOnce } from '../../members/client/member-client.ts';
-import { defineEngine, lookAt, timedClient } from '../../members/runtime.ts';
+import { answerTimeoutMs, queryOnce } from '../../members/client/member-client.ts';
+import { defineEngine, pollMembers, timedClient } from '../../members/runtime.ts';
 import { ownUser } from './account.ts';
 import { copying } from './backup/index.ts';
 import { type Connect, connectRedis } from './client/client.ts';
 import { example } from './example.ts';
-import type { RedisSaid } from './facts.ts';
+import type { RedisMemberStatus } from './facts.ts';
 import { planner } from './planner.ts';
 import { clientPort } from './ports.ts';
-import { groupLikeness } from './primary/simulator.ts';
+import { groupSimulator } from './primary/simulator.ts';
 import { redisRules } from './rules.ts';
-import { redisLikeness } from './simulator/simulator.ts';
+import { redisSimulator } from './simulator/simulator.ts';
 import { hasOnePrimary } from './situations/kind.ts';
 import { redisSteps } from './steps/index.ts';
 
 /** Falls back to Quorate's own user if the default user is refused. */
-async function ask(connect: Connect, ip: string, signal: AbortSignal): Promise<RedisSaid> {
+async function ask(connect: Connect, ip: string, signal: AbortSignal): Promise<RedisMemberStatus> {
   const options = { timeoutMs: answerTimeoutMs, signal };
-  const said = await askOnce(() => connect(ip, options));
+  const said = await queryOnce(() => connect(ip, options));
   if (said.ok || said.code !== 'REDIS_LOGIN_REFUSED') return said;
-  const again = await askOnce(() => connect(ip, { ...options, username: ownUser }));
+  const again = await queryOnce(() => connect(ip, { ...options, username: ownUser }));
   return again.ok ? { ok: true, value: { ...again.value, refusesDefault: true } } : said;
 }
 
@@ -32,14 +32,14 @@ export const engine = defineEngine({
   },
   credentials: 'password',
   look: (defaults) =>
-    lookAt({
+    pollMembers({
       ...defaults,
       port: clientPort,
       ask: (address, signal) => defaults.ask(address.replace(/:\d+$/, '').replace(/^\[|\]$/g, ''), signal),
       watchesPrimary: true,
     }),
   steps: (connect, passwordsOf, now) => redisSteps(connect, now, passwordsOf),
-  simulator: ({ spec, facts }) => (hasOnePrimary(spec, facts) ? groupLikeness() : redisLikeness()),
+  simulator: ({ spec, facts }) => (hasOnePrimary(spec, facts) ? groupSimulator() : redisSimulator()),
   copying,
   example,
 });

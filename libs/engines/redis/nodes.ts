@@ -4,18 +4,18 @@ import { staying, whySwitchOver } from '../../members/nodes/state.ts';
 import type { Survives } from '../../members/nodes/survival.ts';
 import { preStopSeconds } from './rules.ts';
 import { handOver } from './steps/plan.ts';
-import { isLiving, type LivingNode, type RedisSituation, type Shard, type World } from './topology.ts';
+import { isReachable, type ReachableNode, type RedisSituation, type Shard, type World } from './topology.ts';
 
 /** Handles the loss or drain of a Kubernetes node. */
 
-const linkedIn = ({ replicas }: Shard): LivingNode[] =>
-  replicas.filter(isLiving).filter(({ said, pod }) => said.isLinked && !pod.deleting);
+const linkedIn = ({ replicas }: Shard): ReachableNode[] =>
+  replicas.filter(isReachable).filter(({ said, pod }) => said.isLinked && !pod.deleting);
 
 /** A replica is promoted only if a majority of primaries votes for it. */
 export const survives: Survives<World> = ({ ring: { shards, isWhole } }, lost) => {
   const headless = shards.filter(({ primary }) => !primary.said || lost.includes(primary.name));
-  const hasHeir = (shard: Shard) => linkedIn(shard).some(({ name }) => !lost.includes(name));
-  return isWhole && headless.length * 2 < shards.length && headless.every(hasHeir);
+  const hasCandidate = (shard: Shard) => linkedIn(shard).some(({ name }) => !lost.includes(name));
+  return isWhole && headless.length * 2 < shards.length && headless.every(hasCandidate);
 };
 
 /** A replica has no data that its primary lacks. Also used in single-primary mode. */
@@ -27,7 +27,7 @@ export const whyIrreplaceable: WhyIrreplaceable<World> = ({ ring, notes }, name)
   return ring.nodes.some(({ said }) => said?.moving.length) ? 'a slot is migrating' : undefined;
 };
 
-export const whyHandOver = (world: World, pod: PodFact): string | undefined =>
+export const whySwitchover = (world: World, pod: PodFact): string | undefined =>
   whySwitchOver(world, pod, preStopSeconds);
 
 export const switchover: RedisSituation = {
@@ -35,7 +35,7 @@ export const switchover: RedisSituation = {
   decide(world) {
     for (const shard of world.ring.isWhole ? world.ring.shards : []) {
       const { primary } = shard;
-      const because = isLiving(primary) && whyHandOver(world, primary.pod);
+      const because = isReachable(primary) && whySwitchover(world, primary.pod);
       const [heir] = staying(world, linkedIn(shard));
       if (!because || !heir) continue;
       const why = `switchover from ${primary.name} to ${heir.name}, because ${because}`;

@@ -1,7 +1,7 @@
-import { marginWithHeirs } from '../../members/facts/serving.ts';
+import { failoverTolerance } from '../../members/facts/serving.ts';
 import { plannerFor } from '../../members/index.ts';
 import { owned } from '../../members/world.ts';
-import type { Margin, Tie } from '../../reconciler/contract.ts';
+import type { FaultTolerance, ReplicationLink } from '../../reconciler/contract.ts';
 import type { RedisFacts } from './facts.ts';
 import { plan as planPrimary } from './primary/runbook.ts';
 import { groupOf } from './primary/topology.ts';
@@ -24,7 +24,7 @@ function shardsOf(facts: RedisFacts): Shard[] {
 }
 
 /** The replica reports the link status, and the primary reports the lag. */
-function lagOf({ said, pod }: Node, { primary, replicas }: Shard): Tie {
+function lagOf({ said, pod }: Node, { primary, replicas }: Shard): ReplicationLink {
   if (said?.isLinked === false) return { lag: 'cut off' };
   const behind = primary.said?.behind?.[pod?.ip ?? ''];
   if (behind) return { lag: 'behind', behind };
@@ -35,11 +35,11 @@ function lagOf({ said, pod }: Node, { primary, replicas }: Shard): Tie {
 }
 
 /** Replication links, grouped by shard. */
-function ties(facts: RedisFacts): Record<string, Tie> {
+function ties(facts: RedisFacts): Record<string, ReplicationLink> {
   const shards = shardsOf(facts);
-  const tied = shards.flatMap(({ primary, replicas }, index): [string, Tie][] => {
+  const tied = shards.flatMap(({ primary, replicas }, index): [string, ReplicationLink][] => {
     const group = shards.length > 1 ? `shard ${index + 1}` : undefined;
-    const following = replicas.map((replica): [string, Tie] => [
+    const following = replicas.map((replica): [string, ReplicationLink] => [
       replica.name,
       { group, follows: primary.name, ...lagOf(replica, { primary, replicas }) },
     ]);
@@ -49,8 +49,8 @@ function ties(facts: RedisFacts): Record<string, Tie> {
 }
 
 /** The fault tolerance of the weakest shard. Each shard needs one member with its keys. */
-function margin(facts: RedisFacts): Margin | undefined {
-  const margins = shardsOf(facts).map(({ primary, replicas }): Margin => {
+function margin(facts: RedisFacts): FaultTolerance | undefined {
+  const margins = shardsOf(facts).map(({ primary, replicas }): FaultTolerance => {
     const nodes = [primary, ...replicas];
     const serving = nodes.filter(({ said, of }) => said !== undefined && (of === null || said.isLinked));
     const away = nodes.filter((node) => !serving.includes(node)).map((node) => node.name);
@@ -59,7 +59,7 @@ function margin(facts: RedisFacts): Margin | undefined {
   const [least] = margins.sort((a, b) => a.serving - b.serving);
   if (!least || !hasOnePrimary(undefined, facts)) return least;
   // Any replica may hold the only copy of a write. See primary/situations/failover.ts.
-  return marginWithHeirs(least, facts, ({ followers, history }) =>
+  return failoverTolerance(least, facts, ({ followers, history }) =>
     history === undefined ? undefined : Object.keys(followers).length,
   );
 }

@@ -10,10 +10,10 @@ import { checkForPrimary, checkForTls, checkSettings } from './config.ts';
 /** The Redis resource: a sharded Redis Cluster, or a single primary with replicas. */
 
 /** A generous limit. Redis recommends at most about 1000 nodes. */
-export const mostMembers = 300;
+export const maxMembers = 300;
 
 /** With fewer primaries, losing one leaves no majority for a failover. */
-export const leastShards = 3;
+export const minShards = 3;
 
 const notTwo =
   'must be 1 (a single primary, for any client) or at least 3 (a Redis Cluster, where failover needs a majority of primaries)';

@@ -1,5 +1,5 @@
 import { passwordSecretName } from '../../members/auth/password.ts';
-import { claimFor, memberHost, ownPaths, type Rules, type Template } from '../../members/index.ts';
+import { memberHost, ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
 import { roleServiceName } from '../../members/names.ts';
 import { readinessBy } from '../../members/objects/probe.ts';
 import type { MemberProcess, NewMember } from '../../members/rules.ts';
@@ -7,19 +7,19 @@ import { script } from '../../members/scripts/load.ts';
 import { type CertificateFiles, tlsAnnotation } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
 import { configText, settingsOf, startOnly } from './config.ts';
-import type { RedisSaid } from './facts.ts';
+import type { RedisMemberStatus } from './facts.ts';
 import { busPort, clientPort, tlsPort } from './ports.ts';
-import { missedAfterSeconds, nobody } from './primary/facts.ts';
+import { missedAfterSeconds, noPrimary } from './primary/facts.ts';
 import { primaryRole } from './primary/steps/plan.ts';
-import { mostMembers, type RedisSpec, redisResource } from './resource.ts';
+import { maxMembers, type RedisSpec, redisResource } from './resource.ts';
 import { wantedNodes } from './topology.ts';
 
-export const redisRules: Rules<RedisSpec, RedisSaid, undefined> = {
+export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   name: 'redis',
   resource: redisResource,
   versions: ({ image }) => (/valkey/.test(image) ? versions.valkey : versions.redis),
   firstNumber: 1,
-  mostMembers,
+  mostMembers: maxMembers,
   template,
   listed: (said) => (said.ok ? said.value.lost.map(({ name }) => name) : []),
   role: (said) => (said.ok ? (said.value.of === null ? 'primary' : 'replica') : undefined),
@@ -52,7 +52,7 @@ function template(spec: RedisSpec): Template {
     tlsPort,
     leavesTls: spec.tls === undefined,
     user: 'default',
-    ...claimFor(storage),
+    ...pvcFor(storage),
     config: { path: 'spec.config', text: configText(config) },
     ...(spec.shards === 1 && { roles: [primaryRole] }),
     paths: ownPaths,
@@ -79,7 +79,7 @@ const untilSwitchover = (ask: string): string =>
 /** An unresponsive primary is marked as failed after this time. The election follows shortly. */
 const nodeTimeoutMs = 5000;
 
-const begin = script('libs/engines/redis/pod/start.sh');
+const startScript = script('libs/engines/redis/pod/start.sh');
 
 const checkScript = script('libs/engines/redis/pod/check-backup.sh');
 
@@ -92,7 +92,7 @@ const passwordVariable = (cluster: string, name: string, key: string) => ({
 });
 
 /** Clients need no certificate. */
-const speakingTls = ({ certificate, key, authority }: CertificateFiles): string[] => [
+const tlsArguments = ({ certificate, key, authority }: CertificateFiles): string[] => [
   ...['--tls-port', String(tlsPort), '--tls-auth-clients', 'no'],
   ...['--tls-cert-file', `${tlsFolder}/${certificate}`, '--tls-key-file', `${tlsFolder}/${key}`],
   ...['--tls-ca-cert-file', `${tlsFolder}/${authority}`],
@@ -108,7 +108,7 @@ const inCluster = (host: string): string[] => [
 
 /** In single-primary mode, every server starts detached and rejects writes until it is promoted. */
 const inGroup = [
-  ...['--replicaof', ...nobody.map(String), '--replica-announce-ip', '$(POD_IP)'],
+  ...['--replicaof', ...noPrimary.map(String), '--replica-announce-ip', '$(POD_IP)'],
   ...['--min-replicas-to-write', '0', '--min-replicas-max-lag', String(missedAfterSeconds)],
   ...['--repl-ping-replica-period', '1'],
 ];
@@ -131,8 +131,17 @@ function process({
   const { files, isOnly } = tls?.members ?? {};
   return {
     command: [
-      ...['sh', '-c', begin, 'redis-server', '--port', String(isOnly ? 0 : clientPort), '--bind', '0.0.0.0'],
-      ...(files ? speakingTls(files) : []),
+      ...[
+        'sh',
+        '-c',
+        startScript,
+        'redis-server',
+        '--port',
+        String(isOnly ? 0 : clientPort),
+        '--bind',
+        '0.0.0.0',
+      ],
+      ...(files ? tlsArguments(files) : []),
       // Access to the pod is controlled by the network.
       ...['--protected-mode', 'no', '--dir', '/data'],
       // A primary that restarts empty before a failover would wipe its replicas too.

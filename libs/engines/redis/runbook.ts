@@ -1,23 +1,23 @@
 import {
-  claimMissing,
   imageCorrected,
   opening,
   planBy,
   podFinished,
+  pvcMissing,
   specCorrected,
   versionCorrected,
 } from '../../members/index.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
-import { configTaken } from '../../members/situations/config.ts';
+import { configReloaded } from '../../members/situations/config.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
-import { kept } from './ensure.ts';
-import type { RedisSaid } from './facts.ts';
+import { withEnsured } from './ensure.ts';
+import type { RedisMemberStatus } from './facts.ts';
 import { survives, switchover, whyIrreplaceable } from './nodes.ts';
-import { leastShards, type RedisSpec } from './resource.ts';
+import { minShards, type RedisSpec } from './resource.ts';
 import { redisRules } from './rules.ts';
 import { accountChanged } from './situations/account.ts';
-import { apart, forming, notBegun, podsMissing } from './situations/bootstrap.ts';
-import { inItsKind, kindKept, kindKeptUnformed } from './situations/kind.ts';
+import { apart, bootstrapping, notBootstrapped, podsMissing } from './situations/bootstrap.ts';
+import { modeChangeRefused, modeChangeRefusedAtBootstrap, withCurrentMode } from './situations/kind.ts';
 import { lossAccepted, lossSettled } from './situations/lost-shards.ts';
 import { pairsRepaired, primariesSpread, replicaMoved } from './situations/pairing.ts';
 import { allLost, disagreeing, gone, hidden, shardsDown } from './situations/recovery.ts';
@@ -29,9 +29,16 @@ import {
   unready,
   versionProven,
 } from './situations/rolling-update.ts';
-import { growing, joining, leaving, misled, moveBegun, moving } from './situations/shards.ts';
+import {
+  joining,
+  leaving,
+  migrationInterrupted,
+  moving,
+  scalingOut,
+  stalePrimaryAddress,
+} from './situations/shards.ts';
 import { statusOf } from './status.ts';
-import { announced, turned, turning, withTls } from './tls.ts';
+import { awaitingClients, tlsSwitchResumed, tlsSwitchStarted, withTls } from './tls.ts';
 import { type RedisSituation, ringOf, type World } from './topology.ts';
 
 /**
@@ -39,7 +46,7 @@ import { type RedisSituation, ringOf, type World } from './topology.ts';
  * placement and restart order.
  */
 
-const well: RedisSituation = {
+const healthy: RedisSituation = {
   reason: 'Healthy',
   decide: ({ ring }) => ({
     message: `healthy: ${ring.shards.length} shards serve all slots, ${ring.nodes.length} nodes`,
@@ -48,17 +55,17 @@ const well: RedisSituation = {
 };
 
 const runbook: RedisSituation[] = [
-  ...opening({ after: { notesOutdated: kindKeptUnformed } }),
+  ...opening({ after: { notesOutdated: modeChangeRefusedAtBootstrap } }),
   certificateFirst,
-  notBegun,
+  notBootstrapped,
   passwordMissing,
   accountChanged,
   versionCorrected,
   imageCorrected,
   specCorrected,
-  claimMissing,
-  ...kept([
-    turning,
+  pvcMissing,
+  ...withEnsured([
+    tlsSwitchResumed,
     podFinished,
     podsMissing,
     correcting,
@@ -69,37 +76,37 @@ const runbook: RedisSituation[] = [
     shardsDown,
     disagreeing,
     lossSettled,
-    misled,
+    stalePrimaryAddress,
     joining,
-    moveBegun,
+    migrationInterrupted,
     gone,
     versionProven,
-    forming,
+    bootstrapping,
     switchover,
-    growing,
+    scalingOut,
     moving,
     replicaMoved,
     leaving,
-    configTaken,
+    configReloaded,
     passwordChanging,
     stranded,
     unready,
-    turned,
+    tlsSwitchStarted,
     rolling,
     refused,
-    kindKept,
-    announced,
+    modeChangeRefused,
+    awaitingClients,
     pairsRepaired,
     primariesSpread,
-    well,
+    healthy,
   ]),
 ];
 
-export const plan = planBy<RedisSpec, RedisSaid, World>({
+export const plan = planBy<RedisSpec, RedisMemberStatus, World>({
   rules: redisRules,
   see(world) {
     const ring = ringOf(world);
-    return { ...withTls(inItsKind(world, Math.max(leastShards, ring.shards.length))), ring };
+    return { ...withTls(withCurrentMode(world, Math.max(minShards, ring.shards.length))), ring };
   },
   runbook,
   status: statusOf,

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { podFact } from '../../members/facts/pod.ts';
 import { memberPod } from '../../members/objects/pod.ts';
-import { formatNotes, parseNotes } from '../../members/state.ts';
-import { nodeFact, type RedisFacts, type RedisSaid } from './facts.ts';
+import { formatState, parseState } from '../../members/state.ts';
+import { nodeFact, type RedisFacts, type RedisMemberStatus } from './facts.ts';
 import { planner } from './planner.ts';
 import { redisSpec } from './resource.ts';
 import { redisRules } from './rules.ts';
@@ -12,7 +12,7 @@ const names = ['cache-1', 'cache-2', 'cache-3'];
 const slots = ['0-5460', '5461-10922', '10923-16383'];
 
 /** The status of a node that reaches both of its peers. */
-function saidBy(name: string, state: string, info = ''): RedisSaid {
+function saidBy(name: string, state: string, info = ''): RedisMemberStatus {
   const lines = names.map((each, index) => {
     const flags = each === name ? 'myself,master' : 'master';
     return `${'abc'[index]?.repeat(40)} 10.0.0.${index + 1}:6379@16379,${each} ${flags} - 0 0 ${index + 1} connected ${slots[index]}`;
@@ -23,7 +23,7 @@ function saidBy(name: string, state: string, info = ''): RedisSaid {
   };
 }
 
-function statusWhere(members: Record<string, RedisSaid>, wanted = 'Available') {
+function statusWhere(members: Record<string, RedisMemberStatus>, wanted = 'Available') {
   const none = { ok: true as const, value: [] };
   const spec = redisSpec.parse({ replicas: 0 });
   const [cluster, template] = [
@@ -36,7 +36,7 @@ function statusWhere(members: Record<string, RedisSaid>, wanted = 'Available') {
       memberPod(redisRules, { cluster, spec, template, number, start: undefined, claimName: undefined }),
     ),
   );
-  const notes = formatNotes({ seeds: 3, lastNumber: 3, formed: true, version: '7.0.15' });
+  const notes = formatState({ seeds: 3, lastNumber: 3, formed: true, version: '7.0.15' });
   const facts: RedisFacts = {
     namespace: 'default',
     name: 'cache',
@@ -48,7 +48,7 @@ function statusWhere(members: Record<string, RedisSaid>, wanted = 'Available') {
       createdAtMs: 0,
       deleting: false,
       orphaning: false,
-      notes: parseNotes(notes, 300),
+      notes: parseState(notes, 300),
     },
     pods: { ok: true, value: pods },
     claims: none,
@@ -59,7 +59,7 @@ function statusWhere(members: Record<string, RedisSaid>, wanted = 'Available') {
   return status?.conditions.find(({ type }) => type === wanted);
 }
 
-const silent: RedisSaid = { ok: false, error: 'timed out' };
+const silent: RedisMemberStatus = { ok: false, error: 'timed out' };
 
 test('the cluster stays available if only Quorate cannot reach a node', () => {
   const [first, second] = [saidBy('cache-1', 'ok'), saidBy('cache-2', 'ok')];

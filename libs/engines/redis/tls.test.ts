@@ -7,23 +7,23 @@ import { entriesOf } from '../../members/auth/password.ts';
 import { ownCertificate, parseMemberTls, tlsAnnotation } from '../../members/tls/certificates.ts';
 import { modeOf, onlyTls } from '../../members/tls/modes.ts';
 import type { Connect } from './client/client.ts';
-import { storyOf } from './testing/scenario.ts';
+import { scenarioOf } from './testing/scenario.ts';
 
-type Story = Awaited<ReturnType<typeof storyOf>>;
+type Scenario = Awaited<ReturnType<typeof scenarioOf>>;
 
 const tlsOf = ({ metadata }: KubeObject) => parseMemberTls(metadata.annotations?.[tlsAnnotation]);
 
-const modesIn = (story: Story): number[] => story.pods().map((pod) => modeOf(tlsOf(pod)));
+const modesIn = (story: Scenario): number[] => story.pods().map((pod) => modeOf(tlsOf(pod)));
 
 /** Whether the published connection details use TLS. */
-function isTold({ node }: Story): boolean {
+function isTold({ node }: Scenario): boolean {
   const isIt = ({ metadata }: KubeObject) => metadata.name === bindingSecretName('example');
   const { uri = '' } = entriesOf(node.kube.kept(resourceTypes.secret).find(isIt));
   return /^rediss:.*:6380$/.test(uri);
 }
 
 /** Advances time until the condition holds. Returns the elapsed milliseconds. */
-async function until(story: Story, isSo: () => boolean): Promise<number> {
+async function until(story: Scenario, isSo: () => boolean): Promise<number> {
   const beganMs = story.node.nowMs();
   for (let count = 0; !isSo(); count++) {
     assert.ok(count < 300, 'the condition never held');
@@ -35,7 +35,7 @@ async function until(story: Story, isSo: () => boolean): Promise<number> {
 
 for (const [kind, shards] of Object.entries({ 'a Redis Cluster': 3, 'one primary': 1 }))
   test(`${kind} enables and disables TLS, and closes a port only after the other is published`, async () => {
-    const story = await storyOf({ shards });
+    const story = await scenarioOf({ shards });
     await story.edit({ tls: {} });
     await until(story, () => isTold(story));
     assert.ok(
@@ -59,7 +59,7 @@ for (const [kind, shards] of Object.entries({ 'a Redis Cluster': 3, 'one primary
 
 test('the grace period for applications starts at publication, not when the members switch', async () => {
   let isRefused = false;
-  const story = await storyOf(
+  const story = await scenarioOf(
     { shards: 1 },
     { refuses: ({ step }) => (isRefused && step === 'applyBinding' ? 'no rights' : undefined) },
   );
@@ -74,7 +74,7 @@ test('the grace period for applications starts at publication, not when the memb
 });
 
 test('a node that missed the TLS switch is reconfigured, although no peer reaches it', async () => {
-  const story = await storyOf({ tls: {} });
+  const story = await scenarioOf({ tls: {} });
   const [process] = story.node.running();
   assert.ok(process);
   const node = story.likeness.connect(process.ip, { timeoutMs: 0, signal: new AbortController().signal });
@@ -103,7 +103,7 @@ for (const [kind, shards] of Object.entries({ 'a Redis Cluster': 3, 'one primary
           },
         };
       };
-    const story = await storyOf({ shards, tls: {} }, { speaking });
+    const story = await scenarioOf({ shards, tls: {} }, { speaking });
     const { kube, running } = story.node;
     const isIt = ({ metadata }: KubeObject) => metadata.name === ownCertificate('example').secret;
     const secret = () => kube.kept(resourceTypes.secret).find(isIt);

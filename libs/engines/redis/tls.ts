@@ -1,14 +1,14 @@
 import type { World as AnyWorld, PodFact } from '../../members/index.ts';
-import { certificateIn, type MemberTls, ownCertificate, turnTls } from '../../members/tls/certificates.ts';
+import { certificateIn, type MemberTls, migrateTls, ownCertificate } from '../../members/tls/certificates.ts';
 import { isKnown, modeOf, modesOf, onlyTls, tlsIn } from '../../members/tls/modes.ts';
 import type { Step } from '../../reconciler/contract.ts';
 import { forTls } from './config.ts';
-import type { RedisSaid } from './facts.ts';
+import type { RedisMemberStatus } from './facts.ts';
 import { portFor } from './ports.ts';
 import type { RedisSpec } from './resource.ts';
 import { tlsFolder } from './rules.ts';
 import type { ReadCertificate, TurnTls } from './steps/tls.ts';
-import { isLiving, type RedisSituation, type World } from './topology.ts';
+import { isReachable, type RedisSituation, type World } from './topology.ts';
 
 /**
  * Enables and disables TLS online. A Redis port is either TLS or plaintext, so both ports are open during the
@@ -21,14 +21,15 @@ const secure = 2;
 
 export const isSecure = (tls: MemberTls | undefined): boolean => modeOf(tls) >= secure;
 
-const turnOf = (world: AnyWorld<RedisSpec, RedisSaid>) =>
-  turnTls(world, world.spec.tls !== undefined, onlyTls, modesOf(world));
+const turnOf = (world: AnyWorld<RedisSpec, RedisMemberStatus>) =>
+  migrateTls(world, world.spec.tls !== undefined, onlyTls, modesOf(world));
 
 /** Whether this mode change is applied at runtime instead of by a restart. */
-const isTold = (mode: number, before: number): boolean => mode !== before && mode + before === 1 + secure;
+const isRuntimeSwitch = (mode: number, before: number): boolean =>
+  mode !== before && mode + before === 1 + secure;
 
 /** Sets the template's TLS mode to the furthest one that is safe now. */
-export function withTls<Where extends AnyWorld<RedisSpec, RedisSaid>>(world: Where): Where {
+export function withTls<Where extends AnyWorld<RedisSpec, RedisMemberStatus>>(world: Where): Where {
   const { template } = world;
   const turn = turnOf(world);
   const mode = modeFor(world, turn.mode);
@@ -52,30 +53,30 @@ export function withTls<Where extends AnyWorld<RedisSpec, RedisSaid>>(world: Whe
 }
 
 /** The next mode, or the current one: a port stays open until applications have had time to learn of the other. */
-function modeFor(world: AnyWorld<RedisSpec, RedisSaid>, next: number): number {
+function modeFor(world: AnyWorld<RedisSpec, RedisMemberStatus>, next: number): number {
   const present = modesOf(world);
   if (present.length === 0 || present.includes(next)) return next;
   const before = present.includes(next - 1) ? next - 1 : next + 1;
   const closesPort = next === onlyTls || next === 0;
-  return isTold(next, before) || (closesPort && !isKnown(world)) ? before : next;
+  return isRuntimeSwitch(next, before) || (closesPort && !isKnown(world)) ? before : next;
 }
 
 /** Switches peer connections. Also catches members that missed the switch, or restarted with the previous mode. */
-function turnTo(
+function switchTo(
   world: World,
   mode: number,
 ): { message: string; steps: Step[]; requeueAfterMs: number } | undefined {
   const { pods, ring } = world;
-  const isToTurn = ({ tls, deleting }: PodFact) => !deleting && isTold(mode, modeOf(tls));
-  const turning = pods.filter(isToTurn);
-  const servers = ring.nodes.filter(isLiving).flatMap(({ pod, said }) => {
+  const isToTurn = ({ tls, deleting }: PodFact) => !deleting && isRuntimeSwitch(mode, modeOf(tls));
+  const tlsSwitchResumed = pods.filter(isToTurn);
+  const servers = ring.nodes.filter(isReachable).flatMap(({ pod, said }) => {
     if (!pod.tls || pod.ip === null) return [];
     const isWanted = isToTurn(pod) ? mode >= secure : isSecure(pod.tls);
     return (said.isSecure === true) === isWanted ? [] : [{ ip: pod.ip, isSecure: isWanted }];
   });
-  if (turning.length + servers.length === 0) return undefined;
+  if (tlsSwitchResumed.length + servers.length === 0) return undefined;
   const args: TurnTls = {
-    pods: turning.flatMap(({ name, uid, tls }) =>
+    pods: tlsSwitchResumed.flatMap(({ name, uid, tls }) =>
       tls?.members ? [{ name, uid, tls: { ...tlsIn(mode, tls.members), fromMs: tls.fromMs } }] : [],
     ),
     servers,
@@ -86,26 +87,26 @@ function turnTo(
 }
 
 /** Always finishes an interrupted switch, before any decision that depends on peer reachability. */
-export const turning: RedisSituation = {
+export const tlsSwitchResumed: RedisSituation = {
   reason: 'TlsTurning',
-  decide: (world) => turnTo(world, modeOf(world.template.tls)),
+  decide: (world) => switchTo(world, modeOf(world.template.tls)),
 };
 
 /**
  * Starts only on a healthy cluster, because an unreachable member would be left isolated. When TLS is disabled,
  * remaining TLS clients are redirected to plaintext ports.
  */
-export const turned: RedisSituation = {
-  reason: turning.reason,
+export const tlsSwitchStarted: RedisSituation = {
+  reason: tlsSwitchResumed.reason,
   decide(world) {
     const { mode } = turnOf(world);
-    return mode < secure && !isKnown(world) ? undefined : turnTo(world, mode);
+    return mode < secure && !isKnown(world) ? undefined : switchTo(world, mode);
   },
 };
 
 /** Between the two rounds of restarts. */
-export const announced: RedisSituation = {
-  reason: turning.reason,
+export const awaitingClients: RedisSituation = {
+  reason: tlsSwitchResumed.reason,
   decide(world) {
     const { mode } = turnOf(world);
     if (mode === modeOf(world.template.tls)) return undefined;
@@ -119,22 +120,24 @@ export const announced: RedisSituation = {
  * Repeats the reload on members whose certificate differs from the Secret's, until the new files reach their pods. The
  * served certificate is recorded on each pod, for expiry warnings.
  */
-export function readingSteps(world: World): Step[] {
+export function certificateReloadSteps(world: World): Step[] {
   const files = ownCertificate(world.cluster.name);
   const certificate = certificateIn(world, files);
   if (!certificate) return [];
-  return world.ring.nodes.filter(isLiving).flatMap(({ pod, said: { certificateFromMs: fromMs } }): Step[] => {
-    const { name, uid, ip, tls, deleting } = pod;
-    if (fromMs === undefined || ip === null || deleting || tls?.members?.trusts !== certificate.trusts)
-      return [];
-    const step = { subject: name, independent: true } as const;
-    if (fromMs !== certificate.own.fromMs) {
-      const args: ReadCertificate = { ip, path: `${tlsFolder}/${files.certificate}` };
-      const why = `node ${name}: reloading its certificate, because Secret ${files.secret} has changed`;
-      return [{ ...step, step: 'readCertificate', why, args }];
-    }
-    if (fromMs === tls.fromMs) return [];
-    const args: TurnTls = { pods: [{ name, uid, tls: { ...tls, fromMs } }], servers: [] };
-    return [{ ...step, step: 'turnTls', why: `pod ${name}: now serves the new certificate`, args }];
-  });
+  return world.ring.nodes
+    .filter(isReachable)
+    .flatMap(({ pod, said: { certificateFromMs: fromMs } }): Step[] => {
+      const { name, uid, ip, tls, deleting } = pod;
+      if (fromMs === undefined || ip === null || deleting || tls?.members?.trusts !== certificate.trusts)
+        return [];
+      const step = { subject: name, independent: true } as const;
+      if (fromMs !== certificate.own.fromMs) {
+        const args: ReadCertificate = { ip, path: `${tlsFolder}/${files.certificate}` };
+        const why = `node ${name}: reloading its certificate, because Secret ${files.secret} has changed`;
+        return [{ ...step, step: 'readCertificate', why, args }];
+      }
+      if (fromMs === tls.fromMs) return [];
+      const args: TurnTls = { pods: [{ name, uid, tls: { ...tls, fromMs } }], servers: [] };
+      return [{ ...step, step: 'turnTls', why: `pod ${name}: now serves the new certificate`, args }];
+    });
 }

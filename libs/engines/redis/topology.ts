@@ -1,14 +1,22 @@
-import type { ClaimFact } from '../../members/facts/facts.ts';
+import type { PvcFact } from '../../members/facts/facts.ts';
 import {
   type World as AnyWorld,
-  claimOf,
   isKept,
   memberNumber,
   type PodFact,
   podOf,
+  pvcOf,
   type Situation,
 } from '../../members/index.ts';
-import { countOf, hasSlot, type NodeFact, type Range, type RedisSaid, shortId, slotCount } from './facts.ts';
+import {
+  countOf,
+  hasSlot,
+  type NodeFact,
+  type Range,
+  type RedisMemberStatus,
+  shortId,
+  slotCount,
+} from './facts.ts';
 import type { RedisSpec } from './resource.ts';
 
 /** The cluster topology, merged from the status of all nodes. */
@@ -19,7 +27,7 @@ export interface Node {
   /** `undefined` for a manually added node whose name is not a member name. */
   number: number | undefined;
   pod: PodFact | undefined;
-  claim: ClaimFact | undefined;
+  claim: PvcFact | undefined;
   /** Its own status. `undefined` if it is unreachable. */
   said: NodeFact | undefined;
   /** Replica only: the ID of its primary. */
@@ -30,7 +38,7 @@ export interface Node {
 }
 
 /** A reachable node. */
-export type LivingNode = Node & { said: NodeFact; pod: PodFact };
+export type ReachableNode = Node & { said: NodeFact; pod: PodFact };
 
 export interface Shard {
   primary: Node;
@@ -42,9 +50,9 @@ export interface Ring {
   /** Every node that any member reports, sorted by number. */
   nodes: Node[];
   /** The reachable node with the most slots, through which the others join. */
-  anchor: LivingNode | undefined;
+  anchor: ReachableNode | undefined;
   /** Running nodes that the anchor does not reach at their current address. */
-  apart: LivingNode[];
+  apart: ReachableNode[];
   /** Primaries with slots and their replicas, in the order of their slots. */
   shards: Shard[];
   /** Nodes outside any shard: primaries without slots first, then their replicas. */
@@ -59,27 +67,28 @@ export interface Ring {
   hidden: number;
 }
 
-export interface World extends AnyWorld<RedisSpec, RedisSaid> {
+export interface World extends AnyWorld<RedisSpec, RedisMemberStatus> {
   ring: Ring;
   /** The requested shard count, even if it would change the mode. `spec.shards` here never does. */
   askedShards: number;
 }
 
-export const isLiving = (node: Node): node is LivingNode => node.said !== undefined && node.pod !== undefined;
+export const isReachable = (node: Node): node is ReachableNode =>
+  node.said !== undefined && node.pod !== undefined;
 
 /** It has a pod, or a PVC that will get one. */
-export const hasReturned = ({ pod, claim }: Node): boolean => pod !== undefined || isKept(claim);
+export const canReturn = ({ pod, claim }: Node): boolean => pod !== undefined || isKept(claim);
 
 const byNumber = (a: Node, b: Node): number => (a.number ?? 0) - (b.number ?? 0) || (a.id < b.id ? -1 : 1);
 
-type Seen = Pick<AnyWorld<RedisSpec, RedisSaid>, 'facts' | 'cluster' | 'pods' | 'claims'>;
+type Seen = Pick<AnyWorld<RedisSpec, RedisMemberStatus>, 'facts' | 'cluster' | 'pods' | 'claims'>;
 
 export function ringOf(world: Seen): Ring {
   const nodes = nodesOf(world);
-  const living = nodes.filter(isLiving);
+  const living = nodes.filter(isReachable);
   const anchor = living.toSorted((a, b) => countOf(b.slots) - countOf(a.slots) || byNumber(a, b))[0];
   const reached = new Set(anchor?.said.reaches);
-  const isAt = (node: LivingNode) =>
+  const isAt = (node: ReachableNode) =>
     anchor?.said.lost.some(({ id, ip }) => id === node.id && ip === node.pod.ip) === true;
   const primaries = nodes.filter(({ of }) => of === null);
   const isHolder = ({ slots }: Node) => countOf(slots) > 0;
@@ -134,7 +143,7 @@ function nodesOf(world: Seen): Node[] {
     return {
       number,
       pod: isOurs ? podOf(world, number) : undefined,
-      claim: isOurs ? claimOf(world, number) : undefined,
+      claim: isOurs ? pvcOf(world, number) : undefined,
     };
   };
   const nodes = answers.map(({ name, said }): Node => {
@@ -169,7 +178,7 @@ export const shardsWithoutPrimary = ({ shards }: Ring): Shard[] => {
 };
 
 /** The replica to remove first: a disconnected one, or else the newest. */
-export const leastNeeded = (replicas: Node[]): Node | undefined =>
+export const minNeeded = (replicas: Node[]): Node | undefined =>
   replicas.toSorted((a, b) => Number(hasAll(a)) - Number(hasAll(b)) || byNumber(b, a))[0];
 
 const hasAll = ({ said }: Node): boolean => said?.isLinked === true;

@@ -3,7 +3,7 @@ import type { Answer } from '../../reconciler/contract.ts';
 /** Facts reported by a ZooKeeper server. Values that change in a steady state are omitted. */
 
 /** A server without a quorum yields the error `ZOOKEEPER_LEADERLESS`. */
-export type ZookeeperSaid = Answer<ServerFact>;
+export type ZookeeperMemberStatus = Answer<ServerFact>;
 
 export interface ServerFact {
   version: string;

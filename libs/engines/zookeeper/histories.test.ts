@@ -5,15 +5,15 @@ import { passwordSecretName } from '../../members/auth/password.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { runsAsAsked } from '../../members/testing/default-history.ts';
 import { key } from '../../members/testing/faults.ts';
-import { tellStories } from '../../members/testing/random-histories.ts';
+import { runHistories } from '../../members/testing/random-histories.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { engine as zookeeper } from './index.ts';
 import { zookeeperSpec } from './resource.ts';
 import { zookeeperRules } from './rules.ts';
-import { zookeeperLikeness } from './simulator/simulator.ts';
+import { zookeeperSimulator } from './simulator/simulator.ts';
 
 test('under random faults, the voters converge to the spec and no acknowledged write is lost', () =>
-  tellStories(
+  runHistories(
     {
       file: 'libs/engines/zookeeper/histories.test.ts',
       hasSurprises: true,
@@ -34,7 +34,7 @@ test('under random faults, the voters converge to the spec and no acknowledged w
         },
       },
       begin(spec) {
-        const likeness = zookeeperLikeness(() => node.disks());
+        const likeness = zookeeperSimulator(() => node.disks());
         const node = simulatedNode('zookeeper', likeness);
         const isRunning = runsAsAsked(zookeeperRules, node);
         const names = () => node.kube.kept(resourceTypes.pod).map(({ metadata }) => metadata.name);

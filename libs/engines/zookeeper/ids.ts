@@ -8,9 +8,9 @@ import { ports } from './pod/start.ts';
  */
 
 /** ID 255 is not allowed with TTL nodes ("Administrator's Guide"). */
-const mostIds = 254;
+const maxServerId = 254;
 
-export const idOf = (number: number): number => ((number - 1) % mostIds) + 1;
+export const idOf = (number: number): number => ((number - 1) % maxServerId) + 1;
 
 /** The first number after `last` whose ID is free. */
 export function nextNumber(last: number, taken: number[]): number {

@@ -4,7 +4,7 @@ import { connectZookeeper } from './client/client.ts';
 import { example } from './example.ts';
 import { planner } from './planner.ts';
 import { zookeeperRules } from './rules.ts';
-import { zookeeperLikeness } from './simulator/simulator.ts';
+import { zookeeperSimulator } from './simulator/simulator.ts';
 import { zookeeperSteps } from './steps/index.ts';
 
 export const engine = defineEngine({
@@ -13,7 +13,7 @@ export const engine = defineEngine({
   client: memberClient(connectZookeeper),
   credentials: 'password',
   steps: zookeeperSteps,
-  simulator: () => zookeeperLikeness(),
+  simulator: () => zookeeperSimulator(),
   copying,
   example,
 });

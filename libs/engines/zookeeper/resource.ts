@@ -7,7 +7,7 @@ import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
 
 /** More voters only slow down writes. */
-export const mostMembers = 7;
+export const maxMembers = 7;
 
 export const zookeeperSpec = z.object({
   version: z
@@ -20,7 +20,7 @@ export const zookeeperSpec = z.object({
     .number()
     .int()
     .min(1)
-    .max(mostMembers)
+    .max(maxMembers)
     .default(3)
     .describe('Number of members. 3 tolerate one failure, 5 tolerate two.'),
   storage: storage.default({ size: '10Gi' }).describe('The PVC of each member.'),

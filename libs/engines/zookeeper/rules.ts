@@ -1,33 +1,26 @@
 import { passwordSecretName } from '../../members/auth/password.ts';
-import {
-  claimFor,
-  majorityOf,
-  memberHost,
-  ownPaths,
-  type Rules,
-  type Template,
-} from '../../members/index.ts';
+import { majorityOf, memberHost, ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
 import { readinessBy } from '../../members/objects/probe.ts';
 import type { MemberProcess, NewMember } from '../../members/rules.ts';
 import { withoutVoters } from '../../members/scripts/voters.ts';
 import { versions } from '../versions.ts';
 import { configText } from './config.ts';
-import type { ZookeeperSaid } from './facts.ts';
+import type { ZookeeperMemberStatus } from './facts.ts';
 import { idOf, voterLine } from './ids.ts';
-import { beginWith, dataFolder, ports, tlsFolder } from './pod/start.ts';
+import { dataFolder, ports, startScript, tlsFolder } from './pod/start.ts';
 import { tie } from './replication.ts';
-import { mostMembers, type ZookeeperSpec, zookeeperResource } from './resource.ts';
-import { listeningWith } from './tls.ts';
+import { maxMembers, type ZookeeperSpec, zookeeperResource } from './resource.ts';
+import { listenerSettings } from './tls.ts';
 
 /** The numbers of the voters at its first start. Includes its own if it starts as a voter. */
 export type Start = number[];
 
-export const zookeeperRules: Rules<ZookeeperSpec, ZookeeperSaid, Start> = {
+export const zookeeperRules: Rules<ZookeeperSpec, ZookeeperMemberStatus, Start> = {
   name: 'zookeeper',
   resource: zookeeperResource,
   versions: () => versions.zookeeper,
   firstNumber: 1,
-  mostMembers,
+  mostMembers: maxMembers,
   template,
   process,
   takes: (text, before) => withoutVoters(text) === withoutVoters(before),
@@ -50,7 +43,7 @@ function template(spec: ZookeeperSpec): Template {
     password: { members: 'only' },
     replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${image}:${tag}`,
-    ...claimFor(storage),
+    ...pvcFor(storage),
     tlsOption: 'tls=true',
     config: { path: 'spec.config', text: configText(config) },
     paths: ownPaths,
@@ -85,7 +78,7 @@ function process({
       ...[
         'sh',
         '-c',
-        beginWith(listeningWith(tls)),
+        startScript(listenerSettings(tls)),
         'zookeeper',
         String(idOf(number)),
         memberHost(cluster, number),

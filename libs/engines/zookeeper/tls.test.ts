@@ -3,17 +3,17 @@ import { test } from 'node:test';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { renewals } from '../../members/testing/certificate-renewal.ts';
 import { assertIssuedByAnother } from '../../members/testing/issuer.ts';
-import { storyWith } from '../../members/testing/scenario.ts';
+import { scenarioWith } from '../../members/testing/scenario.ts';
 import { assertInTime, assertReturnsWithTls } from '../../members/testing/tls-migration.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { engine as zookeeper } from './index.ts';
 import { zookeeperSpec } from './resource.ts';
-import { zookeeperLikeness } from './simulator/simulator.ts';
+import { zookeeperSimulator } from './simulator/simulator.ts';
 
-async function storyOf(given: object) {
-  const likeness = zookeeperLikeness(() => node.disks());
+async function scenarioOf(given: object) {
+  const likeness = zookeeperSimulator(() => node.disks());
   const node = simulatedNode('zookeeper', likeness);
-  const story = storyWith(
+  const story = scenarioWith(
     zookeeper.connectedTo(likeness.connect) as Engine,
     node,
     zookeeperSpec.parse(given),
@@ -23,21 +23,21 @@ async function storyOf(given: object) {
 }
 
 for (const [what, holds] of Object.entries(renewals))
-  test(what, async () => holds(await storyOf({ members: 3, tls: {} })));
+  test(what, async () => holds(await scenarioOf({ members: 3, tls: {} })));
 
 for (const members of [1, 3])
   test(`${members} members reject no client before the new connection details are published`, async () => {
-    const { likeness, ...story } = await storyOf({ members });
+    const { likeness, ...story } = await scenarioOf({ members });
     await assertInTime(story);
     assert.deepEqual(likeness.violations(), []);
   });
 
 test('a cert-manager issuer provides the certificate until no member uses TLS', async () => {
-  const { likeness, ...story } = await storyOf({ members: 3 });
+  const { likeness, ...story } = await scenarioOf({ members: 3 });
   await assertIssuedByAnother(story);
   assert.deepEqual(likeness.violations(), []);
 });
 
 test('members return TLS-only after a full outage', async () => {
-  await assertReturnsWithTls(await storyOf({ members: 3, tls: {} }));
+  await assertReturnsWithTls(await scenarioOf({ members: 3, tls: {} }));
 });

@@ -3,7 +3,7 @@ import { modeOf, onlyTls } from '../../members/tls/modes.ts';
 import { type Listening, tlsFolder, tlsPair } from './pod/start.ts';
 
 /** The TLS settings for zoo.cfg. */
-export function listeningWith(tls: MemberTls | undefined): Listening {
+export function listenerSettings(tls: MemberTls | undefined): Listening {
   const mode = modeOf(tls);
   if (mode === 0) return { port: 'clientPort', settings: [] };
   const isOnly = mode === onlyTls;

@@ -1,10 +1,10 @@
-import { type World as AnyWorld, claimOf, isKept, memberNumber } from '../../members/index.ts';
-import type { ZookeeperSaid } from './facts.ts';
+import { type World as AnyWorld, isKept, memberNumber, pvcOf } from '../../members/index.ts';
+import type { ZookeeperMemberStatus } from './facts.ts';
 import type { ZookeeperSpec } from './resource.ts';
 
 /** The voter set, merged from the status of all servers. */
 
-export interface World extends AnyWorld<ZookeeperSpec, ZookeeperSaid> {
+export interface World extends AnyWorld<ZookeeperSpec, ZookeeperMemberStatus> {
   /** `undefined` if no member is serving. */
   voting: Voting | undefined;
 }
@@ -20,7 +20,7 @@ export interface Voting {
 /** Uses the newest reported config, because some members may lag briefly. */
 export function votingOf({ facts, pods }: Pick<AnyWorld, 'facts' | 'pods'>): Voting | undefined {
   const answers = pods.flatMap(({ name, ip }) => {
-    const said = facts.members[name] as ZookeeperSaid | undefined;
+    const said = facts.members[name] as ZookeeperMemberStatus | undefined;
     return said?.ok && ip !== null ? [{ ip, ...said.value }] : [];
   });
   const configuration = answers
@@ -36,7 +36,7 @@ export const numberIn = ({ cluster }: Pick<AnyWorld, 'cluster'>, name: string): 
   memberNumber(cluster.name, name) ?? 0;
 
 export const hasData = (world: AnyWorld, name: string): boolean =>
-  world.pods.some((pod) => pod.name === name) || isKept(claimOf(world, numberIn(world, name)));
+  world.pods.some((pod) => pod.name === name) || isKept(pvcOf(world, numberIn(world, name)));
 
 /** Newest last. Names do not sort numerically. */
 export const byNumber =

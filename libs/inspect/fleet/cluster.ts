@@ -1,7 +1,7 @@
 import { formatKey } from '../../kube/key.ts';
 import { type KubeObject, labels } from '../../kube/object.ts';
 import type { Placement } from '../../members/nodes/survival.ts';
-import type { StandingBlock } from '../../reconciler/blocked.ts';
+import type { BlockedStatus } from '../../reconciler/blocked.ts';
 import type { Decision } from '../../reconciler/decision.ts';
 
 /** One cluster, as the CLI and the console show it. */
@@ -29,7 +29,7 @@ export interface Note {
   type: string;
   message: string;
   /** The parts of the message of `Blocked`. */
-  blocked?: StandingBlock;
+  blocked?: BlockedStatus;
 }
 
 export interface MemberView {
@@ -55,7 +55,7 @@ interface Status {
   observedGeneration?: number;
   members?: { ready?: string[]; unready?: string[] };
   conditions?: { type: string; status: string; reason?: string; message?: string }[];
-  blocked?: StandingBlock;
+  blocked?: BlockedStatus;
   placement?: Placement;
 }
 
@@ -125,7 +125,7 @@ export function viewCluster(
     settled: holds('Available') === true && isWhole && notes.length === 0 && isCurrent && !deletionTimestamp,
     blocked: isCurrent && holds('Blocked') === true,
     members,
-    ...(last ? { lastPass: viewPass(last.decision) } : {}),
+    ...(last ? { lastPass: viewReconcile(last.decision) } : {}),
   };
 }
 
@@ -177,7 +177,7 @@ function stateOf(status: PodStatus): string {
   return status.phase === 'Running' ? 'starting' : (status.phase ?? 'Pending').toLowerCase();
 }
 
-function viewPass(decision: Decision): NonNullable<ClusterView['lastPass']> {
+function viewReconcile(decision: Decision): NonNullable<ClusterView['lastPass']> {
   return {
     time: decision.time,
     reason: decision.error?.code ?? decision.plan?.reason ?? '',

@@ -25,7 +25,7 @@ export interface KnownCluster {
 }
 
 /** How many records without a resource are kept. A record may arrive before its resource. */
-const mostStrays = 100;
+const maxStrays = 100;
 
 export function createClusterState(engines: readonly Engine[]): ClusterState {
   const resources = new Map(engines.map((engine) => [engine.name, new Map<string, KubeObject>()]));
@@ -41,8 +41,8 @@ export function createClusterState(engines: readonly Engine[]): ClusterState {
     const strays = [...last].filter(
       ([key, { decision }]) => listed.has(decision.engine.name) && !present.has(key),
     );
-    for (const [key] of strays.slice(0, -mostStrays)) last.delete(key);
-    sweepAtSize = last.size + mostStrays;
+    for (const [key] of strays.slice(0, -maxStrays)) last.delete(key);
+    sweepAtSize = last.size + maxStrays;
   };
   const clusters = (): KnownCluster[] => {
     const podsOf = Map.groupBy(pods.values(), ({ metadata: { namespace = 'default', labels: has = {} } }) =>

@@ -5,8 +5,8 @@ import { clusterOf } from '../../engines/etcd/testing/cluster.ts';
 import { isError } from '../../errors/catalogue.ts';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { applyAsForeseen } from './as-forecast.ts';
-import { foreseeEdit } from './forecast.ts';
+import { applyIfUnchanged } from './as-forecast.ts';
+import { forecastEdit } from './forecast.ts';
 
 /** A forecast edit from three members to five, and its cluster. */
 async function shownEdit() {
@@ -26,13 +26,13 @@ async function shownEdit() {
   const manifest = { engine: { ...engine, observe: looked } as Engine, key, object };
   const { signal } = new AbortController();
   const looking = { kube, dryKube, now, signal };
-  const shown = await foreseeEdit(looking, manifest);
+  const shown = await forecastEdit(looking, manifest);
   const before = kube.writes.length;
   return {
     found,
     node,
     written: () => kube.writes.slice(before),
-    apply: () => applyAsForeseen(kube, () => foreseeEdit(looking, manifest), manifest, shown),
+    apply: () => applyIfUnchanged(kube, () => forecastEdit(looking, manifest), manifest, shown),
     /** An unrelated write to the resource. */
     touch: () => kube.patchStatus(type, key.namespace, key.name, { status: { phase: 'Running' } }),
     present: () => kube.get(type, key.namespace, key.name),

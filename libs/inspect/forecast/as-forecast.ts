@@ -4,22 +4,22 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import type { Kube } from '../../kube/kube.ts';
 import { plain } from '../text/paint.ts';
 import { writeEdit } from './edit.ts';
-import type { Foreseen } from './forecast.ts';
+import type { EditForecast } from './forecast.ts';
 import type { Manifest } from './manifest.ts';
 import { forecastLines } from './text.ts';
 
 /** A status update causes a conflict but changes no plan, so the write is retried. */
-const mostTries = 5;
+const maxTries = 5;
 
 /** Applies an edit only if its forecast is still the one that was shown. Throws PLAN_OUTDATED. */
-export async function applyAsForeseen(
+export async function applyIfUnchanged(
   kube: Kube,
-  foresee: () => Promise<Foreseen>,
+  foresee: () => Promise<EditForecast>,
   manifest: Manifest,
-  shown: Foreseen,
+  shown: EditForecast,
 ): Promise<void> {
   const { engine, key } = manifest;
-  for (let tries = 0; tries < mostTries; tries++) {
+  for (let tries = 0; tries < maxTries; tries++) {
     // Read before the forecast, so that the write fails if the resource changes after it.
     const present = await kube.get(resourceTypeOf(engine.resource), key.namespace, key.name);
     const foreseen = await foresee();

@@ -4,16 +4,16 @@ import { engine as app } from '../../engines/app/index.ts';
 import { appSpec } from '../../engines/app/resource.ts';
 import { clusterOf } from '../../engines/etcd/testing/cluster.ts';
 import { engine as redis } from '../../engines/redis/index.ts';
-import { groupLikeness } from '../../engines/redis/primary/simulator.ts';
+import { groupSimulator } from '../../engines/redis/primary/simulator.ts';
 import { redisSpec } from '../../engines/redis/resource.ts';
-import { redisLikeness } from '../../engines/redis/simulator/simulator.ts';
+import { redisSimulator } from '../../engines/redis/simulator/simulator.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
 import { anyProgram } from '../../members/simulator/any-program.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
-import { storyWith } from '../../members/testing/scenario.ts';
+import { scenarioWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { foreseeEdit } from './forecast.ts';
+import { forecastEdit } from './forecast.ts';
 
 /** The forecast and the number of polls, given the unresponsive members of each poll. */
 async function foreseenOf(...looks: string[][]) {
@@ -29,7 +29,7 @@ async function foreseenOf(...looks: string[][]) {
   };
   const manifest = { engine: { ...engine, observe: looking } as Engine, key, object };
   const { signal } = new AbortController();
-  const { forecast, notes } = await foreseeEdit({ kube, dryKube: kube, now, signal }, manifest);
+  const { forecast, notes } = await forecastEdit({ kube, dryKube: kube, now, signal }, manifest);
   return { away: forecast.margin?.away, notes, looked };
 }
 
@@ -44,13 +44,13 @@ test('a member that misses two polls is reported as unresponsive', async () => {
   assert.match(notes.join(), /example-3: does not respond/);
 });
 
-type Told = ReturnType<typeof storyWith>;
+type Told = ReturnType<typeof scenarioWith>;
 
 function redisOf(asked: object): Told {
   const spec = redisSpec.parse({ version: '7.0.15', ...asked });
-  const likeness = spec.shards === 1 ? groupLikeness() : redisLikeness();
+  const likeness = spec.shards === 1 ? groupSimulator() : redisSimulator();
   const node = simulatedNode('redis', likeness);
-  return storyWith(redis.connectedTo(likeness.connect, node.nowMs) as Engine, node, spec);
+  return scenarioWith(redis.connectedTo(likeness.connect, node.nowMs) as Engine, node, spec);
 }
 
 /** The forecast steps of an edit. The cluster must be healthy before and after. */
@@ -66,7 +66,7 @@ async function stepsFor({ engine, node, nowMs, settle }: Told, edit: object) {
   const object = { ...present, spec: { ...(present['spec'] as object), ...edit } };
   const key = { engine: engine.name, namespace, name };
   const { signal } = new AbortController();
-  const { forecast } = await foreseeEdit({ kube, dryKube, now: nowMs, signal }, { engine, key, object });
+  const { forecast } = await forecastEdit({ kube, dryKube, now: nowMs, signal }, { engine, key, object });
   assert.deepEqual([forecast.end, forecast.reason], ['rests', 'Healthy'], forecast.message);
   return (step: string) => forecast.steps.flatMap((each) => (each.step === step ? [each.subject ?? ''] : []));
 }
@@ -88,7 +88,7 @@ test('Redis: an upgrade switches over each shard once, and new shards get nodes 
 test('App: restarts and scale-in start with the last member, and PVCs are expanded', async () => {
   const spec = appSpec.parse({ image: 'nginx:1', members: 3, storage: { size: '1Gi' } });
   const foreseen = (edit: object) =>
-    stepsFor(storyWith(app as Engine, simulatedNode('app', anyProgram()), spec), edit);
+    stepsFor(scenarioWith(app as Engine, simulatedNode('app', anyProgram()), spec), edit);
   const members = ['example-0', 'example-1', 'example-2'];
   assert.deepEqual((await foreseen({ image: 'nginx:2' }))('setImage'), members.toReversed());
   assert.deepEqual((await foreseen({ members: 4 }))('createPod'), ['example-3']);
@@ -106,7 +106,7 @@ test('App: a command that is only in the edit never runs in a pod', async () => 
         return { exitCode: 0, output: '' };
       },
     });
-    const story = storyWith(app as Engine, node, appSpec.parse({ image: 'nginx:1', ...commands }));
+    const story = scenarioWith(app as Engine, node, appSpec.parse({ image: 'nginx:1', ...commands }));
     const steps = await stepsFor(story, { members: 2, role: ['rm', 'this'], leave: ['rm', 'that'] });
     assert.deepEqual(steps('deletePod'), ['example-2']);
     assert.deepEqual([...ran], Object.keys(commands));

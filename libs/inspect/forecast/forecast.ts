@@ -8,18 +8,18 @@ import type { Kube, ReadableKube } from '../../kube/kube.ts';
 import { mergePatch } from '../../kube/merge-patch.ts';
 import type { KubeObject } from '../../kube/object.ts';
 import { approveCommand, planHash, requiresApproval } from '../../reconciler/approval.ts';
-import type { StandingBlock } from '../../reconciler/blocked.ts';
-import type { Condition, Engine, Margin, Plan } from '../../reconciler/contract.ts';
+import type { BlockedStatus } from '../../reconciler/blocked.ts';
+import type { Condition, Engine, FaultTolerance, Plan } from '../../reconciler/contract.ts';
 import { decide } from '../../reconciler/decide.ts';
 import { type Forecast, forecast } from '../../reconciler/forecast.ts';
-import { observeAhead } from '../../reconciler/observe-for-forecast.ts';
-import { whyUnfit } from '../../reconciler/spec-limits.ts';
+import { observeForForecast } from '../../reconciler/observe-for-forecast.ts';
+import { exceededLimit } from '../../reconciler/spec-limits.ts';
 import { type Difference, differences } from '../timeline/differences.ts';
 import { tryEdit } from './edit.ts';
 import type { Manifest } from './manifest.ts';
 
 /** What an edit would do, before it is applied. */
-export interface Foreseen {
+export interface EditForecast {
   key: string;
   edit: 'create' | 'change' | 'nothing' | 'delete';
   /** Between the old and new spec, both with defaults. */
@@ -27,7 +27,7 @@ export interface Foreseen {
   /** Caveats of the forecast. */
   notes: string[];
   forecast: Omit<Forecast, 'blocked'>;
-  blocked: StandingBlock | undefined;
+  blocked: BlockedStatus | undefined;
   /** Absent for a deletion, and for a spec that is invalid. */
   approval?: { hash: string; isRequired: boolean; command: string };
 }
@@ -35,7 +35,7 @@ export interface Foreseen {
 /** `field` is the path with dots, e.g. `spec.size`. */
 export type Change = Difference & { field: string };
 
-export interface Looking {
+export interface ForecastContext {
   kube: ReadableKube;
   /** All its writes are dry runs. */
   dryKube: Kube;
@@ -44,9 +44,9 @@ export interface Looking {
 }
 
 /** Observes the cluster, then simulates it with the edited spec. Changes nothing. */
-export async function foreseeEdit(looking: Looking, manifest: Manifest): Promise<Foreseen> {
+export async function forecastEdit(looking: ForecastContext, manifest: Manifest): Promise<EditForecast> {
   const { engine, key } = manifest;
-  const unfit = whyUnfit(manifest.object['spec']);
+  const unfit = exceededLimit(manifest.object['spec']);
   if (unfit) throw new QuorateError('SPEC_UNFIT', unfit);
   const type = resourceTypeOf(engine.resource);
   const present = await looking.kube.get(type, key.namespace, key.name, looking.signal);
@@ -61,15 +61,19 @@ export async function foreseeEdit(looking: Looking, manifest: Manifest): Promise
         `spec.${field} has no value, so it is ignored. To enable it with its defaults, write "${field}: {}"`,
     ),
   ];
-  return foresee(looking, { engine, key, present, resource, edit, changes, notes });
+  return simulateEdit(looking, { engine, key, present, resource, edit, changes, notes });
 }
 
-export async function foreseeDeletion(looking: Looking, engine: Engine, key: ClusterKey): Promise<Foreseen> {
+export async function forecastDeletion(
+  looking: ForecastContext,
+  engine: Engine,
+  key: ClusterKey,
+): Promise<EditForecast> {
   const type = resourceTypeOf(engine.resource);
   const present = await looking.kube.get(type, key.namespace, key.name, looking.signal);
   if (!present) throw new QuorateError('KUBE_REFUSED', `there is no ${formatKey(key)}`);
   const rest = { resource: undefined, edit: 'delete', changes: [], notes: [] } as const;
-  return foresee(looking, { engine, key, present, ...rest });
+  return simulateEdit(looking, { engine, key, present, ...rest });
 }
 
 interface Edit {
@@ -78,16 +82,16 @@ interface Edit {
   present: KubeObject | undefined;
   /** As edited. `undefined` for a deletion. */
   resource: KubeObject | undefined;
-  edit: Foreseen['edit'];
+  edit: EditForecast['edit'];
   changes: readonly Difference[];
   notes: readonly string[];
 }
 
-async function foresee(looking: Looking, edited: Edit): Promise<Foreseen> {
+async function simulateEdit(looking: ForecastContext, edited: Edit): Promise<EditForecast> {
   const { kube, now, signal } = looking;
   const { engine, key, present, resource, edit, changes } = edited;
   const observed = resource && withPresentCommands(engine, resource, present);
-  const { facts, objects } = await observeAhead(
+  const { facts, objects } = await observeForForecast(
     engine,
     { key, kube, resource: observed, signal },
     present !== undefined,
@@ -99,7 +103,7 @@ async function foresee(looking: Looking, edited: Edit): Promise<Foreseen> {
     facts,
     nowMs,
   });
-  if (present && resource) checkSight(present, decide(engine, given(present)).plan);
+  if (present && resource) checkReachable(present, decide(engine, given(present)).plan);
   const { spec, plan } = decide(engine, given(resource));
   const approval = resource &&
     plan.reason !== 'InvalidSpec' && { approval: approvalOf(engine, resource, facts) };
@@ -107,7 +111,10 @@ async function foresee(looking: Looking, edited: Edit): Promise<Foreseen> {
     const filled = mergePatch(resource, plan.steps[0]?.args) as KubeObject;
     const all = differences(specOf(engine, present), specOf(engine, filled), ['spec']);
     const notes = [...edited.notes, plan.message];
-    return { ...(await foresee(looking, { ...edited, resource: filled, changes: all, notes })), ...approval };
+    return {
+      ...(await simulateEdit(looking, { ...edited, resource: filled, changes: all, notes })),
+      ...approval,
+    };
   }
   const found =
     plan.reason === 'InvalidSpec' || plan.reason === presetReasons.refused
@@ -130,22 +137,26 @@ async function foresee(looking: Looking, edited: Edit): Promise<Foreseen> {
 }
 
 /** CPU time limit of a forecast. It is enough for a few hundred members. */
-const mostSeconds = 10;
+const maxSeconds = 10;
 
 /** Yields to the event loop between simulation ticks, and enforces the time limit. */
 function withinLimit(signal: AbortSignal): () => Promise<void> {
   const before = process.threadCpuUsage();
   return async () => {
     await setImmediate(undefined, { signal });
-    if (process.threadCpuUsage(before).user > mostSeconds * 1e6)
+    if (process.threadCpuUsage(before).user > maxSeconds * 1e6)
       throw new QuorateError(
         'PLAN_UNFORESEEN',
-        `it takes more than ${mostSeconds} s to simulate; kubectl apply needs no plan`,
+        `it takes more than ${maxSeconds} s to simulate; kubectl apply needs no plan`,
       );
   };
 }
 
-function approvalOf(engine: Engine, resource: KubeObject, facts: unknown): NonNullable<Foreseen['approval']> {
+function approvalOf(
+  engine: Engine,
+  resource: KubeObject,
+  facts: unknown,
+): NonNullable<EditForecast['approval']> {
   const hash = planHash(engine, currentObject(resource), facts);
   return { hash, isRequired: requiresApproval(resource), command: approveCommand(engine, resource, hash) };
 }
@@ -163,7 +174,7 @@ function withPresentCommands(
 }
 
 /** The forecast for a plan that never takes a step. */
-function asItIs({ reason, message, status, blocked }: Plan, margin: Margin | undefined): Forecast {
+function asItIs({ reason, message, status, blocked }: Plan, margin: FaultTolerance | undefined): Forecast {
   return {
     margin,
     steps: [],
@@ -186,7 +197,7 @@ function specOf({ resource: { spec } }: Engine, resource: KubeObject | undefined
 
 interface Status {
   conditions?: Condition[];
-  blocked?: StandingBlock;
+  blocked?: BlockedStatus;
 }
 
 const statusOf = (resource: KubeObject | undefined) => (resource?.['status'] ?? {}) as Status;
@@ -195,7 +206,7 @@ const conditionOf = (resource: KubeObject | undefined, type: string) =>
   statusOf(resource).conditions?.find((condition) => condition.type === type);
 
 /** If the workers reach the members but this machine does not, the forecast would be a false outage. */
-function checkSight(present: KubeObject, { status }: Plan): void {
+function checkReachable(present: KubeObject, { status }: Plan): void {
   const here = status?.conditions.find(({ type }) => type === 'Available');
   if (here?.status !== 'False' || conditionOf(present, 'Available')?.status !== 'True') return;
   throw new QuorateError(

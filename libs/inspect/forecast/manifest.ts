@@ -43,7 +43,7 @@ export function parseManifests(
 }
 
 /** Larger files take minutes to parse. The API server limits an object to 3 MiB. */
-const mostBytes = 8 << 20;
+const maxBytes = 8 << 20;
 
 function documentsIn(written: string, file: string): unknown[] {
   try {
@@ -62,7 +62,7 @@ async function readText(file: string): Promise<string> {
     let size = 0;
     for await (const block of file === '-' ? process.stdin : createReadStream(file)) {
       size += block.length;
-      if (size > mostBytes) throw new Error(`${file}: it is larger than ${mostBytes >> 20} MiB`);
+      if (size > maxBytes) throw new Error(`${file}: it is larger than ${maxBytes >> 20} MiB`);
       blocks.push(block);
     }
     const bytes = Buffer.concat(blocks);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { plain } from '../text/paint.ts';
-import type { Foreseen } from './forecast.ts';
+import type { EditForecast } from './forecast.ts';
 import { forecastLines } from './text.ts';
 
 const serve = (serving: number, of: number, away: string[] = []) => ({
@@ -11,7 +11,7 @@ const serve = (serving: number, of: number, away: string[] = []) => ({
   away,
 });
 
-const foreseen: Foreseen = {
+const foreseen: EditForecast = {
   key: 'etcd/default/a',
   edit: 'change',
   changes: [{ path: ['spec', 'size'], field: 'spec.size', before: 3, after: 2 }],

@@ -1,12 +1,12 @@
 import { blockedLines } from '../../reconciler/blocked.ts';
-import type { Margin } from '../../reconciler/contract.ts';
+import type { FaultTolerance } from '../../reconciler/contract.ts';
 import { type ForecastStep, spareOf } from '../../reconciler/forecast.ts';
 import type { Paint } from '../text/paint.ts';
 import { align } from '../text/table.ts';
-import type { Foreseen } from './forecast.ts';
+import type { EditForecast } from './forecast.ts';
 
 /** A forecast as text: each step with the available members, then the result. Pure. */
-export function forecastLines(foreseen: Foreseen, paint: Paint, wantsHash = false): string[] {
+export function forecastLines(foreseen: EditForecast, paint: Paint, wantsHash = false): string[] {
   const { key, edit, changes, notes, forecast, blocked, approval } = foreseen;
   const { steps, margin, marginAtEnd, reason, message, end } = forecast;
   const what = {
@@ -17,20 +17,20 @@ export function forecastLines(foreseen: Foreseen, paint: Paint, wantsHash = fals
       .map(({ path, before, after }) => `${path.join('.')} ${told(before)} → ${told(after)}`)
       .join(', '),
   };
-  const narrowest = narrowestOf(forecast);
+  const narrowest = riskiestStep(forecast);
   const endWord =
     end === 'blocked' ? paint('red', 'Blocked') : end === 'rests' ? 'At the end' : 'Left unfinished';
   return [
     `${paint('bold', key)}: ${what[edit]}`,
-    ...(margin ? [`Now: ${marginText(margin)}`] : []),
+    ...(margin ? [`Now: ${faultToleranceText(margin)}`] : []),
     ...notes.map((note) => `${paint('yellow', 'Note')}: ${note}`),
     ...(steps.length > 0 ? ['', ...stepLines(steps, paint), ''] : ['No step would be taken.']),
     ...(narrowest?.margin
       ? [
-          `Lowest fault tolerance: ${marginText(narrowest.margin)}, from step ${steps.indexOf(narrowest) + 1} on`,
+          `Lowest fault tolerance: ${faultToleranceText(narrowest.margin)}, from step ${steps.indexOf(narrowest) + 1} on`,
         ]
       : []),
-    `${endWord}: ${reason}: ${message}${marginAtEnd ? `; ${marginText(marginAtEnd)}` : ''}`,
+    `${endWord}: ${reason}: ${message}${marginAtEnd ? `; ${faultToleranceText(marginAtEnd)}` : ''}`,
     ...(blocked ? blockedLines(blocked).map((line) => `  ${line}`) : []),
     ...(approval && (wantsHash || (approval.isRequired && edit !== 'nothing'))
       ? approvalLines(approval)
@@ -38,13 +38,13 @@ export function forecastLines(foreseen: Foreseen, paint: Paint, wantsHash = fals
   ];
 }
 
-function approvalLines({ isRequired, hash, command }: NonNullable<Foreseen['approval']>): string[] {
+function approvalLines({ isRequired, hash, command }: NonNullable<EditForecast['approval']>): string[] {
   const need = isRequired ? 'This resource requires approval' : 'No approval is required';
   return [`${need}. Plan: ${hash}. To approve it:`, `  ${command}`];
 }
 
 /** The first step with the lowest fault tolerance, if that is lower than now. */
-export function narrowestOf({ steps, margin }: Foreseen['forecast']): ForecastStep | undefined {
+export function riskiestStep({ steps, margin }: EditForecast['forecast']): ForecastStep | undefined {
   const narrowest = steps.reduce<ForecastStep | undefined>(
     (least, step) => (spareIn(step) < spareIn(least) ? step : least),
     undefined,
@@ -56,7 +56,7 @@ const spareIn = (step: ForecastStep | undefined): number =>
   step?.margin ? spareOf(step.margin) : Number.POSITIVE_INFINITY;
 
 /** "2 of 3 available, 0 can be lost (down: example-2)" */
-export function marginText(margin: Margin): string {
+export function faultToleranceText(margin: FaultTolerance): string {
   const spare = spareOf(margin);
   const rest = spare >= 0 ? `${spare} can be lost` : `${-spare} too few`;
   const away = margin.away.length > 0 ? ` (down: ${margin.away.join(', ')})` : '';
@@ -67,7 +67,7 @@ function stepLines(steps: readonly ForecastStep[], paint: Paint): string[] {
   const rows = steps.map(({ reason, step, margin, why }, index) => [
     `${index + 1}.`,
     reason,
-    margin ? marginText(margin) : '',
+    margin ? faultToleranceText(margin) : '',
     `${step}: ${why}`,
   ]);
   return align(rows).map(([number = '', reason = '', margin = '', what = ''], index) => {

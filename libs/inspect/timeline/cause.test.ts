@@ -5,7 +5,7 @@ import type { RecordingEntry } from '../../reconciler/recording.ts';
 import { plain } from '../text/paint.ts';
 import { historyOf } from './history.ts';
 import { answerLines } from './tree.ts';
-import { toldOnce, whyCondition, whyObject } from './why.ts';
+import { deduplicated, whyCondition, whyObject } from './why.ts';
 
 const at = (second: number) => `2026-01-01T00:00:${String(second).padStart(2, '0')}.000Z`;
 
@@ -47,7 +47,7 @@ function event(
   };
 }
 
-function pass(
+function reconcile(
   second: number,
   part: Partial<Decision> & { message: string; about?: string[]; conditions?: object[] },
 ): RecordingEntry {
@@ -89,16 +89,16 @@ const lines = (records: RecordingEntry[], object: string) =>
 test("a chain of causes skips reconciles that only waited, and ends at the user's edit", () => {
   const records = [
     event(1, 'added', 'db', { spec: { size: 1 } }),
-    pass(2, { message: 'made', wokenBy: ['db/1'], steps: [did('createPod', 'db-1')] }),
+    reconcile(2, { message: 'made', wokenBy: ['db/1'], steps: [did('createPod', 'db-1')] }),
     event(10, 'modified', 'db', { spec: { size: 2 } }),
-    pass(11, {
+    reconcile(11, {
       message: 'more are wanted',
       wokenBy: ['db/10'],
       steps: [{ ...did('addMember', 'other', 'db-2: added'), subject: 'db-2' }],
     }),
-    pass(12, { message: 'waiting for etcd', conditions: [scaling] }),
-    pass(13, { message: 'still waiting', conditions: [scaling] }),
-    pass(14, { message: 'db-2 is made', steps: [did('createPod', 'db-2')] }),
+    reconcile(12, { message: 'waiting for etcd', conditions: [scaling] }),
+    reconcile(13, { message: 'still waiting', conditions: [scaling] }),
+    reconcile(14, { message: 'db-2 is made', steps: [did('createPod', 'db-2')] }),
     event(15, 'added', 'db-2'),
   ];
   assert.deepEqual(lines(records, 'pod/db-2'), [
@@ -123,7 +123,7 @@ test("a pod's deletion is attributed to a reconcile only if one of its steps del
     event(6, 'deleted', 'db-1', deleted),
   ];
   const ours = lines(
-    [...pod, pass(4, { message: 'db-1 is too many', steps: [did('deletePod', 'db-1')] })],
+    [...pod, reconcile(4, { message: 'db-1 is too many', steps: [did('deletePod', 'db-1')] })],
     'pod/db-1',
   );
   assert.equal(ours[0], 'pod/db-1 was deleted at 2026-01-01 00:00:06.000  (uid uid-db-1)');
@@ -147,14 +147,14 @@ test('the exit of a removed member is not a separate cause', () => {
     event(5, 'modified', 'db-2', ended),
     event(8, 'deleted', 'db-2'),
   ];
-  const deletion = pass(7, {
+  const deletion = reconcile(7, {
     message: 'db-2 is no member',
     wokenBy: ['db-2/5'],
     steps: [did('deletePod', 'db-2')],
   });
   const asked = [
-    pass(3, { message: 'all well' }),
-    pass(4, { message: 'db-2 is too many', steps: [removed] }),
+    reconcile(3, { message: 'all well' }),
+    reconcile(4, { message: 'db-2 is too many', steps: [removed] }),
   ];
   assert.match(
     lines([...pods, ...asked, deletion], 'pod/db-2').join('\n'),
@@ -182,7 +182,7 @@ test('every object that had a name is explained, newest first', () => {
     event(1, 'added', 'db-1'),
     event(5, 'deleted', 'db-1'),
     event(8, 'added', 'db-1', other),
-    pass(7, {
+    reconcile(7, {
       message: 'db-1 returns',
       wokenBy: ['db-1/5'],
       steps: [{ ...did('createPod', 'db-1'), object: { kind: 'Pod', name: 'db-1', uid: 'uid-later' } }],
@@ -201,11 +201,11 @@ test('every object that had a name is explained, newest first', () => {
 
 test('a chain that has no known root says so', () => {
   const made = [
-    pass(14, { message: 'db-2 is made', steps: [did('createPod', 'db-2')] }),
+    reconcile(14, { message: 'db-2 is made', steps: [did('createPod', 'db-2')] }),
     event(15, 'added', 'db-2'),
   ];
   assert.match(lines(made, 'pod/db-2').at(-1) ?? '', /└─ earlier records have expired$/);
-  const rested = [pass(12, { message: 'all well' }), ...made];
+  const rested = [reconcile(12, { message: 'all well' }), ...made];
   assert.match(
     lines(rested, 'pod/db-2').at(-1) ?? '',
     /no recorded cause: the earlier reconcile decision found the cluster healthy/,
@@ -224,11 +224,15 @@ test('a long history with many converging chains shows each reconcile once', () 
     ];
     records.push(event(2 * index - 1, 'added', before), event(2 * index + 1, 'deleted', before));
     records.push(
-      pass(2 * index, { message: `${name} for ${before}`, wokenBy: [`${before}/${2 * index - 1}`], steps }),
+      reconcile(2 * index, {
+        message: `${name} for ${before}`,
+        wokenBy: [`${before}/${2 * index - 1}`],
+        steps,
+      }),
     );
   }
   records.push(event(58, 'added', 'db-28'));
-  const answer = toldOnce(whyObject(historyOf('db', records), 'pod/db-28'));
+  const answer = deduplicated(whyObject(historyOf('db', records), 'pod/db-28'));
   const text = JSON.stringify(answer);
   for (let index = 1; index < 29; index++) {
     const whole = text.split(`"decision":"decision-${2 * index}"`).length - 1;
@@ -241,10 +245,10 @@ test('a condition is explained by the first reconcile that set it', () => {
   const status = (value: string) => ({ status: { conditions: [{ ...failing, status: value }] } });
   const records = [
     event(1, 'added', 'db', status('True')),
-    pass(2, { message: 'all well', conditions: [{ ...failing, status: 'True' }] }),
+    reconcile(2, { message: 'all well', conditions: [{ ...failing, status: 'True' }] }),
     event(4, 'deleted', 'db-1'),
-    pass(5, { message: 'one is gone', about: ['db-1'], wokenBy: ['db-1/4'], conditions: [failing] }),
-    pass(6, { message: 'it is still gone', about: ['db-1'], conditions: [failing] }),
+    reconcile(5, { message: 'one is gone', about: ['db-1'], wokenBy: ['db-1/4'], conditions: [failing] }),
+    reconcile(6, { message: 'it is still gone', about: ['db-1'], conditions: [failing] }),
     event(7, 'modified', 'db', status('False')),
   ];
   const told = answerLines(whyCondition(historyOf('db', records), 'Available'), plain);

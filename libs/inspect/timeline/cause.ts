@@ -2,13 +2,13 @@ import type { Blocked } from '../../reconciler/contract.ts';
 import { blockedBy, type Decision, type StepRecord } from '../../reconciler/decision.ts';
 import type { Difference } from './differences.ts';
 import type { History, Incarnation } from './history.ts';
-import { type Change, isAsked, isSetback, pluralOf } from './objects.ts';
-import { bareName, type Found, foundOf, namesIn, sawOf } from './subjects.ts';
+import { type Change, isSetback, isUserEdit, pluralOf } from './objects.ts';
+import { bareName, type Found, foundOf, namesIn, observedChanges } from './subjects.ts';
 
 /** A link in a chain of causes: a reconcile, or an external change. */
-export type Cause = PassCause | OutsideCause | UnknownCause;
+export type Cause = ReconcileCause | OutsideCause | UnknownCause;
 
-export interface PassCause {
+export interface ReconcileCause {
   type: 'pass';
   decision: string;
   time: string;
@@ -52,14 +52,14 @@ export interface UnknownCause {
  * The cause of a reconcile is an external change of its subjects, or else the last reconcile that acted. `asked` limits
  * the steps that are shown.
  */
-export function causeOf(history: History, decision: Decision, asked?: readonly StepRecord[]): PassCause {
+export function causeOf(history: History, decision: Decision, asked?: readonly StepRecord[]): ReconcileCause {
   const { plan, error, steps } = decision;
   const blocked = blockedBy(decision);
   const index = history.decisions.indexOf(decision);
   const before = history.decisions[index - 1];
   const names = namesIn(history.cluster, decision);
   const done = steps.filter(({ outcome }) => outcome === 'done');
-  const saw = before === undefined ? [] : sawOf(before, decision, names);
+  const saw = before === undefined ? [] : observedChanges(before, decision, names);
   return {
     type: 'pass',
     decision: decision.id,
@@ -103,7 +103,7 @@ function lookBack(history: History, index: number): Cause[] {
     const hasDone = decision.steps.some(({ outcome }) => outcome === 'done');
     const isCause = hasDone || outsideOf(history, earlier).length > 0;
     if (isCause) return [{ ...causeOf(history, decision), skipped: index - 1 - earlier }];
-    if (isAtRest(decision)) {
+    if (isSteady(decision)) {
       const words = `no recorded cause: the earlier reconcile ${decision.id.slice(0, 8)} found the cluster healthy (${decision.plan?.message})`;
       return [{ type: 'unknown', words }];
     }
@@ -116,7 +116,7 @@ function askedMeanwhile(history: History, index: number): Cause[] {
   const own: Cause[] = [];
   for (let earlier = index - 1; earlier >= 0; earlier--) {
     const decision = history.decisions[earlier];
-    if (decision === undefined || isAtRest(decision)) break;
+    if (decision === undefined || isSteady(decision)) break;
     const asked = outsideOf(history, earlier).filter(({ type }) => type === 'change') as OutsideCause[];
     const wishes = asked.filter(({ object, change }) => change !== 'deleted' && isOf(history, object));
     own.push(...wishes.map((wish) => ({ ...wish, meanwhile: true as const })));
@@ -126,7 +126,7 @@ function askedMeanwhile(history: History, index: number): Cause[] {
 
 const underWay = ['Blocked', 'Recovering', 'Upgrading', 'Scaling'];
 
-const isAtRest = ({ plan, approval, steps }: Decision): boolean =>
+const isSteady = ({ plan, approval, steps }: Decision): boolean =>
   plan?.status !== undefined &&
   steps.length === 0 &&
   blockedBy({ plan, approval }) === undefined &&
@@ -147,7 +147,7 @@ function lookOutside(history: History, index: number): Cause[] {
     return decision.wokenBy.includes(event) || (timeMs > sinceMs && timeMs <= untilMs);
   });
   const causes = changes.flatMap((change): Cause[] => {
-    const isOwn = isOf(history, change.object) && isAsked(change);
+    const isOwn = isOf(history, change.object) && isUserEdit(change);
     const isNamed = names.includes(bareName(change)) && isSetback(change);
     if (!isOwn && !(isNamed && !isConsequence(history, index, change))) return [];
     const woke = changes.some(({ uid, event }) => uid === change.uid && decision.wokenBy.includes(event));
@@ -165,7 +165,7 @@ function isConsequence(history: History, index: number, change: Change): boolean
     return false;
   for (let earlier = index - 1; earlier >= 0; earlier--) {
     const decision = history.decisions[earlier];
-    if (decision === undefined || isAtRest(decision)) return false;
+    if (decision === undefined || isSteady(decision)) return false;
     const done = decision.steps.filter(({ outcome }) => outcome === 'done');
     if (done.some(({ subject }) => subject === bareName(change))) return true;
   }
@@ -183,7 +183,7 @@ function outsideCause(history: History, change: Change, index: number): Cause[] 
   const incarnation = history.incarnations(object).find((each) => each.uid === uid);
   if (isEnd && incarnation) return deletionCause(history, object, incarnation, index);
   // A step's own write is an effect of its reconcile, not a cause of the next.
-  if (change.change === 'added' && incarnation && makerOf(history, incarnation)) return [];
+  if (change.change === 'added' && incarnation && creatorOf(history, incarnation)) return [];
   if (change.by === 'quorate') return [];
   const { differences: found, by } = change;
   return [{ type: 'change', time, object, change: change.change, differences: found, ...(by && { by }) }];
@@ -208,7 +208,7 @@ export function deletionCause(
     return isInTime && history.decisions.indexOf(decision) < before;
   });
   // For a short-lived object, the creating step also falls in the window.
-  const made = makerOf(history, incarnation);
+  const made = creatorOf(history, incarnation);
   const step = steps.findLast(({ record }) => record !== made?.record);
   if (step) return [causeOf(history, step.decision, [step.record])];
   return [
@@ -224,7 +224,7 @@ export function deletionCause(
 }
 
 /** The step that created it, if recorded. */
-export function makerOf(history: History, { uid, seenAt }: Incarnation) {
+export function creatorOf(history: History, { uid, seenAt }: Incarnation) {
   return history.touching(uid).find(({ decision }) => Date.parse(decision.time) <= Date.parse(seenAt));
 }
 

@@ -15,7 +15,7 @@ export interface Difference {
 type Fields = Record<string, unknown>;
 
 /** Fields whose changes are noise. */
-const restless = new Set([
+const noisyFields = new Set([
   ...['resourceVersion', 'generation', 'observedGeneration', 'managedFields', 'creationTimestamp', 'uid'],
   ...['lastTransitionTime', 'lastUpdateTime', 'lastProbeTime', 'lastHeartbeatTime', 'startTime', 'startedAt'],
   ...['finishedAt', 'containerID', 'imageID', 'started', 'podIPs', 'hostIPs', 'hostIP', 'qosClass'],
@@ -23,7 +23,7 @@ const restless = new Set([
   ...['kubectl.kubernetes.io/last-applied-configuration', 'disruptedPods', 'deletionGracePeriodSeconds'],
 ]);
 
-export const isRestless = (name: string): boolean => restless.has(name);
+export const isNoise = (name: string): boolean => noisyFields.has(name);
 
 /** List items are matched by the first of these fields that all of them have. */
 const identities = ['name', 'type', 'id', 'ip', 'port'];

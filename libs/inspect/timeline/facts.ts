@@ -4,15 +4,15 @@ import { clock, stepWords } from './lines.ts';
 import { type Change, pluralOf } from './objects.ts';
 import { bareName } from './subjects.ts';
 import { cut, evidenceBeyond, fold, isInSteps, shown } from './text.ts';
-import type { Pass, StoryEntry } from './timeline.ts';
+import type { Reconcile, TimelineEntry } from './timeline.ts';
 
 /** The default output of `quorate events`: one sentence per significant fact. Pure. */
 
-export const factLines = (entry: StoryEntry, paint: Paint): string[] =>
+export const factLines = (entry: TimelineEntry, paint: Paint): string[] =>
   factsIn(entry, paint).map((fact) => `${paint('dim', clock(entry.time))}  ${fact}`);
 
-export const factsIn = (entry: StoryEntry, paint: Paint): string[] =>
-  entry.type === 'change' ? changeFacts(entry, paint) : passFacts(entry, paint);
+export const factsIn = (entry: TimelineEntry, paint: Paint): string[] =>
+  entry.type === 'change' ? changeFacts(entry, paint) : reconcileFacts(entry, paint);
 
 function changeFacts(change: Change, paint: Paint): string[] {
   const { object, differences, by, redeliveryOf } = change;
@@ -67,7 +67,7 @@ function partFacts({ path, before, after }: Difference, paint: Paint): string[] 
   return last === 'waiting' ? [paint('yellow', `is waiting: ${shown(after['reason'])}`)] : [];
 }
 
-function passFacts(pass: Pass, paint: Paint): string[] {
+function reconcileFacts(pass: Reconcile, paint: Paint): string[] {
   const { reason, message, still, same, blocked, error, missing, worker } = pass;
   const lost =
     missing === undefined ? [] : [paint('yellow', `${missing} of the records of ${worker} are missing here`)];

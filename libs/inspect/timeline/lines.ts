@@ -3,7 +3,7 @@ import type { Colour, Paint } from '../text/paint.ts';
 import type { Change } from './objects.ts';
 import { observations } from './observations.ts';
 import { fold, isInSteps, phrase } from './text.ts';
-import type { Pass, StoryEntry } from './timeline.ts';
+import type { Reconcile, TimelineEntry } from './timeline.ts';
 
 /** The detailed output of `quorate events`. Pure. */
 
@@ -12,8 +12,8 @@ const indent = ' '.repeat('00:00:00.000    '.length);
 /** The column at which a reconcile's details start. */
 export const hangingIndent = indent.length + labelWidth + 2;
 
-export function entryLines(entry: StoryEntry, paint: Paint): string[] {
-  return entry.type === 'change' ? changeLines(entry, paint) : passLines(entry, paint);
+export function entryLines(entry: TimelineEntry, paint: Paint): string[] {
+  return entry.type === 'change' ? changeLines(entry, paint) : reconcileLines(entry, paint);
 }
 
 /** A date line whenever the day changes, because entries show only the time. */
@@ -44,7 +44,7 @@ function changeLines(change: Change, paint: Paint): string[] {
   ];
 }
 
-function passLines(pass: Pass, paint: Paint): string[] {
+function reconcileLines(pass: Reconcile, paint: Paint): string[] {
   const { time, decision, worker, reason, message, saw = [], steps, still, error, blocked, missing } = pass;
   const name = paint('bold', `reconcile ${shortId(decision)}`);
   const what = still && steps.length === 0 ? paint('dim', `still ${reason}`) : paint(colourOf(pass), reason);
@@ -56,7 +56,7 @@ function passLines(pass: Pass, paint: Paint): string[] {
     ...(missing === undefined
       ? []
       : [row('missing', paint('yellow', `${missing} of the records of ${worker} before this one`))]),
-    row('trigger', wokenWords(pass)),
+    row('trigger', triggerText(pass)),
     ...(observed.length > 0 ? [row('observed', fold(observed).join('; '))] : []),
     ...((still && steps.length === 0) || isInSteps(message, steps) ? [] : [row('because', message)]),
     ...(blocked
@@ -76,13 +76,13 @@ function passLines(pass: Pass, paint: Paint): string[] {
   ];
 }
 
-function colourOf({ error, blocked, steps }: Pass): Colour {
+function colourOf({ error, blocked, steps }: Reconcile): Colour {
   if (error || blocked) return 'red';
   return steps.some(({ outcome }) => outcome === 'done') ? 'green' : 'yellow';
 }
 
 /** The changes are listed in full above, so their first words suffice. */
-function wokenWords({ wokenBy }: Pass): string {
+function triggerText({ wokenBy }: Reconcile): string {
   if (wokenBy.length === 0) return 'requeued by the previous reconcile';
   const byObject = Map.groupBy(wokenBy, ({ event, object }) => {
     if (event.startsWith('resync/')) return 'a resync of all clusters, after Redis lost its tasks';
@@ -125,7 +125,7 @@ export function stepWords({ step, why, outcome, detail }: StepRecord, paint: Pai
 }
 
 /** Collapses consecutive reconciles that changed nothing. */
-export function sameLines(passes: readonly Pass[], paint: Paint): string[] {
+export function sameLines(passes: readonly Reconcile[], paint: Paint): string[] {
   const [first, last] = [passes[0], passes.at(-1)];
   if (first === undefined || last === undefined) return [];
   const until = first.time.slice(0, 10) === last.time.slice(0, 10) ? clock(last.time) : last.time;

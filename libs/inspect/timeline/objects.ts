@@ -1,6 +1,6 @@
 import type { EventEnvelope } from '../../bus/envelope.ts';
 import type { KubeObject } from '../../kube/object.ts';
-import { type Difference, differences, isRestless } from './differences.ts';
+import { type Difference, differences, isNoise } from './differences.ts';
 
 /** What an event changed in its object, and who did it. */
 export interface Change {
@@ -81,7 +81,7 @@ function meaningful(before: KubeObject, after: KubeObject): Difference[] {
     if (difference.path.at(-1) === 'deletionTimestamp')
       // The kubelet changes the timestamp once more when the containers have stopped.
       return difference.before === undefined ? [{ path: ['deletion'], after: 'asked for' }] : [];
-    return difference.path.some(isRestless) ? [] : [difference];
+    return difference.path.some(isNoise) ? [] : [difference];
   });
 }
 
@@ -135,7 +135,7 @@ function authorOf(changedBy: string | undefined, found: Difference[]): string | 
 }
 
 /** A user created, deleted or edited the resource. */
-export const isAsked = ({ change, differences: found }: Change): boolean =>
+export const isUserEdit = ({ change, differences: found }: Change): boolean =>
   change !== 'modified' || found.some(({ path }) => path[0] === 'spec' || path[0] === 'deletion');
 
 /** A loss or failure. Progress is not a cause, because reconciles merely wait for it. */

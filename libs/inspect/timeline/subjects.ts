@@ -1,5 +1,5 @@
 import type { Decision } from '../../reconciler/decision.ts';
-import { type Difference, differences, isFields, isRestless, readable } from './differences.ts';
+import { type Difference, differences, isFields, isNoise, readable } from './differences.ts';
 import type { Change } from './objects.ts';
 
 /** The subjects of a reconcile, and what its facts say about them. Pure. */
@@ -39,13 +39,13 @@ function partsOf(facts: unknown): Part[] {
 }
 
 /** What changed about the spec and these subjects between two reconciles. */
-export function sawOf(before: Decision, after: Decision, names: readonly string[]): Difference[] {
+export function observedChanges(before: Decision, after: Decision, names: readonly string[]): Difference[] {
   const found = [
     ...differences(before.spec, after.spec, ['spec']),
     ...differences(before.facts, after.facts),
   ];
   const isNamed = ({ path }: Difference) => path[0] === 'spec' || path.some((name) => names.includes(name));
-  return found.filter((each) => isNamed(each) && !each.path.some(isRestless));
+  return found.filter((each) => isNamed(each) && !each.path.some(isNoise));
 }
 
 export function foundOf({ facts }: Decision, names: readonly string[]): Found[] {

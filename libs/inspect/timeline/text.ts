@@ -1,10 +1,10 @@
-import { type Difference, isFields, isRestless } from './differences.ts';
+import { type Difference, isFields, isNoise } from './differences.ts';
 
 /** Structural path elements, omitted for brevity. */
 const silent = new Set(['status', 'metadata', 'conditions', 'containerStatuses', 'annotations', 'labels']);
 /** More than this are folded. */
-const mostItems = 6;
-const mostFields = 4;
+const maxItems = 6;
+const maxFields = 4;
 const longestValue = 90;
 
 /** A plan's message is often also the reason of its main step, and is then printed only there. */
@@ -38,17 +38,16 @@ const members = (before: unknown[], after: unknown[]): string =>
 function fieldsOf(value: unknown): string {
   if (!isFields(value)) return '';
   const plain = Object.entries(value).filter(
-    ([name, field]) => !isRestless(name) && field !== '' && field !== null && typeof field !== 'object',
+    ([name, field]) => !isNoise(name) && field !== '' && field !== null && typeof field !== 'object',
   );
-  if (plain.length === 0 || plain.length > mostFields) return '';
+  if (plain.length === 0 || plain.length > maxFields) return '';
   return ` (${plain.map(([name, field]) => `${name} ${shown(field)}`).join(', ')})`;
 }
 
 export function shown(value: unknown): string {
   if (value === null || value === undefined || value === '') return 'none';
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
-  if (Array.isArray(value))
-    return value.length === 0 ? 'none' : fold(value.map(shown), mostFields).join(', ');
+  if (Array.isArray(value)) return value.length === 0 ? 'none' : fold(value.map(shown), maxFields).join(', ');
   if (isFields(value)) return fieldsOf(value).trim() || 'something';
   return cut(String(value));
 }
@@ -57,7 +56,7 @@ export const cut = (text: string): string =>
   text.length > longestValue ? `${text.slice(0, longestValue - 1)}…` : text;
 
 /** The first items and a count of the rest, unless that would hide only one. */
-export function fold(items: readonly string[], most = mostItems): string[] {
+export function fold(items: readonly string[], most = maxItems): string[] {
   if (items.length <= most + 1) return [...items];
   return [...items.slice(0, most), `… and ${items.length - most} more`];
 }

@@ -3,11 +3,11 @@ import type { KubeObject } from '../../kube/object.ts';
 import type { Blocked } from '../../reconciler/contract.ts';
 import { blockedBy, type Decision, type StepRecord } from '../../reconciler/decision.ts';
 import type { RecordingEntry } from '../../reconciler/recording.ts';
-import { type Difference, differences, isRestless } from './differences.ts';
+import { type Difference, differences, isNoise } from './differences.ts';
 import { type Change, changeOf } from './objects.ts';
 
 /** What one reconcile observed, decided and did. */
-export interface Pass {
+export interface Reconcile {
   type: 'pass';
   time: string;
   decision: string;
@@ -32,10 +32,10 @@ export interface Pass {
   durationMs: number;
 }
 
-export type StoryEntry = Change | Pass;
+export type TimelineEntry = Change | Reconcile;
 
 /** Returns a function that turns a cluster's records, in time order, into timeline entries. */
-export function createTeller(): (record: RecordingEntry) => StoryEntry[] {
+export function createTimeline(): (record: RecordingEntry) => TimelineEntry[] {
   /** The latest object by subject. */
   const objects = new Map<string, KubeObject>();
   const changes = new Map<string, Change>();
@@ -43,7 +43,7 @@ export function createTeller(): (record: RecordingEntry) => StoryEntry[] {
   const numbers = new Map<string, number>();
   let last: Decision | undefined;
 
-  const takeEvent = (subject: string, payload: object): StoryEntry[] => {
+  const takeEvent = (subject: string, payload: object): TimelineEntry[] => {
     const read = parseEvent(JSON.stringify(payload));
     // The bus dead-letters invalid events.
     if (!read.ok) return [];
@@ -56,12 +56,12 @@ export function createTeller(): (record: RecordingEntry) => StoryEntry[] {
     return [change];
   };
 
-  const takeDecision = (decision: Decision): Pass => {
+  const takeDecision = (decision: Decision): Reconcile => {
     const { worker, sequence = 0 } = decision;
     // A restarted worker begins at 1 again.
     const missing = Math.max(0, sequence - 1 - (numbers.get(worker) ?? sequence));
     numbers.set(worker, sequence);
-    const pass = passOf(decision, last, changes);
+    const pass = reconcileOf(decision, last, changes);
     last = decision;
     return { ...pass, ...(missing > 0 && { missing }) };
   };
@@ -72,7 +72,7 @@ export function createTeller(): (record: RecordingEntry) => StoryEntry[] {
 
 const seen = (before: Decision, after: Decision): Difference[] =>
   [...differences(before.spec, after.spec, ['spec']), ...differences(before.facts, after.facts)].filter(
-    ({ path }) => !path.some(isRestless),
+    ({ path }) => !path.some(isNoise),
   );
 
 /** Whether both had the same result, and no step was done. */
@@ -92,11 +92,11 @@ function isSame(before: Decision, after: Decision): boolean {
   return after.steps.every(({ outcome }) => outcome !== 'done') && told(before) === told(after);
 }
 
-function passOf(
+function reconcileOf(
   decision: Decision,
   before: Decision | undefined,
   changes: ReadonlyMap<string, Change>,
-): Pass {
+): Reconcile {
   const { id, time, worker, engine, wokenBy, plan, steps, error, durationMs } = decision;
   const blocked = blockedBy(decision);
   const saw = before && seen(before, decision);

@@ -1,5 +1,5 @@
 import type { Paint } from '../text/paint.ts';
-import type { Cause, PassCause } from './cause.ts';
+import type { Cause, ReconcileCause } from './cause.ts';
 import { changeColour, shortId } from './lines.ts';
 import { observations, presence } from './observations.ts';
 import { evidenceBeyond, fold, isInSteps, phrase } from './text.ts';
@@ -8,7 +8,7 @@ import type { Answer, AnswerPart } from './why.ts';
 /** The output of `quorate why`: a tree with each cause below its effect. Pure. */
 
 /** A longer chain of reconciles is shown without its middle. */
-const mostPasses = 6;
+const maxReconciles = 6;
 
 export interface Branch {
   text: string;
@@ -53,10 +53,10 @@ function branches(cause: Cause, paint: Paint): Branch[] {
       },
     ];
   }
-  return [passBranch(cause, paint)];
+  return [reconcileBranch(cause, paint)];
 }
 
-function passBranch(cause: PassCause, paint: Paint): Branch {
+function reconcileBranch(cause: ReconcileCause, paint: Paint): Branch {
   const { decision, time, steps, reason, message, blocked, saw, found, because, skipped } = cause;
   const leaf = (text: string): Branch => ({ text, children: [] });
   const observed = [...observations(saw), ...presence(found)];
@@ -87,16 +87,17 @@ function after(cause: Cause, paint: Paint): Branch[] {
 }
 
 function shortened(cause: Cause): Cause {
-  const chain: PassCause[] = [];
+  const chain: ReconcileCause[] = [];
   for (let each: Cause | undefined = cause; each?.type === 'pass'; [each] = each.because) chain.push(each);
-  if (chain.length <= mostPasses) return cause;
+  if (chain.length <= maxReconciles) return cause;
   const end = chain.at(-1);
-  const middle = chain.slice(mostPasses - 1, -1);
+  const middle = chain.slice(maxReconciles - 1, -1);
   const skipped = middle.reduce((sum, each) => sum + each.skipped + 1, end?.skipped ?? 0);
   const rest: Cause[] = end ? [{ ...end, skipped }] : [];
   return (
-    chain.slice(0, mostPasses - 1).reduceRight<Cause[]>((because, each) => [{ ...each, because }], rest)[0] ??
-    cause
+    chain
+      .slice(0, maxReconciles - 1)
+      .reduceRight<Cause[]>((because, each) => [{ ...each, because }], rest)[0] ?? cause
   );
 }
 

@@ -1,5 +1,5 @@
 import { blockedBy, type Decision } from '../../reconciler/decision.ts';
-import { type Cause, causeOf, deletionCause, makerOf } from './cause.ts';
+import { type Cause, causeOf, creatorOf, deletionCause } from './cause.ts';
 import type { History, Incarnation } from './history.ts';
 
 /** The result of `quorate why`, for an object or a condition. */
@@ -38,7 +38,7 @@ function goneParts(history: History, object: string, incarnation: Incarnation): 
 
 function madeParts(history: History, object: string, incarnation: Incarnation): AnswerPart[] {
   const { uid, seenAt, isWhole } = incarnation;
-  const maker = makerOf(history, incarnation);
+  const maker = creatorOf(history, incarnation);
   const what = isWhole ? `${object} was created` : `${object} already existed`;
   if (maker) return [{ what, time: seenAt, uid, causes: [causeOf(history, maker.decision, [maker.record])] }];
   const words = isWhole
@@ -79,7 +79,7 @@ function firstInRow(history: History, said: Decision, type: string): Decision {
 }
 
 /** Expands each reconcile only once, because many chains may lead to it. */
-export function toldOnce({ about, parts }: Answer): Answer {
+export function deduplicated({ about, parts }: Answer): Answer {
   const told = new Set<string>();
   const once = (cause: Cause): Cause => {
     if (cause.type !== 'pass') return cause;

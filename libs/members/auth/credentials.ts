@@ -1,9 +1,9 @@
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import type { Facts } from '../facts/facts.ts';
-import { answer, observe, type Questions } from '../facts/observe.ts';
+import { answer, type MemberQueries, observe } from '../facts/observe.ts';
 import { memberHost, memberNumber } from '../names.ts';
 import type { Rules } from '../rules.ts';
-import { filesUsed, ownCertificate, toldFiles } from '../tls/certificates.ts';
+import { filesUsed, ownCertificate, publishedFiles } from '../tls/certificates.ts';
 import { readCertificates, secretReader } from '../tls/read.ts';
 import { type Passwords, readPassword } from './password.ts';
 import { readUsers } from './users.ts';
@@ -36,13 +36,16 @@ export interface MemberOptions {
  * Observes members that have passwords, and Quorate's certificate if the spec has `tls`. It fills `known` with the
  * credentials for each address.
  */
-export async function observeWithCredentials<Said>(
+export async function observeWithCredentials<MemberStatus>(
   rules: Rules,
   known: Map<string, Credentials>,
-  { ask, isAnswer }: { ask(ip: string, signal: AbortSignal): Promise<Said>; isAnswer(said: Said): boolean },
+  {
+    ask,
+    isAnswer,
+  }: { ask(ip: string, signal: AbortSignal): Promise<MemberStatus>; isAnswer(said: MemberStatus): boolean },
   context: ObserveContext,
   hasPassword: boolean,
-): Promise<Facts<Said>> {
+): Promise<Facts<MemberStatus>> {
   const { key: cluster, resource } = context;
   const { fact, passwords, missingSecret } = hasPassword ? await readPassword(rules, context) : {};
   const read = secretReader(rules, context);
@@ -51,7 +54,7 @@ export async function observeWithCredentials<Said>(
   const parsed = rules.resource.spec.safeParse(resource?.['spec'] ?? {});
   const template = parsed.success ? rules.template(parsed.data) : undefined;
   const isAsked = (resource?.['spec'] as { tls?: object } | undefined)?.tls !== undefined;
-  const questions: Questions<Said> = {
+  const questions: MemberQueries<MemberStatus> = {
     async ask({ name, ip, tls }, { signal }) {
       const trusted = tls?.clients && (await authority().catch(() => undefined));
       const host = memberHost(cluster, memberNumber(cluster.name, name) ?? 0);
@@ -63,7 +66,7 @@ export async function observeWithCredentials<Said>(
     isAnswer,
     password: passwords?.password,
     authority: async (pods) =>
-      toldFiles(pods, isAsked ? own : undefined, template ?? {}) ? authority() : undefined,
+      publishedFiles(pods, isAsked ? own : undefined, template ?? {}) ? authority() : undefined,
   };
   const users = template?.users;
   const secret = passwords?.members;

@@ -89,7 +89,7 @@ export const passwordVersion = (password: string, secret: string): string =>
   createHmac('sha256', secret).update(password).digest('hex').slice(0, 12);
 
 /** Secrets read per reconcile. With more users, reconciles rotate through them. */
-const mostRead = 50;
+const maxRead = 50;
 
 /** Each cluster's position in that rotation. Any position is valid, so it may be lost. */
 const turns = new Map<string, number>();
@@ -101,10 +101,10 @@ export async function readUsers(
   secret: string,
 ): Promise<UsersFact> {
   let names = [...new Set(asked.map(({ secret: name }) => name))];
-  if (names.length > mostRead) {
-    const turn = ((turns.get(formatKey(key)) ?? -1) + 1) % Math.ceil(names.length / mostRead);
+  if (names.length > maxRead) {
+    const turn = ((turns.get(formatKey(key)) ?? -1) + 1) % Math.ceil(names.length / maxRead);
     turns.set(formatKey(key), turn);
-    names = names.slice(turn * mostRead, (turn + 1) * mostRead);
+    names = names.slice(turn * maxRead, (turn + 1) * maxRead);
   }
   const read = names.map(async (name) => {
     const { password } = entriesOf(await kube.get(resourceTypes.secret, key.namespace, name, signal));

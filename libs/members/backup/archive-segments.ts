@@ -11,7 +11,7 @@ import { timeInName, timeName } from './time-name.ts';
 /** The archive's directory within a cluster's backup directory. */
 export const logFolder = 'log';
 
-export interface LogPiece {
+export interface ArchiveSegment {
   /** The directory of one gapless run of segments. Its name starts with the run's start time. */
   stretch: string;
   /** Sequence number within the run. */
@@ -24,7 +24,15 @@ export interface LogPiece {
   sha256: string;
 }
 
-export const pieceName = ({ stretch, number, untilMs, file, offset, sizeBytes, sha256 }: LogPiece): string =>
+export const segmentName = ({
+  stretch,
+  number,
+  untilMs,
+  file,
+  offset,
+  sizeBytes,
+  sha256,
+}: ArchiveSegment): string =>
   `${stretch}/${[String(number).padStart(9, '0'), timeName(untilMs), file, offset, sizeBytes, sha256].join('_')}`;
 
 const pattern = /^(.+)\/(\d{9})_\d{8}T\d{6}_([^/]+)_(\d+)_(\d+)_([0-9a-f]{64})$/;
@@ -33,9 +41,9 @@ const pattern = /^(.+)\/(\d{9})_\d{8}T\d{6}_([^/]+)_(\d+)_(\d+)_([0-9a-f]{64})$/
 const laterFormat = /(?:^|\/)format-(\d+)\//;
 
 /** Parses and sorts segment names. Duplicates from two briefly overlapping pods both count. Throws FORMAT_NEWER. */
-export const piecesIn = (names: readonly string[]): LogPiece[] =>
+export const segmentsIn = (names: readonly string[]): ArchiveSegment[] =>
   names
-    .flatMap((name): LogPiece[] => {
+    .flatMap((name): ArchiveSegment[] => {
       refuseNewer(name, laterFormat.exec(name)?.[1], 1);
       const [, stretch = '', number, file = '', offset, sizeBytes, sha256 = ''] = pattern.exec(name) ?? [];
       if (number === undefined) return [];
@@ -50,7 +58,10 @@ type Begun = Pick<Manifest, 'takenAt' | 'logFile'>;
  * The gapless log since this backup started, from the beginning of a file. If nothing of the backup's own log file was
  * archived, it starts at the previous file.
  */
-export function piecesSince({ takenAt, logFile }: Begun, pieces: readonly LogPiece[]): LogPiece[] {
+export function segmentsSince(
+  { takenAt, logFile }: Begun,
+  pieces: readonly ArchiveSegment[],
+): ArchiveSegment[] {
   const stretch = pieces.findLast((piece) => timeInName(piece.stretch) <= Date.parse(takenAt))?.stretch;
   const own = pieces.filter((piece) => piece.stretch === stretch);
   const begun = own.findLast(({ file }) => logFile !== undefined && file <= logFile);
@@ -71,11 +82,11 @@ export function piecesSince({ takenAt, logFile }: Begun, pieces: readonly LogPie
  * The segments needed for PITR to this time. Throws LOG_MISSING if they are missing, or if the backup started or ended
  * later.
  */
-export function piecesUntil(
+export function segmentsUntil(
   atMs: number,
   backup: Begun & Pick<Manifest, 'endedAt'>,
-  pieces: readonly LogPiece[],
-): LogPiece[] {
+  pieces: readonly ArchiveSegment[],
+): ArchiveSegment[] {
   const moment = new Date(atMs).toISOString();
   const { endedAt } = backup;
   if (atMs < Date.parse(endedAt))
@@ -83,7 +94,7 @@ export function piecesUntil(
       'LOG_MISSING',
       `the target time ${moment} is before the end of the backup, ${endedAt}`,
     );
-  const found = piecesSince(backup, pieces);
+  const found = segmentsSince(backup, pieces);
   const last = found.findIndex(({ untilMs }) => untilMs >= atMs);
   if (last !== -1) return found.slice(0, last + 1);
   const end = found.at(-1);
@@ -94,7 +105,7 @@ export function piecesUntil(
 }
 
 /** The segments that neither this backup nor a later one needs. */
-export function piecesBefore(backup: Begun, pieces: readonly LogPiece[]): LogPiece[] {
-  const [first] = piecesSince(backup, pieces);
+export function segmentsBefore(backup: Begun, pieces: readonly ArchiveSegment[]): ArchiveSegment[] {
+  const [first] = segmentsSince(backup, pieces);
   return first ? pieces.slice(0, pieces.indexOf(first)) : [];
 }

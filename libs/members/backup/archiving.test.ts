@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { World } from '../world.ts';
-import { continuouslyKept, logSteps } from './archiving.ts';
-import type { LogFact } from './facts.ts';
+import { archiverSteps, archivingCondition } from './archiving.ts';
+import type { ArchiverFact } from './facts.ts';
 import type { LogProgress } from './job.ts';
 import { continuousBackup } from './spec.ts';
 
@@ -16,7 +16,7 @@ const cluster = { namespace: 'ns', name: 'orders', uid: 'c' };
 const complete = { name: 'b', at: '2026-12-24T08:01:00Z', isComplete: true, message: '' };
 
 function world(pod: object | null, said: LogProgress | null = null, more: object = {}): World {
-  const log = { ok: true, value: { pod, said, image: 'quorate:1' } as LogFact };
+  const log = { ok: true, value: { pod, said, image: 'quorate:1' } as ArchiverFact };
   return {
     rules: { name: 'shop', resource: { group: 'quorate.io', version: 'v1', kind: 'Shop' } },
     cluster,
@@ -29,8 +29,8 @@ function world(pod: object | null, said: LogProgress | null = null, more: object
   } as unknown as World;
 }
 
-const stepsIn = (given: World) => logSteps(given).map(({ step }) => step);
-const [, madeFor] = /"quorate.io\/made-for":"(\w+)"/.exec(JSON.stringify(logSteps(world(null)))) ?? [];
+const stepsIn = (given: World) => archiverSteps(given).map(({ step }) => step);
+const [, madeFor] = /"quorate.io\/made-for":"(\w+)"/.exec(JSON.stringify(archiverSteps(world(null)))) ?? [];
 const pod = { name: 'orders-log', uid: 'p', ownerUid: 'c', deleting: false, phase: 'Running' };
 const present = { ...pod, madeFor };
 
@@ -45,7 +45,7 @@ test("the archiver pod matches the cluster's current spec and incarnation", () =
   assert.deepEqual(stepsIn(world(present, null, { resource: { origin: { restore: 'r' } } })), ['deletePod']);
   const encrypted = { backup: { ...backup, encryption: { secret: 'key' } }, pod: {}, roles: ['primary'] };
   const lives = [world(null), world(null, null, { template: encrypted })].map(
-    (given) => /"life\W+(\w+)/.exec(JSON.stringify(logSteps(given)))?.[1],
+    (given) => /"life\W+(\w+)/.exec(JSON.stringify(archiverSteps(given)))?.[1],
   );
   assert.equal(new Set(lives).size, 2, 'what another key opens is another log');
   assert.deepEqual(stepsIn(world({ ...present, ownerUid: 'another' })), []);
@@ -53,7 +53,7 @@ test("the archiver pod matches the cluster's current spec and incarnation", () =
 
 test('the status reports the PITR range', () => {
   const says = (...given: Parameters<typeof world>) => {
-    const [condition] = continuouslyKept(world(...given));
+    const [condition] = archivingCondition(world(...given));
     return `${condition?.status} ${condition?.reason}: ${condition?.message}`;
   };
   assert.match(says(present, { sinceMs }), /^True Complete: archiving since 2026-12-24T08:00:00Z/);

@@ -16,7 +16,7 @@ import { isoSeconds } from './time-name.ts';
  * its status. Pure.
  */
 
-export const logPodName = (cluster: string): string => `${cluster}-log`;
+export const archiverPodName = (cluster: string): string => `${cluster}-log`;
 
 /** A restore starts a new log history. So does a new encryption key, because a Restore has only its backup's key. */
 function lifeOf({ resource: { origin }, template: { backup } }: World): string {
@@ -49,7 +49,7 @@ function logPod(world: World, image: string): KubeObject | undefined {
     clusterName: name,
     imagePullSecrets: pod.imagePullSecrets,
     metadata: {
-      name: logPodName(name),
+      name: archiverPodName(name),
       namespace,
       labels: labelsOf({ engine: 'log', namespace, name }),
       ownerReferences: [ownerReference(rules, cluster)],
@@ -60,15 +60,15 @@ function logPod(world: World, image: string): KubeObject | undefined {
 }
 
 /** The archiver pod. A pod of that name with another owner is ignored. */
-export const keeperOf = ({ facts, cluster }: World) =>
+export const archiverOf = ({ facts, cluster }: World) =>
   facts.log?.ok && facts.log.value.pod?.ownerUid === cluster.uid ? facts.log.value.pod : undefined;
 
 /** Creates a missing archiver pod, and deletes an outdated one. */
-export function logSteps(world: World): Step[] {
+export function archiverSteps(world: World): Step[] {
   const { log } = world.facts;
   if (!log?.ok) return [];
   const wanted = logPod(world, log.value.image);
-  const pod = keeperOf(world);
+  const pod = archiverOf(world);
   if (!pod) {
     if (!wanted || log.value.pod) return [];
     const { name } = wanted.metadata;
@@ -90,7 +90,7 @@ export const logSinceMs = ({ facts, template }: World): number | undefined =>
   template.backup?.continuous && facts.log?.ok ? facts.log.value.said?.sinceMs : undefined;
 
 /** Whether PITR is possible, and for which period. */
-export function continuouslyKept(world: World): Condition[] {
+export function archivingCondition(world: World): Condition[] {
   const { facts, template, resource } = world;
   if (!template.backup?.continuous || !facts.log?.ok) return [];
   const condition = (reason: string, message: string): Condition => ({
@@ -100,7 +100,7 @@ export function continuouslyKept(world: World): Condition[] {
     message,
   });
   const { pod, said } = facts.log.value;
-  if (pod && !keeperOf(world)) {
+  if (pod && !archiverOf(world)) {
     const other = `pod ${pod.name} exists and does not belong to this cluster: delete or rename it`;
     return [condition('NameTaken', other)];
   }

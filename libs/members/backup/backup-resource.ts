@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type ResourceDefinition, resourceTypeOf } from '../../kube/definition.ts';
 import { observedStatus } from '../../reconciler/status.ts';
-import { backupPlace, keep } from './spec.ts';
+import { backupDestination, keep } from './spec.ts';
 
 export const backupSpec = z.object({
   cluster: z
@@ -17,7 +17,7 @@ export const backupSpec = z.object({
     .describe(
       'Backs up this member, even if it can no longer reach the others. This is the last resort after a permanent loss of quorum.',
     ),
-  ...backupPlace.partial().shape,
+  ...backupDestination.partial().shape,
   keep: keep
     .optional()
     .describe(

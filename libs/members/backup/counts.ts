@@ -1,4 +1,4 @@
-import type { Copy, Counts } from '../../reconciler/backup.ts';
+import type { Counts, OpenBackup } from '../../reconciler/backup.ts';
 
 /** Unique object names, by the database's own term for them. */
 export type Names = Record<string, string[]>;
@@ -10,7 +10,7 @@ export type Names = Record<string, string[]>;
 export async function countLasting(
   list: () => Promise<Names>,
   known = list(),
-): Promise<Required<Pick<Copy, 'counts'>>> {
+): Promise<Required<Pick<OpenBackup, 'counts'>>> {
   const [before] = await Promise.allSettled([known]);
   return {
     async counts(): Promise<Counts> {

@@ -2,7 +2,7 @@ import type { Counts } from '../../reconciler/backup.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { CertificateFiles } from '../tls/certificates.ts';
 import type { Failed, FillProgress, LogProgress, Progress, Taken } from './job.ts';
-import type { BackupPlace } from './spec.ts';
+import type { BackupDestination } from './spec.ts';
 import type { BackupNotes } from './state.ts';
 
 export interface BackupFacts {
@@ -25,7 +25,7 @@ export interface BackupFacts {
 }
 
 /** The log archiver pod, see archiving.ts. */
-export interface LogFact {
+export interface ArchiverFact {
   pod: (BackupPodFact & { madeFor: string | null; ownerUid: string | null }) | null;
   /** `null` if the pod reports nothing. */
   said: LogProgress | null;
@@ -43,7 +43,7 @@ export interface ClusterFact {
   /** Empty for an external cluster known only by its hosts. */
   uid: string;
   /** The backup destination in its spec. */
-  place: BackupPlace | null;
+  place: BackupDestination | null;
   /** Its reconciliation is paused. */
   isPaused?: true;
   /** The names of its members that are ready. */
@@ -51,12 +51,12 @@ export interface ClusterFact {
   /** The client TLS files, if the members use TLS. */
   tls?: CertificateFiles;
   /** The binary that the backup needs from a member's image. */
-  program?: BroughtProgram;
+  program?: CopiedProgram;
   imagePullSecrets?: object[];
 }
 
 /** A program of another image. */
-export interface BroughtProgram {
+export interface CopiedProgram {
   name: string;
   image: string;
   /** See `programOf` of `Copying`. */

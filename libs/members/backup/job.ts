@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { storePlace } from '../../store/place.ts';
+import { storeDestination } from '../../store/destination.ts';
 import { certificateFiles } from '../tls/certificates.ts';
 
 /**
@@ -35,7 +35,7 @@ export const keepSchema = z.union(
 
 /** The location of one backup. */
 export const backupSource = z.object({
-  to: storePlace,
+  to: storeDestination,
   /** This backup's own directory. */
   folder: z.string(),
   isEncrypted: z.boolean(),
@@ -47,7 +47,7 @@ export const backupSource = z.object({
 
 export type BackupSource = z.infer<typeof backupSource>;
 
-export const takeJob = backupSource.extend({
+export const backupJob = backupSource.extend({
   engine: z.string(),
   cluster: z.object({ kind: z.string(), namespace: z.string(), name: z.string(), uid: z.string() }),
   /** Names of the available members. */
@@ -68,7 +68,7 @@ export const takeJob = backupSource.extend({
   databases: z.array(z.string()).optional(),
 });
 
-export type TakeJob = z.infer<typeof takeJob>;
+export type BackupJob = z.infer<typeof backupJob>;
 
 /** Reads a backup only to verify it. */
 export const verifyJob = backupSource.extend({
@@ -89,7 +89,7 @@ export const loadJob = verifyJob.extend({
 export type LoadJob = z.infer<typeof loadJob>;
 
 /** Reads and discards all data of a cluster. */
-export const readJob = takeJob.pick({ engine: true, hosts: true, tls: true });
+export const readJob = backupJob.pick({ engine: true, hosts: true, tls: true });
 
 export type ReadJob = z.infer<typeof readJob>;
 
@@ -99,7 +99,7 @@ export const fillJob = backupSource.extend(readJob.shape);
 export type FillJob = z.infer<typeof fillJob>;
 
 /** Archives a cluster's log for the cluster's lifetime. */
-export const logJob = takeJob
+export const logJob = backupJob
   .pick({ to: true, isEncrypted: true, engine: true, cluster: true, tls: true })
   .extend({
     /** The primary. */
@@ -186,5 +186,5 @@ export type LogProgress = z.infer<typeof logProgress>;
 /**
  * The directory of a cluster's backups. It includes the uid, so a later cluster of the same name never deletes them.
  */
-export const clusterFolder = ({ kind, namespace, name, uid }: TakeJob['cluster']): string =>
+export const clusterFolder = ({ kind, namespace, name, uid }: BackupJob['cluster']): string =>
   [kind.toLowerCase(), namespace, name, uid].join('/');

@@ -7,8 +7,8 @@ import { answer } from '../facts/observe.ts';
 import { addressOf } from '../names.ts';
 import { madeForAnnotation } from '../objects/made-with.ts';
 import { loaderKey } from '../situations/restore.ts';
-import { logPodName } from './archiving.ts';
-import type { BackupPodFact, LoaderFact, LogFact } from './facts.ts';
+import { archiverPodName } from './archiving.ts';
+import type { ArchiverFact, BackupPodFact, LoaderFact } from './facts.ts';
 import { type FillProgress, fillProgress, type LogProgress, logProgress, progressPort } from './job.ts';
 import { readJobPod } from './job-pod.ts';
 
@@ -28,13 +28,13 @@ export async function jobPodsOf(context: ObserveContext): Promise<BackupPodFact[
 }
 
 /** Queries a loader pod's progress. */
-export type AskLoader = (ip: string, signal: AbortSignal) => Promise<FillProgress | null>;
+export type PollLoader = (ip: string, signal: AbortSignal) => Promise<FillProgress | null>;
 
-export const askLoader: AskLoader = (ip, signal) => askPod(ip, fillProgress, signal);
+export const pollLoader: PollLoader = (ip, signal) => pollJobPod(ip, fillProgress, signal);
 
 /** The loader pods of a cluster being restored. Without `ask`, as in simulations, they are not queried. */
 export const observeLoaders =
-  (ask?: AskLoader) =>
+  (ask?: PollLoader) =>
   async ({ resource }: Pick<Facts, 'resource'>, context: ObserveContext): Promise<Pick<Facts, 'loaders'>> => {
     if (!resource?.origin) return {};
     async function asked(pod: BackupPodFact): Promise<LoaderFact> {
@@ -48,14 +48,17 @@ export const observeLoaders =
 /** Queries the archiver pod's progress. */
 export type AskLog = (ip: string, signal: AbortSignal) => Promise<LogProgress | null>;
 
-export const askLog: AskLog = (ip, signal) => askPod(ip, logProgress, signal);
+export const pollArchiver: AskLog = (ip, signal) => pollJobPod(ip, logProgress, signal);
 
 /** Observes the cluster's log archiver. */
-export const observeLog = (ask: AskLog | undefined, context: ObserveContext): Promise<Answer<LogFact>> =>
+export const observeArchiver = (
+  ask: AskLog | undefined,
+  context: ObserveContext,
+): Promise<Answer<ArchiverFact>> =>
   answer(async () => {
     const { key, kube, signal } = context;
     const image = ownImage();
-    const pod = await kube.get(resourceTypes.pod, key.namespace, logPodName(key.name), signal);
+    const pod = await kube.get(resourceTypes.pod, key.namespace, archiverPodName(key.name), signal);
     if (!pod) return { pod: null, said: null, image };
     const fact = await readJobPod(pod, context);
     const madeFor = pod.metadata.annotations?.[madeForAnnotation] ?? null;
@@ -67,11 +70,11 @@ export const observeLog = (ask: AskLog | undefined, context: ObserveContext): Pr
 export const ownImage = (): string => process.env['QUORATE_IMAGE'] ?? `quorate:${version}`;
 
 /** What the pod says, if it says anything. */
-export async function askPod<Said>(
+export async function pollJobPod<MemberStatus>(
   ip: string,
-  schema: z.ZodType<Said>,
+  schema: z.ZodType<MemberStatus>,
   signal: AbortSignal,
-): Promise<Said | null> {
+): Promise<MemberStatus | null> {
   try {
     const patience = AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs)]);
     const reply = await fetch(`http://${addressOf(ip, progressPort)}/`, { signal: patience });

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { backupSource } from './job.ts';
-import { backupPlace } from './spec.ts';
+import { backupDestination } from './spec.ts';
 
 /**
  * The backup that a cluster bootstraps from, recorded on its resource before the first member. The cluster starts with
@@ -18,7 +18,7 @@ const origin = backupSource.extend({
   restoreName: z.string().optional(),
   /** When that was created. */
   askedAtMs: z.number(),
-  encryption: backupPlace.shape.encryption,
+  encryption: backupDestination.shape.encryption,
   /** Quorate's own image, which downloads the backup. */
   image: z.string(),
   /** The backup is on a PVC. Members that fetched it restart once, so that they no longer mount it. Absent in earlier releases. */

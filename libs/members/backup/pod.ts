@@ -1,11 +1,12 @@
 import type { KubeObject, ObjectMeta } from '../../kube/object.ts';
 import type { Step } from '../../reconciler/contract.ts';
-import { secretOf } from '../../store/place.ts';
+import { secretOf } from '../../store/destination.ts';
 import { passwordSecretName } from '../auth/password.ts';
 import { script } from '../scripts/load.ts';
 import type { DeleteObject } from '../steps/objects.ts';
-import type { BackupPodFact, BroughtProgram } from './facts.ts';
+import type { BackupPodFact, CopiedProgram } from './facts.ts';
 import {
+  type BackupJob,
   type BackupSource,
   type FetchJob,
   type FillJob,
@@ -16,11 +17,10 @@ import {
   progressPort,
   type ReadJob,
   type Share,
-  type TakeJob,
   type VerifyJob,
 } from './job.ts';
 import type { Origin } from './origin.ts';
-import type { BackupPlace } from './spec.ts';
+import type { BackupDestination } from './spec.ts';
 
 /** The pods that speak to the place where backups are kept. Pure. */
 
@@ -35,11 +35,11 @@ export interface JobPod {
   image: string;
   /** What is done, see services/backup. */
   command: 'take' | 'verify' | 'reach' | 'load' | 'fill' | 'read' | 'log';
-  job: TakeJob | VerifyJob | LoadJob | FillJob | ReadJob | LogJob;
-  place: BackupPlace;
+  job: BackupJob | VerifyJob | LoadJob | FillJob | ReadJob | LogJob;
+  place: BackupDestination;
   /** Empty where it has no resource. */
   clusterName: string;
-  program?: BroughtProgram | undefined;
+  program?: CopiedProgram | undefined;
   imagePullSecrets?: object[] | undefined;
 }
 
@@ -82,13 +82,13 @@ const readinessProbe = { httpGet: { path: '/', port: progressPort }, periodSecon
 
 /** It is copied with all that it is linked to, so that it runs in any image, see program.ts. */
 const bringing = (
-  { name, image }: BroughtProgram,
+  { name, image }: CopiedProgram,
   folder: { name: string; mountPath: string },
   { securityContext, resources }: ReturnType<typeof jobContainer>,
 ) => ({
   name: 'bring',
   image,
-  ...lastWords,
+  ...lastLogLine,
   securityContext,
   resources,
   volumeMounts: [folder],
@@ -151,7 +151,7 @@ export function restoringContainers(options: {
             image,
             command: restore,
             env,
-            ...lastWords,
+            ...lastLogLine,
             volumeMounts: [data],
             ...(resources && { resources }),
           },
@@ -168,16 +168,16 @@ const awsFiles = [
 ];
 
 /** What a container says at its end is read as why it failed. */
-const lastWords = { terminationMessagePolicy: 'FallbackToLogsOnError' };
+const lastLogLine = { terminationMessagePolicy: 'FallbackToLogsOnError' };
 
-const isMounted = ({ to }: BackupPlace): boolean => to.claim !== undefined;
+const isMounted = ({ to }: BackupDestination): boolean => to.claim !== undefined;
 
 interface JobContainer {
   name: string;
   image: string;
   command: JobPod['command'] | 'fetch' | 'settle';
   job: JobPod['job'] | FetchJob;
-  place: BackupPlace;
+  place: BackupDestination;
 }
 
 export function jobContainer({ name, image, command, job, place }: JobContainer) {
@@ -198,7 +198,7 @@ export function jobContainer({ name, image, command, job, place }: JobContainer)
       { name: jobVariable, value: JSON.stringify(job).replaceAll('$', '\\u0024') },
       ...(place.to.s3?.secret ? awsFiles : []),
     ],
-    ...lastWords,
+    ...lastLogLine,
     securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
     resources: { requests: { cpu: '100m', memory: '128Mi' }, limits: { memory: '512Mi' } },
     volumeMounts: [
@@ -213,7 +213,7 @@ export function jobContainer({ name, image, command, job, place }: JobContainer)
   };
 }
 
-export function jobVolumes({ to, encryption }: BackupPlace, clusterName: string): object[] {
+export function jobVolumes({ to, encryption }: BackupDestination, clusterName: string): object[] {
   const credentials = secretOf(to);
   return [
     {

@@ -11,7 +11,7 @@ import { folders } from './job.ts';
 export const settingsFile = join(folders.program, 'settings');
 
 /** Maximum characters of error output to report. */
-const mostWords = 1000;
+const maxWords = 1000;
 
 /**
  * Streams the output of a binary copied from the database's image. It runs with its own loader and libraries, because
@@ -43,7 +43,7 @@ export async function* outputOf(
   ended.catch(() => undefined);
   let words = '';
   running.stderr.setEncoding('utf8').on('data', (text: string) => {
-    words = (words + text).slice(-mostWords);
+    words = (words + text).slice(-maxWords);
   });
   try {
     yield* running.stdout;

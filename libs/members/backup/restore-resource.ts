@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type ResourceDefinition, resourceTypeOf } from '../../kube/definition.ts';
 import { observedStatus } from '../../reconciler/status.ts';
-import { backupPlace } from './spec.ts';
+import { backupDestination } from './spec.ts';
 
 export const restoreSpec = z.object({
   backup: z
@@ -9,7 +9,7 @@ export const restoreSpec = z.object({
     .min(1)
     .optional()
     .describe('Name of a Backup in the same namespace. If that resource no longer exists, use "from".'),
-  from: backupPlace
+  from: backupDestination
     .extend({
       kind: z.string().min(1).describe('Resource kind of the source cluster.'),
       location: z

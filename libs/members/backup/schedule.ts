@@ -5,7 +5,7 @@ import type { Condition, Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
 import type { ClusterName } from '../names.ts';
 import { isOpen } from '../state.ts';
-import { recordNotes } from '../steps/plan.ts';
+import { recordState } from '../steps/plan.ts';
 import type { Decided, World } from '../world.ts';
 import { logSinceMs } from './archiving.ts';
 import { backupResource } from './backup-resource.ts';
@@ -23,7 +23,7 @@ const dayMs = 24 * 3_600_000;
 const drillEveryMs = { daily: dayMs, weekly: 7 * dayMs, monthly: 30 * dayMs };
 
 /** How long a due backup waits for other operations. */
-const patienceMs = 10 * 60_000;
+const timeoutMs = 10 * 60_000;
 
 /**
  * Adds due requests to a decision once nothing else is left to do. Other steps can fail in every reconcile, so an
@@ -38,7 +38,7 @@ export function withBackup(world: World, decided: Decided): Decided {
     const steps = backupSteps(world, backup) ?? drillSteps(world);
     return steps ? { ...decided, steps } : decided;
   }
-  const isLate = dueBackup(world, backup, world.nowMs - patienceMs) !== undefined;
+  const isLate = dueBackup(world, backup, world.nowMs - timeoutMs) !== undefined;
   const [ask] = (isLate && backupSteps(world, backup)) || [];
   return ask ? { ...decided, steps: [{ ...ask, independent: true }, ...others] } : decided;
 }
@@ -78,7 +78,7 @@ function backupSteps(world: World, backup: ClusterBackup): Step[] | undefined {
   const why = `a backup has been due since ${isoMinutes(dueMs)}`;
   return [
     create('backup', object, why),
-    recordNotes(world, { ...notes, backedUpAtMs: dueMs }, `${why}: recording the request`),
+    recordState(world, { ...notes, backedUpAtMs: dueMs }, `${why}: recording the request`),
   ];
 }
 
@@ -97,7 +97,7 @@ function drillSteps(world: World): Step[] | undefined {
   const why = `a restore drill of ${lastBackup.name} is due`;
   return [
     create('restore', object, why),
-    recordNotes(world, { ...notes, drilledAtMs: nowMs }, `${why}: recording the request`),
+    recordState(world, { ...notes, drilledAtMs: nowMs }, `${why}: recording the request`),
   ];
 }
 

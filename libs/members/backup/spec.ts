@@ -1,14 +1,14 @@
 import { Cron } from 'croner';
 import { z } from 'zod';
-import { storePlace } from '../../store/place.ts';
+import { storeDestination } from '../../store/destination.ts';
 import { keepSchema } from './job.ts';
 
 /** The backup settings in the specs of clusters and Backups. */
 
 export const keep = keepSchema;
 
-export const backupPlace = z.object({
-  to: storePlace.describe('Backup destination.'),
+export const backupDestination = z.object({
+  to: storeDestination.describe('Backup destination.'),
   encryption: z
     .object({
       secret: z
@@ -20,7 +20,7 @@ export const backupPlace = z.object({
     .describe('Encrypts backups before they leave the cluster. Without the key, they cannot be restored.'),
 });
 
-export type BackupPlace = z.infer<typeof backupPlace>;
+export type BackupDestination = z.infer<typeof backupDestination>;
 
 /** Whether the schedule parses and ever fires. 31 February does not. */
 function isSchedule(schedule: string, timezone = 'UTC'): boolean {
@@ -36,7 +36,7 @@ export const schedule = z
   .refine((text) => isSchedule(text), { error: 'must be a cron schedule, e.g. "0 3 * * *"' });
 
 /** `spec.backup` of a cluster. */
-export const clusterBackup = backupPlace
+export const clusterBackup = backupDestination
   .extend({
     schedule: schedule
       .optional()

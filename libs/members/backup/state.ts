@@ -1,16 +1,16 @@
 import { z } from 'zod';
 import type { KubeObject } from '../../kube/object.ts';
-import { notesAnnotation } from '../state.ts';
+import { stateAnnotation } from '../state.ts';
 import { backupSource, failed, taken } from './job.ts';
-import { backupPlace } from './spec.ts';
+import { backupDestination } from './spec.ts';
 
 /**
  * A backup's persisted state. Each attempt is recorded before its pod is created, and its result before the pod is
  * deleted.
  */
-const backupNotes = backupSource.extend({
+const backupState = backupSource.extend({
   attempt: z.number().int().min(1),
-  encryption: backupPlace.shape.encryption,
+  encryption: backupDestination.shape.encryption,
   /** Creating this attempt's pod was rejected. */
   refused: z.object({ atMs: z.number(), message: z.string() }).optional(),
   /** The status of earlier runs of a periodic backup. */
@@ -18,12 +18,12 @@ const backupNotes = backupSource.extend({
   ended: z.object({ at: z.string(), complete: taken.optional(), failed: failed.optional() }).optional(),
 });
 
-export type BackupNotes = z.infer<typeof backupNotes>;
+export type BackupNotes = z.infer<typeof backupState>;
 
 /** Unreadable state was not written by Quorate, so the backup starts over. */
-export function backupNotesOf(resource: KubeObject | undefined): BackupNotes | null {
-  const text = resource?.metadata.annotations?.[notesAnnotation];
-  return (text !== undefined && readAs(backupNotes, text)) || null;
+export function backupStateOf(resource: KubeObject | undefined): BackupNotes | null {
+  const text = resource?.metadata.annotations?.[stateAnnotation];
+  return (text !== undefined && readAs(backupState, text)) || null;
 }
 
 /** What the text says, if it is JSON of this shape. */

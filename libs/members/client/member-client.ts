@@ -13,19 +13,19 @@ export interface Connection<Value> {
 export type Connect<Client> = (ip: string, signal: AbortSignal, credentials?: Credentials) => Client;
 
 /** How an engine talks to its members. Simulators and tests replace `connect`, and keep the rest. */
-export interface MemberClient<Open, Said> {
+export interface MemberClient<Open, MemberStatus> {
   connect: Open;
   /** Wraps `connect` so that it uses the credentials of each address. */
   authenticated(connect: Open, credentials: ReadonlyMap<string, Credentials>): Open;
   /** Reads one member's state. A failure is a result, not a rejection. */
-  ask(connect: Open, address: string, signal: AbortSignal): Promise<Said>;
+  ask(connect: Open, address: string, signal: AbortSignal): Promise<MemberStatus>;
 }
 
 /** A frozen member delays a reconcile by this much. */
 export const answerTimeoutMs = 1500;
 
 /** Opens a connection, reads the member's state, and closes it. */
-export const askOnce = <Value>(open: () => Connection<Value>): Promise<Answer<Value>> =>
+export const queryOnce = <Value>(open: () => Connection<Value>): Promise<Answer<Value>> =>
   answer(async () => {
     const member = open();
     return member.look().finally(() => member.close?.());
@@ -40,7 +40,7 @@ export const memberClient = <Client extends Connection<unknown>>(
   connect,
   authenticated: (open, credentials) => (ip, signal) => open(ip, signal, credentials.get(ip)),
   ask: (open, ip, signal) =>
-    askOnce(
+    queryOnce(
       () =>
         open(ip, AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs)])) as Connection<
           ValueOf<Client>
@@ -62,5 +62,5 @@ export const timedClient = <Client extends Connection<unknown>>(
   authenticated: (open, credentials) => (ip, options) =>
     open(ip, { ...options, ...login(credentials.get(ip) ?? {}) }),
   ask: (open, ip, signal) =>
-    askOnce(() => open(ip, { timeoutMs: answerTimeoutMs, signal }) as Connection<ValueOf<Client>>),
+    queryOnce(() => open(ip, { timeoutMs: answerTimeoutMs, signal }) as Connection<ValueOf<Client>>),
 });

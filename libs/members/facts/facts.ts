@@ -3,23 +3,23 @@ import type { Answer } from '../../reconciler/contract.ts';
 import type { BindingFact } from '../auth/binding.ts';
 import type { PasswordFact } from '../auth/password.ts';
 import type { UsersFact } from '../auth/users.ts';
-import type { LoaderFact, LogFact } from '../backup/facts.ts';
+import type { ArchiverFact, LoaderFact } from '../backup/facts.ts';
 import type { Outcome } from '../backup/last-outcome.ts';
 import type { Origin } from '../backup/origin.ts';
-import type { NotesFact } from '../state.ts';
+import type { StateFact } from '../state.ts';
 import type { MemberTls } from '../tls/certificates.ts';
 import type { IssuerRef } from '../tls/issuer.ts';
 
 /** One observation of a cluster: the answers of Kubernetes and of the members. */
-export interface Facts<Said = unknown> {
+export interface Facts<MemberStatus = unknown> {
   namespace: string;
   name: string;
   /** `null` only if the API confirms that the resource does not exist. */
   resource: ResourceFact | null;
   pods: Answer<PodFact[]>;
-  claims: Answer<ClaimFact[]>;
+  claims: Answer<PvcFact[]>;
   services: Answer<ServiceFact[]>;
-  budgets: Answer<ShapedFact<BudgetShape>[]>;
+  budgets: Answer<ShapedFact<PdbShape>[]>;
   /** Only for databases with a password. */
   password?: Answer<PasswordFact | null>;
   /** The Secret that the spec names for the password, if it is missing or has no entry `password`. */
@@ -27,7 +27,7 @@ export interface Facts<Said = unknown> {
   /** The users' Secrets, if the spec has users. */
   users?: Answer<UsersFact>;
   /** The log archiver, if the database has one. */
-  log?: Answer<LogFact>;
+  log?: Answer<ArchiverFact>;
   /** The pods that run a logical restore. */
   loaders?: Answer<LoaderFact[]>;
   /** The connection Secret for applications. `null` if its content cannot be determined. */
@@ -37,7 +37,7 @@ export interface Facts<Said = unknown> {
   /** Pods that another operator created for this resource. Looked up only until bootstrap is recorded. */
   formerPods?: Answer<string[]>;
   /** Each running member's answer, by name. */
-  members: Record<string, Said>;
+  members: Record<string, MemberStatus>;
   /** The nodes of its pods and local volumes, by name. `null` if the node does not exist. */
   nodes: Record<string, Answer<NodeFact | null>>;
   /** By the name of an unschedulable pod: the node of its local volume. */
@@ -91,7 +91,7 @@ export interface ResourceFact {
   deleting: boolean;
   /** It is being deleted with `--cascade=orphan`, so Kubernetes is about to remove its owner references. */
   orphaning: boolean;
-  notes: NotesFact;
+  notes: StateFact;
   /** Absent in records from before settings were tracked, which replay without those steps. */
   tracksSettings?: true;
   /** The backup that the cluster is bootstrapped from. */
@@ -169,7 +169,7 @@ export interface PodFact extends OwnedFact {
   /** The kubelet's reason for a waiting or terminated container. */
   trouble: string | null;
   /** The same problem for display, with cause and time. */
-  hindrance: Hindrance | null;
+  hindrance: Problem | null;
   /** Kubernetes refused an in-place resize. */
   hasFixedSize?: true;
   /** It has an init container that restores a backup. */
@@ -189,7 +189,7 @@ export interface MadeWith {
 }
 
 /** A pod problem, in Kubernetes' own words. */
-export interface Hindrance {
+export interface Problem {
   reason: 'Unschedulable' | 'ImagePull' | 'ContainerFailing' | 'PodFailed' | 'ResizePending';
   words: string;
   /** The scheduler reports a missing volume. */
@@ -201,7 +201,7 @@ export interface Hindrance {
   runsSinceMs: number | null;
 }
 
-export interface ClaimFact extends OwnedFact {
+export interface PvcFact extends OwnedFact {
   resourceVersion: string;
   phase: string;
   createdAtMs: number;
@@ -220,7 +220,7 @@ export interface ClaimFact extends OwnedFact {
    * What the PVC stores for after the cluster's deletion: the retention and the operator state. Absent on older PVCs,
    * which Kubernetes deletes with the resource.
    */
-  afterDelete?: { keep: string; notes: NotesFact };
+  afterDelete?: { keep: string; notes: StateFact };
   /** The other owner references, only while the cluster is an owner. */
   otherOwners?: OwnerReference[];
   /** Retention of an unused PVC. `null` means until a user decides. */
@@ -250,7 +250,7 @@ export interface ExternalFact {
 }
 
 /** The relevant fields of a PDB. It has one of the two limits. */
-export interface BudgetShape {
+export interface PdbShape {
   minAvailable?: number | string;
   maxUnavailable?: number | string;
   selector: object;
@@ -283,8 +283,8 @@ export const isBeforeChange = ({
   changedFrom !== null && changedFrom === containerId;
 
 /** The member may still respond, but can terminate at any moment. No plan may rely on it. */
-export const isEnding = (pod: PodFact): boolean => pod.deleting || isBeforeChange(pod);
+export const isTerminating = (pod: PodFact): boolean => pod.deleting || isBeforeChange(pod);
 
 /** A PVC that has its data and is not being deleted. */
-export const isKept = (claim: ClaimFact | undefined): boolean =>
+export const isKept = (claim: PvcFact | undefined): boolean =>
   claim !== undefined && !claim.deleting && claim.phase !== 'Lost';

@@ -5,15 +5,15 @@ import { lastAnnotations, parseOutcome } from '../backup/last-outcome.ts';
 import { originAnnotation, parseOrigin, replacementAnnotation } from '../backup/origin.ts';
 import { zoneLabel } from '../nodes/spread.ts';
 import { replaceAnnotation } from '../nodes/state.ts';
-import { type ClaimSpec, madeForAnnotation } from '../objects/made-with.ts';
+import { madeForAnnotation, type PvcSpec } from '../objects/made-with.ts';
 import { ownerOf, ownLabels } from '../objects/owned.ts';
 import { afterDeleteOf, foundAnnotation, isRestored, keepUntilOf, seenAnnotation } from '../objects/pvc.ts';
 import { externalFact, lastNumberOn, serviceShape } from '../objects/services.ts';
 import type { Rules } from '../rules.ts';
 import { amountOf } from '../spec/quantity.ts';
-import { backToAnnotation, notesAnnotation, parseNotes } from '../state.ts';
+import { backToAnnotation, parseState, stateAnnotation } from '../state.ts';
 import { issuerAnnotation, parseIssuer } from '../tls/issuer.ts';
-import type { ClaimFact, NodeFact, OwnedFact, ResourceFact, ServiceFact, ShapedFact } from './facts.ts';
+import type { NodeFact, OwnedFact, PvcFact, ResourceFact, ServiceFact, ShapedFact } from './facts.ts';
 
 /** Converts Kubernetes objects to facts. Pure. For pods, see pod.ts. */
 
@@ -40,7 +40,7 @@ export function resourceFact(rules: Rules, { metadata }: KubeObject): ResourceFa
     createdAtMs: timeOf(creationTimestamp),
     deleting: deletionTimestamp !== undefined,
     orphaning: deletionTimestamp !== undefined && (finalizers ?? []).includes(orphanFinalizer),
-    notes: parseNotes(annotations?.[notesAnnotation], rules.mostMembers, rules.state),
+    notes: parseState(annotations?.[stateAnnotation], rules.mostMembers, rules.state),
     tracksSettings: true,
     ...(origin !== undefined && { origin }),
     ...(replacement !== undefined && { replacement }),
@@ -76,9 +76,9 @@ export function ownedFact(rules: Rules, object: KubeObject): OwnedFact {
   };
 }
 
-export function claimFact(rules: Rules, claim: KubeObject): ClaimFact {
+export function pvcFact(rules: Rules, claim: KubeObject): PvcFact {
   const { resourceVersion = '', creationTimestamp, annotations } = claim.metadata;
-  const spec = claim['spec'] as ClaimSpec | undefined;
+  const spec = claim['spec'] as PvcSpec | undefined;
   const status = claim['status'] as { phase?: string } | undefined;
   const [afterDelete, keepUntilMs] = [afterDeleteOf(rules, claim), keepUntilOf(claim)];
   const otherOwners = otherOwnersOf(claim);
@@ -100,15 +100,14 @@ export function claimFact(rules: Rules, claim: KubeObject): ClaimFact {
   };
 }
 
-function growthOf({ metadata, spec, status }: KubeObject): Pick<ClaimFact, 'growing'> {
+function growthOf({ metadata, spec, status }: KubeObject): Pick<PvcFact, 'growing'> {
   const { capacity: { storage: capacity = '' } = {}, conditions = [] } = (status ?? {}) as {
     capacity?: { storage?: string };
     conditions?: KubeCondition[];
   };
-  const [has, asked = 0] = [
-    capacity,
-    (spec as ClaimSpec | undefined)?.resources?.requests?.storage ?? '',
-  ].map(amountOf);
+  const [has, asked = 0] = [capacity, (spec as PvcSpec | undefined)?.resources?.requests?.storage ?? ''].map(
+    amountOf,
+  );
   if (has === undefined || has >= asked) return {};
   const words = conditions.map(({ type, message }) => (message ? `${type}: ${message}` : type)).join('; ');
   // The request was its last change. A condition's time starts again with each of the resizer's attempts.

@@ -3,8 +3,8 @@ import { test } from 'node:test';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
 import { type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
-import { memberClaim } from '../objects/pvc.ts';
-import { formatNotes, notesAnnotation } from '../state.ts';
+import { memberPvc } from '../objects/pvc.ts';
+import { formatState, stateAnnotation } from '../state.ts';
 import { cluster, podOf, rules } from '../testing/rules.ts';
 import { observe } from './observe.ts';
 
@@ -13,14 +13,14 @@ const key = { engine: 'db', namespace: 'default', name: 'example' };
 /** The facts of three members with PVCs, after an external change of their objects. */
 function observed(change: (object: KubeObject) => KubeObject) {
   const kube = createMemoryKube();
-  const notes = formatNotes({ seeds: 3, lastNumber: 3, formed: true, version: '1.0.0' });
-  const metadata = { namespace: 'default', name: 'example', annotations: { [notesAnnotation]: notes } };
+  const notes = formatState({ seeds: 3, lastNumber: 3, formed: true, version: '1.0.0' });
+  const metadata = { namespace: 'default', name: 'example', annotations: { [stateAnnotation]: notes } };
   const type = resourceTypeOf(rules.resource);
   const { uid = '' } = kube.put(type, { apiVersion: 'x/v1', kind: type.kind, metadata }).metadata;
   const spec = { version: '1.0.0', claim: {} };
   const own = { ...cluster, uid };
   for (const number of [1, 2, 3]) {
-    const claim = memberClaim(rules, own, rules.template({ ...spec, pod: {} }), number);
+    const claim = memberPvc(rules, own, rules.template({ ...spec, pod: {} }), number);
     assert.ok(claim);
     kube.put(resourceTypes.pod, change(podOf(number, spec, own)));
     kube.put(resourceTypes.claim, change(claim));
@@ -41,9 +41,9 @@ const relabelled =
 
 test('pods and PVCs with changed labels are found by name and owner', async () => {
   const isPod = ({ kind, metadata }: KubeObject) => kind === 'Pod' && metadata.name === 'example-2';
-  const isClaim = ({ kind, metadata }: KubeObject) => kind !== 'Pod' && metadata.name === 'example-2';
+  const isPvc = ({ kind, metadata }: KubeObject) => kind !== 'Pod' && metadata.name === 'example-2';
   for (const label of [labels.managedBy, labels.cluster, labels.engine]) {
-    for (const which of [isPod, isClaim, () => true]) {
+    for (const which of [isPod, isPvc, () => true]) {
       const { pods, claims } = await observed(relabelled(label, which));
       assert.ok(pods.ok && claims.ok);
       const found = [...pods.value, ...claims.value].map(({ name, labelled }) => `${name} ${labelled}`);

@@ -4,24 +4,24 @@ import { readBinding } from '../auth/binding.ts';
 import { memberName, memberNumber } from '../names.ts';
 import { observeNodes } from '../nodes/observe.ts';
 import { ownerOf } from '../objects/owned.ts';
-import { budgetShape } from '../objects/pdb.ts';
+import { pdbShape } from '../objects/pdb.ts';
 import type { Rules } from '../rules.ts';
-import type { NotesFact } from '../state.ts';
+import type { StateFact } from '../state.ts';
 import { answer } from './answer.ts';
 import { readWarnings } from './events.ts';
-import { type ClaimFact, type Facts, isFinished, type OwnedFact, type PodFact } from './facts.ts';
-import { claimFact, resourceFact, serviceFact, shapedFact } from './objects.ts';
+import { type Facts, isFinished, type OwnedFact, type PodFact, type PvcFact } from './facts.ts';
+import { pvcFact, resourceFact, serviceFact, shapedFact } from './objects.ts';
 import { podFact } from './pod.ts';
-import { askUnlessSilent } from './silence.ts';
+import { queryUnlessUnresponsive } from './silence.ts';
 
 export { answer };
 
 /** How to query members and interpret their answers. */
-export interface Questions<Said> {
+export interface MemberQueries<MemberStatus> {
   /** The member's answer, as a fact. Rejects only if the signal was aborted. */
-  ask(pod: Pick<PodFact, 'name' | 'tls'> & { ip: string }, context: ObserveContext): Promise<Said>;
+  ask(pod: Pick<PodFact, 'name' | 'tls'> & { ip: string }, context: ObserveContext): Promise<MemberStatus>;
   /** Whether it answered. */
-  isAnswer(said: Said): boolean;
+  isAnswer(said: MemberStatus): boolean;
   /** The current client password, if any. */
   password?: string | undefined;
   /** The CA of the members' server certificates, in PEM. `undefined` without TLS. */
@@ -35,18 +35,18 @@ const longestLabelValue = 63;
  * Lists each kind consistently, then queries all running members in parallel. A missing pod or PVC is then looked up
  * by name, in case it lost its labels.
  */
-export async function observe<Said>(
+export async function observe<MemberStatus>(
   rules: Rules,
-  questions: Questions<Said>,
+  questions: MemberQueries<MemberStatus>,
   context: ObserveContext,
-): Promise<Facts<Said>> {
+): Promise<Facts<MemberStatus>> {
   const { key, resource } = context;
   const listedPods = list(rules, context, resourceTypes.pod, podFact);
-  const [labelledPods, labelledClaims, services, budgets, binding] = await Promise.all([
+  const [labelledPods, labelledPvcs, services, budgets, binding] = await Promise.all([
     listedPods,
-    list(rules, context, resourceTypes.claim, claimFact),
+    list(rules, context, resourceTypes.claim, pvcFact),
     list(rules, context, resourceTypes.service, serviceFact),
-    list(rules, context, resourceTypes.budget, shapedFact(budgetShape)),
+    list(rules, context, resourceTypes.budget, shapedFact(pdbShape)),
     answer(async () => {
       const { password } = questions;
       const authority = await questions.authority?.(factsIn(await listedPods));
@@ -62,20 +62,20 @@ export async function observe<Said>(
     const list = rules.listed?.(said);
     return list ? [list] : [];
   });
-  const left = [...factsIn(labelledPods), ...factsIn(labelledClaims)].map(({ name }) => name);
+  const left = [...factsIn(labelledPods), ...factsIn(labelledPvcs)].map(({ name }) => name);
   const found = [...left, ...lists.flat(), ...expectedNames(rules, key.name, left)];
   const isKnown = found.length > 0 && (rules.listed === undefined || lists.length > 0);
   // When adopting a deleted cluster's data, every PVC counts, with or without labels.
-  const leftClaim = factsIn(labelledClaims).find(
+  const leftPvc = factsIn(labelledPvcs).find(
     ({ ownerUid }) => ownerUid !== null && ownerUid !== ofResource?.uid,
   );
-  const noted = leftClaim?.afterDelete?.notes ?? ofResource?.notes;
-  const names = memberNames(rules, key.name, noted, found, isKnown && !leftClaim);
+  const noted = leftPvc?.afterDelete?.notes ?? ofResource?.notes;
+  const names = memberNames(rules, key.name, noted, found, isKnown && !leftPvc);
   const pods = await withUnlabelled(rules, context, resourceTypes.pod, podFact, labelledPods, names);
   const podless = names.filter((name) => !factsIn(pods).some((pod) => pod.name === name));
-  const claimNames = [...factsIn(pods).flatMap(({ claimName }) => claimName ?? []), ...podless];
+  const pvcNames = [...factsIn(pods).flatMap(({ claimName }) => claimName ?? []), ...podless];
   const claims = await withUnlabelled(
-    ...([rules, context, resourceTypes.claim, claimFact, labelledClaims, claimNames] as const),
+    ...([rules, context, resourceTypes.claim, pvcFact, labelledPvcs, pvcNames] as const),
   );
   const members = { ...answers, ...(await ask(factsIn(pods).filter(({ name }) => !(name in answers)))) };
   return {
@@ -94,7 +94,7 @@ export async function observe<Said>(
   };
 }
 
-const waitingOf = (pods: PodFact[], claims: ClaimFact[]): { uid: string; sinceMs: number }[] => [
+const waitingOf = (pods: PodFact[], claims: PvcFact[]): { uid: string; sinceMs: number }[] => [
   ...pods.flatMap(({ uid, startingSinceMs: sinceMs, hindrance }) =>
     sinceMs === undefined || hindrance ? [] : { uid, sinceMs },
   ),
@@ -158,7 +158,7 @@ function expectedNames({ isGapless, firstNumber }: Rules, cluster: string, left:
 function memberNames(
   { firstNumber, mostMembers, membersInState }: Rules,
   cluster: string,
-  noted: NotesFact | undefined,
+  noted: StateFact | undefined,
   found: string[],
   isKnown: boolean,
 ): string[] {
@@ -196,16 +196,16 @@ function withUnlabelled<Fact extends OwnedFact>(
 }
 
 /** The members' answers, by name. */
-async function askAll<Said>(
-  { ask, isAnswer }: Questions<Said>,
+async function askAll<MemberStatus>(
+  { ask, isAnswer }: MemberQueries<MemberStatus>,
   context: ObserveContext,
   pods: PodFact[],
-): Promise<Record<string, Said>> {
+): Promise<Record<string, MemberStatus>> {
   const answers = pods.map(async (pod) => {
     const { name, uid, ip, tls } = pod;
     if (ip === null || isFinished(pod)) return [];
     const question = () => ask({ name, ip, ...(tls && { tls }) }, context);
-    return [[name, await askUnlessSilent(`${uid} ${ip}`, question, isAnswer)] as const];
+    return [[name, await queryUnlessUnresponsive(`${uid} ${ip}`, question, isAnswer)] as const];
   });
   return Object.fromEntries((await Promise.all(answers)).flat());
 }

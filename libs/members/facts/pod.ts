@@ -1,5 +1,5 @@
 import { type KubeCondition, type KubeObject, labels } from '../../kube/object.ts';
-import { withCleanLastWords } from '../../reconciler/quoted-secrets.ts';
+import { withRedactedMessages } from '../../reconciler/quoted-secrets.ts';
 import { restores } from '../backup/pod.ts';
 import { madeForAnnotation, madeWithAnnotation, parseMadeWith } from '../objects/made-with.ts';
 import {
@@ -15,7 +15,7 @@ import {
 } from '../objects/pod.ts';
 import type { Rules } from '../rules.ts';
 import { parseMemberTls, tlsAnnotation } from '../tls/certificates.ts';
-import type { Hindrance, MadeWith, PodFact } from './facts.ts';
+import type { MadeWith, PodFact, Problem } from './facts.ts';
 import { ownedFact, timeOf } from './objects.ts';
 
 /** Converts a pod to a fact. Pure. */
@@ -58,10 +58,10 @@ interface Terminated {
 }
 
 export function podFact(rules: Rules, pod: KubeObject): PodFact {
-  const { spec, status } = withCleanLastWords(pod) as PodShape;
+  const { spec, status } = withRedactedMessages(pod) as PodShape;
   const role = pod.metadata.labels?.[labels.role];
   const { annotations, deletionTimestamp, creationTimestamp, resourceVersion = '' } = pod.metadata;
-  const claimName = spec?.volumes?.find((volume) => volume.persistentVolumeClaim)?.persistentVolumeClaim
+  const pvcName = spec?.volumes?.find((volume) => volume.persistentVolumeClaim)?.persistentVolumeClaim
     ?.claimName;
   const isMember = ({ name }: { name: string }) => name === rules.name;
   const container = status?.containerStatuses?.find(isMember);
@@ -87,7 +87,7 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
     changedFrom,
     image: annotations?.[imageAnnotation] ?? asked?.image ?? '',
     hasRun: hasRun(container),
-    claimName: claimName ?? null,
+    claimName: pvcName ?? null,
     ...(role !== undefined && { role }),
     madeFor: annotations?.[madeForAnnotation] ?? null,
     madeWith: madeWithOf(annotations?.[madeWithAnnotation], asked?.env ?? []),
@@ -98,7 +98,7 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
     ...(tls && { tls }),
     ...(restores(pod) && { restores: true }),
     trouble: podTrouble(status, hindered),
-    hindrance: hindranceOf(status, hindered, timeOf(creationTimestamp), changedFrom),
+    hindrance: problemOf(status, hindered, timeOf(creationTimestamp), changedFrom),
     ...(annotations?.[fixedSizeAnnotation] !== undefined && { hasFixedSize: true }),
     ...(asked?.lifecycle?.preStop && { hasPreStop: true }),
     endsByMs: deletionTimestamp === undefined ? null : timeOf(deletionTimestamp),
@@ -219,13 +219,13 @@ const imageReasons = [
   'RegistryUnavailable',
 ];
 
-function hindranceOf(
+function problemOf(
   status: PodStatus | undefined,
   container: ContainerStatus | undefined,
   createdAtMs: number,
   changedFrom: string | null,
-): Hindrance | null {
-  const because = (reason: Hindrance['reason'], words: string, since?: string): Hindrance => ({
+): Problem | null {
+  const because = (reason: Problem['reason'], words: string, since?: string): Problem => ({
     reason,
     words,
     sinceMs: since === undefined ? createdAtMs : timeOf(since),

@@ -1,21 +1,26 @@
-import type { Look } from '../../reconciler/contract.ts';
+import type { Poll } from '../../reconciler/contract.ts';
 import { addressOf } from '../names.ts';
 import type { Facts } from './facts.ts';
 
 /** How the members of an idle cluster are polled. */
-export interface Looking<Said> {
+export interface PollOptions<MemberStatus> {
   /** If absent, members are asked by their IP alone. */
   port?: number;
   /** The answer of the member at `host:port`, in the format of the facts. */
-  ask(address: string, signal: AbortSignal): Promise<Said>;
+  ask(address: string, signal: AbortSignal): Promise<MemberStatus>;
   /** Whether an answer covers everything relevant about its member. */
-  isWell(said: Said): boolean;
+  isWell(said: MemberStatus): boolean;
   /** Clients find the primary by a label that Quorate moves, so it is polled more often. */
   watchesPrimary?: true;
 }
 
 /** Polls whether the members' answers have changed. Everything else that a reconcile observes is watched. */
-export const lookAt = <Said>({ port, ask, isWell, watchesPrimary }: Looking<Said>): Look<Facts<Said>> => ({
+export const pollMembers = <MemberStatus>({
+  port,
+  ask,
+  isWell,
+  watchesPrimary,
+}: PollOptions<MemberStatus>): Poll<Facts<MemberStatus>> => ({
   answers({ pods, claims, services, budgets, password, binding, certificates, loaders, members }) {
     // An unreadable object may have changed, and its event is already consumed.
     if (![claims, services, budgets, password, binding, certificates].every((read) => read?.ok !== false))

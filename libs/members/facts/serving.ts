@@ -1,14 +1,14 @@
-import type { Margin } from '../../reconciler/contract.ts';
+import type { FaultTolerance } from '../../reconciler/contract.ts';
 import type { Rules } from '../rules.ts';
-import type { Notes } from '../state.ts';
-import { type Facts, isEnding, type PodFact } from './facts.ts';
+import type { StoredState } from '../state.ts';
+import { type Facts, isTerminating, type PodFact } from './facts.ts';
 
 /** Which members serve, and how many must. Pure. */
 
 /** The pod is ready in its intended version, and the member's own answer does not contradict that. */
 export function servesIn({ rules, facts }: { rules: Rules; facts: Facts }, pod: PodFact): boolean {
   const said = facts.members[pod.name];
-  return pod.ready && !isEnding(pod) && said !== undefined && (rules.serves?.(said) ?? true);
+  return pod.ready && !isTerminating(pod) && said !== undefined && (rules.serves?.(said) ?? true);
 }
 
 /** Minimum available members for the database to serve. */
@@ -17,7 +17,7 @@ export const neededOf = ({ needed }: Rules, members: number): number => needed?.
 /** More than half: what databases ask for whose members vote. */
 export const majorityOf = (members: number): number => Math.floor(members / 2) + 1;
 
-export function marginOf(rules: Rules, facts: Facts): Margin | undefined {
+export function faultToleranceOf(rules: Rules, facts: Facts): FaultTolerance | undefined {
   const { pods } = facts;
   if (!pods.ok || pods.value.length === 0) return undefined;
   const away = pods.value.filter((pod) => !servesIn({ rules, facts }, pod)).map(({ name }) => name);
@@ -29,18 +29,19 @@ export function marginOf(rules: Rules, facts: Facts): Margin | undefined {
  * Fault tolerance without elections. The primary serves alone, but may itself be lost. Failover needs `heirsNeeded`
  * replicas, and is impossible if that is `undefined`.
  */
-export function marginWithHeirs(
-  counted: Margin,
+export function failoverTolerance(
+  counted: FaultTolerance,
   { resource, members }: Facts,
-  heirsNeeded: (leader: NonNullable<Notes['leader']>) => number | undefined,
-): Margin {
+  candidatesNeeded: (leader: NonNullable<StoredState['leader']>) => number | undefined,
+): FaultTolerance {
   const { serving, away } = counted;
   const leader = resource?.notes.state === 'recorded' ? resource.notes.notes.leader : undefined;
   if (!leader) return { ...counted, needed: Math.max(1, serving) };
   const serves = (name: string) => name in members && !away.includes(name);
-  const heirsToSpare =
-    Object.keys(leader.followers).filter(serves).length - (heirsNeeded(leader) || Number.POSITIVE_INFINITY);
+  const candidatesToSpare =
+    Object.keys(leader.followers).filter(serves).length -
+    (candidatesNeeded(leader) || Number.POSITIVE_INFINITY);
   // However many followers are missing, the primary is enough.
-  const spare = Math.max(-1, heirsToSpare) + (serves(leader.name) ? 1 : 0);
+  const spare = Math.max(-1, candidatesToSpare) + (serves(leader.name) ? 1 : 0);
   return { ...counted, needed: serving - spare };
 }

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { askUnlessSilent } from './silence.ts';
+import { queryUnlessUnresponsive } from './silence.ts';
 
 const ask = (question: () => Promise<unknown>) =>
-  askUnlessSilent('member', question, (said) => said === 'answer');
+  queryUnlessUnresponsive('member', question, (said) => said === 'answer');
 
 test('a member that has timed out is not waited for again, until it has answered', async () => {
   assert.equal(await ask(() => sleep(1100, 'timeout')), 'timeout');

@@ -11,11 +11,11 @@ const rememberedMs = 5000;
 const silent = new Map<string, { said: unknown; untilMs: number }>();
 
 /** `member` names one pod at one address. */
-export async function askUnlessSilent<Said>(
+export async function queryUnlessUnresponsive<MemberStatus>(
   member: string,
-  ask: () => Promise<Said>,
-  isAnswer: (said: Said) => boolean,
-): Promise<Said> {
+  ask: () => Promise<MemberStatus>,
+  isAnswer: (said: MemberStatus) => boolean,
+): Promise<MemberStatus> {
   const startedMs = performance.now();
   for (const [each, { untilMs }] of silent) if (untilMs < startedMs) silent.delete(each);
   const before = silent.get(member);
@@ -26,7 +26,7 @@ export async function askUnlessSilent<Said>(
     return said;
   });
   if (!before) return asked;
-  const { promise: givenUp, resolve } = Promise.withResolvers<Said>();
-  const timer = setTimeout(resolve, briefMs, before.said as Said);
+  const { promise: givenUp, resolve } = Promise.withResolvers<MemberStatus>();
+  const timer = setTimeout(resolve, briefMs, before.said as MemberStatus);
   return Promise.race([asked, givenUp]).finally(() => clearTimeout(timer));
 }

@@ -42,9 +42,9 @@ const nodeLabel = /[/.](hostname|nodename|node|nodeid)$/i;
 /** `undefined` unless the PV can be used on a single node alone. */
 async function nodeOfVolume(
   { kube, key, signal }: ObserveContext,
-  claimName: string,
+  pvcName: string,
 ): Promise<{ name: string; node: NodeFact | null } | undefined> {
-  const claim = await kube.get(resourceTypes.claim, key.namespace, claimName, signal);
+  const claim = await kube.get(resourceTypes.claim, key.namespace, pvcName, signal);
   const { volumeName } = (claim?.['spec'] ?? {}) as { volumeName?: string };
   const volume = volumeName && (await kube.get(resourceTypes.volume, undefined, volumeName, signal));
   if (!volume) return undefined;

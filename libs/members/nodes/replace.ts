@@ -6,9 +6,9 @@ import { durationMs } from '../spec/duration.ts';
 import { isOpen } from '../state.ts';
 import type { Cause } from '../status/degraded.ts';
 import { deletePod } from '../steps/plan.ts';
-import { keepClaim } from '../storage/keep-until.ts';
-import { takeClaim } from '../storage/pvc-retention.ts';
-import { claimOfPod, type Decided, type World } from '../world.ts';
+import { keepPvc } from '../storage/keep-until.ts';
+import { takePvc } from '../storage/pvc-retention.ts';
+import { type Decided, pvcOfPod, type World } from '../world.ts';
 import { hostOf, nodeOf } from './state.ts';
 import { majorityServes, servingWithout } from './survival.ts';
 
@@ -72,7 +72,7 @@ export function replacementsIn<Where extends World>(
     }));
   const allowed = judged.filter(({ refusal }) => refusal === undefined);
   // A finalizer may keep such a pod for good, and the runbook must go on.
-  const leftOver = allowed.filter(({ pod }) => pod.deleting && !isKept(claimOfPod(world, pod)));
+  const leftOver = allowed.filter(({ pod }) => pod.deleting && !isKept(pvcOfPod(world, pod)));
   const next = allowed.find((each) => !leftOver.includes(each));
   const decided =
     interrupted(world, whyIrreplaceable) ??
@@ -139,17 +139,17 @@ function whyNotNow(world: World, pod: PodFact): string | undefined {
 }
 
 const isGivenUp = (world: World, pod: PodFact): boolean =>
-  pod.claimName !== null && !isKept(claimOfPod(world, pod));
+  pod.claimName !== null && !isKept(pvcOfPod(world, pod));
 
 function giveUp(world: World, pod: PodFact, because: string): Decided {
-  const claim = claimOfPod(world, pod);
+  const claim = pvcOfPod(world, pod);
   const untilMs = world.nowMs + (durationMs(world.template.keepAfterDelete ?? defaultKeep) ?? 0);
   const why = `replacing ${pod.name}: ${because}, and the other members hold all data`;
   const isSetAside = claim !== undefined && !claim.deleting;
   return {
     message: isSetAside ? `${why}. Its PVC is retained until ${keepUntilText(untilMs)}` : why,
     // The PVC first, or the next reconcile would start a pod on it again.
-    steps: [...(isSetAside ? [keepClaim(claim, untilMs, why, true)] : []), endPod(world, pod, why)],
+    steps: [...(isSetAside ? [keepPvc(claim, untilMs, why, true)] : []), endPod(world, pod, why)],
     requeueAfterMs: 300,
   };
 }
@@ -173,7 +173,7 @@ function interrupted<Where extends World>(
     const why = refusal
       ? `${pod.name} is not replaced: ${refusal}`
       : `replacing ${pod.name}: its PVC is retained`;
-    const step = refusal ? takeClaim(world, claim, undefined, why) : endPod(world, pod, why);
+    const step = refusal ? takePvc(world, claim, undefined, why) : endPod(world, pod, why);
     return { message: why, steps: [step], requeueAfterMs: 300 };
   }
   return undefined;

@@ -66,7 +66,7 @@ export function placementOf<Where extends World>(world: Where, survives: Survive
     return lost.some((pod) => leads(world, pod)) ? 'Failover' : 'Degraded';
   };
   const drainOf = (there: PodFact[]): z.infer<typeof drain> => {
-    const isAllowed = isWithinBudgets(world, there);
+    const isAllowed = isWithinPdbs(world, there);
     const outcome = lossOf(there);
     if (outcome === 'Stopped') return isAllowed ? 'Stopped' : 'Waits';
     if (!isAllowed && !othersServe(world, there)) return 'Waits';
@@ -87,7 +87,7 @@ export function placementOf<Where extends World>(world: Where, survives: Survive
 }
 
 /** Whether the PDBs let all these pods be evicted at once. */
-const isWithinBudgets = ({ budgets, pods, cluster }: World, evicted: PodFact[]): boolean =>
+const isWithinPdbs = ({ budgets, pods, cluster }: World, evicted: PodFact[]): boolean =>
   budgets.every(({ name: budget, shape }) => {
     const covered = pods.filter(({ group }) => [cluster.name, `${cluster.name}-${group}`].includes(budget));
     const left = covered.filter((pod) => pod.ready && !pod.deleting && !evicted.includes(pod));

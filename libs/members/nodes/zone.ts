@@ -16,7 +16,7 @@ export const noZone = 'none';
  * Steps for pods that are on a node. A member that went on without its zone learns it when it starts again; where Quorate may read no nodes,
  * with its next pod.
  */
-export const tellZones = ({ pods, facts }: World): Step[] =>
+export const annotateZones = ({ pods, facts }: World): Step[] =>
   pods.flatMap(({ name, uid, nodeName, awaitsZone, deleting }): Step[] => {
     const zone = zoneOf(facts.nodes[nodeName ?? '']);
     if (!awaitsZone || deleting || zone === undefined) return [];

@@ -4,18 +4,18 @@ import type { Step } from '../../reconciler/contract.ts';
 import { addressFor, bindingSecretName } from '../auth/binding.ts';
 import type { OwnedFact, ShapedFact } from '../facts/facts.ts';
 import { kindName } from '../names.ts';
-import { mendPassword } from '../situations/password.ts';
+import { ensurePassword } from '../situations/password.ts';
 import { amountOf, isSameAmount } from '../spec/quantity.ts';
 import type { ApplyBinding } from '../steps/binding.ts';
 import { deletions } from '../steps/deletions.ts';
-import type { ApplyObject, GrowClaim, NoteBegun, SetLabels } from '../steps/objects.ts';
-import { certificateIn, certificateSteps, toldFiles } from '../tls/certificates.ts';
+import type { ApplyObject, GrowPvc, MarkBootstrapped, SetLabels } from '../steps/objects.ts';
+import { certificateIn, certificateSteps, publishedFiles } from '../tls/certificates.ts';
 import { type Decided, highestNumber, type Situation, type World } from '../world.ts';
-import { endExternalServices, externalServices, isCertified } from './external-services.ts';
-import { claimSizeOf } from './made-with.ts';
+import { deleteExternalServices, externalServices, isCertified } from './external-services.ts';
+import { pvcSizeOf } from './made-with.ts';
 import { templateOf } from './member-template.ts';
 import { metadata, ownLabels } from './owned.ts';
-import { budgetShape, disruptionBudget } from './pdb.ts';
+import { pdbShape, podDisruptionPdb } from './pdb.ts';
 import {
   clientService,
   externalFact,
@@ -28,7 +28,7 @@ import {
 /** Ensures what a cluster always has: its Services, its PDB once it has formed, and the labels of its objects. */
 
 /** Restores removed or changed labels on objects of any kind. */
-export function mendLabels({ rules, cluster, pods, claims, services, budgets }: World): Step[] {
+export function ensureLabels({ rules, cluster, pods, claims, services, budgets }: World): Step[] {
   const changed = (type: SetLabels['type'], facts: OwnedFact[]) =>
     facts
       .filter(({ labelled, deleting }) => !labelled && !deleting)
@@ -46,11 +46,11 @@ export function mendLabels({ rules, cluster, pods, claims, services, budgets }: 
 }
 
 /** Marks available members as bootstrapped. */
-const noteBegun = ({ pods }: World): Step[] =>
+const markBootstrapped = ({ pods }: World): Step[] =>
   pods
     .filter(({ mayBegin, ready, deleting }) => mayBegin && ready && !deleting)
     .map(({ name, uid }): Step => {
-      const args: NoteBegun = { name, uid };
+      const args: MarkBootstrapped = { name, uid };
       return {
         step: 'noteBegun',
         subject: name,
@@ -60,7 +60,7 @@ const noteBegun = ({ pods }: World): Step[] =>
     });
 
 /** Ensures the Services and the connection Secret. `formed`: whether clients may connect. */
-export function mendServices(world: World, formed: boolean): Step[] {
+export function ensureServices(world: World, formed: boolean): Step[] {
   const purposes: [KubeObject, string][] = [
     [
       // Stale state may not know an existing member's ordinal.
@@ -84,11 +84,11 @@ export function mendServices(world: World, formed: boolean): Step[] {
     const args: ApplyObject = { type: 'service', object: service };
     return [{ step: 'applyService', subject: name, why: `Service ${name}: ${purpose}`, args }];
   });
-  return [...steps, ...mendExternalServices(world, formed), ...mendBinding(world)];
+  return [...steps, ...ensureExternalServices(world, formed), ...ensureBinding(world)];
 }
 
 /** An unobtainable load balancer or port does not block other steps. */
-function mendExternalServices(world: World, formed: boolean): Step[] {
+function ensureExternalServices(world: World, formed: boolean): Step[] {
   const missing = externalServices(world, formed).filter((service) => {
     const present = named(world.services, service.metadata.name);
     const { type, annotations } = externalFact(service) ?? {};
@@ -104,13 +104,16 @@ function mendExternalServices(world: World, formed: boolean): Step[] {
     const why = `Service ${name}: routes clients from outside the Kubernetes cluster`;
     return { step: 'applyService', subject: name, why, args };
   });
-  return [...steps, ...endExternalServices(world)].map((step) => ({ ...step, independent: true }));
+  return [...steps, ...deleteExternalServices(world)].map((step) => ({ ...step, independent: true }));
 }
 
 /** Ensures Services and labels before the cluster has formed, because it may be deleted before then. */
-export const mendUnformed = (world: World): Step[] => [...mendServices(world, false), ...mendLabels(world)];
+export const ensureUnformed = (world: World): Step[] => [
+  ...ensureServices(world, false),
+  ...ensureLabels(world),
+];
 
-function mendBinding(world: World): Step[] {
+function ensureBinding(world: World): Step[] {
   const { rules, cluster, template, facts, pods, notes, nowMs } = world;
   const { binding, password } = facts;
   const state = binding?.ok && binding.value?.state;
@@ -120,7 +123,7 @@ function mendBinding(world: World): Step[] {
   if (state === 'outdated' && template.portBefore?.areReady === false) return [];
   const isForClients = template.password?.members !== 'only';
   const passwordVersion = (isForClients && password?.ok && password.value?.version) || null;
-  const authority = toldFiles(pods, template.tls?.clients?.own, template) ?? null;
+  const authority = publishedFiles(pods, template.tls?.clients?.own, template) ?? null;
   // Never publish an incomplete Secret.
   if (template.password && isForClients && passwordVersion === null) return [];
   if (authority && !certificateIn(world, authority)) return [];
@@ -142,22 +145,22 @@ function mendBinding(world: World): Step[] {
  * Minimum ready pods, overall or per group. Per group, a drain can evict one member of each group at once, so use it
  * only for independent groups, not for racks or voting shards.
  */
-export type Least = number | Record<string, number>;
+export type MinAvailable = number | Record<string, number>;
 
-function mendBudgets(world: World, least: Least): Step[] {
+function ensurePdbs(world: World, least: MinAvailable): Step[] {
   const { drainable = [], pods } = world;
   if (typeof least !== 'number')
-    return Object.entries(least).flatMap(([group, ofGroup]) => mendBudget(world, ofGroup, group));
+    return Object.entries(least).flatMap(([group, ofGroup]) => ensurePdb(world, ofGroup, group));
   return drainable.length > 0
-    ? mendBudget(world, pods.length - drainable.length, undefined, drainable)
-    : mendBudget(world, least);
+    ? ensurePdb(world, pods.length - drainable.length, undefined, drainable)
+    : ensurePdb(world, least);
 }
 
-function mendBudget(world: World, least: number, group?: string, exempt?: string[]): Step[] {
-  const budget = disruptionBudget(world.rules, world.cluster, least, group, exempt);
+function ensurePdb(world: World, least: number, group?: string, exempt?: string[]): Step[] {
+  const budget = podDisruptionPdb(world.rules, world.cluster, least, group, exempt);
   const { name } = budget.metadata;
   const present = named(world.budgets, name);
-  if (!needsMending(present, budgetShape(budget))) return [];
+  if (!needsMending(present, pdbShape(budget))) return [];
   // An apply would keep the other limit, and the API server rejects a PDB with both.
   const others = present?.shape.maxUnavailable === undefined ? [] : [present];
   const why = `PDB ${name}: ${least} pods must stay ready during a drain`;
@@ -169,13 +172,13 @@ function mendBudget(world: World, least: number, group?: string, exempt?: string
 }
 
 /** Expands PVCs that are smaller than the spec. This loses nothing. PVCs cannot shrink. */
-function growClaims(world: World): Step[] {
+function growPvcs(world: World): Step[] {
   return world.claims.flatMap(({ name, uid, size, phase, deleting }): Step[] => {
-    const wanted = claimSizeOf(templateOf(world, { name }));
+    const wanted = pvcSizeOf(templateOf(world, { name }));
     const amount = amountOf(wanted ?? '');
     if (wanted === undefined || amount === undefined || phase !== 'Bound' || deleting) return [];
     if ((amountOf(size ?? '') ?? amount) >= amount || isSameAmount(size ?? '', wanted)) return [];
-    const args: GrowClaim = { name, uid, size: wanted };
+    const args: GrowPvc = { name, uid, size: wanted };
     return [
       {
         step: 'growClaim',
@@ -198,17 +201,17 @@ const needsMending = <Shape>(present: ShapedFact<Shape> | undefined, shape: Shap
  * Adds the steps that ensure these objects to a formed cluster's decision. `least` is the PDB's minimum after that
  * decision, or `undefined` if unknown.
  */
-export function withStanding(world: World, decided: Decided, least: Least | undefined): Decided {
+export function withEnsuredObjects(world: World, decided: Decided, least: MinAvailable | undefined): Decided {
   const { steps = [] } = decided;
-  const services = mendServices(world, !world.notes?.loading);
+  const services = ensureServices(world, !world.notes?.loading);
   const certificates = certificateSteps(world);
   // Storage that cannot expand must not block other steps.
-  const last = growClaims(world);
+  const last = growPvcs(world);
   const rest = [
-    ...(least === undefined ? [] : mendBudgets(world, least)),
-    ...mendLabels(world),
-    ...noteBegun(world),
-    ...mendPassword(world),
+    ...(least === undefined ? [] : ensurePdbs(world, least)),
+    ...ensureLabels(world),
+    ...markBootstrapped(world),
+    ...ensurePassword(world),
   ];
   if (certificates.length + services.length + rest.length + last.length === 0) return decided;
   // Update the PDB before a disruptive step, which it guards. Otherwise do it last, so that it delays no repair.
@@ -220,11 +223,14 @@ export function withStanding(world: World, decided: Decided, least: Least | unde
 }
 
 /** Wraps situations so that these objects are ensured whatever they decide. The PDB allows one pod to be down. */
-export const standing = <Where extends World>(situations: Situation<Where>[]): Situation<Where>[] =>
+export const ensuringObjects = <Where extends World>(situations: Situation<Where>[]): Situation<Where>[] =>
   situations.map(({ reason, decide }) => ({
     reason,
     decide(world) {
       const decided = decide(world);
-      return decided && withStanding(world, decided, Math.max(0, world.template.members - 1));
+      return decided && withEnsuredObjects(world, decided, Math.max(0, world.template.members - 1));
     },
   }));
+
+/** @deprecated Use `ensuringObjects`. */
+export const standing = ensuringObjects;

@@ -46,7 +46,7 @@ const externalAddress = (world: World, number: number): string | undefined =>
   (newAddress(world, number) ?? serviceOf(world, number)?.external?.annotations[addressAnnotation]);
 
 /** Why the member is not externally reachable as specified, if so. */
-export function whyUnreached(world: World, number: number): string | undefined {
+export function whyNotExposed(world: World, number: number): string | undefined {
   const { cluster, template } = world;
   if (!template.external || !isForClients(world, number) || newAddress(world, number) !== undefined)
     return undefined;
@@ -98,7 +98,7 @@ export const externalServices = (world: World, formed: boolean) =>
     : [];
 
 /** Deletes unused external Services. One stays while a member still advertises it. */
-export function endExternalServices(world: World): Step[] {
+export function deleteExternalServices(world: World): Step[] {
   const { cluster, services, pods, template } = world;
   const all = externalServiceName(cluster.name);
   const wanted = template.external ? servedNumbers(world) : [];

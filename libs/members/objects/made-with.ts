@@ -17,20 +17,20 @@ export function podMadeFor({ pod }: Template): string {
 }
 
 /** The PVC fields that Quorate reads. The rest is passed through. */
-export interface ClaimSpec {
+export interface PvcSpec {
   storageClassName?: string;
   resources?: { requests?: { storage?: string } };
 }
 
 /** Covers the PVC spec except its size, which can grow. `undefined` without PVCs. */
-export function claimMadeFor({ claim }: Template): string | undefined {
+export function pvcMadeFor({ claim }: Template): string | undefined {
   if (claim === undefined) return undefined;
   const { requests: { storage: _size, ...requests } = {}, ...limits } = claim.resources ?? {};
   return digest({ ...claim, resources: { ...limits, requests } });
 }
 
 /** `undefined` if the spec has no size. */
-export const claimSizeOf = ({ claim }: Template): string | undefined => claim?.resources?.requests?.storage;
+export const pvcSizeOf = ({ claim }: Template): string | undefined => claim?.resources?.requests?.storage;
 
 /** On a pod: the spec parts that it was created with, as JSON, to detect later changes. */
 export const madeWithAnnotation = 'quorate.io/made-with';

@@ -1,11 +1,11 @@
 import { type KubeObject, labels } from '../../kube/object.ts';
-import type { BudgetShape } from '../facts/facts.ts';
+import type { PdbShape } from '../facts/facts.ts';
 import { type Cluster, memberNumber } from '../names.ts';
 import type { Rules } from '../rules.ts';
 import { metadata, selector } from './owned.ts';
 
 /** The PodDisruptionBudget of a cluster, or of one group of its members: what `kubectl drain` waits for. It does not cover the members in `exempt`. */
-export function disruptionBudget(
+export function podDisruptionPdb(
   rules: Rules,
   cluster: Cluster,
   minAvailable: number,
@@ -24,8 +24,8 @@ export function disruptionBudget(
   };
 }
 
-export function budgetShape(budget: KubeObject): BudgetShape {
-  const { minAvailable, maxUnavailable, selector = {} } = (budget['spec'] ?? {}) as Partial<BudgetShape>;
+export function pdbShape(budget: KubeObject): PdbShape {
+  const { minAvailable, maxUnavailable, selector = {} } = (budget['spec'] ?? {}) as Partial<PdbShape>;
   return {
     ...(minAvailable !== undefined && { minAvailable }),
     ...(maxUnavailable !== undefined && { maxUnavailable }),

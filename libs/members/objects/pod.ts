@@ -61,7 +61,7 @@ export const zoneAnnotation = 'quorate.io/zone';
 export const zoneName = 'zone';
 
 /** Mounts annotations as files. */
-function toldVolume({ takesCommands, learnsZone }: MemberProcess) {
+function annotationVolume({ takesCommands, learnsZone }: MemberProcess) {
   const told = {
     ...(takesCommands && { [commandName]: commandAnnotation }),
     ...(learnsZone && { [zoneName]: zoneAnnotation }),
@@ -109,7 +109,7 @@ export function memberPod<Spec, Start>(
     ...rest
   } = process;
   const { secrets = {}, firstStart, takesCommands: _, learnsZone, hasHostNetwork, ...probes } = rest;
-  const told = toldVolume(process);
+  const told = annotationVolume(process);
   const data = { name: 'data', mountPath: dataFolder };
   const folders = Object.entries(secrets).map(([mountPath, secretName], index) => ({
     mount: { name: `secret-${index + 1}`, mountPath, readOnly: true },

@@ -1,9 +1,9 @@
 import { type KubeObject, labels, ownerAnnotation } from '../../kube/object.ts';
-import type { ClaimFact } from '../facts/facts.ts';
+import type { PvcFact } from '../facts/facts.ts';
 import { type Cluster, memberName } from '../names.ts';
 import type { Rules, Template } from '../rules.ts';
-import { formatNotes, type Notes, notesAnnotation, parseNotes } from '../state.ts';
-import { claimMadeFor, madeForAnnotation } from './made-with.ts';
+import { formatState, parseState, type StoredState, stateAnnotation } from '../state.ts';
+import { madeForAnnotation, pvcMadeFor } from './made-with.ts';
 import { groupMark, metadata, ownerReference } from './owned.ts';
 
 /** On a PVC: its retention after the cluster is deleted, from the spec. */
@@ -24,17 +24,17 @@ export function isRestored({ metadata: { uid, annotations = {}, labels: found = 
 export const defaultKeep = '1d';
 
 /** A member's PVC, or `undefined` if the cluster uses none. Pure. */
-export function memberClaim(
+export function memberPvc(
   rules: Rules,
   cluster: Cluster,
   template: Template,
   number: number,
-  notes?: Notes,
+  notes?: StoredState,
 ): KubeObject | undefined {
   if (template.claim === undefined) return undefined;
   const name = memberName(cluster.name, number);
   const { ownerReferences: _none, ...own } = metadata(rules, cluster, name, template.group);
-  const outliving = outlivingAnnotations(rules, cluster, template, notes);
+  const outliving = retentionAnnotations(rules, cluster, template, notes);
   const annotations = Object.entries(outliving).filter(([, value]) => value !== null);
   return {
     apiVersion: 'v1',
@@ -43,7 +43,7 @@ export function memberClaim(
       ...own,
       annotations: {
         ...groupMark(template.group),
-        [madeForAnnotation]: claimMadeFor(template) ?? '',
+        [madeForAnnotation]: pvcMadeFor(template) ?? '',
         ...(Object.fromEntries(annotations) as Record<string, string>),
       },
     },
@@ -52,29 +52,29 @@ export function memberClaim(
 }
 
 /** The annotations that a PVC needs after its cluster is deleted. `null` removes one. */
-export const outlivingAnnotations = (
+export const retentionAnnotations = (
   rules: Rules,
   cluster: Cluster,
   { keepAfterDelete = defaultKeep }: Template,
-  notes: Notes | undefined,
+  notes: StoredState | undefined,
 ): Record<string, string | null> => ({
   [ownerAnnotation]: JSON.stringify(ownerReference(rules, cluster)),
   [keepAnnotation]: keepAfterDelete,
-  [notesAnnotation]: notes ? formatNotes(notes) : null,
+  [stateAnnotation]: notes ? formatState(notes) : null,
 });
 
 /** The same as a fact. */
 export const afterDelete = (
   { keepAfterDelete = defaultKeep }: Template,
-  notes: Notes | undefined,
-): ClaimFact['afterDelete'] => ({
+  notes: StoredState | undefined,
+): PvcFact['afterDelete'] => ({
   keep: keepAfterDelete,
   notes: notes ? { state: 'recorded', notes } : { state: 'absent' },
 });
 
 export function afterDeleteOf(rules: Rules, { metadata: { annotations = {} } }: KubeObject) {
   if (annotations[ownerAnnotation] === undefined) return undefined;
-  const notes = parseNotes(annotations[notesAnnotation], rules.mostMembers, rules.state);
+  const notes = parseState(annotations[stateAnnotation], rules.mostMembers, rules.state);
   return { keep: annotations[keepAnnotation] ?? defaultKeep, notes };
 }
 

@@ -14,7 +14,7 @@ export const withoutVoters = (text: string): string =>
     .filter((line) => !line.startsWith(votersLine))
     .join('\n');
 
-export function toldWhoVotes<Where extends World>(world: Where): Where {
+export function withVoterConfig<Where extends World>(world: Where): Where {
   const { template, notes } = world;
   const { config } = template;
   if (!config || !notes?.voters) return world;

@@ -1,11 +1,11 @@
 import type { Answer } from '../../reconciler/contract.ts';
-import type { FamiliarLikeness } from './forecast.ts';
+import type { SeededSimulator } from './forecast.ts';
 import type { Process } from './node.ts';
 
 /** Simulates a program that just starts and becomes ready. `likeness` connects to one of the running members. */
 export function anyProgram<Value, Client>(
   likeness?: (process: Process, running: Process[]) => Client,
-): FamiliarLikeness<Answer<Value>> & { connect(ip: string): Client } {
+): SeededSimulator<Answer<Value>> & { connect(ip: string): Client } {
   let processes: Process[] = [];
   return {
     start(process) {

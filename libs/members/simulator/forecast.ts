@@ -2,21 +2,21 @@ import { isError } from '../../errors/catalogue.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import type { Engine, Observed, Simulation } from '../../reconciler/contract.ts';
 import type { Facts } from '../facts/facts.ts';
-import { type Disk, type Likeness, simulatedNode } from './node.ts';
+import { type Disk, type Simulator, simulatedNode } from './node.ts';
 
 /** A database simulator that can start from the members' observed answers. */
-export interface FamiliarLikeness<Said> extends Likeness {
+export interface SeededSimulator<MemberStatus> extends Simulator {
   /** The member's simulated disk, derived from all answers. `undefined` if it did not answer. */
-  diskOf(name: string, answers: Record<string, Said>): Disk | undefined;
+  diskOf(name: string, answers: Record<string, MemberStatus>): Disk | undefined;
 }
 
 /**
  * Runs the engine's real `observe` and steps on a simulated Kubernetes in the observed state. `make` returns the
  * database simulator and an engine connected to it.
  */
-export function aheadOf<Spec, Said, All extends Facts<Said>>(
+export function simulationOf<Spec, MemberStatus, All extends Facts<MemberStatus>>(
   { resource, facts, objects, nowMs }: Observed<Spec, All>,
-  make: (now: () => number) => { engine: Engine<Spec, All>; likeness: FamiliarLikeness<Said> },
+  make: (now: () => number) => { engine: Engine<Spec, All>; likeness: SeededSimulator<MemberStatus> },
 ): Simulation<All> | undefined {
   if (![facts.pods, facts.claims, facts.services, facts.budgets].every(({ ok }) => ok)) return undefined;
   const made = make(() => node.nowMs());

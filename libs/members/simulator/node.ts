@@ -1,5 +1,5 @@
 import { QuorateError } from '../../errors/catalogue.ts';
-import type { Ran } from '../../kube/exec.ts';
+import type { ExecResult } from '../../kube/exec.ts';
 import { createMemoryKube, type MemoryKube } from '../../kube/memory-kube.ts';
 import { controllerOf, type KubeCondition, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import { fetchJob, jobVariable, type Share } from '../backup/job.ts';
@@ -11,7 +11,7 @@ import {
 } from '../objects/pod.ts';
 import { type MemberTls, parseMemberTls, tlsAnnotation } from '../tls/certificates.ts';
 import { type Machines, simulatedMachines } from './machines.ts';
-import { claimName, isGoing, type Pod, uidOf } from './pod.ts';
+import { isDeleting, type Pod, pvcName, uidOf } from './pod.ts';
 import { exposeServices } from './services.ts';
 
 /**
@@ -45,13 +45,13 @@ export interface Process {
 export type Disk = Record<string, unknown>;
 
 /** A database simulator: only the behaviour that plans depend on. */
-export interface Likeness {
+export interface Simulator {
   /** Starts a process. Returns its termination message if it exits immediately. */
   start(process: Process): string | undefined;
   /** Whether the member is ready for clients. */
   isReady(process: Process): boolean;
   /** Simulates `kubectl exec`. If absent, no command can run. */
-  exec?(process: Process, command: string[]): Ran;
+  exec?(process: Process, command: string[]): ExecResult;
   /** Half a second passes for all processes that run. */
   tick(running: Process[]): void;
 }
@@ -92,15 +92,15 @@ const tickMs = 500;
 /** `container`: the members' container, named after the engine. `network`: the prefix of pod IPs. */
 export function simulatedNode(
   container: string,
-  likeness: Likeness,
+  likeness: Simulator,
   startMs = 1_000_000,
   network = '10.0',
 ): SimulatedNode {
   let nowMs = startMs;
   let given = 0;
   const next = () => ++given;
-  const { pod: podType, claim: claimType, secret: secretType } = resourceTypes;
-  const kube = createMemoryKube({ ending: [podType, claimType], now: () => nowMs, exec });
+  const { pod: podType, claim: pvcType, secret: secretType } = resourceTypes;
+  const kube = createMemoryKube({ ending: [podType, pvcType], now: () => nowMs, exec });
   const machines = simulatedMachines(kube);
   const processes = new Map<string, Process>();
   const disks = new Map<string, Disk>();
@@ -109,10 +109,10 @@ export function simulatedNode(
   const weather: Weather = { slowTicks: 0, unschedulableTicks: 0, missingImages: new Set() };
   const time = () => new Date(nowMs).toISOString();
   const pods = () => kube.kept(podType) as Pod[];
-  const claimOf = (pod: Pod) => kube.kept(claimType).find(({ metadata }) => metadata.name === claimName(pod));
+  const pvcOf = (pod: Pod) => kube.kept(pvcType).find(({ metadata }) => metadata.name === pvcName(pod));
   const memberOf = ({ spec }: Pod) => spec.containers.find(({ name }) => name === container);
 
-  async function exec({ name }: { name: string }, command: string[]): Promise<Ran> {
+  async function exec({ name }: { name: string }, command: string[]): Promise<ExecResult> {
     const process = [...processes.values()].find((each) => each.name === name);
     const isReached = process && process.frozenTicks === 0 && process.hiddenTicks === 0;
     if (!isReached || !likeness.exec) throw new QuorateError('KUBE_UNREACHABLE', `no answer from ${name}`);
@@ -136,28 +136,28 @@ export function simulatedNode(
         processes.delete(uidOf(pod));
         tell(pod, pod.status?.containerStatuses?.[0] ?? {}, false);
       }
-      if (state === 'off' || (state === 'up' && !isGoing(pod))) continue;
+      if (state === 'off' || (state === 'up' && !isDeleting(pod))) continue;
       processes.delete(uidOf(pod));
       disks.delete(uidOf(pod));
       kube.remove(podType, pod);
     }
-    for (const claim of kube.kept(claimType).filter(isGoing)) {
+    for (const claim of kube.kept(pvcType).filter(isDeleting)) {
       const isUsed = pods().some(
-        (pod) => claimName(pod) === claim.metadata.name && pod.status?.phase === 'Running',
+        (pod) => pvcName(pod) === claim.metadata.name && pod.status?.phase === 'Running',
       );
       if (isUsed) continue;
       disks.delete(uidOf(claim));
-      kube.remove(claimType, claim);
+      kube.remove(pvcType, claim);
     }
   }
 
   function schedule(pod: Pod): void {
-    const claim = claimOf(pod);
-    const isHeld = claimName(pod) !== undefined && (!claim || isGoing(claim));
+    const claim = pvcOf(pod);
+    const isHeld = pvcName(pod) !== undefined && (!claim || isDeleting(claim));
     const nodeName =
       isHeld || weather.unschedulableTicks > 0 ? undefined : (pod.spec.nodeName ?? machines.place(claim));
     if (nodeName === undefined) {
-      const message = isHeld ? `persistentvolumeclaim "${claimName(pod)}" not found` : 'no node takes it';
+      const message = isHeld ? `persistentvolumeclaim "${pvcName(pod)}" not found` : 'no node takes it';
       const condition = { type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message };
       setStatus(pod, { phase: 'Pending', conditions: [{ ...condition, lastTransitionTime: time() }] });
       return;
@@ -179,7 +179,7 @@ export function simulatedNode(
       tell(pod, { ...before, state: { waiting } }, false);
       return;
     }
-    const volume = uidOf(claimOf(pod) ?? pod);
+    const volume = uidOf(pvcOf(pod) ?? pod);
     const disk = disks.get(volume) ?? {};
     disks.set(volume, disk);
     const process = processFor(pod, disk);
@@ -238,7 +238,7 @@ export function simulatedNode(
       if (type.kind !== podType.kind) return;
       const pod = pods().find((each) => uidOf(each) === uidOf(object));
       if (!pod) return;
-      machines.adopt(pod, claimOf(pod));
+      machines.adopt(pod, pvcOf(pod));
       if (disk) {
         const process = processFor(pod, disk);
         // The container is still the old one. The kubelet is about to restart it with the new image.
@@ -246,7 +246,7 @@ export function simulatedNode(
         const isBefore =
           running !== undefined && pod.metadata.annotations?.[changedFromAnnotation] === running;
         if (isBefore) process.image = '';
-        disks.set(uidOf(claimOf(pod) ?? pod), disk);
+        disks.set(uidOf(pvcOf(pod) ?? pod), disk);
         if (likeness.start(process) === undefined) processes.set(uidOf(pod), process);
       } else if (pod.status?.podIP !== undefined) stuck.set(uidOf(pod), memberOf(pod)?.image ?? '');
     },
@@ -256,13 +256,13 @@ export function simulatedNode(
       pods()
         .filter((pod) => {
           const process = processes.get(uidOf(pod));
-          return process !== undefined && (isGoing(pod) || process.image !== memberOf(pod)?.image);
+          return process !== undefined && (isDeleting(pod) || process.image !== memberOf(pod)?.image);
         })
         .map(({ metadata }) => metadata.name),
     disks() {
-      const lasting = pods().filter((pod) => claimName(pod) === undefined && pod.status?.phase !== 'Failed');
-      const volumes = [...lasting, ...kube.kept(claimType).filter(controllerOf)].filter(
-        (volume) => !isGoing(volume),
+      const lasting = pods().filter((pod) => pvcName(pod) === undefined && pod.status?.phase !== 'Failed');
+      const volumes = [...lasting, ...kube.kept(pvcType).filter(controllerOf)].filter(
+        (volume) => !isDeleting(volume),
       );
       return new Map(
         volumes.flatMap((volume) => {

@@ -19,7 +19,7 @@ export interface Pod extends KubeObject {
 
 export const uidOf = ({ metadata }: KubeObject): string => metadata.uid ?? '';
 
-export const isGoing = ({ metadata }: KubeObject): boolean => metadata.deletionTimestamp !== undefined;
+export const isDeleting = ({ metadata }: KubeObject): boolean => metadata.deletionTimestamp !== undefined;
 
-export const claimName = ({ spec }: Pod): string | undefined =>
+export const pvcName = ({ spec }: Pod): string | undefined =>
   spec.volumes?.find((each) => each.persistentVolumeClaim)?.persistentVolumeClaim?.claimName;

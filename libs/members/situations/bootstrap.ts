@@ -1,15 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
 import { originAnnotation } from '../backup/origin.ts';
-import { type ClaimFact, isKept, type OwnedFact } from '../facts/facts.ts';
+import { isKept, type OwnedFact, type PvcFact } from '../facts/facts.ts';
 import { kindName, nameProblem } from '../names.ts';
-import { mendServices } from '../objects/ensure.ts';
-import { claimSizeOf } from '../objects/made-with.ts';
+import { ensureServices } from '../objects/ensure.ts';
+import { pvcSizeOf } from '../objects/made-with.ts';
 import { amountOf } from '../spec/quantity.ts';
-import { hasBegun, isOpen, type Notes } from '../state.ts';
+import { hasBootstrapped, isOpen, type StoredState } from '../state.ts';
 import { deletions } from '../steps/deletions.ts';
-import { recordNotes } from '../steps/plan.ts';
-import { keepClaim } from '../storage/keep-until.ts';
-import { fateOf, notesOn, takeClaim } from '../storage/pvc-retention.ts';
+import { recordState } from '../steps/plan.ts';
+import { keepPvc } from '../storage/keep-until.ts';
+import { retentionOf, stateOn, takePvc } from '../storage/pvc-retention.ts';
 import { byName, type Decided, highestNumber, type Situation, type World } from '../world.ts';
 import { firstTier } from './deletion.ts';
 import { afterRestore, withRestoredUids } from './restored-namespace.ts';
@@ -44,9 +44,9 @@ export const badName: Situation = {
 
 /** `500m` is half a byte. A cluster that has volumes goes on: some provisioners ignore the size. */
 export function sizeRefused({ template, facts, notes }: World): Decided | undefined {
-  const size = claimSizeOf(template) ?? '';
-  const hasClaims = facts.claims.ok && facts.claims.value.length > 0;
-  if (notes?.formed || hasClaims || (amountOf(size) ?? Number.POSITIVE_INFINITY) >= 2 ** 20) return undefined;
+  const size = pvcSizeOf(template) ?? '';
+  const hasPvcs = facts.claims.ok && facts.claims.value.length > 0;
+  if (notes?.formed || hasPvcs || (amountOf(size) ?? Number.POSITIVE_INFINITY) >= 2 ** 20) return undefined;
   const evidence = `${template.paths.claim}: a size of "${size}" is less than 1Mi`;
   const action = `write it with a unit, e.g. ${/^[1-9]\d*m$/.test(size) ? `${size.slice(0, -1)}Mi` : '10Gi'}`;
   return {
@@ -59,7 +59,7 @@ export function sizeRefused({ template, facts, notes }: World): Decided | undefi
 export const runByAnother: Situation = {
   reason: 'RunByAnother',
   decide({ facts: { formerPods }, notes }) {
-    if (!formerPods || hasBegun(notes)) return undefined;
+    if (!formerPods || hasBootstrapped(notes)) return undefined;
     if (!formerPods.ok) return { message: formerPods.error, requeueAfterMs: 1000 };
     const names = formerPods.value.join(', ');
     if (names === '') return undefined;
@@ -127,7 +127,7 @@ export const originDamaged: Situation = {
 };
 
 /** An object with a retention time is deleted when that expires. */
-const isOrphan = ({ ownerUid, keepUntilMs }: OwnedFact & Partial<ClaimFact>): boolean =>
+const isOrphan = ({ ownerUid, keepUntilMs }: OwnedFact & Partial<PvcFact>): boolean =>
   ownerUid === null && keepUntilMs === undefined;
 
 /**
@@ -146,28 +146,28 @@ export const dataFound: Situation = {
     const names = about.join(', ');
     const waits = { about, requeueAfterMs: 1000 };
     // The creation time counts, not the first reconcile, which a pause or an outage can delay.
-    if (fateOf(cluster.name, left, resource.createdAtMs).isOver) {
+    if (retentionOf(cluster.name, left, resource.createdAtMs).isOver) {
       const steps = deletions({ type: 'claim', objects: left }, 'left by a deleted resource of this name');
       return { message: `deleting ${names}, left by a deleted resource of this name`, steps, ...waits };
     }
     if (left.some(({ deleting }) => deleting))
       return { message: `waiting for pending deletions among ${names}`, ...waits };
     if (resource.origin && !notes) {
-      const { untilMs } = fateOf(cluster.name, left, nowMs);
+      const { untilMs } = retentionOf(cluster.name, left, nowMs);
       const stays = 'its cluster was deleted, and the new one of this name is restored from a backup';
       return {
         message: `${names}: ${stays}`,
-        steps: left.map((claim) => keepClaim(claim, untilMs, stays, true)),
+        steps: left.map((claim) => keepPvc(claim, untilMs, stays, true)),
         ...waits,
       };
     }
-    const found = withRestoredUids(notesOn(cluster.name, left), left);
+    const found = withRestoredUids(stateOn(cluster.name, left), left);
     const why = 'it has the data of the deleted cluster of this name';
     return {
       message: `${why}: ${names}`,
       steps: [
-        ...(found && !isDeepStrictEqual(found, notes) ? [recordNotes(world, found, why)] : []),
-        ...left.map((claim) => takeClaim(world, claim, found, why, new Date(nowMs).toISOString())),
+        ...(found && !isDeepStrictEqual(found, notes) ? [recordState(world, found, why)] : []),
+        ...left.map((claim) => takePvc(world, claim, found, why, new Date(nowMs).toISOString())),
       ],
       ...waits,
     };
@@ -175,19 +175,19 @@ export const dataFound: Situation = {
 };
 
 /** Records the initial state and creates both Services before the first member. `notesOf` adds the engine's state. */
-export const notBegunWith = <Where extends World>(
+export const notBootstrappedWith = <Where extends World>(
   seedsOf: (world: Where) => number,
-  notesOf: (world: Where) => Partial<Notes> = () => ({}),
+  stateOf: (world: Where) => Partial<StoredState> = () => ({}),
 ): Situation<Where> => ({
   reason: 'NotBegun',
   decide(world) {
     const { notes, rules, template, wantedVersion: version } = world;
-    if (hasBegun(notes)) return undefined;
+    if (hasBootstrapped(notes)) return undefined;
     const seeds = seedsOf(world);
     const before = rules.isGapless ? rules.firstNumber - 1 : highestNumber(world);
     const seedGroups = template.groups && { seedGroups: template.groups.wanted.slice(0, seeds) };
     const begun = {
-      ...notesOf(world),
+      ...stateOf(world),
       ...seedGroups,
       seeds,
       lastNumber: before + seeds,
@@ -197,12 +197,12 @@ export const notBegunWith = <Where extends World>(
     const why = `bootstrapping a new cluster of ${seeds} members; recorded first, so that it happens only once`;
     return {
       message: why,
-      steps: [recordNotes(world, begun, why), ...mendServices({ ...world, notes: begun }, false)],
+      steps: [recordState(world, begun, why), ...ensureServices({ ...world, notes: begun }, false)],
     };
   },
 });
 
-export const notBegun: Situation = notBegunWith(({ template }) => template.members);
+export const notBootstrapped: Situation = notBootstrappedWith(({ template }) => template.members);
 
 /** No member with data remains. */
 export const allLost: Situation = {
@@ -221,3 +221,6 @@ export const allLost: Situation = {
     };
   },
 };
+
+/** @deprecated Use `notBootstrapped`. */
+export const notBegun = notBootstrapped;

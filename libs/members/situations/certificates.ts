@@ -1,9 +1,9 @@
-import { isEnding } from '../facts/facts.ts';
+import { isTerminating } from '../facts/facts.ts';
 import { servesIn } from '../facts/serving.ts';
-import { hasBegun } from '../state.ts';
+import { hasBootstrapped } from '../state.ts';
 import { certificateIn, certificateSteps, outdatedUntilMs, unissuedCause } from '../tls/certificates.ts';
 import type { Decided, Situation, World } from '../world.ts';
-import { renewing } from './ordered-set.ts';
+import { rollingUpdate } from './ordered-set.ts';
 
 /** How long an issuer may take before the delay is reported. */
 const issuingMs = 5000;
@@ -44,7 +44,7 @@ export const certificateMissing: Situation = {
   decide(world) {
     const { notes, pods } = world;
     const isReturning = pods.length === 0 && notes?.tls !== undefined && notes.tls.secret in foundIn(world);
-    return hasBegun(notes) && !isReturning ? undefined : awaited(world);
+    return hasBootstrapped(notes) && !isReturning ? undefined : awaited(world);
   },
 };
 
@@ -54,7 +54,7 @@ export const certificateMissing: Situation = {
  */
 export const certificateFirst: Situation = {
   reason: certificateMissing.reason,
-  decide: (world) => (hasBegun(world.notes) && world.pods.length > 0 ? undefined : awaited(world)),
+  decide: (world) => (hasBootstrapped(world.notes) && world.pods.length > 0 ? undefined : awaited(world)),
 };
 
 /** This close to expiry, renewal no longer waits for all members to be ready. */
@@ -68,13 +68,13 @@ export const certificateOverdue = <Where extends World>(restarting: Situation<Wh
   reason: 'CertificateOverdue',
   decide(world) {
     const { pods, nowMs } = world;
-    if (pods.some((pod) => pod.ready && isEnding(pod))) return undefined;
+    if (pods.some((pod) => pod.ready && isTerminating(pod))) return undefined;
     const endingBy = (ms: number) =>
       pods.filter((pod) => (outdatedUntilMs(world, pod) ?? Number.POSITIVE_INFINITY) <= ms);
     const ended = endingBy(nowMs).filter((pod) => !servesIn(world, pod));
     const decided =
       ended.length > 0
-        ? renewing.decide({ ...world, pods: ended })
+        ? rollingUpdate.decide({ ...world, pods: ended })
         : restarting.decide({ ...world, pods: endingBy(nowMs + urgentMs) });
     return decided?.steps?.length ? decided : undefined;
   },

@@ -2,7 +2,7 @@ import type { Blocked, Condition, Step } from '../../reconciler/contract.ts';
 import { digest, sortedJson } from '../../reconciler/digest.ts';
 import type { PodFact } from '../facts/facts.ts';
 import { differingFields } from '../status/spec-applied.ts';
-import { recordNotes } from '../steps/plan.ts';
+import { recordState } from '../steps/plan.ts';
 import type { Decided, World } from '../world.ts';
 
 /**
@@ -44,7 +44,7 @@ export function tryConfig<Where extends World>(
   const before = worldFor(older);
   const noting = (more: object, why: string): Trial<Where> => ({
     world,
-    decided: { message: why, steps: [recordNotes(world, { ...notes, ...more }, why)], requeueAfterMs: 100 },
+    decided: { message: why, steps: [recordState(world, { ...notes, ...more }, why)], requeueAfterMs: 100 },
   });
   if (notes.workingConfig === undefined) {
     const isNew = pods.some((pod) => pod.ready && hasConfig(before, pod) && !hasConfig(world, pod));
@@ -114,10 +114,10 @@ export const notApplied = ({ evidence }: Blocked): Condition => ({
 });
 
 /** For a cluster that is healthy with the spec's own settings. */
-export function noteWorking(world: World): Step[] {
+export function recordWorkingConfig(world: World): Step[] {
   if (!world.notes || !world.resource.tracksSettings) return [];
   const { refusedConfig, workingConfig = '{}', ...notes } = world.notes;
   if (workingConfig === configOf(world) && !refusedConfig) return [];
   const why = `${path} works: members fall back to it if a later one does not`;
-  return [recordNotes(world, { ...notes, workingConfig: configOf(world) }, why)];
+  return [recordState(world, { ...notes, workingConfig: configOf(world) }, why)];
 }

@@ -1,10 +1,10 @@
 import type { Answer } from '../../reconciler/contract.ts';
-import type { ClaimFact, Facts, OwnedFact } from '../facts/facts.ts';
+import type { Facts, OwnedFact, PvcFact } from '../facts/facts.ts';
 import { kindName } from '../names.ts';
 import { keepUntilText } from '../objects/pvc.ts';
 import { deletions, type Tier } from '../steps/deletions.ts';
-import { endAside, keepClaim, orphanClaim } from '../storage/keep-until.ts';
-import { fateOf } from '../storage/pvc-retention.ts';
+import { deleteExpiredPvcs, keepPvc, orphanPvc } from '../storage/keep-until.ts';
+import { retentionOf } from '../storage/pvc-retention.ts';
 import { byName, type Decided } from '../world.ts';
 
 /** Cluster deletion: pods first, so that no running member loses its disk, then PVCs, then the rest. */
@@ -26,21 +26,18 @@ export function goneDecision(facts: Facts, nowMs: number): Decided {
     uid === undefined && firstTier({ ...facts, claims: nothing }, ({ ownerUid }) => ownerUid === null);
   if (isOrphaned && claims.length > 0) {
     const message = 'the resource is deleted, and its objects are orphaned, including its PVCs';
-    return { message, steps: claims.map((claim) => orphanClaim(claim, 'orphaned objects are retained')) };
+    return { message, steps: claims.map((claim) => orphanPvc(claim, 'orphaned objects are retained')) };
   }
-  const { isOver, untilMs } = fateOf(facts.name, claims, nowMs);
-  const aside = endAside(facts, nowMs);
-  const tier = firstTier(
-    facts,
-    (object) => isOwn(object) && (isOver || !claims.includes(object as ClaimFact)),
-  );
+  const { isOver, untilMs } = retentionOf(facts.name, claims, nowMs);
+  const aside = deleteExpiredPvcs(facts, nowMs);
+  const tier = firstTier(facts, (object) => isOwn(object) && (isOver || !claims.includes(object as PvcFact)));
   const kept = isOver ? [] : claims.filter(({ deleting }) => !deleting);
   const why = 'its cluster is deleted, and gets this data back if it is applied again';
   const steps = [
     ...(tier ? deletions(tier, 'its cluster is deleted') : []),
     ...kept
       .filter(({ keepUntilMs }) => untilMs !== null && keepUntilMs === undefined)
-      .map((claim) => keepClaim(claim, untilMs ?? 0, why)),
+      .map((claim) => keepPvc(claim, untilMs ?? 0, why)),
     ...aside.steps,
   ];
   const dueMs = Math.min(tier ? 1000 : (untilMs ?? Infinity) - nowMs, aside.dueMs);
@@ -58,7 +55,7 @@ const nothing: Answer<never[]> = { ok: true, value: [] };
 /** The next objects to delete, among those that `which` selects. */
 export function firstTier(
   facts: Facts,
-  which: (object: OwnedFact & Partial<ClaimFact>) => boolean,
+  which: (object: OwnedFact & Partial<PvcFact>) => boolean,
 ): Tier | undefined {
   const pick = (answer: Answer<OwnedFact[]>) => (answer.ok ? answer.value.filter(which).sort(byName) : []);
   const tiers: Tier[] = [

@@ -1,7 +1,7 @@
 import type { Situation, World } from '../world.ts';
 import { badName, dataFound, originDamaged, paused, predecessorLeft } from './bootstrap.ts';
 import { replacing } from './restore-in-place.ts';
-import { notesDamaged, notesLost, notesOutdated } from './state.ts';
+import { stateDamaged, stateLost, stateOutdated } from './state.ts';
 
 const shared = {
   paused,
@@ -9,9 +9,9 @@ const shared = {
   predecessorLeft,
   dataFound,
   replacing,
-  notesDamaged,
-  notesLost,
-  notesOutdated: notesOutdated(),
+  notesDamaged: stateDamaged,
+  notesLost: stateLost,
+  notesOutdated: stateOutdated(),
   originDamaged,
 };
 

@@ -1,28 +1,28 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Notes } from '../state.ts';
-import { recordNotes } from '../steps/plan.ts';
-import { notesOn } from '../storage/pvc-retention.ts';
+import type { StoredState } from '../state.ts';
+import { recordState } from '../steps/plan.ts';
+import { stateOn } from '../storage/pvc-retention.ts';
 import { podOf, type Situation, wantedNumbers } from '../world.ts';
 
 /**
  * An ordered set has persisted state only for backups: when they were due, and whether new members are still restored from one.
  * They are until all wanted members are ready.
  */
-export const noting: Situation = {
+export const recordingState: Situation = {
   reason: 'Noting',
   decide(world) {
     const { resource, notes, template, cluster, claims, pods } = world;
     if (notes ? notes.formed : !resource.origin && !template.backup) return undefined;
     const { members: seeds, version } = template;
     // Lost state must never cause a member to restore the backup again.
-    const hasFormed = !notes && (notesOn(cluster.name, claims)?.formed ?? claims.length + pods.length > 0);
+    const hasFormed = !notes && (stateOn(cluster.name, claims)?.formed ?? claims.length + pods.length > 0);
     const formed =
       !resource.origin || hasFormed || wantedNumbers(world).every((number) => podOf(world, number)?.ready);
-    const wanted: Notes = { seeds, lastNumber: Math.max(0, seeds - 1), formed, version };
+    const wanted: StoredState = { seeds, lastNumber: Math.max(0, seeds - 1), formed, version };
     if (isDeepStrictEqual(notes, wanted)) return undefined;
     const why = formed
       ? 'its members have their data, and can be backed up'
       : `restoring ${seeds} members from the backup`;
-    return { message: why, steps: [recordNotes(world, wanted, why)], requeueAfterMs: 100 };
+    return { message: why, steps: [recordState(world, wanted, why)], requeueAfterMs: 100 };
   },
 };

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { PodFact, ResourceFact } from '../facts/facts.ts';
-import { claimFact } from '../facts/objects.ts';
+import { pvcFact } from '../facts/objects.ts';
 import { podFact } from '../facts/pod.ts';
-import { memberClaim } from '../objects/pvc.ts';
+import { memberPvc } from '../objects/pvc.ts';
 import { cluster, podOf, rules } from '../testing/rules.ts';
 import { type World, worldOf } from '../world.ts';
-import { correcting, renewing, starting, waiting } from './ordered-set.ts';
+import { correcting, rollingUpdate, starting, waiting } from './ordered-set.ts';
 
 const spec = { version: '1.0.0', pod: {}, claim: {} };
 
@@ -14,8 +14,8 @@ const spec = { version: '1.0.0', pod: {}, claim: {} };
 function beginning(claims: number[] = []): World {
   const first: PodFact = podFact(rules, podOf(1, spec));
   const kept = claims.flatMap((number) => {
-    const claim = memberClaim(rules, cluster, rules.template(spec), number);
-    return claim ? [{ ...claimFact(rules, claim), phase: 'Bound' }] : [];
+    const claim = memberPvc(rules, cluster, rules.template(spec), number);
+    return claim ? [{ ...pvcFact(rules, claim), phase: 'Bound' }] : [];
   });
   const resource: ResourceFact = {
     uid: cluster.uid,
@@ -79,7 +79,7 @@ test('a pod whose PVC is being deleted is not recreated', () => {
   const pods = world.pods.map((pod) => ({ ...pod, ready: true }));
   const claims = world.claims.map((claim) => ({ ...claim, deleting: true }));
   const template = { ...world.template, pod: { labels: { team: 'a' } } };
-  const decided = renewing.decide({ ...world, pods, claims, template });
+  const decided = rollingUpdate.decide({ ...world, pods, claims, template });
   assert.deepEqual([decided?.steps, decided?.about], [undefined, ['example-1']]);
   assert.match(decided?.blocked?.evidence ?? '', /labels changed, but PVC example-1 is being deleted/);
 });

@@ -4,15 +4,15 @@ import { memberName, memberNumber } from '../names.ts';
 import { leads } from '../nodes/state.ts';
 import { createMember, deletePod } from '../steps/plan.ts';
 import {
-  claimOf,
   type Decided,
   podOf,
+  pvcOf,
   type Situation,
   type World,
   wantedNames,
   wantedNumbers,
 } from '../world.ts';
-import { lossBy, renew, renewalOf } from './rolling-update.ts';
+import { lossBy, pendingUpdateOf, updatePod } from './rolling-update.ts';
 
 /**
  * Members managed like a StatefulSet: they start in order, stop in reverse, and are updated one at a time from last to
@@ -34,7 +34,7 @@ export const starting: Situation = {
     const isNext = (number: number) =>
       numbers.filter((other) => other < number).every((other) => podOf(world, other)?.ready);
     // Ordering applies only to new members. One with data restarts immediately, because others may depend on it.
-    const returns = (number: number) => isKept(claimOf(world, number));
+    const returns = (number: number) => isKept(pvcOf(world, number));
     const missing = numbers
       .filter((number) => !podOf(world, number))
       .find((number) => returns(number) || isNext(number));
@@ -87,11 +87,11 @@ function renewed(world: World, pods: PodFact[]): Decided | undefined {
     .sort((a, b) => Number(leads(world, a)) - Number(leads(world, b)) || lastFirst(world)(a, b));
   let held: Decided | undefined;
   for (const pod of ordered) {
-    const renewal = renewalOf(world, pod);
+    const renewal = pendingUpdateOf(world, pod);
     if (!renewal) continue;
     const blocked = lossBy(world, pod, renewal);
     const why = `pod ${pod.name}: updated, because ${renewal.because}`;
-    if (!blocked) return { message: why, steps: [renew(world, pod, renewal, why)] };
+    if (!blocked) return { message: why, steps: [updatePod(world, pod, renewal, why)] };
     held ??= { message: blocked.evidence, about: [pod.name], blocked, requeueAfterMs: 10_000 };
   }
   return held;
@@ -124,9 +124,15 @@ export const waiting: Situation = {
   },
 };
 
-export const renewing: Situation = { reason: 'Renewing', decide: (world) => renewed(world, world.pods) };
+export const rollingUpdate: Situation = { reason: 'Renewing', decide: (world) => renewed(world, world.pods) };
 
-export const well: Situation = {
+export const healthy: Situation = {
   reason: 'Healthy',
   decide: ({ pods }) => ({ message: `healthy: ${pods.length} members are ready` }),
 };
+
+/** @deprecated Use `rollingUpdate`. */
+export const renewing = rollingUpdate;
+
+/** @deprecated Use `healthy`. */
+export const well = healthy;

@@ -4,7 +4,7 @@ import type { Blocked, Step } from '../../reconciler/contract.ts';
 import { passwordLine, passwordSecretName } from '../auth/password.ts';
 import { metadata, ownerReference } from '../objects/owned.ts';
 import type { KeepPassword, SetPassword } from '../steps/password.ts';
-import { withNotes } from '../storage/pvc-retention.ts';
+import { withState } from '../storage/pvc-retention.ts';
 import type { Decided, Situation, World } from '../world.ts';
 
 /** A cluster's password is created before its first member, and rotated while all members are available. */
@@ -22,10 +22,10 @@ function stepOf({ rules, cluster, template }: World, step: string, why: string):
 }
 
 /** The password is retained as long as the PVCs, unless those are about to be deleted. */
-export function mendPassword(world: World): Step[] {
+export function ensurePassword(world: World): Step[] {
   const { rules, cluster } = world;
   const keptFor = factOf(world)?.keptFor;
-  const claims = withNotes(world);
+  const claims = withState(world);
   const uids = claims.map(({ uid }) => uid);
   if (keptFor === undefined || isDeepStrictEqual(uids.toSorted(), keptFor.toSorted())) return [];
   const name = passwordSecretName(cluster.name);

@@ -1,14 +1,14 @@
 import type { Step } from '../../reconciler/contract.ts';
-import { type ClaimFact, isFinished, isKept, type PodFact } from '../facts/facts.ts';
+import { isFinished, isKept, type PodFact, type PvcFact } from '../facts/facts.ts';
 import { memberNumber } from '../names.ts';
-import { claimMadeFor, claimSizeOf, podMadeFor } from '../objects/made-with.ts';
+import { podMadeFor, pvcMadeFor, pvcSizeOf } from '../objects/made-with.ts';
 import { templateOf } from '../objects/member-template.ts';
 import { isSameAmount } from '../spec/quantity.ts';
 import { lowestVersion } from '../spec/versions.ts';
-import { createClaim, deletePod, deleteUnused, recordNotes, setImage } from '../steps/plan.ts';
-import { claimOfPod, type Decided, type Situation, type World } from '../world.ts';
-import { hasEnded } from './config.ts';
-import { renewalOf } from './rolling-update.ts';
+import { createPvc, deletePod, deleteUnused, recordState, setImage } from '../steps/plan.ts';
+import { type Decided, pvcOfPod, type Situation, type World } from '../world.ts';
+import { hasExited } from './config.ts';
+import { pendingUpdateOf } from './rolling-update.ts';
 
 /**
  * Repairs pods that could not start, after the spec was corrected. A pod that never ran has no data or membership, so
@@ -33,7 +33,7 @@ export const versionCorrected: Situation = {
     const why = `version ${version} instead of ${notes.version}: ${reason}`;
     return {
       message: why,
-      steps: [recordNotes(world, { ...notes, version }, why)],
+      steps: [recordState(world, { ...notes, version }, why)],
       requeueAfterMs: 100,
     };
   },
@@ -70,7 +70,7 @@ export const imageCorrected: Situation = {
 export const specCorrected: Situation = {
   reason: 'SpecCorrected',
   decide(world) {
-    const claims = world.claims.filter((claim) => isOutdatedClaim(world, claim));
+    const claims = world.claims.filter((claim) => isOutdatedPvc(world, claim));
     const pods = world.pods.filter(
       (pod) =>
         isUnscheduled(pod) && (isOutdated(world, pod) || claims.some(({ name }) => name === pod.claimName)),
@@ -96,8 +96,9 @@ export const specCorrected: Situation = {
 function recreateCrashing(world: World): Decided | undefined {
   if (!world.notes || world.notes.formed) return undefined;
   for (const pod of world.pods) {
-    const losesNothing = isKept(claimOfPod(world, pod)) || world.pods.every(hasEnded);
-    const update = hasEnded(pod) && !pod.deleting && losesNothing && renewalOf(world, pod, pod.version);
+    const losesNothing = isKept(pvcOfPod(world, pod)) || world.pods.every(hasExited);
+    const update =
+      hasExited(pod) && !pod.deleting && losesNothing && pendingUpdateOf(world, pod, pod.version);
     if (!update || update.by === 'image') continue;
     const why = `recreating crashing pod ${pod.name}, because ${update.because}`;
     return { message: why, steps: [deletePod(pod, why)], requeueAfterMs: 300 };
@@ -106,28 +107,28 @@ function recreateCrashing(world: World): Decided | undefined {
 }
 
 /** PVCs that were deleted before their pods were scheduled. Each pod waits for a PVC of that name. */
-export const claimMissing: Situation = {
+export const pvcMissing: Situation = {
   reason: 'ClaimMissing',
   decide(world) {
     const { pods, claims, cluster } = world;
     const waiting = pods.filter(
       (pod) => isUnscheduled(pod) && pod.claimName && !claims.some(({ name }) => name === pod.claimName),
     );
-    const steps = waiting.flatMap(({ name }) => createClaim(world, memberNumber(cluster.name, name) ?? 0));
+    const steps = waiting.flatMap(({ name }) => createPvc(world, memberNumber(cluster.name, name) ?? 0));
     if (steps.length === 0) return undefined;
     return { message: `${namesOf(waiting)}: its PVC is missing`, steps };
   },
 };
 
 /**
- * As `claimMissing`, if a member must not return without its data because others rely on its data or votes. Its pod is
+ * As `pvcMissing`, if a member must not return without its data because others rely on its data or votes. Its pod is
  * deleted, and a new member replaces it.
  */
 export const diskGone: Situation = {
   reason: 'DiskGone',
   decide(world) {
     const pods = world.pods.filter(
-      (pod) => isUnscheduled(pod) && pod.claimName && !isKept(claimOfPod(world, pod)),
+      (pod) => isUnscheduled(pod) && pod.claimName && !isKept(pvcOfPod(world, pod)),
     );
     if (!world.notes?.formed || pods.length === 0) return undefined;
     const why = 'its PVC is gone, so a new member replaces it';
@@ -146,12 +147,12 @@ const isUnscheduled = (pod: PodFact): boolean => pod.nodeName === null && !pod.d
 const isOutdated = (world: World, pod: PodFact): boolean =>
   pod.madeFor !== null && pod.madeFor !== podMadeFor(templateOf(world, pod));
 
-function isOutdatedClaim(world: World, claim: ClaimFact): boolean {
+function isOutdatedPvc(world: World, claim: PvcFact): boolean {
   const template = templateOf(world, claim);
   const { name, phase, deleting, madeFor, size } = claim;
   // Kubernetes rewrites a quantity: 1.5Gi comes back as 1536Mi.
-  const isOfSize = isSameAmount(size ?? '', claimSizeOf(template) ?? '');
-  const isAsAsked = madeFor === null || (madeFor === claimMadeFor(template) && isOfSize);
+  const isOfSize = isSameAmount(size ?? '', pvcSizeOf(template) ?? '');
+  const isAsAsked = madeFor === null || (madeFor === pvcMadeFor(template) && isOfSize);
   if (phase !== 'Pending' || deleting || isAsAsked) return false;
   return world.pods.every((pod) => pod.claimName !== name || isUnscheduled(pod));
 }
@@ -168,3 +169,6 @@ export const podFinished: Situation = {
     return { message: why, steps: [deletePod(pod, why)], requeueAfterMs: 300 };
   },
 };
+
+/** @deprecated Use `pvcMissing`. */
+export const claimMissing = pvcMissing;

@@ -1,8 +1,8 @@
-import { isEnding } from '../facts/facts.ts';
+import { isTerminating } from '../facts/facts.ts';
 import { servesIn } from '../facts/serving.ts';
-import { mendServices } from '../objects/ensure.ts';
-import { type Notes, seedNumbers } from '../state.ts';
-import { createMember, recordNotes, recordNumber } from '../steps/plan.ts';
+import { ensureServices } from '../objects/ensure.ts';
+import { type StoredState, seedNumbers } from '../state.ts';
+import { createMember, recordNumber, recordState } from '../steps/plan.ts';
 import { highestNumber, memberNumbers, podOf, type Situation } from '../world.ts';
 import { correcting } from './ordered-set.ts';
 
@@ -15,7 +15,7 @@ import { correcting } from './ordered-set.ts';
  */
 
 /** `foundersOf`: the initial members that vote. */
-export const formingWith = (foundersOf: (notes: Notes) => number[]): Situation => ({
+export const bootstrappingWith = (foundersOf: (notes: StoredState) => number[]): Situation => ({
   reason: 'Forming',
   decide(world) {
     const { notes, pods } = world;
@@ -33,15 +33,15 @@ export const formingWith = (foundersOf: (notes: Notes) => number[]): Situation =
     if (serving < notes.seeds)
       return {
         message: `${serving} of ${notes.seeds} members are available`,
-        steps: mendServices(world, false),
+        steps: ensureServices(world, false),
         requeueAfterMs: 500,
       };
     const why = `bootstrap complete: all ${notes.seeds} members are available`;
-    return { message: why, steps: [recordNotes(world, { ...notes, formed: true }, why)] };
+    return { message: why, steps: [recordState(world, { ...notes, formed: true }, why)] };
   },
 });
 
-export const forming: Situation = formingWith(seedNumbers);
+export const bootstrapping: Situation = bootstrappingWith(seedNumbers);
 
 export const returning: Situation = {
   reason: 'Returning',
@@ -62,7 +62,7 @@ export const correctingDown: Situation = {
   reason: correcting.reason,
   decide(world) {
     const { pods } = world;
-    if (pods.some((pod) => pod.ready && isEnding(pod))) return undefined;
+    if (pods.some((pod) => pod.ready && isTerminating(pod))) return undefined;
     return correcting.decide({ ...world, pods: pods.filter(({ ready }) => !ready) });
   },
 };
@@ -75,12 +75,12 @@ export const versionProven: Situation = {
     const proof = pods.find((pod) => pod.version === version && servesIn(world, pod));
     if (!notes || notes.version === version || !proof) return undefined;
     const why = `version ${version}: ${proof.name} runs it, so new pods use it too`;
-    return { message: why, about: [proof.name], steps: [recordNotes(world, { ...notes, version }, why)] };
+    return { message: why, about: [proof.name], steps: [recordState(world, { ...notes, version }, why)] };
   },
 };
 
 /** One joins at a time, when all others serve. */
-export const growing: Situation = {
+export const scalingOut: Situation = {
   reason: 'Growing',
   decide(world) {
     const { members } = world.template;
@@ -94,3 +94,9 @@ export const growing: Situation = {
     };
   },
 };
+
+/** @deprecated Use `bootstrapping`. */
+export const forming = bootstrapping;
+
+/** @deprecated Use `scalingOut`. */
+export const growing = scalingOut;

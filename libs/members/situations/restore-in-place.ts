@@ -1,19 +1,19 @@
-import { keeperOf } from '../backup/archiving.ts';
+import { archiverOf } from '../backup/archiving.ts';
 import { formatOrigin, originAnnotation, replacementAnnotation } from '../backup/origin.ts';
-import type { ClaimFact } from '../facts/facts.ts';
-import { mendServices } from '../objects/ensure.ts';
+import type { PvcFact } from '../facts/facts.ts';
+import { ensureServices } from '../objects/ensure.ts';
 import { defaultKeep } from '../objects/pvc.ts';
 import { durationMs } from '../spec/duration.ts';
 import { deletions } from '../steps/deletions.ts';
-import { deletePod, recordNotes } from '../steps/plan.ts';
-import { keepClaim } from '../storage/keep-until.ts';
+import { deletePod, recordState } from '../steps/plan.ts';
+import { keepPvc } from '../storage/keep-until.ts';
 import { highestNumber, type Situation, type World } from '../world.ts';
 
 /** Minimum retention of the data that a restore replaces, regardless of `keepAfterDelete`. */
-const leastKeepMs = 24 * 3_600_000;
+const minKeepMs = 24 * 3_600_000;
 
 const keptUntilMs = ({ template, nowMs }: World): number =>
-  nowMs + Math.max(leastKeepMs, durationMs(template.keepAfterDelete ?? defaultKeep) ?? 0);
+  nowMs + Math.max(minKeepMs, durationMs(template.keepAfterDelete ?? defaultKeep) ?? 0);
 
 /**
  * In-place restore: the old members stop and their PVCs are set aside. The cluster then bootstraps from the backup
@@ -28,11 +28,11 @@ export const replacing: Situation = {
     if (!replacement || replacement === 'damaged') return undefined;
     const why = `restoring in place from the backup in ${replacement.folder}`;
     // The log archiver would mistake the new members' log for the old one.
-    const keeper = keeperOf(world);
+    const keeper = archiverOf(world);
     const left = [...pods, ...claims, ...budgets, ...(keeper ? [keeper] : [])];
     if (left.length > 0) {
-      const aside = (claim: ClaimFact) =>
-        keepClaim(claim, keptUntilMs(world), 'a restore replaces its data', true);
+      const aside = (claim: PvcFact) =>
+        keepPvc(claim, keptUntilMs(world), 'a restore replaces its data', true);
       // Kubernetes does not remove pods from a lost node. Any log that this one still archives belongs to the old
       // data.
       const message =
@@ -43,7 +43,7 @@ export const replacing: Situation = {
         message,
         about: left.map(({ name }) => name),
         steps: [
-          ...mendServices(world, false),
+          ...ensureServices(world, false),
           ...deletions({ type: 'budget', objects: budgets }, why),
           ...pods.filter(({ deleting }) => !deleting).map((pod) => deletePod(pod, `pod ${pod.name}: ${why}`)),
           // A running member still uses its PVC.
@@ -63,7 +63,7 @@ export const replacing: Situation = {
     };
     const annotations = { [originAnnotation]: formatOrigin(replacement), [replacementAnnotation]: null };
     // An open Service would indicate a formed cluster.
-    const steps = [...mendServices(world, false), recordNotes(world, anew, why, annotations)];
+    const steps = [...ensureServices(world, false), recordState(world, anew, why, annotations)];
     return { message: why, steps, requeueAfterMs: 100 };
   },
 };

@@ -9,7 +9,7 @@ import { type ClusterName, memberHost } from '../names.ts';
 import { ownerReference } from '../objects/owned.ts';
 import { isOpen } from '../state.ts';
 import type { CreateObject } from '../steps/objects.ts';
-import { recordNotes } from '../steps/plan.ts';
+import { recordState } from '../steps/plan.ts';
 import { certificateFiles, clientFiles } from '../tls/certificates.ts';
 import type { Situation, World } from '../world.ts';
 
@@ -47,7 +47,7 @@ export const loadingInto = <Where extends World>(
     if (pod?.isVerified) {
       const { loading, ...loaded } = notes;
       const why = `pod ${pod.name} has loaded the backup`;
-      return loading && { message: why, steps: [recordNotes(world, loaded, why)], requeueAfterMs: 100 };
+      return loading && { message: why, steps: [recordState(world, loaded, why)], requeueAfterMs: 100 };
     }
     const message = `pod ${loaderName(world)}: loading the backup in ${origin.folder}`;
     // Two loaders would mistake each other's messages for their own.

@@ -1,4 +1,4 @@
-import type { ClaimFact, Facts } from '../facts/facts.ts';
+import type { Facts, PvcFact } from '../facts/facts.ts';
 import { kindName } from '../names.ts';
 import { deletions } from '../steps/deletions.ts';
 import type { Decided } from '../world.ts';
@@ -38,7 +38,7 @@ export function afterRestore(facts: Facts): Decided | undefined {
 }
 
 /** The notes refer to a PVC as `{ name, claim: uid }`, at any depth, and a restored PVC has a new uid. */
-export function withRestoredUids<Value>(value: Value, claims: ClaimFact[]): Value {
+export function withRestoredUids<Value>(value: Value, claims: PvcFact[]): Value {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map((item) => withRestoredUids(item, claims)) as Value;
   const fields = Object.fromEntries(

@@ -7,11 +7,11 @@ import { isSameVersion } from '../spec/versions.ts';
 import { differingFields } from '../status/spec-applied.ts';
 import { deletePod, restartAs } from '../steps/plan.ts';
 import type { ResizePod } from '../steps/resize.ts';
-import { claimOfPod, type World } from '../world.ts';
-import { hasEnded, takesConfig } from './config.ts';
+import { pvcOfPod, type World } from '../world.ts';
+import { canReloadConfig, hasExited } from './config.ts';
 
 /** The least disruptive way to update a running pod. */
-export interface Renewal {
+export interface PodUpdate {
   /** Why, as in "spec.version changed". */
   because: string;
   /** Restart the container with a new image, resize the pod in place, or recreate it. */
@@ -25,18 +25,18 @@ export interface Renewal {
  * the existing pod, because new pods use only proven ones. `version` is the spec's, unless the database refuses that.
  * Pure.
  */
-export function renewalOf(
+export function pendingUpdateOf(
   world: World,
   pod: PodFact,
   version: string = world.wantedVersion,
-): Renewal | undefined {
+): PodUpdate | undefined {
   const { template } = world;
   const { paths: path } = template;
   const isOther = !isSame(pod.version, version);
-  const isTaken = (field: string) => field === template.config?.path && takesConfig(world, pod);
+  const isTaken = (field: string) => field === template.config?.path && canReloadConfig(world, pod);
   const fields = differingFields(world, pod).filter((each) => each !== path.claim && !isTaken(each));
   const paths = [...new Set([...(isOther ? [path.version] : []), ...fields])];
-  const isRestoring = wantsBackupAgain(world, pod);
+  const isRestoring = hasObsoleteRestore(world, pod);
   if (paths.length === 0 && !isRestoring) return undefined;
   const changed = paths.length > 0 ? [`${paths.join(', ')} changed`] : [];
   const because = [...changed, ...(isRestoring ? ['its restore has finished'] : [])].join(', and ');
@@ -54,9 +54,9 @@ export function renewalOf(
  * without the restore. A running pod is restarted only if it mounts the backup's PVC, which would block backup pods on
  * other nodes.
  */
-function wantsBackupAgain(world: World, pod: PodFact): boolean {
-  const isDue = hasEnded(pod) || (mountsBackup(world, pod) && servesIn(world, pod));
-  return pod.restores === true && isDue && world.notes?.formed === true && isKept(claimOfPod(world, pod));
+function hasObsoleteRestore(world: World, pod: PodFact): boolean {
+  const isDue = hasExited(pod) || (mountsBackup(world, pod) && servesIn(world, pod));
+  return pod.restores === true && isDue && world.notes?.formed === true && isKept(pvcOfPod(world, pod));
 }
 
 /** The Restore is not complete until this pod is recreated. */
@@ -67,9 +67,9 @@ export const mountsBackup = ({ resource: { origin } }: World, pod: PodFact): boo
  * A PVC that is being deleted survives only as long as its pod. So the pod is not recreated if no other member has its
  * data.
  */
-export function lossBy(world: World, pod: PodFact, { by, because }: Renewal): Blocked | undefined {
+export function lossBy(world: World, pod: PodFact, { by, because }: PodUpdate): Blocked | undefined {
   const { name } = pod;
-  const claim = claimOfPod(world, pod);
+  const claim = pvcOfPod(world, pod);
   if (by !== 'pod' || !claim || isKept(claim)) return undefined;
   return {
     rule: 'a pod is not recreated if that would lose its data',
@@ -86,10 +86,10 @@ const isSame = (one: string, other: string): boolean =>
  * Except for a resize, the step takes the member down briefly, and a recreated pod keeps its data only on a PVC. The
  * engine decides whether that is safe. For `evidence`, see `deletePod`.
  */
-export function renew(
+export function updatePod(
   world: World,
   pod: PodFact,
-  { by, version }: Renewal,
+  { by, version }: PodUpdate,
   why: string,
   evidence: object = {},
 ): Step {

@@ -1,23 +1,23 @@
 import { clientServiceName, memberNumber } from '../names.ts';
 import { clientService, serviceShape } from '../objects/services.ts';
 import { lowestVersion } from '../spec/versions.ts';
-import { type Notes, notesAnnotation } from '../state.ts';
-import { recordNotes } from '../steps/plan.ts';
-import { notesOn } from '../storage/pvc-retention.ts';
+import { type StoredState, stateAnnotation } from '../state.ts';
+import { recordState } from '../steps/plan.ts';
+import { stateOn } from '../storage/pvc-retention.ts';
 import { highestNumber, lastNumberOfServices, type Situation, type World } from '../world.ts';
 
 /** Situations in which the persisted state is corrupt, missing or outdated. */
 
-export const notesDamaged: Situation = {
+export const stateDamaged: Situation = {
   reason: 'NotesDamaged',
   decide(world) {
     const { notes } = world.resource;
     if (notes.state !== 'damaged' || hasLived(world)) return undefined;
     return {
-      message: `the annotation ${notesAnnotation} cannot be read: ${notes.text.slice(0, 100)}`,
+      message: `the annotation ${stateAnnotation} cannot be read: ${notes.text.slice(0, 100)}`,
       blocked: {
         rule: 'a cluster is never bootstrapped twice',
-        evidence: `the annotation ${notesAnnotation} exists but cannot be read, and nothing else of the cluster is left`,
+        evidence: `the annotation ${stateAnnotation} exists but cannot be read, and nothing else of the cluster is left`,
         action: 'restore the annotation, or delete and recreate the resource for an empty cluster',
       },
     };
@@ -31,17 +31,17 @@ const hasLived = ({ services, budgets, pods, claims, cluster }: World): boolean 
   [...pods, ...claims].some((fact) => memberNumber(cluster.name, fact.name) !== undefined);
 
 /** The annotation was removed, but objects of the cluster exist, so it may have formed. */
-export const notesLost: Situation = {
+export const stateLost: Situation = {
   reason: 'NotesLost',
   decide(world) {
     if (world.notes || !hasLived(world)) return undefined;
     // During an upgrade the newer version may never have run, so use the oldest.
     const versions = world.pods.map((pod) => pod.version).filter((found) => found !== '');
     const version = lowestVersion(versions) ?? world.wantedVersion;
-    const lost: Notes = { seeds: 0, lastNumber: highestNumber(world), formed: true, version };
-    const notes = notesOn(world.cluster.name, world.claims) ?? lost;
-    const why = `rebuilding the annotation ${notesAnnotation}: it was removed, but the cluster still exists`;
-    return { message: why, steps: [recordNotes(world, notes, why)], requeueAfterMs: 100 };
+    const lost: StoredState = { seeds: 0, lastNumber: highestNumber(world), formed: true, version };
+    const notes = stateOn(world.cluster.name, world.claims) ?? lost;
+    const why = `rebuilding the annotation ${stateAnnotation}: it was removed, but the cluster still exists`;
+    return { message: why, steps: [recordState(world, notes, why)], requeueAfterMs: 100 };
   },
 };
 
@@ -50,8 +50,8 @@ export const notesLost: Situation = {
  * would bootstrap a second cluster behind the same Service, and a member's name could be reused. `evidenceOf` is the
  * database's own evidence that it has formed.
  */
-export const notesOutdated = <Where extends World>(
-  evidenceOf: (world: Where, notes: Notes) => string | undefined = () => undefined,
+export const stateOutdated = <Where extends World>(
+  evidenceOf: (world: Where, notes: StoredState) => string | undefined = () => undefined,
 ): Situation<Where> => ({
   reason: 'NotesOutdated',
   decide(world) {
@@ -61,7 +61,7 @@ export const notesOutdated = <Where extends World>(
     const open = loading && openService(world);
     if (open) {
       const why = `the stored state says that the backup is not loaded yet, but ${open}`;
-      return { message: why, steps: [recordNotes(world, loaded, why)], requeueAfterMs: 100 };
+      return { message: why, steps: [recordState(world, loaded, why)], requeueAfterMs: 100 };
     }
     const hasFormed = notes.formed ? undefined : (objectsOfFormed(world) ?? evidenceOf(world, notes));
     const given = lastNumberOfServices(world);
@@ -71,7 +71,7 @@ export const notesOutdated = <Where extends World>(
       : `the stored state has ${notes.lastNumber} as the last member number, but Service ${world.cluster.name} has ${given}`;
     // New ordinals are assigned only after the cluster has formed.
     const corrected = { ...notes, lastNumber: highestNumber(world), formed: true };
-    return { message: why, steps: [recordNotes(world, corrected, why)], requeueAfterMs: 100 };
+    return { message: why, steps: [recordState(world, corrected, why)], requeueAfterMs: 100 };
   },
 });
 
@@ -92,7 +92,7 @@ function openService({ rules, cluster, template, services }: World): string | un
  * Records the voters while the members can report them. `votersOf` returns their sorted names, and `forWhen` states
  * the purpose.
  */
-export const votersNotedBy = <Where extends World>(
+export const votersRecordedBy = <Where extends World>(
   votersOf: (world: Where) => string[] | undefined,
   forWhen = 'quorum is lost',
 ): Situation<Where> => ({
@@ -102,6 +102,6 @@ export const votersNotedBy = <Where extends World>(
     const voters = votersOf(world);
     if (!notes || !voters || notes.voters?.join() === voters.join()) return undefined;
     const why = `recording the voters ${voters.join(', ')}, in case ${forWhen}`;
-    return { message: why, steps: [recordNotes(world, { ...notes, voters }, why)], requeueAfterMs: 100 };
+    return { message: why, steps: [recordState(world, { ...notes, voters }, why)], requeueAfterMs: 100 };
   },
 });

@@ -2,7 +2,7 @@ import { modeOf, onlyTls } from '../tls/modes.ts';
 import type { Situation } from '../world.ts';
 
 /** The members cannot proceed until applications have the new connection details. No event signals that. */
-export const announced: Situation = {
+export const awaitingClients: Situation = {
   reason: 'TlsTurning',
   decide({ template, spec }) {
     const mode = modeOf(template.tls);

@@ -20,7 +20,7 @@ function unread({ template, facts }: World, present: AccessFact): Decided | unde
 }
 
 /** Users and databases are changed on the primary, and reach the other members by replication. */
-export const accessChanged = <Where extends World>(
+export const usersUpdated = <Where extends World>(
   leaderOf: (world: Where) => Leader | undefined,
 ): Situation<Where> => ({
   reason: 'UsersChanged',

@@ -54,7 +54,7 @@ export const storage = z.object({
 export type Storage = z.infer<typeof storage>;
 
 /** The PVC part of a template. */
-export const claimFor = ({
+export const pvcFor = ({
   size,
   class: storageClassName,
   keepAfterDelete: keep,
@@ -92,3 +92,6 @@ export const password = z.object({
     .optional()
     .describe('Secret with the password in the key "password". If unset, a password is generated.'),
 });
+
+/** @deprecated Use `pvcFor`. */
+export const claimFor = pvcFor;

@@ -1,6 +1,6 @@
 import type { Template } from '../rules.ts';
 import { seedNumbers } from '../state.ts';
-import { claimOf, memberNumbers, podOf, type World } from '../world.ts';
+import { memberNumbers, podOf, pvcOf, type World } from '../world.ts';
 
 /**
  * Member groups, such as racks, or controllers and brokers. A member never changes its group, which is marked on its
@@ -12,7 +12,7 @@ type Group = string | undefined;
 /** A new member joins the first group that lacks one. */
 export function groupOf(world: World, number: number): Group {
   const { notes, template } = world;
-  const [claim, pod] = [claimOf(world, number), podOf(world, number)];
+  const [claim, pod] = [pvcOf(world, number), podOf(world, number)];
   if (claim || pod) return claim?.group ?? pod?.group;
   const seed = notes && !notes.formed ? seedNumbers(notes).indexOf(number) : -1;
   if (seed >= 0) return notes?.seedGroups?.[seed];

@@ -30,7 +30,7 @@ export interface Series {
 export const seriesOf = ({ series }: Versions, version: string): Series | undefined =>
   series.find(({ name }) => `${version}.`.startsWith(`${name}.`));
 
-const hasEnded = ({ endOfLife }: Series, nowMs: number): boolean =>
+const hasExited = ({ endOfLife }: Series, nowMs: number): boolean =>
   endOfLife === true || (endOfLife !== undefined && Date.parse(endOfLife) <= nowMs);
 
 /** A warning only: an old version is run like any other. */
@@ -44,9 +44,9 @@ export function versionSupported(
   const { product, series: all } = versions;
   const series = seriesOf(versions, version);
   const isOlder = series === undefined && compareVersions(version, all[0]?.name ?? '') < 0;
-  if (series ? hasEnded(series, nowMs) : isOlder) {
+  if (series ? hasExited(series, nowMs) : isOlder) {
     const since = typeof series?.endOfLife === 'string' ? ` since ${series.endOfLife}` : '';
-    const supported = all.filter((each) => !hasEnded(each, nowMs)).map(({ name }) => name);
+    const supported = all.filter((each) => !hasExited(each, nowMs)).map(({ name }) => name);
     const message = `${product} ${version} is end of life${since}, and gets no security fixes. Upgrade with ${path}; supported: ${supported.join(', ') || 'a later release'}`;
     return { type, status: 'False', reason: 'EndOfLife', message };
   }

@@ -1,7 +1,7 @@
 import type { Condition } from '../../reconciler/contract.ts';
 import { refusalCauses } from '../auth/refusals.ts';
 import { accessCauses } from '../auth/users.ts';
-import { type Hindrance, isKept, type NodeFact, type PodFact } from '../facts/facts.ts';
+import { isKept, type NodeFact, type PodFact, type Problem } from '../facts/facts.ts';
 import { servesIn } from '../facts/serving.ts';
 import { hostOf, nodeOf } from '../nodes/state.ts';
 import { certificateCauses } from '../tls/certificates.ts';
@@ -42,7 +42,7 @@ const precedence = [
 ];
 
 /** Grace period for states that are briefly normal, e.g. a pod waiting for its PVC to bind. */
-const patienceMs = 5000;
+const timeoutMs = 5000;
 /** A container that has run this long since a crash has recovered. */
 const settledMs = 20_000;
 
@@ -58,9 +58,9 @@ export function degraded(world: World, own: Cause[] = []): { condition: Conditio
     ...certificateCauses(world),
     ...accessCauses(world),
   ];
-  const lasting = found.filter(({ sinceMs }) => world.nowMs - sinceMs >= patienceMs);
+  const lasting = found.filter(({ sinceMs }) => world.nowMs - sinceMs >= timeoutMs);
   const early = found.filter((cause) => !lasting.includes(cause));
-  const requeueAfterMs = Math.min(...early.map(({ sinceMs }) => sinceMs + patienceMs - world.nowMs));
+  const requeueAfterMs = Math.min(...early.map(({ sinceMs }) => sinceMs + timeoutMs - world.nowMs));
   return {
     condition: conditionOf(world, lasting),
     ...(early.length > 0 && { requeueAfterMs }),
@@ -101,7 +101,7 @@ function causesOf(world: World): Cause[] {
   const ofPods = world.pods.flatMap((pod) => [
     ...nodeCause(world, pod),
     ...terminatingCause(world, pod),
-    ...claimTerminatingCause(world, pod),
+    ...pvcTerminatingCause(world, pod),
     ...podCause(world, pod),
     ...roomCause(world, pod),
     ...(pod.deleting || badNode(world, pod) !== undefined ? [] : waitingCause(world, pod)),
@@ -154,7 +154,7 @@ function terminatingCause(world: World, pod: PodFact): Cause[] {
 }
 
 /** A running member's PVC was deleted. The data disappears as soon as the pod stops. */
-function claimTerminatingCause({ claims }: World, { name, claimName, hasRun, deleting }: PodFact): Cause[] {
+function pvcTerminatingCause({ claims }: World, { name, claimName, hasRun, deleting }: PodFact): Cause[] {
   const claim = claims.find((each) => each.name === claimName);
   if (!claim?.deleting || !hasRun || deleting) return [];
   return [
@@ -174,7 +174,7 @@ function podCause(world: World, pod: PodFact): Cause[] {
   if (!hindrance || pod.deleting || badNode(world, pod) !== undefined) return [];
   const { reason, sinceMs, runsSinceMs } = hindrance;
   if (runsSinceMs !== null && world.nowMs - runsSinceMs >= settledMs) return [];
-  const claim = claimCause(world, pod, hindrance) ?? volumeCause(world, pod, hindrance);
+  const claim = pvcCause(world, pod, hindrance) ?? volumeCause(world, pod, hindrance);
   if (claim) return [claim];
   const problem = `${problems[reason]}: ${plain(hindrance.words)}`;
   if (hindrance.lacksRoom)
@@ -194,11 +194,7 @@ const makeRoom = ({ template }: World): string =>
   `raise the size in ${template.paths.claim}, or free disk space on the node if its volumes share a disk; do not delete the member's files`;
 
 /** A pod that cannot be scheduled because of its PVC. */
-function claimCause(
-  world: World,
-  pod: PodFact,
-  { words, lacksVolume, sinceMs }: Hindrance,
-): Cause | undefined {
+function pvcCause(world: World, pod: PodFact, { words, lacksVolume, sinceMs }: Problem): Cause | undefined {
   const claim = world.claims.find(({ name }) => name === pod.claimName);
   if (!lacksVolume || !claim || !isKept(claim) || claim.phase === 'Bound') return undefined;
   const storageClass = claim.storageClass === null ? 'the default one' : `"${claim.storageClass}"`;
@@ -212,7 +208,7 @@ function claimCause(
 }
 
 /** A Pending pod whose local volume is on a node that takes no pods. Making room elsewhere would not help. */
-function volumeCause(world: World, pod: PodFact, { sinceMs }: Hindrance): Cause | undefined {
+function volumeCause(world: World, pod: PodFact, { sinceMs }: Problem): Cause | undefined {
   const { name, nodeName } = pod;
   const [node, host] = [nodeOf(world, pod), hostOf(world, pod)];
   if (nodeName !== null || node === undefined) return undefined;
@@ -241,7 +237,7 @@ function volumeCause(world: World, pod: PodFact, { sinceMs }: Hindrance): Cause 
 
 const plain = (words: string): string => words.trim().replace(/\.$/, '');
 
-const problems: Record<Hindrance['reason'], string> = {
+const problems: Record<Problem['reason'], string> = {
   Unschedulable: 'its pod cannot be scheduled',
   ImagePull: 'its image cannot be pulled',
   ContainerFailing: 'its container keeps exiting',
@@ -249,11 +245,11 @@ const problems: Record<Hindrance['reason'], string> = {
   ResizePending: 'its node cannot provide the requested resources',
 };
 
-function actionFor({ template, rules, cluster }: World, reason: Hindrance['reason']): string {
+function actionFor({ template, rules, cluster }: World, reason: Problem['reason']): string {
   const replace = rules.isGapless
     ? ''
     : `. If its files are corrupt: quorate replace POD -n ${cluster.namespace}`;
-  const actions: Record<Hindrance['reason'], string> = {
+  const actions: Record<Problem['reason'], string> = {
     Unschedulable:
       'add node capacity, uncordon a node, or correct spec.pod (nodeSelector, affinity, tolerations, resources)',
     ImagePull: `correct ${template.paths.image} or spec.version, or let the node reach the registry`,

@@ -1,12 +1,12 @@
 import type { Condition } from '../../reconciler/contract.ts';
-import type { ClaimFact, PodFact } from '../facts/facts.ts';
+import type { PodFact, PvcFact } from '../facts/facts.ts';
 import { memberNumber } from '../names.ts';
-import { externalPath, isAddressAwaited, whyUnreached } from '../objects/external-services.ts';
-import { claimMadeFor, claimSizeOf, partsAsked } from '../objects/made-with.ts';
+import { externalPath, isAddressAwaited, whyNotExposed } from '../objects/external-services.ts';
+import { partsAsked, pvcMadeFor, pvcSizeOf } from '../objects/made-with.ts';
 import { templateOf } from '../objects/member-template.ts';
 import type { Template } from '../rules.ts';
 import { amountOf } from '../spec/quantity.ts';
-import { claimOfPod, type World } from '../world.ts';
+import { pvcOfPod, type World } from '../world.ts';
 
 /**
  * The condition SpecApplied lists the outdated fields and pods. `advice` says what Quorate does or the user can do
@@ -17,7 +17,7 @@ export function specApplied(world: World, advice: string, unused: string[] = [])
   const unreached = new Set<string>();
   for (const pod of world.pods.filter(({ deleting }) => !deleting)) {
     const number = memberNumber(world.cluster.name, pod.name) ?? 0;
-    const why = whyUnreached(world, number);
+    const why = whyNotExposed(world, number);
     if (why) unreached.add(why);
     const fields = differingFields(world, pod);
     for (const path of new Set([...fields, ...(why ? [externalPath] : [])]))
@@ -61,17 +61,17 @@ export function differingFields(world: World, pod: PodFact): string[] {
   for (const path of new Set([...Object.keys(parts), ...Object.keys(wanted)]))
     if (parts[path] !== wanted[path] && !isAddressAwaited(template, path)) found.push(path);
   if (!isAsAsked(env, template.pod.env ?? [])) found.push(paths.variables);
-  const claim = claimOfPod(world, pod);
-  const isOfOtherClaim = claim ? !isAsked(claim, template) : template.claim !== undefined;
-  if (isOfOtherClaim) found.push(paths.claim);
+  const claim = pvcOfPod(world, pod);
+  const isOfOtherPvc = claim ? !isUserEdit(claim, template) : template.claim !== undefined;
+  if (isOfOtherPvc) found.push(paths.claim);
   return found;
 }
 
 /** A PVC may be larger than requested, since it cannot shrink. */
-function isAsked({ madeFor, size }: ClaimFact, template: Template): boolean {
+function isUserEdit({ madeFor, size }: PvcFact, template: Template): boolean {
   if (madeFor === null) return true;
-  const [has, wanted] = [amountOf(size ?? ''), amountOf(claimSizeOf(template) ?? '')];
-  return madeFor === claimMadeFor(template) && (has === undefined || wanted === undefined || has >= wanted);
+  const [has, wanted] = [amountOf(size ?? ''), amountOf(pvcSizeOf(template) ?? '')];
+  return madeFor === pvcMadeFor(template) && (has === undefined || wanted === undefined || has >= wanted);
 }
 
 /** A subset comparison, because the API server adds defaults. */

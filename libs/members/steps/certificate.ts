@@ -1,4 +1,4 @@
-import { type Authority, authorityOf, createAuthority } from '../../certificates/authority.ts';
+import { type Ca, caOf, createCa } from '../../certificates/ca.ts';
 import { type ResourceDefinition, resourceTypeOf } from '../../kube/definition.ts';
 import { type KubeObject, type ObjectMeta, resourceTypes } from '../../kube/object.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
@@ -22,7 +22,7 @@ export interface IssueCertificate {
 }
 
 const dayMs = 24 * 3_600_000;
-const authorityDays = 3650;
+const caDays = 3650;
 const certificateDays = 90;
 
 /** Clocks of members may be behind. */
@@ -33,7 +33,7 @@ const validity = (nowMs: number, days: number) => ({
 
 /** Issues or renews the members' certificate, and first creates the CA if there is none. */
 export async function issueCertificate(args: IssueCertificate, context: ActContext): Promise<StepOutcome> {
-  const authority = await authorityFor(args, context);
+  const authority = await caFor(args, context);
   if ('outcome' in authority) return authority;
   const { names, nowMs, certificate: metadata } = args;
   const issued = await authority.issue(
@@ -89,10 +89,10 @@ export const changeIssuer =
     return shared;
   };
 
-async function authorityFor(
+async function caFor(
   { authority: metadata, certificate: ofMembers, nowMs, mayBegin, renewsAuthority }: IssueCertificate,
   context: ActContext,
-): Promise<Authority | StepOutcome> {
+): Promise<Ca | StepOutcome> {
   const { kube, key, signal } = context;
   const [owner] = metadata.ownerReferences ?? [];
   const [present, issued] = await Promise.all(
@@ -107,11 +107,11 @@ async function authorityFor(
   const isTrusted = certificate !== undefined && certificate === entriesOf(issued)['ca.crt'];
   if (present && !isTrusted && !isMadeFor(present, key, owner?.uid)) throw nameTaken('secret', metadata.name);
   if (certificate !== undefined && before !== undefined && !renewsAuthority)
-    return authorityOf({ certificate, key: before });
+    return caOf({ certificate, key: before });
   if (before === undefined && !mayBegin)
     return { outcome: 'moved', detail: `Secret ${metadata.name} is gone, and the members trust its CA` };
   // Reuse the key, so that the old and new CA certificates validate each other's certificates.
-  const authority = await createAuthority(metadata.name, validity(nowMs, authorityDays), before);
+  const authority = await createCa(metadata.name, validity(nowMs, caDays), before);
   const kept = await keep(metadata, { 'tls.crt': authority.certificate, 'tls.key': authority.key }, context);
   return kept.outcome === 'done' ? authority : kept;
 }

@@ -6,7 +6,7 @@ import { configAnnotation, configOutcomeAnnotation } from '../objects/pod.ts';
 import { type MemberTls, tlsAnnotation } from '../tls/certificates.ts';
 import { patchSeen } from './objects.ts';
 
-export interface TakeConfig {
+export interface ApplyConfig {
   name: string;
   uid: string;
   /** `null` if the process is not running. */
@@ -30,7 +30,7 @@ function runOf({ metadata, status }: KubeObject): string | undefined {
 export function takeConfig(
   take: (ip: string, text: string, signal: AbortSignal, before: string) => Promise<void> | Promise<string>,
 ): StepAction {
-  return async ({ name, uid, ip, text, tls }: TakeConfig, context: ActContext): Promise<StepOutcome> => {
+  return async ({ name, uid, ip, text, tls }: ApplyConfig, context: ActContext): Promise<StepOutcome> => {
     const { key, kube, signal } = context;
     const pod = await kube.get(resourceTypes.pod, key.namespace, name, signal);
     if (pod?.metadata.uid !== uid || pod.metadata.deletionTimestamp !== undefined)

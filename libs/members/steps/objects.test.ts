@@ -5,14 +5,14 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import { createMemoryKube, type MemoryKube } from '../../kube/memory-kube.ts';
 import { resourceTypes } from '../../kube/object.ts';
 import { headlessService } from '../objects/services.ts';
-import { notesAnnotation, parseNotes } from '../state.ts';
+import { parseState, stateAnnotation } from '../state.ts';
 import { cluster, podOf, rules } from '../testing/rules.ts';
 import { applyObject, createObject, deleteObject, setLabels } from './objects.ts';
-import { recordNotes } from './state.ts';
+import { recordState } from './state.ts';
 
 const service = headlessService(rules, cluster, rules.template({ version: '1.0.0', pod: {} }));
 const pod = podOf(1);
-const notes = { seeds: 1, lastNumber: 1, formed: false, version: '1.0.0' };
+const state = { seeds: 1, lastNumber: 1, formed: false, version: '1.0.0' };
 
 const contextOf = (kube: MemoryKube) => ({
   key: { engine: 'db', namespace: 'default', name: 'example' },
@@ -88,14 +88,14 @@ test('state is written only to the resource version that was read', async () => 
   const resource = { apiVersion: 'test.quorate.io/v1', kind: type.kind };
   const metadata = { name: 'example', namespace: 'default' };
   const { uid = '', resourceVersion = '' } = kube.put(type, { ...resource, metadata }).metadata;
-  const args = { uid, resourceVersion, notes };
-  assert.equal((await recordNotes(rules.resource)(args, contextOf(kube))).outcome, 'done');
+  const args = { uid, resourceVersion, notes: state };
+  assert.equal((await recordState(rules.resource)(args, contextOf(kube))).outcome, 'done');
   const written = await kube.get(type, 'default', 'example');
-  assert.deepEqual(parseNotes(written?.metadata.annotations?.[notesAnnotation], 9), {
+  assert.deepEqual(parseState(written?.metadata.annotations?.[stateAnnotation], 9), {
     state: 'recorded',
-    notes,
+    notes: state,
   });
-  assert.equal((await recordNotes(rules.resource)(args, contextOf(kube))).outcome, 'moved');
+  assert.equal((await recordState(rules.resource)(args, contextOf(kube))).outcome, 'moved');
 });
 
 test('state is written after a status update, but not after any other change', async () => {
@@ -109,8 +109,8 @@ test('state is written after a status update, but not after any other change', a
   });
   const { uid = '', resourceVersion = '' } = seen.metadata;
   const record = () =>
-    recordNotes(rules.resource)(
-      { uid, resourceVersion, notes },
+    recordState(rules.resource)(
+      { uid, resourceVersion, notes: state },
       { ...contextOf(kube), resource: structuredClone(seen) },
     );
   await kube.patchStatus(type, 'default', 'example', { status: { phase: 'other' } });

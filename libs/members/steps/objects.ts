@@ -128,24 +128,24 @@ export async function createObject(
   return { ...labelled, detail: 'it already exists; its labels are restored' };
 }
 
-export interface NoteBegun {
+export interface MarkBootstrapped {
   name: string;
   uid: string;
 }
 
 /** After this, the member never bootstraps as a new one, even if its volume is wiped. */
-export function noteBegun({ name, uid }: NoteBegun, context: ActContext): Promise<StepOutcome> {
+export function markBootstrapped({ name, uid }: MarkBootstrapped, context: ActContext): Promise<StepOutcome> {
   return patchSeen('pod', name, { metadata: { uid, annotations: { [firstStartAnnotation]: '' } } }, context);
 }
 
-export interface GrowClaim {
+export interface GrowPvc {
   name: string;
   uid: string;
   size: string;
 }
 
 /** Expands a PVC. The StorageClass must allow that. */
-export function growClaim(args: GrowClaim, context: ActContext): Promise<StepOutcome> {
+export function growPvc(args: GrowPvc, context: ActContext): Promise<StepOutcome> {
   const { name, uid, size } = args;
   const patch = { metadata: { uid }, spec: { resources: { requests: { storage: size } } } };
   return patchSeen('claim', name, patch, context);

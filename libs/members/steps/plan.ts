@@ -1,30 +1,30 @@
 import type { Step } from '../../reconciler/contract.ts';
 import { sortedJson } from '../../reconciler/digest.ts';
 import { originAnnotation } from '../backup/origin.ts';
-import { type ClaimFact, isKept, type PodFact } from '../facts/facts.ts';
+import { isKept, type PodFact, type PvcFact } from '../facts/facts.ts';
 import { kindName, memberName } from '../names.ts';
 import { templateFor } from '../objects/member-template.ts';
 import { memberPod } from '../objects/pod.ts';
-import { memberClaim } from '../objects/pvc.ts';
-import { type Notes, seedNumbers } from '../state.ts';
-import { taken, withNotes } from '../storage/pvc-retention.ts';
-import { claimOf, type World } from '../world.ts';
+import { memberPvc } from '../objects/pvc.ts';
+import { type StoredState, seedNumbers } from '../state.ts';
+import { taken, withState } from '../storage/pvc-retention.ts';
+import { pvcOf, type World } from '../world.ts';
 import type { SetImage } from './image.ts';
 import type { CreateObject, DeleteObject } from './objects.ts';
-import type { RecordNotes } from './state.ts';
+import type { RecordState } from './state.ts';
 
 /** Builders for plan steps. Each step carries its reason and the data for its precondition. Pure. */
 
 /** Also writes the state to PVCs, so that it outlives the resource. */
-export function recordNotes<Stored extends Notes>(
+export function recordState<Stored extends StoredState>(
   world: World & { notes: Stored | undefined },
   notes: NoInfer<Stored>,
   why: string,
-  annotations?: RecordNotes['annotations'],
+  annotations?: RecordState['annotations'],
 ): Step {
   const { uid, resourceVersion } = world.resource;
-  const claims = withNotes(world).map((claim) => taken(world, claim, notes));
-  const args: RecordNotes<Notes> = {
+  const claims = withState(world).map((claim) => taken(world, claim, notes));
+  const args: RecordState<StoredState> = {
     uid,
     resourceVersion,
     notes,
@@ -39,17 +39,17 @@ export function recordNumber(world: World, number: number): Step[] {
   const { notes } = world;
   if (!notes || notes.lastNumber >= number) return [];
   const why = `reserving member number ${number}, which is never reused`;
-  return [recordNotes(world, { ...notes, lastNumber: number }, why)];
+  return [recordState(world, { ...notes, lastNumber: number }, why)];
 }
 
 /** No step if the PVC exists or the cluster uses none. */
-export function createClaim(world: World, number: number): Step[] {
+export function createPvc(world: World, number: number): Step[] {
   const { rules, cluster } = world;
   const lastNumber = Math.max(world.notes?.lastNumber ?? 0, number);
   const notes = world.notes && { ...world.notes, lastNumber };
-  const claim = isKept(claimOf(world, number))
+  const claim = isKept(pvcOf(world, number))
     ? undefined
-    : memberClaim(rules, cluster, templateFor(world, number), number, notes);
+    : memberPvc(rules, cluster, templateFor(world, number), number, notes);
   if (!claim) return [];
   const { origin } = world.resource;
   if (origin && origin !== 'damaged')
@@ -64,16 +64,16 @@ export function createMember(world: World, number: number, start: unknown, why: 
   const { rules, cluster, spec } = world;
   const template = templateFor(world, number);
   const name = memberName(cluster.name, number);
-  const claim = createClaim(world, number);
-  const claimName = claimOf(world, number) || claim.length > 0 ? name : undefined;
-  const beginning = beginningOf(world, number);
+  const claim = createPvc(world, number);
+  const claimName = pvcOf(world, number) || claim.length > 0 ? name : undefined;
+  const beginning = prefixOf(world, number);
   const object = memberPod(rules, { cluster, spec, template, number, start, claimName, beginning });
   const args: CreateObject = { type: 'pod', object };
   return [...claim, { step: 'createPod', subject: name, why: `pod ${name}: ${why}`, args }];
 }
 
 /** Until a restored cluster has formed, each new member starts from its share of the backup. */
-function beginningOf({ resource: { origin }, notes, rules }: World, number: number) {
+function prefixOf({ resource: { origin }, notes, rules }: World, number: number) {
   if (rules.isLoaded || !notes || notes.formed || !origin || origin === 'damaged') return undefined;
   return { origin, share: { index: seedNumbers(notes).indexOf(number), of: notes.seeds } };
 }
@@ -84,13 +84,13 @@ export function deletePod({ name, uid }: PodFact, why: string, evidence: object 
   return { step: 'deletePod', subject: name, why, args };
 }
 
-export function deleteClaim({ name, uid }: ClaimFact, why: string, evidence: object = {}): Step {
+export function deletePvc({ name, uid }: PvcFact, why: string, evidence: object = {}): Step {
   const args: DeleteObject = { type: 'claim', name, uid, ...evidence };
   return { step: 'deleteClaim', subject: name, why, args };
 }
 
 /** Deletes an unused object, e.g. an unscheduled pod, unless it has changed since it was observed. */
-export function deleteUnused(type: 'pod' | 'claim', fact: PodFact | ClaimFact, why: string): Step {
+export function deleteUnused(type: 'pod' | 'claim', fact: PodFact | PvcFact, why: string): Step {
   const { name, uid, resourceVersion } = fact;
   const args: DeleteObject = { type, name, uid, resourceVersion };
   const step = type === 'pod' ? 'deletePod' : 'deleteClaim';

@@ -4,7 +4,7 @@ import { seenAnnotation } from '../objects/pvc.ts';
 import { patchSeen } from './objects.ts';
 
 /** Applies only if the PVC is unchanged since it was observed. */
-export interface TakeClaim {
+export interface TakePvc {
   name: string;
   uid: string;
   resourceVersion: string;
@@ -17,14 +17,14 @@ export interface TakeClaim {
 }
 
 /** Adopts the PVC without making it a dependent of the cluster. */
-export function takeClaim(args: TakeClaim, context: ActContext): Promise<StepOutcome> {
+export function takePvc(args: TakePvc, context: ActContext): Promise<StepOutcome> {
   const { name, ...seen } = args;
   const annotations = { ...seen.annotations, [seenAnnotation]: seen.uid };
   const metadata = { ...seen, annotations, labels: { ...seen.labels, [labels.keepUntil]: null } };
   return patchSeen('claim', name, { metadata }, context);
 }
 
-export interface KeepClaim {
+export interface KeepPvc {
   name: string;
   uid: string;
   /** The label's value. `null` means indefinitely. */
@@ -34,7 +34,7 @@ export interface KeepClaim {
 }
 
 /** Sets the PVC's retention time. */
-export function keepClaim(args: KeepClaim, context: ActContext): Promise<StepOutcome> {
+export function keepPvc(args: KeepPvc, context: ActContext): Promise<StepOutcome> {
   const { name, uid, until, isNobodys } = args;
   const annotations = isNobodys ? { [ownerAnnotation]: null } : {};
   const metadata = { uid, labels: { [labels.keepUntil]: until }, annotations };

@@ -10,7 +10,7 @@ import { rules } from '../testing/rules.ts';
 import { resizePod } from './resize.ts';
 
 const resources = { limits: { memory: '2Gi' } };
-const notes = { madeFor: 'for', madeWith: 'with' };
+const state = { madeFor: 'for', madeWith: 'with' };
 
 /** Resizes a pod by an API that can do that, or refuses it. */
 async function resized(canResize: boolean) {
@@ -30,7 +30,7 @@ async function resized(canResize: boolean) {
   };
   const key = { engine: rules.name, namespace: 'default', name: 'a' };
   const context: ActContext = { key, kube, signal: new AbortController().signal };
-  const args = { name: 'a-1', uid: metadata.uid, resources, notes };
+  const args = { name: 'a-1', uid: metadata.uid, resources, notes: state };
   const { outcome } = await resizePod(rules)(args, context);
   const [pod] = memory.kept(resourceTypes.pod);
   assert.ok(pod, 'the pod is deleted');

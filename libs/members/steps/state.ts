@@ -4,17 +4,17 @@ import { isError } from '../../errors/catalogue.ts';
 import { type ResourceDefinition, resourceTypeOf } from '../../kube/definition.ts';
 import type { KubeObject } from '../../kube/object.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
-import { notesAnnotation } from '../state.ts';
-import { type TakeClaim, takeClaim } from './pvcs.ts';
+import { stateAnnotation } from '../state.ts';
+import { type TakePvc, takePvc } from './pvcs.ts';
 
-export interface RecordNotes<Notes = unknown> {
+export interface RecordState<State = unknown> {
   uid: string;
   resourceVersion: string;
-  notes: Notes;
+  notes: State;
   /** Other annotations to change in the same write. `null` removes one. */
   annotations?: Record<string, string | null>;
   /** The PVCs that also store the state, in write order. */
-  claims?: TakeClaim[];
+  claims?: TakePvc[];
 }
 
 /**
@@ -30,14 +30,14 @@ const withoutStatus = ({ status: _status, spec: _spec, metadata, ...rest }: Kube
  * Writes the state to the resource, unless that changed since it was read, and then to the PVCs. The actions that it
  * permits must wait for all these writes.
  */
-export function recordNotes(resource: ResourceDefinition): StepAction {
+export function recordState(resource: ResourceDefinition): StepAction {
   const type = resourceTypeOf(resource);
-  return async (args: RecordNotes, context: ActContext): Promise<StepOutcome> => {
+  return async (args: RecordState, context: ActContext): Promise<StepOutcome> => {
     const { key, kube, signal } = context;
     const { namespace, name } = key;
     const { uid, resourceVersion, notes, claims = [] } = args;
     const text = JSON.stringify(notes);
-    const annotations = { [notesAnnotation]: text, ...besideNotes(context.resource, text) };
+    const annotations = { [stateAnnotation]: text, ...besideNotes(context.resource, text) };
     const own = { uid, annotations: { ...args.annotations, ...annotations } };
     for (let version = resourceVersion; ; ) {
       try {
@@ -55,7 +55,7 @@ export function recordNotes(resource: ResourceDefinition): StepAction {
       version = present.metadata.resourceVersion ?? '';
     }
     for (const claim of claims) {
-      const taken = await takeClaim(claim, context);
+      const taken = await takePvc(claim, context);
       if (taken.outcome === 'moved') return { ...taken, detail: `PVC ${claim.name}: ${taken.detail}` };
     }
     return { outcome: 'done', object: { kind: type.kind, name, uid } };

@@ -9,20 +9,20 @@ import {
   applyObject,
   createObject,
   deleteObject,
-  growClaim,
-  noteBegun,
+  growPvc,
+  markBootstrapped,
   setLabels,
   setZone,
 } from './objects.ts';
 import { changePassword, createPassword, keepPassword } from './password.ts';
-import { keepClaim, takeClaim } from './pvcs.ts';
+import { keepPvc, takePvc } from './pvcs.ts';
 import { createRequest } from './requests.ts';
 import { resizePod } from './resize.ts';
-import { recordNotes } from './state.ts';
+import { recordState } from './state.ts';
 
 /** The steps on Kubernetes objects. An engine adds its own, and can wrap one of these in a precondition. */
 export const sharedSteps = (rules: Rules): Record<string, StepAction> => ({
-  recordNotes: recordNotes(rules.resource),
+  recordNotes: recordState(rules.resource),
   applyService: applyObject,
   applyBudget: applyObject,
   createRequest: createRequest([backupType, restoreType]),
@@ -37,10 +37,10 @@ export const sharedSteps = (rules: Rules): Record<string, StepAction> => ({
   applyCertificate: applyObject,
   setLabels,
   setZone,
-  noteBegun,
-  growClaim,
-  takeClaim,
-  keepClaim,
+  noteBegun: markBootstrapped,
+  growClaim: growPvc,
+  takeClaim: takePvc,
+  keepClaim: keepPvc,
   setImage: setImage(rules),
   resizePod: resizePod(rules),
   deletePod: deleteObject,

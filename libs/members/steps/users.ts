@@ -4,7 +4,7 @@ import { entriesOf } from '../auth/password.ts';
 import { type AccessChange, passwordVersion } from '../auth/users.ts';
 
 /** Manages a database's users. Every method must be idempotent. */
-export interface AccessKeeper {
+export interface UserAdmin {
   /** Creates the user or changes its password, and stores `version` with it. */
   keepUser(name: string, password: string, version: string): Promise<void>;
   /** Creates the database or changes its owner. */
@@ -14,7 +14,7 @@ export interface AccessKeeper {
 
 /** Applies changed users and databases. `secret` keys the password versions. */
 export async function changeAccess(
-  keeper: AccessKeeper,
+  keeper: UserAdmin,
   { users, databases, ended }: AccessChange,
   secret: string,
   { key, kube, signal }: ActContext,

@@ -1,8 +1,8 @@
 import type { Step } from '../../reconciler/contract.ts';
-import type { ClaimFact, Facts } from '../facts/facts.ts';
+import type { Facts, PvcFact } from '../facts/facts.ts';
 import { keepUntilText } from '../objects/pvc.ts';
-import { deleteClaim } from '../steps/plan.ts';
-import type { KeepClaim } from '../steps/pvcs.ts';
+import { deletePvc } from '../steps/plan.ts';
+import type { KeepPvc } from '../steps/pvcs.ts';
 
 /**
  * An unused PVC is retained until the time in its label. Users can see that with `kubectl get pvc -L
@@ -10,30 +10,28 @@ import type { KeepClaim } from '../steps/pvcs.ts';
  */
 
 /** `untilMs`: `null` retains it until a user deletes it. `isNobodys` detaches it, so that no cluster adopts it. */
-export function keepClaim(
-  { name, uid }: ClaimFact,
-  untilMs: number | null,
-  why: string,
-  isNobodys?: true,
-): Step {
+export function keepPvc({ name, uid }: PvcFact, untilMs: number | null, why: string, isNobodys?: true): Step {
   const until = untilMs === null ? 'forever' : keepUntilText(untilMs);
-  const args: KeepClaim = { name, uid, until, ...(isNobodys && { isNobodys }) };
+  const args: KeepPvc = { name, uid, until, ...(isNobodys && { isNobodys }) };
   const stays = untilMs === null ? 'retained until you delete it' : `retained until ${until}`;
   return { step: 'keepClaim', subject: name, why: `PVC ${name}: ${stays}: ${why}`, args };
 }
 
 /** Detaches the PVC and retains it indefinitely. */
-export function orphanClaim({ name, uid }: ClaimFact, why: string): Step {
-  const args: KeepClaim = { name, uid, until: null, isNobodys: true };
+export function orphanPvc({ name, uid }: PvcFact, why: string): Step {
+  const args: KeepPvc = { name, uid, until: null, isNobodys: true };
   return { step: 'keepClaim', subject: name, why: `PVC ${name}: ${why}`, args };
 }
 
 /** Detached PVCs with a retention time, e.g. those that a restore replaced. */
-const aside = ({ claims }: Pick<Facts, 'claims'>): ClaimFact[] =>
+const aside = ({ claims }: Pick<Facts, 'claims'>): PvcFact[] =>
   claims.ok ? claims.value.filter((claim) => claim.ownerUid === null && claim.keepUntilMs != null) : [];
 
 /** Deletes the expired ones, and returns the next expiry. */
-export function endAside(facts: Pick<Facts, 'claims'>, nowMs: number): { steps: Step[]; dueMs: number } {
+export function deleteExpiredPvcs(
+  facts: Pick<Facts, 'claims'>,
+  nowMs: number,
+): { steps: Step[]; dueMs: number } {
   const left = aside(facts)
     .filter(({ deleting }) => !deleting)
     .sort((a, b) => (a.name < b.name ? -1 : 1))
@@ -41,7 +39,7 @@ export function endAside(facts: Pick<Facts, 'claims'>, nowMs: number): { steps: 
   return {
     steps: left
       .filter(({ leftMs }) => leftMs <= 0)
-      .map(({ claim }) => deleteClaim(claim, `PVC ${claim.name}: its retention has expired`)),
+      .map(({ claim }) => deletePvc(claim, `PVC ${claim.name}: its retention has expired`)),
     dueMs: Math.min(...left.filter(({ leftMs }) => leftMs > 0).map(({ leftMs }) => leftMs)),
   };
 }

@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
 import { labels, resourceTypes } from '../../kube/object.ts';
-import { claimFact, resourceFact } from '../facts/objects.ts';
-import { memberClaim } from '../objects/pvc.ts';
+import { pvcFact, resourceFact } from '../facts/objects.ts';
+import { memberPvc } from '../objects/pvc.ts';
 import { sharedSteps } from '../steps/table.ts';
 import { cluster, rules } from '../testing/rules.ts';
 import { worldOf } from '../world.ts';
-import { endAside, keepClaim } from './keep-until.ts';
-import { mendClaims } from './pvc-retention.ts';
+import { deleteExpiredPvcs, keepPvc } from './keep-until.ts';
+import { ensurePvcs } from './pvc-retention.ts';
 
 const key = { engine: 'db', namespace: cluster.namespace, name: cluster.name };
 const { signal } = new AbortController();
@@ -17,10 +17,10 @@ const spec = { version: '1.0.0', pod: {}, claim: {} };
 /** One PVC, its facts, and a way to run steps on it. */
 function claimed() {
   const kube = createMemoryKube();
-  const claim = memberClaim(rules, cluster, rules.template(spec), 1);
+  const claim = memberPvc(rules, cluster, rules.template(spec), 1);
   assert.ok(claim);
   kube.put(resourceTypes.claim, claim);
-  const seen = () => kube.kept(resourceTypes.claim).map((each) => claimFact(rules, each));
+  const seen = () => kube.kept(resourceTypes.claim).map((each) => pvcFact(rules, each));
   const facts = () => ({ claims: { ok: true as const, value: seen() } });
   const act = async (steps: { step: string; args: unknown }[]) => {
     for (const { step, args } of steps) await sharedSteps(rules)[step]?.(args, { key, kube, signal });
@@ -36,7 +36,7 @@ test("a PVC's retention annotation follows the spec", async () => {
     const others = { pods: nothing, services: nothing, budgets: nothing, members: {}, nodes: {} };
     const all = { ...key, resource, ...others, ...facts() };
     const world = worldOf(rules, spec, all, resource, 0);
-    return mendClaims({ ...world, template: { ...world.template, keepAfterDelete: '7d' } });
+    return ensurePvcs({ ...world, template: { ...world.template, keepAfterDelete: '7d' } });
   };
   assert.equal(seen()[0]?.afterDelete?.keep, '1d');
   await act(stepsNow());
@@ -49,12 +49,12 @@ test('a retained PVC has no owner, and is deleted when it expires', async () => 
   const untilMs = Date.parse('2026-12-24T18:00:00Z');
   const [claim] = seen();
   assert.ok(claim);
-  await act([keepClaim(claim, untilMs, 'a backup took its place', true)]);
+  await act([keepPvc(claim, untilMs, 'a backup took its place', true)]);
   assert.deepEqual([seen()[0]?.ownerUid, seen()[0]?.keepUntilMs], [null, untilMs]);
-  assert.deepEqual(endAside(facts(), untilMs - 5000), { steps: [], dueMs: 5000 });
+  assert.deepEqual(deleteExpiredPvcs(facts(), untilMs - 5000), { steps: [], dueMs: 5000 });
 
   const [kept] = kube.kept(resourceTypes.claim);
   assert.equal(kept?.metadata.labels?.[labels.keepUntil], '2026-12-24T18.00.00Z');
-  await act(endAside(facts(), untilMs).steps);
+  await act(deleteExpiredPvcs(facts(), untilMs).steps);
   assert.deepEqual(seen(), []);
 });

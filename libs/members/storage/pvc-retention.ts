@@ -1,15 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
 import { labels } from '../../kube/object.ts';
 import type { Condition, Step } from '../../reconciler/contract.ts';
-import { type ClaimFact, isKept } from '../facts/facts.ts';
+import { isKept, type PvcFact } from '../facts/facts.ts';
 import { memberNumber } from '../names.ts';
 import { madeForAnnotation } from '../objects/made-with.ts';
 import { ownLabels } from '../objects/owned.ts';
-import { afterDelete, defaultKeep, foundAnnotation, outlivingAnnotations } from '../objects/pvc.ts';
+import { afterDelete, defaultKeep, foundAnnotation, retentionAnnotations } from '../objects/pvc.ts';
 import { durationMs } from '../spec/duration.ts';
-import type { Notes } from '../state.ts';
+import type { StoredState } from '../state.ts';
 import { isOpen } from '../state.ts';
-import type { TakeClaim } from '../steps/pvcs.ts';
+import type { TakePvc } from '../steps/pvcs.ts';
 import type { World } from '../world.ts';
 
 /**
@@ -18,7 +18,7 @@ import type { World } from '../world.ts';
  */
 
 /** Enough copies of the state that one survives, and few enough to update quickly. */
-const mostWithNotes = 7;
+const maxWithState = 7;
 
 const byNumber =
   (cluster: string) =>
@@ -26,17 +26,17 @@ const byNumber =
     (memberNumber(cluster, a.name) ?? 0) - (memberNumber(cluster, b.name) ?? 0);
 
 /** The PVCs that hold the state, in write order. */
-export const withNotes = ({ claims, cluster }: Pick<World, 'claims' | 'cluster'>): ClaimFact[] =>
+export const withState = ({ claims, cluster }: Pick<World, 'claims' | 'cluster'>): PvcFact[] =>
   claims
     .filter(({ deleting }) => !deleting)
     .sort(byNumber(cluster.name))
-    .slice(0, mostWithNotes);
+    .slice(0, maxWithState);
 
 /**
  * The state at the cluster's deletion. A change takes effect only once all PVCs have it, so the last PVC is
  * authoritative.
  */
-export function notesOn(cluster: string, claims: ClaimFact[]): Notes | undefined {
+export function stateOn(cluster: string, claims: PvcFact[]): StoredState | undefined {
   const recorded = claims
     .toSorted(byNumber(cluster))
     .flatMap(({ afterDelete: said }) => (said?.notes.state === 'recorded' ? [said.notes.notes] : []));
@@ -46,14 +46,14 @@ export function notesOn(cluster: string, claims: ClaimFact[]): Notes | undefined
 /** Adopts the PVC, with the annotations that it needs after the cluster's deletion. */
 export const taken = (
   { rules, cluster, template }: World,
-  { name, uid, resourceVersion, group, madeFor, otherOwners }: ClaimFact,
-  notes: Notes | undefined,
-): TakeClaim => ({
+  { name, uid, resourceVersion, group, madeFor, otherOwners }: PvcFact,
+  notes: StoredState | undefined,
+): TakePvc => ({
   name,
   uid,
   resourceVersion,
   annotations: {
-    ...outlivingAnnotations(rules, cluster, template, notes),
+    ...retentionAnnotations(rules, cluster, template, notes),
     ...(otherOwners && { [madeForAnnotation]: madeFor }),
   },
   ...(otherOwners && { ownerReferences: otherOwners }),
@@ -61,15 +61,15 @@ export const taken = (
 });
 
 /** `found`: when the data of an earlier cluster was found on it. */
-export function takeClaim(
+export function takePvc(
   world: World,
-  claim: ClaimFact,
-  notes: Notes | undefined,
+  claim: PvcFact,
+  notes: StoredState | undefined,
   why: string,
   found = claim.found,
 ): Step {
   const { annotations, ...seen } = taken(world, claim, notes);
-  const args: TakeClaim = {
+  const args: TakePvc = {
     ...seen,
     annotations: { ...annotations, ...(found !== undefined && { [foundAnnotation]: found }) },
   };
@@ -77,18 +77,18 @@ export function takeClaim(
 }
 
 /** Repairs missing or wrong PVC annotations. This must precede any step that relies on them. */
-export function mendClaims(world: World): Step[] {
+export function ensurePvcs(world: World): Step[] {
   const { claims, cluster, template, notes } = world;
-  const noted = withNotes(world);
+  const noted = withState(world);
   return claims
     .filter(({ deleting }) => !deleting)
     .flatMap((claim) => {
       // If the resource's state is lost, the copies on the PVCs are all that remains.
-      const own = notes ? (noted.includes(claim) ? notes : undefined) : notesOn(cluster.name, [claim]);
+      const own = notes ? (noted.includes(claim) ? notes : undefined) : stateOn(cluster.name, [claim]);
       const isSame = isDeepStrictEqual(claim.afterDelete, afterDelete(template, own));
       const isMarked = !claim.isRestored && !(claim.isUnseen && hasData(claim) && notes?.formed !== false);
       if (isSame && claim.keepUntilMs === undefined && !claim.otherOwners && isMarked) return [];
-      return [takeClaim(world, claim, own, 'recording its retention after a deletion of the cluster')];
+      return [takePvc(world, claim, own, 'recording its retention after a deletion of the cluster')];
     });
 }
 
@@ -99,23 +99,23 @@ export interface Fate {
   isOver: boolean;
 }
 
-export function fateOf(cluster: string, claims: ClaimFact[], nowMs: number): Fate {
+export function retentionOf(cluster: string, claims: PvcFact[], nowMs: number): Fate {
   const marks = claims.flatMap(({ keepUntilMs }) => (keepUntilMs === undefined ? [] : [keepUntilMs]));
   // A restore of the namespace brings its PVCs before the resource, however long before.
   if (marks.includes(null) || claims.some(({ isRestored }) => isRestored))
     return { untilMs: null, isOver: false };
   const keepMs = Math.max(0, ...claims.map(keepMsOf));
-  const notes = notesOn(cluster, claims);
+  const notes = stateOn(cluster, claims);
   const isUnused = (notes !== undefined && !isOpen(notes)) || !claims.some(hasData);
   const untilMs = marks.length > 0 ? Math.max(...marks.map(Number)) : nowMs + (isUnused ? 0 : keepMs);
   return { untilMs, isOver: untilMs <= nowMs };
 }
 
 /** An unreadable retention is no reason to delete data immediately. */
-const keepMsOf = ({ afterDelete: said }: ClaimFact): number =>
+const keepMsOf = ({ afterDelete: said }: PvcFact): number =>
   said ? (durationMs(said.keep) ?? durationMs(defaultKeep) ?? 0) : 0;
 
-const hasData = (claim: ClaimFact): boolean => isKept(claim) && claim.phase === 'Bound';
+const hasData = (claim: PvcFact): boolean => isKept(claim) && claim.phase === 'Bound';
 
 /** Permanently reports that the cluster started from existing data, which the user may not have expected. */
 export function returned({ claims, cluster, rules }: World): Condition[] {

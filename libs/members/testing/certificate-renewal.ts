@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { resourceTypes } from '../../kube/object.ts';
-import type { storyWith } from './scenario.ts';
+import type { scenarioWith } from './scenario.ts';
 
-type Story = ReturnType<typeof storyWith>;
+type Scenario = ReturnType<typeof scenarioWith>;
 
 const dayMs = 24 * 3_600_000;
 
 /** From when on the certificates are valid that members have read, each once. */
-const read = ({ tls }: Story): Set<number | undefined> => new Set(tls().map((has) => has?.fromMs));
+const read = ({ tls }: Scenario): Set<number | undefined> => new Set(tls().map((has) => has?.fromMs));
 
 /** Time passes, and the container of this member is never started, however often its pod is made again. */
-async function liveWithout(name: string, { node, pods, pass }: Story, passes: number): Promise<void> {
+async function liveWithout(name: string, { node, pods, pass }: Scenario, passes: number): Promise<void> {
   for (let count = 0; count < passes; count++) {
     await pass();
     const pod = pods().find(({ metadata, status }) => metadata.name === name && !status);
@@ -19,7 +19,7 @@ async function liveWithout(name: string, { node, pods, pass }: Story, passes: nu
 }
 
 /** Three members get a new certificate in time, though a fourth one never starts. */
-async function assertRenewedInTime(story: Story): Promise<void> {
+async function assertRenewedInTime(story: Scenario): Promise<void> {
   const [before] = read(story);
   story.edit({ members: 4 });
   await liveWithout('example-4', story, 20);
@@ -33,7 +33,7 @@ async function assertRenewedInTime(story: Story): Promise<void> {
 }
 
 /** Where one of three is lost, the others stay as they are for as long as they have valid certificates. */
-async function assertSpared(story: Story): Promise<void> {
+async function assertSpared(story: Scenario): Promise<void> {
   const [lost, ...others] = story.pods();
   assert.ok(lost);
   const uids = others.map(({ metadata }) => metadata.uid);
@@ -55,7 +55,7 @@ async function assertSpared(story: Story): Promise<void> {
 }
 
 /** Members with expired certificates get new ones, although they are unreachable. */
-async function assertRenewedLate(story: Story): Promise<void> {
+async function assertRenewedLate(story: Scenario): Promise<void> {
   const [before] = read(story);
   const old = story.node.running();
   story.edit({ paused: true });
@@ -68,7 +68,7 @@ async function assertRenewedLate(story: Story): Promise<void> {
 }
 
 /** Shared tests for databases that restart for a new certificate. They take a cluster of three with TLS. */
-export const renewals: Record<string, (story: Story) => Promise<void>> = {
+export const renewals: Record<string, (story: Scenario) => Promise<void>> = {
   'members restart for a new certificate in time, even if one member never starts': assertRenewedInTime,
   'a member that quorum needs does not restart for a new certificate': assertSpared,
   'members with expired certificates restart for new ones, although they are unreachable': assertRenewedLate,

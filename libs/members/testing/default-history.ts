@@ -2,15 +2,15 @@ import { type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
 import type { Answer, Engine } from '../../reconciler/contract.ts';
 import type { Connect, Connection } from '../client/member-client.ts';
 import type { DefinedEngine } from '../define-engine.ts';
-import { engineFor, type Reach } from '../engine-for.ts';
-import { claimFact } from '../facts/objects.ts';
-import { claimSizeOf } from '../objects/made-with.ts';
+import { type Reach, engineFor } from '../engine-for.ts';
+import { pvcFact } from '../facts/objects.ts';
+import { pvcSizeOf } from '../objects/made-with.ts';
 import type { MembersPlanner } from '../planner.ts';
 import type { Rules } from '../rules.ts';
 import { anyProgram } from '../simulator/any-program.ts';
 import { type Process, type SimulatedNode, simulatedNode } from '../simulator/node.ts';
 import { amountOf } from '../spec/quantity.ts';
-import type { Story } from './random-histories.ts';
+import type { Scenario } from './random-histories.ts';
 
 const groupsOf = (pods: KubeObject[]): string =>
   pods
@@ -25,10 +25,10 @@ export const runsAsAsked =
     const asked = rules.template(wanted);
     const { members, version, imageOf } = asked;
     const isLarge = (claim: KubeObject) => {
-      const { size, deleting, group = '' } = claimFact(rules, claim);
+      const { size, deleting, group = '' } = pvcFact(rules, claim);
       // It stays only as long as its pod, and is not made to grow.
       if (deleting) return true;
-      const least = claimSizeOf({ ...asked, ...asked.groups?.own[group] });
+      const least = pvcSizeOf({ ...asked, ...asked.groups?.own[group] });
       return (amountOf(size ?? '') ?? 0) >= (amountOf(least ?? '') ?? 0);
     };
     const running = node.running();
@@ -49,7 +49,7 @@ export const defaultHistory =
     rules: Rules<Spec>,
     member?: (process: Process, running: Process[]) => Client,
   ) =>
-  (spec: Spec): Story<Spec> => {
+  (spec: Spec): Scenario<Spec> => {
     const likeness = anyProgram(member);
     const node = simulatedNode(rules.name, likeness);
     return {
@@ -66,4 +66,5 @@ export const storyOf = <Spec, Value, Client extends Connection<Value>>(
   planner: MembersPlanner<Spec, Answer<Value>>,
   rules: Rules<Spec, Answer<Value>>,
   reach?: Reach<Value, Client>,
-): ((spec: Spec) => Story<Spec>) => defaultHistory(engineFor(planner, rules, reach), rules, reach?.likeness);
+): ((spec: Spec) => Scenario<Spec>) =>
+  defaultHistory(engineFor(planner, rules, reach), rules, reach?.likeness);

@@ -2,7 +2,7 @@ import type { ClusterKey } from '../../kube/key.ts';
 import type { MemoryKube } from '../../kube/memory-kube.ts';
 import { type KubeCondition, type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
 import { bindingSecretName } from '../auth/binding.ts';
-import { budgetShape } from '../objects/pdb.ts';
+import { pdbShape } from '../objects/pdb.ts';
 import type { SimulatedNode } from '../simulator/node.ts';
 import type { Pod } from '../simulator/pod.ts';
 
@@ -103,7 +103,7 @@ function evictable({ kube }: SimulatedNode, pod: KubeObject): number {
   const budgets = kube.kept(resourceTypes.budget);
   const ofGroup = budgets.find(({ metadata }) => metadata.name === `${key.name}-${groupOf(pod)}`);
   const budget = ofGroup ?? budgets.find(({ metadata }) => metadata.name === key.name);
-  const { minAvailable = Number.POSITIVE_INFINITY, selector = {} } = budget ? budgetShape(budget) : {};
+  const { minAvailable = Number.POSITIVE_INFINITY, selector = {} } = budget ? pdbShape(budget) : {};
   const exempt =
     (selector as { matchExpressions?: { values: string[] }[] }).matchExpressions?.[0]?.values ?? [];
   const isCovered = ({ metadata }: KubeObject) => !exempt.includes(metadata.labels?.[labels.member] ?? '');

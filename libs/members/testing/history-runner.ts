@@ -7,7 +7,7 @@ import type { Plan } from '../../reconciler/contract.ts';
 import { decide } from '../../reconciler/decide.ts';
 import { bindingSecretName } from '../auth/binding.ts';
 import { replaceAnnotation } from '../nodes/state.ts';
-import { notesAnnotation } from '../state.ts';
+import { stateAnnotation } from '../state.ts';
 import { assertFactsDecide } from './facts-decide.ts';
 import {
   chosen,
@@ -18,7 +18,7 @@ import {
   type Moment,
   nodeDisturbances,
 } from './faults.ts';
-import type { Stories, Story } from './random-histories.ts';
+import type { HistoryOptions, Scenario } from './random-histories.ts';
 
 /** Runs one history: injects faults into a simulated cluster, and reconciles it. */
 
@@ -28,12 +28,12 @@ export const forgotten = 'deletedForGood';
 export const replaced = 'replacementRequested';
 
 /** This many reconciles are enough to reach any goal. */
-const passesToGoal = 200;
+const reconcilesToGoal = 200;
 /** What is lost for good, and blocked for longer than any plan waits, stays so. */
-const passesToGiveUp = 50;
+const reconcilesToGiveUp = 50;
 
 /** Only one in this many reconciles gets the expensive checks. */
-const passesPerLook = 10;
+const reconcilesPerLook = 10;
 
 const death = new Error('its worker has died');
 
@@ -56,8 +56,8 @@ function dyingAfter(writes: number, kube: Kube): Kube {
   };
 }
 
-export class Teller<Spec, Told extends Story<Spec>> {
-  readonly stories: Stories<Spec, Told>;
+export class HistoryRunner<Spec, Told extends Scenario<Spec>> {
+  readonly stories: HistoryOptions<Spec, Told>;
   readonly story: Told;
   readonly trace: string[] = [];
   spec: Spec;
@@ -65,7 +65,7 @@ export class Teller<Spec, Told extends Story<Spec>> {
   /** Which pods got which images since the spec was changed. */
   readonly images = new Set<string>();
 
-  constructor(stories: Stories<Spec, Told>, spec: Spec) {
+  constructor(stories: HistoryOptions<Spec, Told>, spec: Spec) {
     this.stories = stories;
     this.spec = spec;
     this.story = stories.begin(spec);
@@ -73,7 +73,7 @@ export class Teller<Spec, Told extends Story<Spec>> {
   }
 
   /** Creates the resource, or what has the same name. */
-  apply(annotations: Story<Spec>['annotations'] = {}): void {
+  apply(annotations: Scenario<Spec>['annotations'] = {}): void {
     const type = resourceTypeOf(this.story.engine.resource);
     const { namespace, name } = key;
     const uid = `uid-of-the-resource-${this.passes}`;
@@ -103,7 +103,7 @@ export class Teller<Spec, Told extends Story<Spec>> {
       .kept(resourceTypes.claim)
       .filter(({ metadata }) => metadata.deletionTimestamp === undefined);
     const isUnused = claims.some(({ metadata }) =>
-      metadata.annotations?.[notesAnnotation]?.includes('"formed":false'),
+      metadata.annotations?.[stateAnnotation]?.includes('"formed":false'),
     );
     const isUsed = claims.length > 0 && !isUnused;
     this.delete();
@@ -219,7 +219,7 @@ export class Teller<Spec, Told extends Story<Spec>> {
     const { plan } = decide(engine, given);
     this.trace.push(`${plan.reason}: ${plan.message}`);
     this.passes += 1;
-    if (this.passes % passesPerLook === 0) assertFactsDecide(engine, given, plan);
+    if (this.passes % reconcilesPerLook === 0) assertFactsDecide(engine, given, plan);
     const mortal = dyingAfter(writes, kube);
     const disruptive = plan.steps.filter((step) => step.disruptive);
     if (disruptive.length > 1) this.fail(`${disruptive.length} disruptive steps in one plan`);
@@ -263,7 +263,7 @@ export class Teller<Spec, Told extends Story<Spec>> {
     this.trace.push('* calm');
     Object.assign(node.weather, { slowTicks: 0, unschedulableTicks: 0, missingImages: new Set() });
     for (const process of node.running()) Object.assign(process, { frozenTicks: 0, hiddenTicks: 0 });
-    for (let count = 0, blocked = 0; count < passesToGoal; count++) {
+    for (let count = 0, blocked = 0; count < reconcilesToGoal; count++) {
       node.tick();
       const plan = await this.pass();
       // A reconcile's writes trigger the next one, which may run before the kubelet reacts.
@@ -271,8 +271,8 @@ export class Teller<Spec, Told extends Story<Spec>> {
       this.assertNone(violations());
       if (plan.steps.length === 0 && isAtGoal(this.spec, plan)) return this.assertBound();
       blocked = plan.blocked && plan.steps.length === 0 ? blocked + 1 : 0;
-      const isLost = blocked > passesToGiveUp && isRecoverable?.() === false;
-      if (!isLost && count < passesToGoal - 1) continue;
+      const isLost = blocked > reconcilesToGiveUp && isRecoverable?.() === false;
+      if (!isLost && count < reconcilesToGoal - 1) continue;
       if (!plan.blocked || isRecoverable?.()) this.fail('the goal is not reached');
       if (plan.steps.length > 0) this.fail('a blocked plan has steps');
       return;

@@ -1,16 +1,13 @@
 import assert from 'node:assert/strict';
-import { type Authority, createAuthority, yearFrom } from '../../certificates/authority.ts';
+import { type Ca, createCa, yearFrom } from '../../certificates/ca.ts';
 import { type KubeObject, resourceTypes } from '../../kube/object.ts';
 import type { Plan } from '../../reconciler/contract.ts';
 import { dataOf, entriesOf } from '../auth/password.ts';
 import { modeOf, onlyTls } from '../tls/modes.ts';
-import type { storyWith } from './scenario.ts';
+import type { scenarioWith } from './scenario.ts';
 
 /** What an issuer gives for this Certificate, as cert-manager puts it into the Secret. */
-export async function issuedFor(
-  certificate: KubeObject,
-  authority: Authority,
-): Promise<Record<string, string>> {
+export async function issuedFor(certificate: KubeObject, authority: Ca): Promise<Record<string, string>> {
   const { commonName, dnsNames, ipAddresses } = certificate['spec'] as {
     commonName: string;
     dnsNames: string[];
@@ -25,13 +22,13 @@ const degradedIn = ({ status }: Plan): string =>
   status?.conditions.find(({ type, status: is }) => type === 'Degraded' && is === 'True')?.message ?? '';
 
 /** A running cluster gets its certificate from an issuer, then wants one of Quorate's own, and gets it by way of no TLS. */
-export async function assertIssuedByAnother(story: ReturnType<typeof storyWith>): Promise<void> {
+export async function assertIssuedByAnother(story: ReturnType<typeof scenarioWith>): Promise<void> {
   const { kube } = story.node;
   const asked = () => kube.kept(resourceTypes.certificate)[0];
   const uids = () => story.pods().map(({ metadata }) => metadata.uid);
   const allIn = (mode: number) => () =>
     story.tls().length > 0 && story.tls().every((tls) => modeOf(tls) === mode);
-  const authorityIn = () => entriesOf(story.secret('example-tls'))['ca.crt'];
+  const caIn = () => entriesOf(story.secret('example-tls'))['ca.crt'];
 
   const before = uids();
   story.edit({ tls: { issuerRef: { name: 'ours' } } });
@@ -40,7 +37,7 @@ export async function assertIssuedByAnother(story: ReturnType<typeof storyWith>)
   );
   assert.deepEqual(uids(), before, 'no member restarts for a missing certificate');
 
-  const authority = await createAuthority('ours', yearFrom(new Date(story.nowMs())));
+  const authority = await createCa('ours', yearFrom(new Date(story.nowMs())));
   const certificate = asked();
   assert.ok(certificate);
   const { 'ca.crt': unknown, ...public_ } = await issuedFor(certificate, authority);
@@ -59,17 +56,17 @@ export async function assertIssuedByAnother(story: ReturnType<typeof storyWith>)
   const refused = await story.until('it is refused', (plan) => degradedIn(plan) !== '');
   assert.match(degradedIn(refused), /it stays with Issuer ours.* remove spec\.tls/);
   await story.settle();
-  assert.equal(authorityIn(), authority.certificate);
+  assert.equal(caIn(), authority.certificate);
   assert.ok(asked());
 
   story.edit({ tls: undefined });
   await story.until('no member uses TLS', allIn(0));
   await story.settle();
   assert.equal(asked(), undefined, 'the Certificate is deleted');
-  assert.equal(authorityIn(), '');
+  assert.equal(caIn(), '');
 
   story.edit({ tls: {} });
   await story.until('all members use TLS again', allIn(onlyTls));
   await story.settle();
-  assert.notEqual(authorityIn(), authority.certificate);
+  assert.notEqual(caIn(), authority.certificate);
 }

@@ -2,8 +2,8 @@ import { canReplace } from '../nodes/state.ts';
 import type { Placement } from '../nodes/survival.ts';
 import type { SimulatedNode } from '../simulator/node.ts';
 import { chosen, drain, nodeDisturbances } from './faults.ts';
-import type { Teller } from './history-runner.ts';
-import type { Story } from './random-histories.ts';
+import type { HistoryRunner } from './history-runner.ts';
+import type { Scenario } from './random-histories.ts';
 
 /** Four nodes in three zones. */
 export function addNodes({ machines }: SimulatedNode, hasLocalVolumes: boolean): void {
@@ -17,8 +17,8 @@ const roundsToDrain = 100;
  * The status says what the loss of each node would do. If it says that the cluster survives, the cluster must return to full strength
  * although the node never comes back, and a drain must end.
  */
-export async function survivesAsForecast<Spec, Told extends Story<Spec>>(
-  told: Teller<Spec, Told>,
+export async function survivesAsForecast<Spec, Told extends Scenario<Spec>>(
+  told: HistoryRunner<Spec, Told>,
   hasLocalVolumes: boolean,
   what: string,
   pick: number,

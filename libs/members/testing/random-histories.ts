@@ -3,7 +3,7 @@ import { messageOf } from '../../errors/catalogue.ts';
 import type { Engine, Plan } from '../../reconciler/contract.ts';
 import type { SimulatedNode } from '../simulator/node.ts';
 import { disturbances, type Moment, nodeDisturbances } from './faults.ts';
-import { forgotten, replaced, Teller, undone } from './history-runner.ts';
+import { forgotten, HistoryRunner, replaced, undone } from './history-runner.ts';
 import { addNodes, survivesAsForecast } from './node-loss.ts';
 
 /**
@@ -11,7 +11,7 @@ import { addNodes, survivesAsForecast } from './node-loss.ts';
  * code, some of them interrupted. No invariant may be broken. At the end, the cluster must match its spec, or be
  * Blocked and take no step.
  */
-export interface Story<Spec> {
+export interface Scenario<Spec> {
   engine: Engine;
   node: SimulatedNode;
   spec: Spec;
@@ -30,7 +30,7 @@ export interface Story<Spec> {
   hasAllData?(): boolean;
 }
 
-export interface Stories<Spec, Told extends Story<Spec> = Story<Spec>> {
+export interface HistoryOptions<Spec, Told extends Scenario<Spec> = Scenario<Spec>> {
   /** The test file, for the rerun command. */
   file: string;
   begin(spec: Spec): Told;
@@ -48,8 +48,8 @@ export interface Stories<Spec, Told extends Story<Spec> = Story<Spec>> {
 }
 
 /** Runs histories until one breaks an invariant or does not converge, and then prints its rerun command. */
-export async function tellStories<Spec, Told extends Story<Spec>>(
-  stories: Stories<Spec, Told>,
+export async function runHistories<Spec, Told extends Scenario<Spec>>(
+  stories: HistoryOptions<Spec, Told>,
   defaultRuns: number,
 ): Promise<void> {
   const seed = Number(process.env['SEED'] ?? 1);
@@ -90,7 +90,7 @@ export async function tellStories<Spec, Told extends Story<Spec>>(
   };
   await fc.assert(
     fc.asyncProperty(story, async ({ spec, hasLocalVolumes, head, moments }) => {
-      const told = new Teller(stories, spec);
+      const told = new HistoryRunner(stories, spec);
       addNodes(told.story.node, hasLocalVolumes);
       for (let count = 0; count < head; count++)
         await told.tell({ what: count % 2 ? 'tick' : 'pass', pick: 0, ticks: 0 });
@@ -108,8 +108,11 @@ export async function tellStories<Spec, Told extends Story<Spec>>(
   const fault = fc.constantFrom('nodeDeleted', 'nodeOffForAnHour', 'nodeDrained');
   await fc.assert(
     fc.asyncProperty(stories.spec, fc.boolean(), fault, fc.nat(3), (spec, isLocal, what, pick) =>
-      survivesAsForecast(new Teller(stories, spec), isLocal, what, pick),
+      survivesAsForecast(new HistoryRunner(stories, spec), isLocal, what, pick),
     ),
     { seed, numRuns: Math.ceil(numRuns / 6), reporter: report, endOnFailure: true },
   );
 }
+
+/** @deprecated Use `runHistories`. */
+export const tellStories = runHistories;

@@ -10,7 +10,7 @@ import { collectGarbage } from './faults.ts';
 const [namespace, name] = ['default', 'example'];
 
 /** A simulated cluster that a test drives one reconcile at a time. */
-export function storyWith(engine: Engine, node: SimulatedNode, spec: object) {
+export function scenarioWith(engine: Engine, node: SimulatedNode, spec: object) {
   const { kube } = node;
   const { signal } = new AbortController();
   const key = { engine: engine.name, namespace, name };

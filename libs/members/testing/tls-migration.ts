@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { resourceTypes } from '../../kube/object.ts';
 import { entriesOf } from '../auth/password.ts';
 import { modeOf, onlyTls } from '../tls/modes.ts';
-import type { storyWith } from './scenario.ts';
+import type { scenarioWith } from './scenario.ts';
 
 /** So long applications have at least, in milliseconds. */
-const leastMs = 100_000;
+const minMs = 100_000;
 
 /** Enables and disables TLS. No member may reject a client that follows the previous binding Secret. */
-export async function assertInTime(story: ReturnType<typeof storyWith>): Promise<void> {
+export async function assertInTime(story: ReturnType<typeof scenarioWith>): Promise<void> {
   const isToldTls = () => 'ca.crt' in entriesOf(story.secret('example-app'));
   for (const isTls of [true, false]) {
     let toldAtMs = Number.POSITIVE_INFINITY;
@@ -18,7 +18,7 @@ export async function assertInTime(story: ReturnType<typeof storyWith>): Promise
       if (isToldTls() === isTls) toldAtMs = Math.min(toldAtMs, story.nowMs());
       const modes = story.tls().map(modeOf);
       const isLast = modes.includes(last);
-      if (isLast) assert.ok(story.nowMs() - toldAtMs >= leastMs, `${modes.join()} before applications know`);
+      if (isLast) assert.ok(story.nowMs() - toldAtMs >= minMs, `${modes.join()} before applications know`);
       return modes.length > 0 && modes.every((mode) => mode === last);
     });
     await story.settle();
@@ -29,7 +29,7 @@ export async function assertInTime(story: ReturnType<typeof storyWith>): Promise
  * A cluster that takes nothing but TLS loses all pods while its Secret is still new. Then it is deleted and applied again. No member may
  * take anything else meanwhile.
  */
-export async function assertReturnsWithTls(story: ReturnType<typeof storyWith>): Promise<void> {
+export async function assertReturnsWithTls(story: ReturnType<typeof scenarioWith>): Promise<void> {
   const { length: members } = story.pods();
   const returns = () =>
     story.until('it is healthy again', ({ reason }) => {

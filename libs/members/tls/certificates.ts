@@ -70,7 +70,7 @@ export function clientFiles(
 }
 
 /** As `clientFiles`, for the connection Secret. */
-export function toldFiles(
+export function publishedFiles(
   pods: Pick<PodFact, 'name' | 'tls'>[],
   begin: CertificateFiles | undefined,
   { leavesTls, tellsTlsLast }: Pick<Template, 'leavesTls' | 'tellsTlsLast'>,
@@ -92,7 +92,7 @@ export function parseMemberTls(text: string | undefined): MemberTls | undefined 
   }
 }
 
-export const authoritySecretName = (cluster: string): string => `${cluster}-ca`;
+export const caSecretName = (cluster: string): string => `${cluster}-ca`;
 
 /** The certificate that Quorate issues, in cert-manager's Secret layout. */
 export const ownCertificate = (cluster: string): CertificateFiles => ({
@@ -173,7 +173,7 @@ export function certificateSteps(world: World): Step[] {
           : undefined;
   if (why === undefined) return [];
   const args: IssueCertificate = {
-    authority: metadata(rules, cluster, authoritySecretName(cluster.name)),
+    authority: metadata(rules, cluster, caSecretName(cluster.name)),
     certificate: metadata(rules, cluster, secret),
     names,
     nowMs,
@@ -196,7 +196,7 @@ export const hasOwnCertificate = ({ pods, cluster }: Pick<World, 'pods' | 'clust
   filesUsed(pods).some((files) => isDeepStrictEqual(files, ownCertificate(cluster.name)));
 
 /** The next of the database's TLS modes. */
-export interface TlsTurn {
+export interface TlsMigration {
   /** 0 is without TLS. */
   mode: number;
   files: CertificateFiles;
@@ -222,7 +222,7 @@ export function outdatedUntilMs(world: World, pod: PodFact): number | undefined 
  * For members that interoperate only across adjacent modes. All move one mode at a time, up to `last` (TLS only) or
  * back. `present`: the current members' modes.
  */
-export function turnTls(world: World, isAsked: boolean, last: number, present: number[]): TlsTurn {
+export function migrateTls(world: World, isAsked: boolean, last: number, present: number[]): TlsMigration {
   const { cluster, pods } = world;
   const files = ownCertificate(cluster.name);
   const certificate = certificateIn(world, files);
@@ -244,7 +244,7 @@ const dateOf = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
 
 /** The remedy if members trust a lost CA. `isValid`: their current certificate still works. */
 function wayOut({ cluster, pods }: World, isValid: boolean): string {
-  const again = `restore Secret ${authoritySecretName(cluster.name)}`;
+  const again = `restore Secret ${caSecretName(cluster.name)}`;
   if (isValid) return `${again}; or remove spec.tls, wait, and set it again`;
   // Without a PVC, the member's data exists only in its pod.
   if (pods.some(({ claimName }) => claimName === null)) return again;

@@ -1,6 +1,6 @@
 import { durationMs } from '../spec/duration.ts';
 import type { World } from '../world.ts';
-import { type MemberTls, type TlsTurn, turnTls } from './certificates.ts';
+import { type MemberTls, migrateTls, type TlsMigration } from './certificates.ts';
 
 /**
  * Online TLS migration, in four modes: plaintext only; TLS also accepted; TLS used between members and advertised to
@@ -15,7 +15,10 @@ export const modeOf = ({ members, clients }: MemberTls = {}): number =>
 export const modesOf = ({ pods }: Pick<World, 'pods'>): number[] => pods.map(({ tls }) => modeOf(tls));
 
 /** The TLS settings of any mode but the first. */
-export const tlsIn = (mode: number, { files, trusts }: Pick<TlsTurn, 'files' | 'trusts'>): MemberTls => ({
+export const tlsIn = (
+  mode: number,
+  { files, trusts }: Pick<TlsMigration, 'files' | 'trusts'>,
+): MemberTls => ({
   members: { files, isOnly: mode === onlyTls, trusts },
   ...(mode > 1 && { clients: { files, own: files, isChecked: false, trusts } }),
 });
@@ -24,7 +27,7 @@ export const tlsIn = (mode: number, { files, trusts }: Pick<TlsTurn, 'files' | '
 export function withTlsMode<Where extends World>(world: Where, present: number[] = modesOf(world)): Where {
   const { spec, template } = world;
   const isAsked = spec.tls !== undefined;
-  const turn = turnTls(world, isAsked, onlyTls, present);
+  const turn = migrateTls(world, isAsked, onlyTls, present);
   const mode = modeInTime(world, turn.mode);
   const { issuesFor } = turn;
   if (mode === 0) return { ...world, template: { ...template, issuesFor } };

@@ -9,7 +9,7 @@ import { shapedFact, timeOf } from '../facts/objects.ts';
 import { answer } from '../facts/observe.ts';
 import { isMadeFor, isOfEarlier } from '../objects/owned.ts';
 import type { Rules } from '../rules.ts';
-import { authoritySecretName, type CertificateFiles, ownCertificate } from './certificates.ts';
+import { type CertificateFiles, caSecretName, ownCertificate } from './certificates.ts';
 import { issuerAnnotation } from './issuer.ts';
 
 export interface ReadSecret {
@@ -57,7 +57,7 @@ export async function readCertificates(
       return [files.secret, entries ? certificateFact(files, entries) : null] as const;
     });
     const isOwn = asked.some(({ secret }) => secret === own.secret);
-    const authority = isOwn ? await read(authoritySecretName(key.name)) : undefined;
+    const authority = isOwn ? await read(caSecretName(key.name)) : undefined;
     const isForeign = isOwn && !hasIssuer && (await read.isForeign(own.secret));
     return {
       ...(isForeign && { isForeign }),

@@ -60,7 +60,7 @@ export const engine: Engine = {
 export const calm = { a: 'leads', b: 'follows' };
 
 /** The record of a reconcile with these facts. */
-export function pass(facts: Facts, change: Partial<Decision> = {}): Decision {
+export function reconcile(facts: Facts, change: Partial<Decision> = {}): Decision {
   const given = { spec: {}, facts, nowMs: 1000 };
   return {
     format: decisionFormat,

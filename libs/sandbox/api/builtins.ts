@@ -6,7 +6,7 @@ import { podRules } from './kinds/pod.ts';
 import type { KindRules } from './kinds/rules.ts';
 import { secretRules } from './kinds/secret.ts';
 import { serviceRules } from './kinds/service.ts';
-import { claimRules, storageClassRules } from './kinds/storage.ts';
+import { pvcRules, storageClassRules } from './kinds/storage.ts';
 import { modelSchema } from './models.ts';
 import { quotaRules, quotaType } from './quota.ts';
 import type { Resource } from './resource.ts';
@@ -65,7 +65,7 @@ export function builtinResources(allocateClusterIp: (service: KubeObject) => str
     builtin(core('Endpoints', 'endpoints'), { shortNames: ['ep'] }),
     builtin(core('ConfigMap', 'configmaps'), { shortNames: ['cm'] }),
     builtin(resourceTypes.secret, { rules: secretRules }),
-    builtin(resourceTypes.claim, { shortNames: ['pvc'], status: true, rules: claimRules }),
+    builtin(resourceTypes.claim, { shortNames: ['pvc'], status: true, rules: pvcRules }),
     builtin(resourceTypes.event, { model: 'CoreV1Event', shortNames: ['ev'] }),
     builtin(core('ServiceAccount', 'serviceaccounts'), { shortNames: ['sa'] }),
     builtin(resourceTypes.customResourceDefinition, {

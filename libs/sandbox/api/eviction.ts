@@ -1,5 +1,5 @@
 import { type KubeObject, resourceTypes } from '../../kube/object.ts';
-import { budgetStatus, covers, isReady } from '../controllers/budgets.ts';
+import { covers, isReady, pdbStatus } from '../controllers/pdbs.ts';
 import { ApiStatus } from '../status.ts';
 import type { ApiContext } from './context.ts';
 import { objectOf, textOf, valueAt } from './json.ts';
@@ -23,7 +23,7 @@ export function evictPod(context: ApiContext, request: ResourceRequest): object 
   }
   const [budget] = budgets;
   const runs = valueAt(pod, 'status', 'phase') === 'Running' && !pod.metadata.deletionTimestamp;
-  if (budget && runs) checkBudget(context, budget, pod);
+  if (budget && runs) checkPdb(context, budget, pod);
   const options = objectOf(valueAt(request.body, 'deleteOptions'));
   const wanted = textOf(valueAt(options, 'preconditions', 'uid')) ?? uid;
   const grace = options['gracePeriodSeconds'];
@@ -36,8 +36,8 @@ export function evictPod(context: ApiContext, request: ResourceRequest): object 
   return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 };
 }
 
-function checkBudget({ store }: ApiContext, budget: KubeObject, pod: KubeObject): void {
-  const { currentHealthy, desiredHealthy, disruptionsAllowed } = budgetStatus(store, budget);
+function checkPdb({ store }: ApiContext, budget: KubeObject, pod: KubeObject): void {
+  const { currentHealthy, desiredHealthy, disruptionsAllowed } = pdbStatus(store, budget);
   if (!isReady(pod) && currentHealthy >= desiredHealthy && desiredHealthy > 0) return;
   if (disruptionsAllowed > 0) return;
   const { name } = budget.metadata;

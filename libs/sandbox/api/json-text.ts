@@ -1,13 +1,13 @@
 import { badRequest } from '../status.ts';
 
 /** Deeper than any real object, but safe from stack overflow. */
-const deepest = 500;
+const maxDepth = 500;
 
 /**
  * The paths of duplicate fields, e.g. `spec.size`, which parsing would hide. Throws BadRequest on excessive nesting or
  * a field name reserved by JavaScript. The text must be valid JSON.
  */
-export function doubledFields(text: string): string[] {
+export function duplicateFields(text: string): string[] {
   const doubled: string[] = [];
   /** The stack of open objects and lists; a list has no fields. */
   const open: { fields: Set<string> | undefined; field: string; index: number }[] = [];
@@ -15,7 +15,8 @@ export function doubledFields(text: string): string[] {
   for (const [token] of text.matchAll(/"(?:[^"\\]|\\.)*"|[{}[\],:]/g)) {
     const at = open.at(-1);
     if (token === '{' || token === '[') {
-      if (open.length === deepest) throw badRequest(`exceeded max depth: ${deepest} levels are served here`);
+      if (open.length === maxDepth)
+        throw badRequest(`exceeded max depth: ${maxDepth} levels are served here`);
       open.push({ fields: token === '{' ? new Set() : undefined, field: '', index: 0 });
     } else if (token === '}' || token === ']') open.pop();
     else if (token === ',' && at) at.index++;

@@ -7,7 +7,7 @@ const subdomain = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])
 const qualifiedName = /^([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]$/;
 
 /** The total for all keys and values of an object. */
-const mostAnnotationBytes = 256 * 1024;
+const maxAnnotationBytes = 256 * 1024;
 
 const wanted = {
   label:
@@ -56,8 +56,8 @@ export function checkMetadata({ kind, metadata }: KubeObject): StatusCause[] {
   }
   const annotations = Object.entries(metadata.annotations ?? {}).flat();
   const bytes = annotations.reduce((sum, text) => sum + Buffer.byteLength(text), 0);
-  if (bytes > mostAnnotationBytes) {
-    const message = `Too long: may not be more than ${mostAnnotationBytes} bytes`;
+  if (bytes > maxAnnotationBytes) {
+    const message = `Too long: may not be more than ${maxAnnotationBytes} bytes`;
     found.push({ reason: 'FieldValueTooLong', message, field: 'metadata.annotations' });
   }
   for (const key of Object.keys(metadata.annotations ?? {})) {

@@ -3,7 +3,7 @@ import { buffer } from 'node:stream/consumers';
 import { parse } from 'yaml';
 import { ApiStatus, badRequest, notFound } from '../status.ts';
 import { isObject, type JsonObject } from './json.ts';
-import { doubledFields } from './json-text.ts';
+import { duplicateFields } from './json-text.ts';
 import { unsupportedMediaType } from './patch.ts';
 import { decodeProtobuf, protobufType } from './protobuf.ts';
 import type { Registry } from './registry.ts';
@@ -77,7 +77,7 @@ function parseBody(content: string, mediaType: string): Omit<Body, 'mediaType'> 
   try {
     const json = mediaType.endsWith('json') || content.startsWith('{') ? content : jsonOf(content);
     const body: unknown = JSON.parse(json, /\d[eE]\+?\d{3}/.test(json) ? checkFinite : undefined);
-    return { body, doubled: doubledFields(json) };
+    return { body, doubled: duplicateFields(json) };
   } catch (error) {
     if (error instanceof ApiStatus) throw error;
     throw badRequest(

@@ -2,7 +2,7 @@ import { timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import type { Duplex } from 'node:stream';
-import type { Identity } from '../../certificates/authority.ts';
+import type { Identity } from '../../certificates/ca.ts';
 import { ApiStatus } from '../status.ts';
 import type { ApiContext } from './context.ts';
 import { aggregated, groupEntry, groupList, groupsOf, resourceList, version } from './discovery.ts';

@@ -3,7 +3,7 @@ import { findImage, type ImageTable } from './images.ts';
 import { unschedulable } from './scheduling.ts';
 import { podSpecOf, podStatusOf, Waiting } from './spec.ts';
 import { mergeConditions } from './status.ts';
-import type { ClaimFolder } from './volumes.ts';
+import type { PvcFolder } from './volumes.ts';
 
 export const nodeName = 'sandbox';
 
@@ -17,7 +17,7 @@ export function bindPod(
   pod: KubeObject,
   node: {
     object: KubeObject | undefined;
-    claimFolder: ClaimFolder;
+    claimFolder: PvcFolder;
     images: ImageTable;
     hostAddress: string;
     podAddress: () => string;

@@ -15,7 +15,7 @@ import type { ContainerSpec, ContainerState, ContainerStatus } from './spec.ts';
 import { Waiting } from './spec.ts';
 
 /** What a container needs of the pod around it. */
-export interface Surroundings {
+export interface ContainerContext {
   machine: Machine;
   /** For what this container writes outside its volumes: logs and termination messages. */
   folder: string;
@@ -35,7 +35,7 @@ const creating: ContainerState = { waiting: { reason: 'ContainerCreating' } };
 /** One container of a pod, over all its runs. */
 export class Container {
   #spec: ContainerSpec;
-  readonly #around: Surroundings;
+  readonly #around: ContainerContext;
   readonly #stopping = new AbortController();
   /** Aborted and replaced when the image changes. */
   #imageChange = new AbortController();
@@ -53,7 +53,7 @@ export class Container {
   #log: LogFile | undefined;
   #previousLog: LogFile | undefined;
 
-  constructor(spec: ContainerSpec, around: Surroundings, restartCount: number) {
+  constructor(spec: ContainerSpec, around: ContainerContext, restartCount: number) {
     this.#spec = spec;
     this.#around = around;
     this.#run = restartCount;

@@ -10,12 +10,12 @@ import type { Runtime } from '../runtime.ts';
 import type { Store, StoreChange } from '../store.ts';
 import { Addresses } from './addresses.ts';
 import { bindPod, nodeName, withoutAddress, withoutReady, withPrograms } from './binding.ts';
-import { Claims } from './claims.ts';
 import { podHosts, serviceHosts } from './hosts.ts';
 import type { ImageTable } from './images.ts';
 import { findMachine, type Machine } from './machine.ts';
 import { Pod } from './pod.ts';
 import { ServiceProxy } from './proxy.ts';
+import { Pvcs } from './pvcs.ts';
 import { registerNode, setNodeReady } from './registration.ts';
 import { nodeRuntime } from './runtime.ts';
 import { podSpecOf, podStatusOf } from './spec.ts';
@@ -46,7 +46,7 @@ export class SandboxNode implements NodeFaults {
   readonly #machine: Machine;
   readonly #images: ImageTable;
   readonly #addresses: Addresses;
-  readonly #claims: Claims;
+  readonly #claims: Pvcs;
   readonly #proxy: ServiceProxy;
   readonly #pods = new Map<string, Pod>();
   readonly #changes = new EventEmitter();
@@ -72,7 +72,7 @@ export class SandboxNode implements NodeFaults {
     this.#machine = machine;
     this.#images = options.images ?? new Map();
     this.#addresses = addresses;
-    this.#claims = new Claims(options.store, join(options.folder, 'volumes'));
+    this.#claims = new Pvcs(options.store, join(options.folder, 'volumes'));
     this.#proxy = new ServiceProxy(options.log);
     this.runtime = nodeRuntime((uid) => this.#pods.get(uid));
     // Every container that waits for an object listens here.

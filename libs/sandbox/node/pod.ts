@@ -12,16 +12,16 @@ import { findImage, type ImageTable } from './images.ts';
 import type { Machine } from './machine.ts';
 import { type ContainerSpec, type PodSpec, podSpecOf, podStatusOf } from './spec.ts';
 import { podStatus } from './status.ts';
-import { type ClaimFolder, mountsOf, prepareVolumes } from './volumes.ts';
+import { mountsOf, type PvcFolder, prepareVolumes } from './volumes.ts';
 
 /** What the node offers to every pod. */
-export interface PodSurroundings {
+export interface PodContext {
   store: Store;
   machine: Machine;
   images: ImageTable;
   /** The folder of everything that belongs to this pod alone; removed with it. */
   folder: string;
-  claimFolder: ClaimFolder;
+  claimFolder: PvcFolder;
   /** Settles at the next change of any object that a pod may refer to, or with `signal`. */
   nextChange(signal: AbortSignal): Promise<void>;
 }
@@ -29,7 +29,7 @@ export interface PodSurroundings {
 /** One pod on this node, from its binding to its end. */
 export class Pod {
   readonly uid: string;
-  readonly #around: PodSurroundings;
+  readonly #around: PodContext;
   readonly #bound: KubeObject;
   readonly #initContainers: Container[];
   readonly #containers: Container[];
@@ -40,7 +40,7 @@ export class Pod {
   #hosts = '';
 
   /** `pod` is bound and has its address. */
-  constructor(pod: KubeObject, around: PodSurroundings) {
+  constructor(pod: KubeObject, around: PodContext) {
     this.uid = pod.metadata.uid ?? '';
     this.#around = around;
     this.#bound = pod;

@@ -58,7 +58,7 @@ export function startProcess(
   });
 
   /** Whether bubblewrap is still setting up the container. Joining it now would find it incomplete. */
-  const isBeingMade = (pid: number): boolean => {
+  const isBeingCreated = (pid: number): boolean => {
     try {
       return readlinkSync(`/proc/${pid}/exe`) === bubblewrap;
     } catch {
@@ -68,7 +68,7 @@ export function startProcess(
   };
   const running = async (): Promise<number | undefined> => {
     const pid = await main.promise;
-    while (pid !== undefined && isBeingMade(pid)) await sleep(1);
+    while (pid !== undefined && isBeingCreated(pid)) await sleep(1);
     return pid;
   };
   const send = async (signal: 'SIGTERM' | 'SIGKILL'): Promise<void> => {
@@ -76,7 +76,7 @@ export function startProcess(
     if (pid === undefined || ended) return;
     try {
       // A command that has not started would miss SIGTERM.
-      process.kill(pid, isBeingMade(pid) ? 'SIGKILL' : signal);
+      process.kill(pid, isBeingCreated(pid) ? 'SIGKILL' : signal);
     } catch {
       // The process has already exited.
     }

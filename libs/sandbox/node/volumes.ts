@@ -13,7 +13,7 @@ import {
 } from './spec.ts';
 
 /** A PVC's folder; throws `Waiting` while the PVC is unbound. */
-export type ClaimFolder = (namespace: string, claim: string) => string;
+export type PvcFolder = (namespace: string, claim: string) => string;
 
 /**
  * Makes the folders of a pod's volumes under `folder` and fills those that come from objects. May be called again
@@ -22,14 +22,14 @@ export type ClaimFolder = (namespace: string, claim: string) => string;
 export function prepareVolumes(
   pod: KubeObject,
   folder: string,
-  claimFolder: ClaimFolder,
+  pvcFolder: PvcFolder,
   read: ReadEntries,
 ): Map<string, string> {
   const folders = new Map<string, string>();
   for (const volume of podSpecOf(pod).volumes ?? []) {
     const claim = volume.persistentVolumeClaim?.claimName;
     if (claim !== undefined) {
-      folders.set(volume.name, claimFolder(pod.metadata.namespace ?? '', claim));
+      folders.set(volume.name, pvcFolder(pod.metadata.namespace ?? '', claim));
       continue;
     }
     const path = join(folder, volume.name);

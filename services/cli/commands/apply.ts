@@ -2,17 +2,17 @@ import type { Command } from 'commander';
 import { engines } from '../../../libs/engines/index.ts';
 import { exampleCluster } from '../../../libs/engines/names.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
-import { applyAsForeseen } from '../../../libs/inspect/forecast/as-forecast.ts';
+import { applyIfUnchanged } from '../../../libs/inspect/forecast/as-forecast.ts';
 import { fieldManager } from '../../../libs/inspect/forecast/edit.ts';
-import type { Foreseen, Looking } from '../../../libs/inspect/forecast/forecast.ts';
+import type { EditForecast, ForecastContext } from '../../../libs/inspect/forecast/forecast.ts';
 import { type Manifest, readManifests } from '../../../libs/inspect/forecast/manifest.ts';
 import { forecastLines } from '../../../libs/inspect/forecast/text.ts';
 import { paintFor } from '../../../libs/inspect/text/paint.ts';
 import { connectKube, type WatchableKube } from '../../../libs/kube/client.ts';
 import { formatKey } from '../../../libs/kube/key.ts';
 import { namespaceFrom } from '../records/arguments.ts';
-import { planEdit } from '../remote/foreseer.ts';
-import { findPlace } from '../remote/place.ts';
+import { findEndpoints } from '../remote/endpoints.ts';
+import { planEdit } from '../remote/forecast.ts';
 import { confirm } from '../show/confirm.ts';
 import { logTo } from '../show/log.ts';
 import { type End, showProgress } from '../show/progress.ts';
@@ -58,17 +58,17 @@ async function apply(options: ApplyOptions, command: Command): Promise<void> {
   if (!options.yes && !process.stdin.isTTY) {
     command.error('error: no terminal for the confirmation prompt; use --yes');
   }
-  const { kube: id, kubeconfigPath, natsUrl } = await findPlace(options.dir, options.kube);
+  const { kube: id, kubeconfigPath, natsUrl } = await findEndpoints(options.dir, options.kube);
   const present = namespaceFrom(options.namespace);
   const { manifests, others } = await readManifests(options.file, present, engines);
   // A user who may edit a cluster may have no permissions outside its namespace.
   const namespaces = [...new Set(manifests.map(({ key }) => key.namespace))];
   const kube = connectKube({ id, kubeconfigPath, namespaces, fieldManager, isStrict: true });
   const dryKube = connectKube({ id, kubeconfigPath, dryRun: true, isStrict: true });
-  const looking: Looking = { kube, dryKube, now: Date.now, signal: new AbortController().signal };
+  const looking: ForecastContext = { kube, dryKube, now: Date.now, signal: new AbortController().signal };
   const screen = openScreen(process.stdout);
   try {
-    const edits: { manifest: Manifest; shown: Foreseen }[] = [];
+    const edits: { manifest: Manifest; shown: EditForecast }[] = [];
     for (const manifest of manifests) {
       const shown = await planEdit(looking, manifest);
       for (const line of [...forecastLines(shown, paintFor(process.stdout)), '']) screen.line(line);
@@ -85,7 +85,7 @@ async function apply(options: ApplyOptions, command: Command): Promise<void> {
     }
     const since = new Date();
     for (const { manifest, shown } of edits) {
-      await applyAsForeseen(kube, () => planEdit(looking, manifest), manifest, shown);
+      await applyIfUnchanged(kube, () => planEdit(looking, manifest), manifest, shown);
       screen.line(`Applied ${shown.key}`);
     }
     const end = await follow({ kube, natsUrl, since, screen }, manifests);

@@ -8,7 +8,7 @@ import { resourceTypes } from '../../../libs/kube/object.ts';
 import { commandFirst } from '../kubectl-flags.ts';
 import { namespaceFrom } from '../records/arguments.ts';
 import { chooseKubeconfig } from '../remote/connect.ts';
-import { findPlace } from '../remote/place.ts';
+import { findEndpoints } from '../remote/endpoints.ts';
 
 /** Each asks `quorate __complete WORD…`, whose last line is a directive as kubectl reads it. Without candidates the shell offers files. */
 const scripts: Record<string, string> = {
@@ -59,7 +59,7 @@ async function candidates(program: Command, before: string[], typed: string): Pr
   const [kubeconfig, context, dir = '.quorate'] = [given('--kubeconfig'), given('--context'), given('--dir')];
   await chooseKubeconfig({ dir, ...(kubeconfig && { kubeconfig }), ...(context && { context }) });
   if (what === 'context') return contextNames();
-  const { kube: id, kubeconfigPath } = await findPlace(dir);
+  const { kube: id, kubeconfigPath } = await findEndpoints(dir);
   const kube = connectKube({ id, kubeconfigPath });
   const signal = AbortSignal.timeout(2000);
   const namespace = namespaceFrom(given('-n', '--namespace'));

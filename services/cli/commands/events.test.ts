@@ -9,7 +9,7 @@ import { promisify } from 'node:util';
 import { readRecording, writeRecording } from '../../../libs/inspect/records/file.ts';
 import { plain } from '../../../libs/inspect/text/paint.ts';
 import { entryLines, sameLines } from '../../../libs/inspect/timeline/lines.ts';
-import { createTeller, inOrder, type StoryEntry } from '../../../libs/inspect/timeline/timeline.ts';
+import { createTimeline, inOrder, type TimelineEntry } from '../../../libs/inspect/timeline/timeline.ts';
 import type { Decision } from '../../../libs/reconciler/decision.ts';
 import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 import { until } from '../../../test/support/wait.ts';
@@ -51,9 +51,9 @@ test('`why` matches its snapshots', async (context) => {
   );
 });
 
-function tell(records: readonly RecordingEntry[]): StoryEntry[] {
-  const storyOf = createTeller();
-  return inOrder(records).flatMap(storyOf);
+function tell(records: readonly RecordingEntry[]): TimelineEntry[] {
+  const timelineOf = createTimeline();
+  return inOrder(records).flatMap(timelineOf);
 }
 
 test('every event and reconcile appears once, each reconcile after its triggers, in any read order', () => {
@@ -99,7 +99,7 @@ test('repeated reconciles are one line, and lost records are reported', () => {
 test('with --json every line is an entry', async () => {
   const lines = (await printed('events', '--json')).trimEnd().split('\n');
   assert.deepEqual(
-    lines.map((line) => JSON.parse(line) as StoryEntry),
+    lines.map((line) => JSON.parse(line) as TimelineEntry),
     JSON.parse(JSON.stringify(tell(entries))),
   );
 });
@@ -117,7 +117,7 @@ test('a timeline longer than the pipe buffer is printed in full', async () => {
   await until('more is told than is read ahead', () => stdout.readableLength >= stdout.readableHighWaterMark);
   const lines = (await text(stdout)).trimEnd().split('\n');
   assert.deepEqual(
-    lines.map((each) => JSON.parse(each) as StoryEntry),
+    lines.map((each) => JSON.parse(each) as TimelineEntry),
     JSON.parse(JSON.stringify(tell(long))),
   );
 });

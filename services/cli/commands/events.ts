@@ -11,7 +11,7 @@ import { kubeFrom, parseSince } from '../records/arguments.ts';
 import { withBus } from '../records/connection.ts';
 import { exportRecords } from '../records/export.ts';
 import { recordedKey } from '../records/keys.ts';
-import { storyTo } from '../show/timeline.ts';
+import { timelineTo } from '../show/timeline.ts';
 
 interface EventsOptions {
   namespace?: string;
@@ -96,7 +96,7 @@ async function fromFile(
     return command.error(`error: name one of the clusters of ${path}: ${header.keys.join(', ')}`);
   const since = options.since ?? (header.since === null ? undefined : new Date(header.since));
   const kept = header.keptSince === null ? undefined : new Date(header.keptSince);
-  const story = storyTo(process.stdout, { key, form: formOf(options), since, kept });
+  const story = timelineTo(process.stdout, { key, form: formOf(options), since, kept });
   story.tell(entries.filter((entry) => keyOf(entry) === key));
   story.end();
 }
@@ -115,7 +115,7 @@ async function fromBus(key: ClusterKey, options: EventsOptions): Promise<void> {
     const records = await readRecords(bus, wanted);
     if (options.export !== undefined)
       return exportRecords(options.export, { kube, key, since, kept, until: begunAt }, records);
-    const story = storyTo(process.stdout, { key: formatKey(key), form: formOf(options), since, kept });
+    const story = timelineTo(process.stdout, { key: formatKey(key), form: formOf(options), since, kept });
     story.tell(records);
     // Entries that were stored during the initial read arrive twice.
     const known = new Set(records.map(idOf));

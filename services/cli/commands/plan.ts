@@ -4,7 +4,7 @@ import { exampleCluster } from '../../../libs/engines/names.ts';
 import { isError, QuorateError } from '../../../libs/errors/catalogue.ts';
 import { readClusters } from '../../../libs/inspect/fleet/clusters.ts';
 import { createClusterState } from '../../../libs/inspect/fleet/state.ts';
-import type { Foreseen, Looking } from '../../../libs/inspect/forecast/forecast.ts';
+import type { EditForecast, ForecastContext } from '../../../libs/inspect/forecast/forecast.ts';
 import { readManifests } from '../../../libs/inspect/forecast/manifest.ts';
 import { forecastLines } from '../../../libs/inspect/forecast/text.ts';
 import { paintFor } from '../../../libs/inspect/text/paint.ts';
@@ -15,8 +15,8 @@ import { type KubeObject, resourceTypes } from '../../../libs/kube/object.ts';
 import { nodeFact } from '../../../libs/members/facts/objects.ts';
 import { namespaceFrom } from '../records/arguments.ts';
 import { keysFrom, onlyKey } from '../records/keys.ts';
-import { planDeletion, planEdit } from '../remote/foreseer.ts';
-import { findPlace } from '../remote/place.ts';
+import { findEndpoints } from '../remote/endpoints.ts';
+import { planDeletion, planEdit } from '../remote/forecast.ts';
 import { affectedBy, type Outage, outageLines } from '../show/outage.ts';
 import { openScreen } from '../show/screen.ts';
 
@@ -78,12 +78,12 @@ async function plan(options: PlanOptions, command: Command): Promise<void> {
   }
   if (lose !== undefined) return planOutage({ lose }, options);
   if (drain !== undefined) return planOutage({ drain }, options);
-  const { kube: id, kubeconfigPath } = await findPlace(options.dir, options.kube);
+  const { kube: id, kubeconfigPath } = await findEndpoints(options.dir, options.kube);
   const kube = connectKube({ id, kubeconfigPath });
   const dryKube = connectKube({ id, kubeconfigPath, dryRun: true, isStrict: true });
-  const looking: Looking = { kube, dryKube, now: Date.now, signal: new AbortController().signal };
+  const looking: ForecastContext = { kube, dryKube, now: Date.now, signal: new AbortController().signal };
   try {
-    const foreseen: Foreseen[] = [];
+    const foreseen: EditForecast[] = [];
     const key = await onlyKey(keys, async ({ engine, namespace, name }) => {
       const type = engineOf(engine)?.resource;
       return type !== undefined && (await kube.get(resourceTypeOf(type), namespace, name)) !== undefined;
@@ -103,7 +103,7 @@ async function plan(options: PlanOptions, command: Command): Promise<void> {
 }
 
 async function planOutage(outage: Outage, options: PlanOptions): Promise<void> {
-  const { kube: id, kubeconfigPath, namespaces } = await findPlace(options.dir, options.kube);
+  const { kube: id, kubeconfigPath, namespaces } = await findEndpoints(options.dir, options.kube);
   const kube = connectKube({
     id,
     kubeconfigPath,
@@ -135,7 +135,7 @@ async function refuseUnknown(kube: Kube, outage: Outage): Promise<void> {
   if (nodes && !nodes.items.some(isIt)) throw new QuorateError('KUBE_REFUSED', `there is no ${what} ${name}`);
 }
 
-function show(foreseen: readonly Foreseen[], { json, approve }: PlanOptions): void {
+function show(foreseen: readonly EditForecast[], { json, approve }: PlanOptions): void {
   const screen = openScreen(process.stdout);
   if (json) {
     screen.line(JSON.stringify(foreseen, undefined, 2));

@@ -13,8 +13,8 @@ import { restoreType } from '../../../libs/members/backup/restore-resource.ts';
 import { type Engine, labelsOf } from '../../../libs/reconciler/contract.ts';
 import { wait } from '../../../libs/service/backoff.ts';
 import { keysFrom, onlyKey } from '../records/keys.ts';
-import { lossOf, type WayOut, waysOut } from '../recover/ways.ts';
-import { findPlace } from '../remote/place.ts';
+import { lossOf, type RecoveryOption, recoveryOptions } from '../recover/options.ts';
+import { findEndpoints } from '../remote/endpoints.ts';
 import { ask } from '../show/confirm.ts';
 import { openScreen, type Screen } from '../show/screen.ts';
 
@@ -54,7 +54,7 @@ export function addRecover(program: Command): void {
 async function recover(text: string, options: RecoverOptions, command: Command): Promise<void> {
   const keys = keysFrom(text, options.namespace).filter(({ engine }) => engineOf(engine)?.copying);
   if (keys.length === 0) command.error(`error: "${text}" is not a cluster that can be recovered`);
-  const { kube: id, kubeconfigPath } = await findPlace(options.dir, options.kube);
+  const { kube: id, kubeconfigPath } = await findEndpoints(options.dir, options.kube);
   const kube = connectKube({ id, kubeconfigPath });
   const screen = openScreen(process.stdout);
   try {
@@ -102,17 +102,17 @@ const typeOf = (key: ClusterKey): ResourceType => resourceTypeOf(engineFor(key).
 const resourceOf = async (kube: Pick<Kube, 'get'>, key: ClusterKey) =>
   kube.get(typeOf(key), key.namespace, key.name);
 
-async function waysFor(kube: Kube, key: ClusterKey, resource: KubeObject): Promise<WayOut[]> {
+async function waysFor(kube: Kube, key: ClusterKey, resource: KubeObject): Promise<RecoveryOption[]> {
   const engine = engineFor(key);
   const { namespace } = key;
   const [pods, backups] = await Promise.all([
     kube.list(resourceTypes.pod, { namespace, labels: labelsOf(key) }),
     kube.list(backupType, { namespace }),
   ]);
-  return waysOut({ engine, resource, pods: pods.items, backups: backups.items, now: new Date() });
+  return recoveryOptions({ engine, resource, pods: pods.items, backups: backups.items, now: new Date() });
 }
 
-function showWays(screen: Screen, paint: Paint, key: ClusterKey, ways: WayOut[]): void {
+function showWays(screen: Screen, paint: Paint, key: ClusterKey, ways: RecoveryOption[]): void {
   screen.line('');
   screen.line('If the missing members can return, wait for them, and nothing is lost. Otherwise you can');
   for (const way of ways) {
@@ -125,7 +125,11 @@ function showWays(screen: Screen, paint: Paint, key: ClusterKey, ways: WayOut[])
 }
 
 /** Creates the option's resources, and returns the name of the Restore. */
-async function begin(kube: Kube, { requests }: WayOut, claim: string | undefined): Promise<KubeObject> {
+async function begin(
+  kube: Kube,
+  { requests }: RecoveryOption,
+  claim: string | undefined,
+): Promise<KubeObject> {
   const made: KubeObject[] = [];
   for (const request of requests) {
     const type = request.kind === backupType.kind ? backupType : restoreType;

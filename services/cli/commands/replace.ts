@@ -7,7 +7,7 @@ import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { controllerOf, labels, resourceTypes } from '../../../libs/kube/object.ts';
 import { canReplace, replaceAnnotation } from '../../../libs/members/nodes/state.ts';
 import { namespaceFrom } from '../records/arguments.ts';
-import { findPlace } from '../remote/place.ts';
+import { findEndpoints } from '../remote/endpoints.ts';
 import { confirm } from '../show/confirm.ts';
 
 interface ReplaceOptions {
@@ -38,7 +38,7 @@ export function addReplace(program: Command): void {
 }
 
 async function replace(member: string, options: ReplaceOptions): Promise<void> {
-  const { kube: id, kubeconfigPath } = await findPlace(options.dir, options.kube);
+  const { kube: id, kubeconfigPath } = await findEndpoints(options.dir, options.kube);
   const namespace = namespaceFrom(options.namespace);
   const kube = connectKube({ id, kubeconfigPath });
   try {

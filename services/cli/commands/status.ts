@@ -11,7 +11,7 @@ import { clusterLines } from '../../../libs/inspect/text/table.ts';
 import { connectKube, type WatchableKube } from '../../../libs/kube/client.ts';
 import { formatKey } from '../../../libs/kube/key.ts';
 import { keysFrom } from '../records/keys.ts';
-import { findPlace } from '../remote/place.ts';
+import { findEndpoints } from '../remote/endpoints.ts';
 import { logTo } from '../show/log.ts';
 import { openScreen } from '../show/screen.ts';
 
@@ -60,7 +60,7 @@ async function status(text: string | undefined, options: StatusOptions, command:
   const keys = text === undefined ? undefined : keysFrom(text, options.namespace);
   if (keys?.length === 0)
     command.error(`error: "${text}" is not a cluster key; use <engine>/<namespace>/<name>`);
-  const { kube: id, kubeconfigPath, namespaces, natsUrl } = await findPlace(options.dir, options.kube);
+  const { kube: id, kubeconfigPath, namespaces, natsUrl } = await findEndpoints(options.dir, options.kube);
   // A tenant may not list more than that.
   const only = keys?.[0]?.namespace ?? options.namespace;
   const kube = connectKube({ id, kubeconfigPath, namespaces: only === undefined ? namespaces : [only] });

@@ -7,11 +7,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import { isError } from '../../../libs/errors/catalogue.ts';
-import type { Place } from '../../../libs/inspect/fleet/place.ts';
+import type { Endpoints } from '../../../libs/inspect/fleet/endpoints.ts';
 import { decodeRecording } from '../../../libs/reconciler/recording.ts';
 import { readConfig, settings } from '../../../libs/service/config.ts';
 import { installed } from '../remote/connect.ts';
-import { findPlace } from '../remote/place.ts';
+import { findEndpoints } from '../remote/endpoints.ts';
 import { logTo } from '../show/log.ts';
 
 interface UiOptions {
@@ -70,9 +70,9 @@ async function ui(options: UiOptions): Promise<void> {
   }
 }
 
-async function placeOf({ dir, kube }: UiOptions): Promise<Place | undefined> {
+async function placeOf({ dir, kube }: UiOptions): Promise<Endpoints | undefined> {
   try {
-    return await findPlace(dir, kube);
+    return await findEndpoints(dir, kube);
   } catch (error) {
     if (!isError(error, 'CONFIG_INVALID') || process.env['KUBECONFIG']) throw error;
     console.error(
@@ -82,7 +82,7 @@ async function placeOf({ dir, kube }: UiOptions): Promise<Place | undefined> {
   }
 }
 
-async function showLive(place: Place, options: UiOptions, signal: AbortSignal): Promise<void> {
+async function showLive(place: Endpoints, options: UiOptions, signal: AbortSignal): Promise<void> {
   // Imported lazily, so that other commands start faster.
   const { runConsole } = await import('../../console/server/console.ts');
   const release = installed();

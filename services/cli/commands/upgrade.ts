@@ -15,7 +15,7 @@ import {
 } from '../../../libs/controllers/upgrade/resource.ts';
 import { databases } from '../../../libs/engines/index.ts';
 import { engineNames } from '../../../libs/engines/names.ts';
-import type { Looking } from '../../../libs/inspect/forecast/forecast.ts';
+import type { ForecastContext } from '../../../libs/inspect/forecast/forecast.ts';
 import { forecastLines } from '../../../libs/inspect/forecast/text.ts';
 import { paintFor } from '../../../libs/inspect/text/paint.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
@@ -23,8 +23,8 @@ import { apiVersionOf, type KubeObject } from '../../../libs/kube/object.ts';
 import { compareVersions } from '../../../libs/members/spec/versions.ts';
 import type { Engine } from '../../../libs/reconciler/contract.ts';
 import { namespaceFrom } from '../records/arguments.ts';
-import { planEdit } from '../remote/foreseer.ts';
-import { findPlace } from '../remote/place.ts';
+import { findEndpoints } from '../remote/endpoints.ts';
+import { planEdit } from '../remote/forecast.ts';
 import { confirm } from '../show/confirm.ts';
 import { printLines } from '../show/screen.ts';
 
@@ -84,10 +84,10 @@ async function upgrade(engine: string, options: UpgradeOptions, command: Command
   if (!options.yes && !options.dryRun && !process.stdin.isTTY)
     command.error('error: no terminal for the confirmation prompt; use --yes');
 
-  const { kube: id, kubeconfigPath, namespaces } = await findPlace(options.dir);
+  const { kube: id, kubeconfigPath, namespaces } = await findEndpoints(options.dir);
   const kube = connectKube({ id, kubeconfigPath, namespaces });
   const dryKube = connectKube({ id, kubeconfigPath, dryRun: true });
-  const looking: Looking = { kube, dryKube, now: Date.now, signal: new AbortController().signal };
+  const looking: ForecastContext = { kube, dryKube, now: Date.now, signal: new AbortController().signal };
   const namespace = namespaceFrom(options.namespace);
   try {
     const chosen = await chosenClusters(database, asked, { ...looking, namespace });
@@ -100,7 +100,7 @@ async function upgrade(engine: string, options: UpgradeOptions, command: Command
     );
     if (unmeant)
       printLines(`Blocked: ${unmeant.rule}: ${unmeant.evidence}.\nTo continue, ${unmeant.action}.`);
-    const isClear = !unmeant && (await foreseeAll(looking, database, spec, behind));
+    const isClear = !unmeant && (await forecastAll(looking, database, spec, behind));
     if (isClear && options.dryRun) return;
     if (!isClear || !(options.yes || (await confirm('Begin?', process.stdin, process.stderr)))) {
       printLines('No upgrade was started.');
@@ -140,8 +140,8 @@ function wholeVersion({ resource, example }: Engine, [first]: KubeObject[], to: 
 }
 
 /** Prints a line per cluster, and the full forecast of any that would not become healthy. Returns whether all would. */
-async function foreseeAll(
-  looking: Looking,
+async function forecastAll(
+  looking: ForecastContext,
   engine: Engine,
   { waves, to }: UpgradeSpec,
   clusters: KubeObject[],

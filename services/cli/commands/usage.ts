@@ -4,7 +4,7 @@ import { usageSubject } from '../../../libs/bus/subjects.ts';
 import { refuseNewer } from '../../../libs/compat/format.ts';
 import { databases } from '../../../libs/engines/index.ts';
 import { isError, messageOf } from '../../../libs/errors/catalogue.ts';
-import type { Place } from '../../../libs/inspect/fleet/place.ts';
+import type { Endpoints } from '../../../libs/inspect/fleet/endpoints.ts';
 import { align } from '../../../libs/inspect/text/table.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
 import { readAs } from '../../../libs/members/backup/state.ts';
@@ -12,7 +12,7 @@ import { type Holding, readHoldings } from '../../../libs/usage/holdings.ts';
 import { usageSample } from '../../../libs/usage/sample.ts';
 import { parseSince } from '../records/arguments.ts';
 import { withBus } from '../records/connection.ts';
-import { findPlace } from '../remote/place.ts';
+import { findEndpoints } from '../remote/endpoints.ts';
 import { type Account, account, hourMs, type Wanted } from '../usage/account.ts';
 import { cellsOf, gapLine } from '../usage/lines.ts';
 
@@ -57,7 +57,7 @@ export function addUsage(program: Command): void {
 
 async function usage(options: UsageOptions): Promise<void> {
   const { since, by, namespace, csv, json } = options;
-  const place = await findPlace(options.dir, options.kube);
+  const place = await findEndpoints(options.dir, options.kube);
   const namespaces = namespace === undefined ? place.namespaces : [namespace];
   const kube = connectKube({ id: place.kube, kubeconfigPath: place.kubeconfigPath, namespaces });
   const { signal } = new AbortController();
@@ -90,7 +90,12 @@ function objectsOf([names = [], ...rows]: string[][]): object[] {
 }
 
 /** Uses no samples if NATS is unreachable. */
-async function accountAt(place: Place, dir: string, holdings: Holding[], wanted: Wanted): Promise<Account> {
+async function accountAt(
+  place: Endpoints,
+  dir: string,
+  holdings: Holding[],
+  wanted: Wanted,
+): Promise<Account> {
   if (place.natsUrl === undefined) return account([], holdings, wanted);
   const { signal } = new AbortController();
   // The sample that covers the start of the period was taken before it.

@@ -10,7 +10,7 @@ import { paintFor } from '../../../libs/inspect/text/paint.ts';
 import { historyOf } from '../../../libs/inspect/timeline/history.ts';
 import { pluralOf, shownName } from '../../../libs/inspect/timeline/objects.ts';
 import { answerLines } from '../../../libs/inspect/timeline/tree.ts';
-import { toldOnce, whyCondition, whyObject } from '../../../libs/inspect/timeline/why.ts';
+import { deduplicated, whyCondition, whyObject } from '../../../libs/inspect/timeline/why.ts';
 import { type ClusterKey, formatKey, parseKey } from '../../../libs/kube/key.ts';
 import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 import { kubeFrom, namespaceFrom } from '../records/arguments.ts';
@@ -75,7 +75,7 @@ async function why(
   const { of, records } =
     options.from === undefined ? await fromBus(wanted, options) : await fromFile(options.from, wanted);
   const history = historyOf(of.name, records);
-  const answer = toldOnce(
+  const answer = deduplicated(
     isCondition ? whyCondition(history, name) : whyObject(history, shownName(resource ?? '', name)),
   );
   if (options.json) return printLines(JSON.stringify({ cluster: formatKey(of), ...answer }, undefined, 2));

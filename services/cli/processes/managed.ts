@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
-import { lastWords } from './last-words.ts';
+import { lastLogLine } from './last-log-line.ts';
 
 /** One process to start and to keep running. */
 export interface ProcessDefinition {
@@ -38,7 +38,7 @@ const stopTimeoutMs = 8_000;
 const shortestBackoffMs = 250;
 const longestBackoffMs = 10_000;
 /** After this uptime, the restart backoff is reset. */
-const wellAfterMs = 20_000;
+const stableAfterMs = 20_000;
 
 export function manageProcess(definition: ProcessDefinition, report: ProcessReport): ManagedProcess {
   const { name, logPath } = definition;
@@ -57,7 +57,7 @@ export function manageProcess(definition: ProcessDefinition, report: ProcessRepo
       if (ended.signal.aborted) return;
       ended.abort();
       if (child === launched) child = undefined;
-      if (performance.now() - startedMs > wellAfterMs) backoffMs = shortestBackoffMs;
+      if (performance.now() - startedMs > stableAfterMs) backoffMs = shortestBackoffMs;
       if (wanted && isReady) startAgain(how, byItself);
     };
     launched.once('error', (error) => onEnd(messageOf(error), false));
@@ -67,7 +67,7 @@ export function manageProcess(definition: ProcessDefinition, report: ProcessRepo
       isReady = true;
     } catch (error) {
       if (!ended.signal.aborted) await end(launched);
-      const reason = (await lastWords(logPath)) ?? messageOf(error);
+      const reason = (await lastLogLine(logPath)) ?? messageOf(error);
       throw new QuorateError('PROCESS_FAILED', `${name}: ${reason}`, { log: logPath });
     }
   }
@@ -85,7 +85,7 @@ export function manageProcess(definition: ProcessDefinition, report: ProcessRepo
 
   async function tell(how: string, byItself: boolean, delayMs: number): Promise<void> {
     // A killed process has not logged a reason.
-    const words = byItself ? await lastWords(logPath) : undefined;
+    const words = byItself ? await lastLogLine(logPath) : undefined;
     report(
       `${name} exited (${words === undefined ? how : `${how}: ${words}`}); restarting it in ${delayMs / 1000} s`,
     );

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { engineOf } from '../../../libs/engines/index.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { acceptLossAnnotation } from '../../../libs/reconciler/blocked.ts';
-import { lossOf, waysOut } from './ways.ts';
+import { lossOf, recoveryOptions } from './options.ts';
 
 const now = new Date('2026-12-18T09:00:00Z');
 const resource = {
@@ -29,7 +29,7 @@ const backup = (name: string, cluster: string, completedAt?: string): KubeObject
 const waysWith = (engine: string) => {
   const found = engineOf(engine);
   assert.ok(found);
-  return waysOut({
+  return recoveryOptions({
     engine: found,
     resource,
     now,
@@ -69,7 +69,7 @@ test('accepting the loss is offered first, also while the rest is available', ()
   const status = { conditions: [{ type: 'Available', status: 'True' }], blocked };
   const lost = { ...resource, kind: 'Redis', status };
   assert.equal(lossOf({ resource: lost }), 'a shard is gone');
-  const [way] = waysOut({ engine, resource: lost, pods: [], backups: [], now });
+  const [way] = recoveryOptions({ engine, resource: lost, pods: [], backups: [], now });
   assert.equal(way?.with, 'a1,b2');
   assert.deepEqual(way?.annotations, { [acceptLossAnnotation]: 'a1,b2' });
 });

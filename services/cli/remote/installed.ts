@@ -1,12 +1,12 @@
 import { engines } from '../../../libs/engines/index.ts';
 import { isError, messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
-import type { Foreseen } from '../../../libs/inspect/forecast/forecast.ts';
+import type { EditForecast } from '../../../libs/inspect/forecast/forecast.ts';
 import type { Manifest } from '../../../libs/inspect/forecast/manifest.ts';
 import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
 import type { ReadableKube } from '../../../libs/kube/kube.ts';
 import { type KubeObject, resourceTypes } from '../../../libs/kube/object.ts';
+import { createLimiter } from '../../../libs/service/limiter.ts';
 import type { Log } from '../../../libs/service/log.ts';
-import { createTurns } from '../../../libs/service/turns.ts';
 import { execIn, forwardPort } from './kubectl.ts';
 import { findLease, isHeldBy } from './leader.ts';
 
@@ -22,7 +22,7 @@ export interface Installed {
    * because they use that container's memory. An aborted call that has not started is skipped. Throws KUBE_FORBIDDEN
    * without the permission `pods/exec`.
    */
-  foresee(asked: Manifest | ClusterKey, signal: AbortSignal): Promise<Foreseen>;
+  foresee(asked: Manifest | ClusterKey, signal: AbortSignal): Promise<EditForecast>;
 }
 
 interface Container {
@@ -82,7 +82,7 @@ export async function findInstalled(
     ports.some(({ containerPort }) => containerPort === natsPort);
   const first = await find(isWorker, signal).catch(unlessForbidden);
   if (!first) return undefined;
-  const inTurn = createTurns(1);
+  const inTurn = createLimiter(1);
   return {
     namespace,
     settings: Object.fromEntries((first.container.env ?? []).map(({ name, value }) => [name, value])),
@@ -102,7 +102,7 @@ export async function findInstalled(
         try {
           return (
             JSON.parse(await execIn(pod, container.name, ['quorate', 'plan', '--json', ...args], input)) as [
-              Foreseen,
+              EditForecast,
             ]
           )[0];
         } catch (error) {

@@ -6,7 +6,7 @@ import type { Paint } from '../../../libs/inspect/text/paint.ts';
 import { clusterLines } from '../../../libs/inspect/text/table.ts';
 import type { WatchableKube } from '../../../libs/kube/client.ts';
 import type { Engine } from '../../../libs/reconciler/contract.ts';
-import { failsLastingly } from '../../../libs/reconciler/decision.ts';
+import { failsPersistently } from '../../../libs/reconciler/decision.ts';
 import type { Log } from '../../../libs/service/log.ts';
 import { changeLines, milestoneLines, stepLines } from './changes.ts';
 import type { Screen } from './screen.ts';
@@ -82,7 +82,7 @@ export function showProgress(options: ProgressOptions): Progress {
       followDecisions({ natsUrl, kube: kube.id, log, since, signal }, (decision) => {
         if (!isShown(decision)) return;
         state.decision(decision);
-        const lines = isBrief && !failsLastingly(decision) ? [] : stepLines(decision, paint);
+        const lines = isBrief && !failsPersistently(decision) ? [] : stepLines(decision, paint);
         // Do not repeat an identical failure.
         const news = lines.join('\n');
         if (news !== lastLines.get(decision.key)) for (const line of lines) say(line);

@@ -3,22 +3,22 @@ import { paintFor } from '../../../libs/inspect/text/paint.ts';
 import { factLines, factsIn } from '../../../libs/inspect/timeline/facts.ts';
 import { dayLine, entryLines, hangingIndent, sameLines } from '../../../libs/inspect/timeline/lines.ts';
 import {
-  createTeller,
+  createTimeline,
   inOrder,
-  type Pass,
-  type StoryEntry,
+  type Reconcile,
+  type TimelineEntry,
 } from '../../../libs/inspect/timeline/timeline.ts';
 import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 import { openScreen } from './screen.ts';
 
-export interface StoryShown {
+export interface TimelineShown {
   /** Entries may be unordered, but must not precede those of an earlier call. */
   tell(entries: readonly RecordingEntry[]): void;
   end(): void;
 }
 
 /** Writes a cluster's timeline as text, or as one JSON line per entry. */
-export function storyTo(
+export function timelineTo(
   stream: NodeJS.WriteStream,
   options: {
     key: string;
@@ -26,20 +26,20 @@ export function storyTo(
     since: Date | undefined;
     kept: Date | undefined;
   },
-): StoryShown {
+): TimelineShown {
   const { key, form, since, kept } = options;
   const screen = openScreen(stream);
   const paint = paintFor(stream);
-  const storyOf = createTeller();
+  const timelineOf = createTimeline();
   /** Repeated reconciles are collapsed into one line, printed before the next other entry. */
-  let same: Pass[] = [];
+  let same: Reconcile[] = [];
   let count = 0;
   let lastFacts = '';
   let lastTime: string | undefined;
   if (since !== undefined && kept !== undefined && kept > since)
     console.error(paint('dim', `The retained history starts at ${kept.toISOString()}.`));
 
-  const show = (entry: StoryEntry) => {
+  const show = (entry: TimelineEntry) => {
     if (since !== undefined && Date.parse(entry.time) < since.getTime()) return;
     count++;
     if (form === 'json') return screen.line(jsonLines(entry).join('\n'));
@@ -68,7 +68,7 @@ export function storyTo(
 
   return {
     tell(entries) {
-      for (const entry of inOrder(entries)) for (const told of storyOf(entry)) show(told);
+      for (const entry of inOrder(entries)) for (const told of timelineOf(entry)) show(told);
       screen.region(sameLines(same, paint));
     },
     end() {
@@ -85,7 +85,7 @@ export function storyTo(
 }
 
 /** Programs that were written for the first release expect its repeats as entries of their own. */
-function jsonLines(entry: StoryEntry): string[] {
+function jsonLines(entry: TimelineEntry): string[] {
   if (entry.type !== 'pass' || !entry.repeats) return [JSON.stringify(entry)];
   const { repeats, decision, reason } = entry;
   return [entry, { type: 'repeats', time: repeats.until, decision, ...repeats, reason }].map((each) =>

@@ -12,12 +12,12 @@ import { messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
 import { digest } from '../../../libs/reconciler/digest.ts';
 import type { Downloads } from '../../../libs/reconciler/local-programs.ts';
 import { cacheFolder } from '../../../libs/service/cache.ts';
-import { createTurns } from '../../../libs/service/turns.ts';
+import { createLimiter } from '../../../libs/service/limiter.ts';
 
 const run = promisify(execFile);
 
 /** Registries and proxies drop connections when a hundred are opened at once. */
-const limited = createTurns(4);
+const limited = createLimiter(4);
 
 /** The pause before each retry of a download, in milliseconds. */
 const retryPausesMs = [500, 2000, 8000];

@@ -24,7 +24,10 @@ export function hasApt(): boolean {
  * Installs Debian packages without starting or enabling their services, because Quorate starts its own. Returns
  * apt-get's exit code and output.
  */
-export function installPackages(packages: readonly string[], privilege: readonly string[]): Promise<Ran> {
+export function installPackages(
+  packages: readonly string[],
+  privilege: readonly string[],
+): Promise<ExecResult> {
   return run([...privilege, '/bin/sh', '-c', installScript, 'quorate-install', ...packages]);
 }
 
@@ -70,12 +73,12 @@ fi
 exit $result
 `;
 
-interface Ran {
+interface ExecResult {
   exitCode: number;
   output: string;
 }
 
-function run([program = '', ...parameters]: readonly string[]): Promise<Ran> {
+function run([program = '', ...parameters]: readonly string[]): Promise<ExecResult> {
   return new Promise((resolve) => {
     const child = spawn(program, parameters, { stdio: ['ignore', 'pipe', 'pipe'] });
     let output = '';

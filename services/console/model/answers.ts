@@ -1,4 +1,4 @@
-import type { Foreseen } from '../../../libs/inspect/forecast/forecast.ts';
+import type { EditForecast } from '../../../libs/inspect/forecast/forecast.ts';
 import type { Schema } from '../../../libs/kube/schema.ts';
 import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 import type { Picture } from './picture.ts';
@@ -50,7 +50,7 @@ export interface Editable {
 
 /** `/api/plan` */
 export interface Planned {
-  foreseen: Foreseen;
+  foreseen: EditForecast;
   /** Identifies the plan. `/api/apply` refuses if the plan has changed. */
   digest: string;
 }

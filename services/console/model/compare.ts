@@ -1,5 +1,5 @@
 import type { KnownCluster } from '../../../libs/inspect/fleet/state.ts';
-import { marginText } from '../../../libs/inspect/forecast/text.ts';
+import { faultToleranceText } from '../../../libs/inspect/forecast/text.ts';
 import { differences } from '../../../libs/inspect/timeline/differences.ts';
 import { shown } from '../../../libs/inspect/timeline/text.ts';
 import { behindText } from '../../../libs/reconciler/lag.ts';
@@ -31,7 +31,7 @@ function pointsOf(cluster: KnownCluster | undefined): Map<string, string> {
   return new Map([
     ['Status', need.word],
     ['Version', version],
-    ['Margin', margin ? marginText(margin) : 'unknown'],
+    ['Margin', margin ? faultToleranceText(margin) : 'unknown'],
     ...members.map((member) => [member.name, memberWords(member)] as const),
     ...conditions.map(({ type, status }) => [type, status] as const),
   ]);

@@ -1,12 +1,17 @@
 import { nameOf } from '../../../libs/inspect/timeline/objects.ts';
 import { blockedBy, type Decision, type StepRecord } from '../../../libs/reconciler/decision.ts';
 import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
-import { hasHappened, isDeletion, isOfResource, momentAt, objectIn, type Past } from './past.ts';
+import { hasHappened, isDeletion, isOfResource, momentAt, objectIn, type RecordHistory } from './past.ts';
 import { needOf, type Tone, tones } from './picture.ts';
 
 /** The marks on the timeline's lanes. Pure. */
 
-export const lanes = { status: 'Status', changes: 'Kubernetes', passes: 'Reconciles', steps: 'Steps' } as const;
+export const lanes = {
+  status: 'Status',
+  changes: 'Kubernetes',
+  passes: 'Reconciles',
+  steps: 'Steps',
+} as const;
 
 export interface Mark {
   lane: keyof typeof lanes;
@@ -28,13 +33,13 @@ export interface Span {
 }
 
 /** A reconcile that started this long before a span may have steps in it. */
-const passMs = 5000;
+const reconcileMs = 5000;
 
 /** The marks in a span, by lane. Marks within `stepMs` are merged. */
-export function marksIn(past: Past, { fromMs, untilMs }: Span, stepMs: number): Mark[] {
+export function marksIn(past: RecordHistory, { fromMs, untilMs }: Span, stepMs: number): Mark[] {
   const found: Record<Mark['lane'], Mark[]> = { status: [], changes: [], passes: [], steps: [] };
   const last = momentAt(past, untilMs);
-  for (let moment = momentAt(past, fromMs - passMs) + 1; moment <= last; moment++) {
+  for (let moment = momentAt(past, fromMs - reconcileMs) + 1; moment <= last; moment++) {
     for (const mark of marksOf(past, moment)) {
       const lane = found[mark.lane];
       const before = lane.at(-1);
@@ -48,13 +53,13 @@ export function marksIn(past: Past, { fromMs, untilMs }: Span, stepMs: number): 
 
 const notability = ({ tone }: Mark): number => (tone === 'idle' ? 0 : tones.length - tones.indexOf(tone));
 
-function marksOf({ records, timesMs }: Past, moment: number): Mark[] {
+function marksOf({ records, timesMs }: RecordHistory, moment: number): Mark[] {
   const [record, timeMs = 0] = [records[moment], timesMs[moment]];
   if (!record || !hasHappened(record)) return [];
   if ('event' in record) return [{ lane: 'changes', moment, timeMs, count: 1, ...changeLook(record) }];
   const { decision } = record;
   const label = decision.plan?.reason ?? decision.error?.code ?? '';
-  const marks: Mark[] = [{ lane: 'passes', moment, timeMs, count: 1, tone: passTone(decision), label }];
+  const marks: Mark[] = [{ lane: 'passes', moment, timeMs, count: 1, tone: reconcileTone(decision), label }];
   let beginMs = timeMs + decision.durationMs.observe + decision.durationMs.plan;
   for (const [step, { step: name, subject, outcome, durationMs }] of decision.steps.entries()) {
     const label = subject === undefined ? name : `${name} ${subject}`;
@@ -82,13 +87,13 @@ const stepTones: Record<StepRecord['outcome'], Tone> = {
   skipped: 'idle',
 };
 
-function passTone({ error, plan, approval, steps }: Decision): Tone {
+function reconcileTone({ error, plan, approval, steps }: Decision): Tone {
   if (error || blockedBy({ plan, approval })) return 'bad';
   return steps.some(({ outcome }) => outcome === 'done') ? 'busy' : 'idle';
 }
 
 /** The cluster's statuses in order. The last has no end. */
-export function statusesOf(past: Past): Mark[] {
+export function statusesOf(past: RecordHistory): Mark[] {
   const marks: Mark[] = [];
   for (const [moment, record] of past.records.entries()) {
     const resource = hasHappened(record) && isOfResource(past.key, record) && objectIn(record);

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { idOf } from '../../../libs/inspect/records/entry.ts';
 import { readRecording } from '../../../libs/inspect/records/file.ts';
-import { createTeller, inOrder } from '../../../libs/inspect/timeline/timeline.ts';
-import { emptyPast, pastWith, storyAt } from './past.ts';
+import { createTimeline, inOrder } from '../../../libs/inspect/timeline/timeline.ts';
+import { emptyPast, pastWith, timelineAt } from './past.ts';
 import { why } from './why.ts';
 
 const { entries } = await readRecording(
@@ -21,10 +21,10 @@ test('late and duplicate records give the same history', () => {
 });
 
 test('a single record is rendered as in the full timeline', () => {
-  const tell = createTeller();
+  const tell = createTimeline();
   for (const [moment, told] of inOrder(entries).flatMap(tell).entries()) {
     // The chain of causes shows a reconcile's triggers.
-    assert.deepEqual({ ...storyAt(past, moment), wokenBy: [] }, { ...told, wokenBy: [] });
+    assert.deepEqual({ ...timelineAt(past, moment), wokenBy: [] }, { ...told, wokenBy: [] });
   }
 });
 

@@ -2,7 +2,7 @@ import { parseEventSubject } from '../../../libs/bus/subjects.ts';
 import { plannerOf } from '../../../libs/engines/planners.ts';
 import type { KnownCluster } from '../../../libs/inspect/fleet/state.ts';
 import { idOf } from '../../../libs/inspect/records/entry.ts';
-import { createTeller, type StoryEntry, timedInOrder } from '../../../libs/inspect/timeline/timeline.ts';
+import { createTimeline, type TimelineEntry, timedInOrder } from '../../../libs/inspect/timeline/timeline.ts';
 import { parseKey } from '../../../libs/kube/key.ts';
 import { type KubeObject, labels } from '../../../libs/kube/object.ts';
 import type { Decision } from '../../../libs/reconciler/decision.ts';
@@ -12,20 +12,20 @@ import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
  * A cluster's ordered records. A moment is the index of a record. Records are interpreted lazily, so long histories are
  * cheap. Pure.
  */
-export interface Past {
+export interface RecordHistory {
   key: string;
   records: readonly RecordingEntry[];
   /** Each record's time, in Unix milliseconds. */
   timesMs: readonly number[];
 }
 
-export const emptyPast = (key: string): Past => ({ key, records: [], timesMs: [] });
+export const emptyPast = (key: string): RecordHistory => ({ key, records: [], timesMs: [] });
 
 /** Records can arrive late or twice, but no later than this. */
 const lateMs = 60_000;
 
 /** Appends records. Sorts only the tail, and drops duplicates. */
-export function pastWith(past: Past, more: readonly RecordingEntry[]): Past {
+export function pastWith(past: RecordHistory, more: readonly RecordingEntry[]): RecordHistory {
   if (more.length === 0) return past;
   const timeOf = (entry: RecordingEntry) =>
     Date.parse('event' in entry ? entry.event.event.time : entry.decision.time);
@@ -41,7 +41,7 @@ export function pastWith(past: Past, more: readonly RecordingEntry[]): Past {
 }
 
 /** The last record up to that time; -1 before the first. */
-export function momentAt({ timesMs }: Past, timeMs: number): number {
+export function momentAt({ timesMs }: RecordHistory, timeMs: number): number {
   let [low, high] = [0, timesMs.length];
   while (low < high) {
     const middle = (low + high) >>> 1;
@@ -65,7 +65,7 @@ export const hasHappened = (entry: RecordingEntry): boolean =>
   !('event' in entry) || entry.event.event['redeliveryof'] === undefined;
 
 /** The latest record of every object, and the latest reconcile, up to a moment. */
-export function lastOfEach({ records }: Past, moment: number): RecordingEntry[] {
+export function lastOfEach({ records }: RecordHistory, moment: number): RecordingEntry[] {
   const last = new Map<string, RecordingEntry>();
   for (const entry of records.slice(0, moment + 1)) if (hasHappened(entry)) last.set(subjectOf(entry), entry);
   return [...last.values()];
@@ -81,7 +81,7 @@ export function isOfResource(key: string, entry: RecordingEntry): boolean {
 }
 
 /** The cluster as it was known at a moment; `undefined` where there was none. */
-export function clusterAt(past: Past, moment: number): KnownCluster | undefined {
+export function clusterAt(past: RecordHistory, moment: number): KnownCluster | undefined {
   const present = lastOfEach(past, moment).filter((entry) => !isDeletion(entry));
   const resource = objectIn(present.find((entry) => isOfResource(past.key, entry)));
   if (!resource) return undefined;
@@ -97,11 +97,11 @@ export function clusterAt(past: Past, moment: number): KnownCluster | undefined 
 
 const told = new WeakMap<
   RecordingEntry,
-  { before: RecordingEntry | undefined; entry: StoryEntry | undefined }
+  { before: RecordingEntry | undefined; entry: TimelineEntry | undefined }
 >();
 
 /** A record as `quorate events` shows it: as a diff against the previous one of its subject. */
-export function storyAt({ records }: Past, moment: number): StoryEntry | undefined {
+export function timelineAt({ records }: RecordHistory, moment: number): TimelineEntry | undefined {
   const record = records[moment];
   if (!record) return undefined;
   let earlier = moment - 1;
@@ -109,7 +109,7 @@ export function storyAt({ records }: Past, moment: number): StoryEntry | undefin
   const before = records[earlier];
   const known = told.get(record);
   if (known && known.before === before) return known.entry;
-  const tell = createTeller();
+  const tell = createTimeline();
   if (before) tell(before);
   const [entry] = tell(record);
   // The records between the two were skipped, not lost.

@@ -2,8 +2,8 @@ import { plannerOf } from '../../../libs/engines/planners.ts';
 import { type ClusterView, type MemberView, viewCluster } from '../../../libs/inspect/fleet/cluster.ts';
 import { factsOf, type KnownCluster, rolesOf } from '../../../libs/inspect/fleet/state.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import type { StandingBlock } from '../../../libs/reconciler/blocked.ts';
-import type { Condition, Margin, Tie } from '../../../libs/reconciler/contract.ts';
+import type { BlockedStatus } from '../../../libs/reconciler/blocked.ts';
+import type { Condition, FaultTolerance, ReplicationLink } from '../../../libs/reconciler/contract.ts';
 import type { Planner } from '../../../libs/reconciler/decide.ts';
 import { spareOf } from '../../../libs/reconciler/forecast.ts';
 
@@ -11,12 +11,12 @@ import { spareOf } from '../../../libs/reconciler/forecast.ts';
 export interface Picture extends Pick<ClusterView, 'version' | 'lastPass'> {
   need: Need;
   members: Member[];
-  margin: Margin | undefined;
+  margin: FaultTolerance | undefined;
   conditions: (Condition & { lastTransitionTime?: string })[];
-  blocked: StandingBlock | undefined;
+  blocked: BlockedStatus | undefined;
 }
 
-export type Member = MemberView & Tie;
+export type Member = MemberView & ReplicationLink;
 
 /** From most to least urgent. */
 export const tones = ['bad', 'warning', 'busy', 'idle', 'good'] as const;
@@ -32,7 +32,7 @@ export interface Need {
 interface Status {
   phase?: string;
   conditions?: Picture['conditions'];
-  blocked?: StandingBlock;
+  blocked?: BlockedStatus;
 }
 
 const statusOf = (resource: KubeObject) => (resource['status'] ?? {}) as Status;

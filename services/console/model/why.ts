@@ -3,26 +3,26 @@ import { type History, historyOf } from '../../../libs/inspect/timeline/history.
 import { shortId } from '../../../libs/inspect/timeline/lines.ts';
 import { type Change, nameOf } from '../../../libs/inspect/timeline/objects.ts';
 import type { Branch } from '../../../libs/inspect/timeline/tree.ts';
-import { type Answer, toldOnce, whyCondition, whyObject } from '../../../libs/inspect/timeline/why.ts';
+import { type Answer, deduplicated, whyCondition, whyObject } from '../../../libs/inspect/timeline/why.ts';
 import { parseKey } from '../../../libs/kube/key.ts';
 import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
-import { isOfResource, lastOfEach, objectIn, type Past, storyAt } from './past.ts';
+import { isOfResource, lastOfEach, objectIn, type RecordHistory, timelineAt } from './past.ts';
 
 /** Explains a clicked item with the code of `quorate why`. Pure. */
 
 /** If absent, the moment's own record is explained. */
 export type About = { step: number } | { object: string } | { condition: string };
 
-export function why(past: Past, moment: number, about?: About): Answer {
-  return toldOnce(answerTo(past, moment, about));
+export function why(past: RecordHistory, moment: number, about?: About): Answer {
+  return deduplicated(answerTo(past, moment, about));
 }
 
 const nothing: Answer = { about: '', parts: [] };
 
-function answerTo(past: Past, moment: number, about: About | undefined): Answer {
+function answerTo(past: RecordHistory, moment: number, about: About | undefined): Answer {
   if (about && 'object' in about) return whyThere(past, moment, about.object);
   if (about && 'condition' in about) return whyTurned(past, moment, about.condition);
-  const [record, told] = [past.records[moment], storyAt(past, moment)];
+  const [record, told] = [past.records[moment], timelineAt(past, moment)];
   if (told?.type === 'change') return whyChanged(past, moment, told);
   if (!record || !('decision' in record)) return nothing;
   const { decision } = record;
@@ -48,7 +48,7 @@ const reach = 3000;
 /** A reconcile is ordered by its start, but may observe slightly later changes. */
 const reachAfter = 100;
 
-function historyAround(past: Past, moment: number, after = reachAfter): History {
+function historyAround(past: RecordHistory, moment: number, after = reachAfter): History {
   const first = Math.max(0, moment - reach);
   const records = [...lastOfEach(past, first - 1), ...past.records.slice(first, moment + 1 + after)];
   return historyOf(parseKey(past.key)?.name ?? '', records);
@@ -60,14 +60,14 @@ const isOf = (object: string, entry: RecordingEntry): boolean => {
 };
 
 /** Why the object with this name was created, and why it was deleted if it was. */
-function whyThere(past: Past, moment: number, object: string): Answer {
+function whyThere(past: RecordHistory, moment: number, object: string): Answer {
   const last = past.records.findLastIndex((entry, index) => index <= moment && isOf(object, entry));
   const { uid, deletionTimestamp } = objectIn(past.records[last])?.metadata ?? {};
   if (uid === undefined) return nothing;
   const first = past.records.findIndex((entry) => objectIn(entry)?.metadata?.uid === uid);
   const partsAt = (around: number) =>
     whyObject(historyAround(past, around), object).parts.filter((part) => part.uid === uid);
-  const told = storyAt(past, last);
+  const told = timelineAt(past, last);
   const isGoing = deletionTimestamp !== undefined || (told?.type === 'change' && told.change === 'deleted');
   return {
     about: object,
@@ -76,7 +76,7 @@ function whyThere(past: Past, moment: number, object: string): Answer {
 }
 
 /** Why a condition was as it was at the moment. */
-function whyTurned(past: Past, moment: number, type: string): Answer {
+function whyTurned(past: RecordHistory, moment: number, type: string): Answer {
   let [turn, status]: [number, unknown] = [-1, undefined];
   for (const [index, entry] of past.records.slice(0, moment + 1).entries()) {
     if (!isOfResource(past.key, entry)) continue;
@@ -92,7 +92,7 @@ function whyTurned(past: Past, moment: number, type: string): Answer {
 /** A step that ran longer than this before a change did not cause it. */
 const effectDelayMs = 10_000;
 
-function whyChanged(past: Past, moment: number, change: Change): Answer {
+function whyChanged(past: RecordHistory, moment: number, change: Change): Answer {
   const { object, time, uid, differences, by } = change;
   const record = past.records[moment];
   const isResource = record !== undefined && isOfResource(past.key, record);
@@ -127,7 +127,7 @@ function whyChanged(past: Past, moment: number, change: Change): Answer {
 }
 
 /** -1 if the link's record has expired. */
-export function momentOf({ records }: Past, link: NonNullable<Branch['link']>): number {
+export function momentOf({ records }: RecordHistory, link: NonNullable<Branch['link']>): number {
   return records.findIndex((entry) =>
     'decision' in link
       ? 'decision' in entry && entry.decision.id === link.decision

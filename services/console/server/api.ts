@@ -2,7 +2,7 @@ import type { Bus } from '../../../libs/bus/bus.ts';
 import { engineOf } from '../../../libs/engines/index.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import { fieldManager } from '../../../libs/inspect/forecast/edit.ts';
-import { type Foreseen, foreseeEdit } from '../../../libs/inspect/forecast/forecast.ts';
+import { type EditForecast, forecastEdit } from '../../../libs/inspect/forecast/forecast.ts';
 import type { Manifest } from '../../../libs/inspect/forecast/manifest.ts';
 import { eachRecord, followRecords } from '../../../libs/inspect/records/live.ts';
 import { type ConnectOptions, connectKube } from '../../../libs/kube/client.ts';
@@ -25,7 +25,7 @@ export interface Sources {
   reach(kube: string, user: User): ConnectOptions | undefined;
   /** Runs forecasts remotely, if this process cannot reach the members. */
   foreseeThere?:
-    | ((kube: string) => ((manifest: Manifest, signal: AbortSignal) => Promise<Foreseen>) | undefined)
+    | ((kube: string) => ((manifest: Manifest, signal: AbortSignal) => Promise<EditForecast>) | undefined)
     | undefined;
   mayApply: boolean;
 }
@@ -117,7 +117,7 @@ async function* clusters(
 /** The tolerated clock skew against NATS. The page drops duplicates. */
 const overlapMs = 30_000;
 /** The buffer for a slow reader. Beyond it the stream is closed, and the page reconnects. */
-const mostWaiting = 5000;
+const maxWaiting = 5000;
 
 async function* records(sources: Sources, asked: Asked): AsyncGenerator<RecordsLine> {
   const { key } = await allowed(sources, asked, 'see');
@@ -130,7 +130,7 @@ async function* records(sources: Sources, asked: Asked): AsyncGenerator<RecordsL
   let failure: unknown;
   const stalled = new AbortController();
   const keep = (entry: RecordsLine) => {
-    if (failure || fresh.push(entry) <= mostWaiting) return;
+    if (failure || fresh.push(entry) <= maxWaiting) return;
     failure = new QuorateError('CONSOLE_REFUSED', 'the client reads records too slowly');
     fresh.length = 0;
     stalled.abort();
@@ -165,7 +165,7 @@ async function editing<Result>(
   const { signal } = asked;
   const there = sources.foreseeThere?.(asked.kube);
   const foresee = (manifest: Manifest) =>
-    there ? there(manifest, signal) : foreseeEdit({ kube, dryKube, now: Date.now, signal }, manifest);
+    there ? there(manifest, signal) : forecastEdit({ kube, dryKube, now: Date.now, signal }, manifest);
   try {
     return await work({ engine, key, kube, foresee }, user);
   } finally {

@@ -1,5 +1,5 @@
 import { type Bus, connectBus } from '../../../libs/bus/bus.ts';
-import type { Place } from '../../../libs/inspect/fleet/place.ts';
+import type { Endpoints } from '../../../libs/inspect/fleet/endpoints.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
 import { serveKubes } from '../../../libs/kube/registered/serve.ts';
 import { natsAccess } from '../../../libs/service/access.ts';
@@ -12,7 +12,7 @@ import { readPage } from './page.ts';
 import { kubernetesUsers, owner } from './users.ts';
 
 export interface ConsoleOptions extends Pick<Sources, 'mayApply' | 'foreseeThere'> {
-  place: Place;
+  place: Endpoints;
   /** The namespace of the Secrets that register other Kubernetes clusters. */
   kubesNamespace: string | undefined;
   /**

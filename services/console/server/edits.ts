@@ -1,9 +1,9 @@
 import { createHmac, randomBytes } from 'node:crypto';
 import { stringify } from 'yaml';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
-import { applyAsForeseen } from '../../../libs/inspect/forecast/as-forecast.ts';
+import { applyIfUnchanged } from '../../../libs/inspect/forecast/as-forecast.ts';
 import { ownOf } from '../../../libs/inspect/forecast/edit.ts';
-import type { Foreseen } from '../../../libs/inspect/forecast/forecast.ts';
+import type { EditForecast } from '../../../libs/inspect/forecast/forecast.ts';
 import { type Manifest, parseManifests } from '../../../libs/inspect/forecast/manifest.ts';
 import { forecastLines } from '../../../libs/inspect/forecast/text.ts';
 import { plain } from '../../../libs/inspect/text/paint.ts';
@@ -23,7 +23,7 @@ export interface Editing {
   engine: Engine;
   key: ClusterKey;
   kube: Kube;
-  foresee(manifest: Manifest): Promise<Foreseen>;
+  foresee(manifest: Manifest): Promise<EditForecast>;
 }
 
 const digestKey = randomBytes(32).toString('hex');
@@ -50,7 +50,7 @@ export function planEdit(editing: Editing, text: string): Promise<Planned> {
       { ...foreseen, changes: foreseen.changes.map(hiddenChange) },
       (field, value) => (quoting.includes(field) && typeof value === 'string' ? hide(value) : value),
     );
-    return { foreseen: JSON.parse(told) as Foreseen, digest: digestOf(foreseen) };
+    return { foreseen: JSON.parse(told) as EditForecast, digest: digestOf(foreseen) };
   });
 }
 
@@ -64,18 +64,18 @@ export function applyEdit(editing: Editing, text: string, digest: string): Promi
     const shown = await foresee();
     if (digestOf(shown) !== digest) throw new QuorateError('PLAN_OUTDATED', shown.key);
     if (shown.forecast.end === 'blocked') throw new QuorateError('PLAN_BLOCKED', shown.key);
-    await applyAsForeseen(editing.kube, foresee, manifest, shown);
+    await applyIfUnchanged(editing.kube, foresee, manifest, shown);
   });
 }
 
-const digestOf = (foreseen: Foreseen): string =>
+const digestOf = (foreseen: EditForecast): string =>
   createHmac('sha256', digestKey).update(forecastLines(foreseen, plain).join('\n')).digest('hex');
 
 /**
  * Secrets are recognized by position, which a change has only in its path. So every change in a list of variables is
  * hidden.
  */
-function hiddenChange({ path, field, before, after }: Foreseen['changes'][number]): object {
+function hiddenChange({ path, field, before, after }: EditForecast['changes'][number]): object {
   const isOfVariable = path.some((name) => /^env$|Env$/.test(name));
   if (!isOfVariable) return { path, field, ...redact({ before, after }, digestKey) };
   const hidden = (value: unknown) =>

@@ -41,7 +41,7 @@ export interface HttpOptions {
   signal: AbortSignal;
 }
 
-const mostBodyBytes = 256 * 1024;
+const maxBodyBytes = 256 * 1024;
 
 const always = {
   'cache-control': 'no-store',
@@ -146,7 +146,7 @@ async function questionOf(request: IncomingMessage): Promise<z.infer<typeof ques
   let body = '';
   for await (const chunk of request.setEncoding('utf8')) {
     body += chunk;
-    if (body.length > mostBodyBytes) throw new QuorateError('CONSOLE_REFUSED', 'the request is too long');
+    if (body.length > maxBodyBytes) throw new QuorateError('CONSOLE_REFUSED', 'the request is too long');
   }
   try {
     return question.parse(JSON.parse(body));

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
-import type { Right, WatchableKube } from '../../../libs/kube/client.ts';
+import type { Permission, WatchableKube } from '../../../libs/kube/client.ts';
 import { kubernetesUsers } from './users.ts';
 
 test("a user's access reviews share connections, with at most eight in flight", async () => {
   let [connected, running, most] = [0, 0, 0];
-  const may = async ({ namespace }: Right) => {
+  const may = async ({ namespace }: Permission) => {
     most = Math.max(most, ++running);
     await setImmediate();
     running--;

@@ -1,10 +1,10 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { engineOf } from '../../../libs/engines/index.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
-import type { Right, WatchableKube } from '../../../libs/kube/client.ts';
+import type { Permission, WatchableKube } from '../../../libs/kube/client.ts';
 import { parseKey } from '../../../libs/kube/key.ts';
 import { backupResource } from '../../../libs/members/backup/backup-resource.ts';
-import { createTurns, type InTurn } from '../../../libs/service/turns.ts';
+import { createLimiter, type Limiter } from '../../../libs/service/limiter.ts';
 import type { Address } from '../model/answers.ts';
 
 /** The console grants no permissions itself. It asks Kubernetes what this user may do. */
@@ -22,9 +22,9 @@ export type Users = (token: string) => Promise<User>;
 /** A revoked token or permission stays cached for at most this long. */
 const knownForMs = 10_000;
 /** Beyond this cache size, expired entries are evicted. */
-const mostAnswers = 1000;
+const maxAnswers = 1000;
 /** The limit on concurrent access reviews, and on connections, per user. */
-const mostReviews = 8;
+const maxReviews = 8;
 /** An idle user's connections are closed after this time. */
 const idleMs = 30_000;
 
@@ -32,7 +32,7 @@ const digestOf = (token: string): Buffer => createHash('sha256').update(token).d
 
 /** The single user who started the console. */
 export function owner(secret: string, home: WatchableKube): Users {
-  const inTurn = createTurns(mostReviews);
+  const inTurn = createLimiter(maxReviews);
   const user = userOf(undefined, home.id, (right) => inTurn(() => home.may(right)), false);
   return async (token) => {
     if (timingSafeEqual(digestOf(token), digestOf(secret))) return user;
@@ -43,17 +43,17 @@ export function owner(secret: string, home: WatchableKube): Users {
 /** Any user whose token the API server accepts. `connect` uses that token. */
 export function kubernetesUsers(homeId: string, connect: (token: string) => WatchableKube): Users {
   const known = remembered<User>();
-  const connections = new Map<string, { kube: WatchableKube; inTurn: InTurn; idle: NodeJS.Timeout }>();
+  const connections = new Map<string, { kube: WatchableKube; inTurn: Limiter; idle: NodeJS.Timeout }>();
   const close = async (token: string) => {
     const connection = connections.get(token);
     connections.delete(token);
     clearTimeout(connection?.idle);
     await connection?.kube.close();
   };
-  const review = async (token: string, right: Right) => {
+  const review = async (token: string, right: Permission) => {
     const connection = connections.get(token) ?? {
       kube: connect(token),
-      inTurn: createTurns(mostReviews),
+      inTurn: createLimiter(maxReviews),
       idle: setTimeout(close, idleMs, token).unref(),
     };
     connections.set(token, connection);
@@ -80,13 +80,14 @@ export function kubernetesUsers(homeId: string, connect: (token: string) => Watc
 function userOf(
   token: string | undefined,
   homeId: string,
-  review: (right: Right) => Promise<boolean>,
+  review: (right: Permission) => Promise<boolean>,
   isGuest: boolean,
 ): User {
   const known = remembered<boolean>();
-  const has = (right: Right) => known(Object.values(right).join('/'), () => review(right));
+  const has = (right: Permission) => known(Object.values(right).join('/'), () => review(right));
   // Try the cluster-wide permission first: one review then covers all namespaces.
-  const hasIn = async (namespace: string, right: Right) => (await has(right)) || has({ ...right, namespace });
+  const hasIn = async (namespace: string, right: Permission) =>
+    (await has(right)) || has({ ...right, namespace });
   // A token is never sent to another API server. A permission in the home cluster stands in for the others.
   const hasElsewhere = async (verb: string, name: string) =>
     !isGuest || has({ verb, group: 'quorate.io', resource: 'kubes', name });
@@ -117,7 +118,7 @@ function remembered<Value>(): (name: string, work: () => Promise<Value>) => Prom
     const nowMs = performance.now();
     const known = answers.get(name);
     if (known && known.untilMs > nowMs) return known.value;
-    if (answers.size >= mostAnswers)
+    if (answers.size >= maxAnswers)
       for (const [old, { untilMs }] of answers) if (untilMs <= nowMs) answers.delete(old);
     const value = work();
     answers.set(name, { value, untilMs: nowMs + knownForMs });

@@ -33,7 +33,7 @@ export async function untilQuiet(stand: Stand, clusters: number): Promise<void> 
  * Waits for the steady state. A triggered reconcile is followed by a confirming one 10 s later. After that, clusters
  * get health polls and only occasional reconciles.
  */
-export async function untilResting(stand: Stand, clusters: number): Promise<void> {
+export async function untilSteady(stand: Stand, clusters: number): Promise<void> {
   const overMs = 12_000;
   const isResting = async () => {
     const before = await stand.passCount();
@@ -48,7 +48,7 @@ export async function untilResting(stand: Stand, clusters: number): Promise<void
  * Reconciles per second of all workers with a saturated queue, over a minimum time and count. The clusters have
  * converged, so reconciles read and plan but do not write.
  */
-export async function measurePasses(
+export async function measureReconciles(
   stand: Stand,
   clusters: readonly Cluster[],
   { atLeastMs, atLeastPasses = 0 }: { atLeastMs: number; atLeastPasses?: number },

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Stand } from '../../pipeline/stand.ts';
 import { sumOf } from '../../support/metrics.ts';
-import { untilResting } from './passes.ts';
+import { untilSteady } from './passes.ts';
 
 const hourMs = 3_600_000;
 
@@ -14,7 +14,7 @@ export async function measureIdleRequests(
   { clusters, overMs }: { clusters: number; overMs: number },
 ): Promise<number> {
   const count = async () => sumOf(await stand.apiMetrics(), 'apiserver_request_total');
-  await untilResting(stand, clusters);
+  await untilSteady(stand, clusters);
   const before = await count();
   await sleep(overMs);
   const asked = (await count()) - before;

@@ -4,7 +4,7 @@ import { residentMiB } from '../memory.ts';
 import { type Cluster, clusterOf } from './clusters.ts';
 import { connectionsTo, cpuOf, partOf } from './costs.ts';
 import { type Delays, measureDelays } from './delay.ts';
-import { keepUp, measurePasses, untilResting } from './passes.ts';
+import { keepUp, measureReconciles, untilSteady } from './passes.ts';
 import { measureIdleRequests } from './requests.ts';
 
 /** The results for one cluster count and worker count. */
@@ -40,7 +40,7 @@ export const waiting = { answerMs: 200, concurrency: 2 };
 /** Enough to occupy all workers, and few enough that none reaches the steady state meanwhile. */
 const slowClusters = 48;
 /** With more, the other clusters' reconciles would take the few worker slots and wait too. */
-const mostForWaiting = 100;
+const maxForWaiting = 100;
 
 /**
  * Runs the measurements in turn, with new workers, so that they do not interfere. `undefined` if the workers cannot
@@ -55,7 +55,7 @@ export async function measureRound(
   const clusters = Array.from({ length: count }, (_, index) => clusterOf(index));
 
   progress('passes that wait for a member');
-  const isMeasured = count <= mostForWaiting;
+  const isMeasured = count <= maxForWaiting;
   const waitingPassesPerSecond = isMeasured
     ? await measureWaiting(stand, clusters, workers, passesMs)
     : undefined;
@@ -64,7 +64,7 @@ export async function measureRound(
   await stand.startWorkers(workers);
   if (!(await keepUp(stand, count))) return undefined;
   // Reconcile every cluster once, so that workers hold all their per-cluster memory.
-  const passesPerSecond = await measurePasses(stand, clusters, {
+  const passesPerSecond = await measureReconciles(stand, clusters, {
     atLeastMs: passesMs,
     atLeastPasses: count,
   });
@@ -73,7 +73,7 @@ export async function measureRound(
   let cpuMs = new Map<string, number>();
   for (const perSecond of eventsPerSecond) {
     progress(`${perSecond} events a second`);
-    await untilResting(stand, count);
+    await untilSteady(stand, count);
     const events = Math.round((perSecond * eventsMs) / 1000);
     const before = cpuOf(stand);
     delays.push(await measureDelays(stand, clusters, { events, perSecond }));
@@ -112,7 +112,7 @@ async function measureWaiting(
   const answerAfter = (afterMs: number) =>
     Promise.all(slow.map(({ name }) => stand.tellMember(name, { says: 'well', afterMs })));
   await answerAfter(waiting.answerMs);
-  const perSecond = await measurePasses(stand, slow, { atLeastMs });
+  const perSecond = await measureReconciles(stand, slow, { atLeastMs });
   await answerAfter(0);
   return perSecond;
 }

@@ -8,7 +8,7 @@ import { sumOf } from '../../support/metrics.ts';
 import { clusterOf, createClusters } from '../load/clusters.ts';
 import { cpuOf, partOf } from '../load/costs.ts';
 import { measureDelays } from '../load/delay.ts';
-import { measurePasses, untilResting } from '../load/passes.ts';
+import { measureReconciles, untilSteady } from '../load/passes.ts';
 import { ownMiB, residentMiB } from '../memory.ts';
 
 type Size = 'small' | 'replicated';
@@ -45,7 +45,7 @@ interface Case {
  * Idle usage for each size and cluster count, and the cost of an event at the largest count. The idle measurements run
  * in parallel to save time; CPU-heavy ones run one at a time.
  */
-export async function measurePrice(options: {
+export async function measureIdleUsage(options: {
   programs: ProgramPaths;
   sizes: readonly Size[];
   counts: readonly number[];
@@ -58,7 +58,7 @@ export async function measurePrice(options: {
   for (const size of sizes)
     for (const count of counts)
       cases.push(started.adopt(await startCase(programs, size, count), (each) => each.stop()));
-  await Promise.all(cases.map(({ stand, count }) => untilResting(stand, count)));
+  await Promise.all(cases.map(({ stand, count }) => untilSteady(stand, count)));
   for (const line of await measureRest(cases, idleMs)) log(line);
 
   const largest = cases.filter(({ count }) => count === Math.max(...counts));
@@ -68,7 +68,7 @@ export async function measurePrice(options: {
   for (const { size, count, stand, stop } of largest) {
     await stand.startWorkers(workerCounts[size]);
     // An operator is ready before its watches are established, and coalesces the changes until then.
-    await untilResting(stand, count);
+    await untilSteady(stand, count);
     log(`\n${size}, ${count} clusters, ${events.perSecond} events a second`);
     await measureEvents(stand, count, log);
     await stop();
@@ -120,7 +120,7 @@ async function measureEvents(stand: Stand, count: number, log: Log): Promise<voi
   // Warm-up: a process's first reconciles are slow.
   await measureDelays(stand, clusters, events);
   for (let round = 0; round < rounds; round++) {
-    await untilResting(stand, count);
+    await untilSteady(stand, count);
     const { result, cpuMs, passes } = await costOf(stand, () => measureDelays(stand, clusters, events));
     const { p50, p99 } = result;
     log(line('processor, ms an event', divided(cpuMs, events.events)));
@@ -129,7 +129,7 @@ async function measureEvents(stand: Stand, count: number, log: Log): Promise<voi
     );
   }
   const { result, cpuMs, passes } = await costOf(stand, () =>
-    measurePasses(stand, clusters, { atLeastMs: 20_000 }),
+    measureReconciles(stand, clusters, { atLeastMs: 20_000 }),
   );
   log(`  a backlog: ${result.toFixed(0)} passes a second; load of the machine: ${loadavg()[0]}`);
   log(line('processor, ms a pass of it', divided(cpuMs, passes), 2));
@@ -138,10 +138,10 @@ async function measureEvents(stand: Stand, count: number, log: Log): Promise<voi
 }
 
 async function costOf<Result>(stand: Stand, work: () => Promise<Result>) {
-  const passesBefore = await stand.passCount();
+  const reconcilesBefore = await stand.passCount();
   const spent = startCounting(stand);
   const result = await work();
-  return { result, cpuMs: spent(), passes: (await stand.passCount()) - passesBefore };
+  return { result, cpuMs: spent(), passes: (await stand.passCount()) - reconcilesBefore };
 }
 
 /** The returned function gives each component's CPU milliseconds since this call. */

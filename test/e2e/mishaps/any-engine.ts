@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Living } from '../lives/living.ts';
+import type { RunningCluster } from '../lifecycles/running-cluster.ts';
 import { conditionOf, statusOf } from '../stage.ts';
 import { containerOf, isReady } from '../watched.ts';
-import { ipOf, says, stage, watched } from './story.ts';
+import { ipOf, says, stage, watched } from './scenario.ts';
 
 /** Mishaps that are the same for several engines. */
 
 /** The deletion is reported, no member restarts, and the cluster is healthy once the Secret is back. */
-export async function secretIsDeleted(cluster: Living): Promise<void> {
+export async function secretIsDeleted(cluster: RunningCluster): Promise<void> {
   const name = `${cluster.name}-password`;
   const containers = cluster.pods().map(containerOf);
   const { metadata, ...secret } = (await stage.get('secret', name)) ?? assert.fail(name);
@@ -22,7 +22,7 @@ export async function secretIsDeleted(cluster: Living): Promise<void> {
 
 /** `spoil` applies a setting with which no member starts, and `mend` reverts it. */
 export async function settingIsRefused(
-  cluster: Living,
+  cluster: RunningCluster,
   spoil: () => Promise<unknown>,
   mend: () => Promise<unknown>,
 ): Promise<void> {
@@ -40,7 +40,7 @@ export async function settingIsRefused(
 }
 
 /** Clients exhaust the leader's connections for longer than a probe and a poll take. */
-export async function connectionsAreTaken(cluster: Living, count: number): Promise<void> {
+export async function connectionsAreTaken(cluster: RunningCluster, count: number): Promise<void> {
   const { life, pods, pod, resource } = cluster;
   const [leader, containers] = [cluster.leader(), pods().map(containerOf)];
   const open = () =>
@@ -64,7 +64,7 @@ export async function connectionsAreTaken(cluster: Living, count: number): Promi
 }
 
 /** As with a slow disk. The database may elect another leader, but neither Quorate nor a probe restarts or replaces the member. */
-export async function memberStalls(cluster: Living): Promise<void> {
+export async function memberStalls(cluster: RunningCluster): Promise<void> {
   const { life, pods, pod } = cluster;
   const [stalled, containers] = [pod(cluster.leader()), pods().map(containerOf)];
   assert.ok((await stage.node.signal([stalled], 'SIGSTOP')) > 0);

@@ -2,15 +2,15 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { Redis } from 'ioredis';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import { restoreCopy } from '../lives/copy.ts';
-import { uidsOf } from '../lives/living.ts';
+import { restoreCopy } from '../lifecycles/backup.ts';
+import { uidsOf } from '../lifecycles/running-cluster.ts';
 import { isReady } from '../watched.ts';
 import { memberStalls } from './any-engine.ts';
-import { ipOf, isReal, says, stage, story, watched } from './story.ts';
+import { ipOf, isReal, says, scenario, stage, watched } from './scenario.ts';
 
 /** What users report of StatefulSets. The numbers are issues of kubernetes/kubernetes. */
 
-story('app', {}, (cluster, phase) => {
+scenario('app', {}, (cluster, phase) => {
   const { pods, rests, patch, life, until } = cluster;
   const { image, command } = life.spec as { image: string; command: string[] };
 

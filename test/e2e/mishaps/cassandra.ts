@@ -1,22 +1,22 @@
 import assert from 'node:assert/strict';
 import { textOf } from '../../../libs/engines/cassandra/client/session.ts';
 import { fromLaptop } from '../command-line.ts';
-import { askerOf } from '../lives/cassandra.ts';
-import { watchedLife } from '../lives/living.ts';
+import { queryRunnerOf } from '../lifecycles/cassandra.ts';
+import { watchedCluster } from '../lifecycles/running-cluster.ts';
 import { statusOf } from '../stage.ts';
 import { containerOf } from '../watched.ts';
 import { connectionsAreTaken, secretIsDeleted } from './any-engine.ts';
-import { says, shell, stage, story } from './story.ts';
+import { says, scenario, shell, stage } from './scenario.ts';
 
 /** The numbers are those of public reports. */
 
-story(
+scenario(
   'cassandra',
   { spec: { racks: null, config: { native_transport_max_concurrent_connections: 20 } } },
   (cluster, phase) => {
     const { pods, rests, patch, until } = cluster;
     const first = () => pods()[0]?.metadata.name ?? '';
-    const ask = (...statements: string[]) => askerOf(cluster)(first(), ...statements);
+    const ask = (...statements: string[]) => queryRunnerOf(cluster)(first(), ...statements);
     const hasRow = async () =>
       assert.equal(textOf((await ask('SELECT what FROM shop.orders'))[0]?.[0]), '数据');
 
@@ -77,5 +77,5 @@ story(
       assert.deepEqual(pods().map(containerOf), containers);
     });
   },
-  watchedLife,
+  watchedCluster,
 );

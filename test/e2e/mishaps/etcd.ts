@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import { restoreCopy } from '../lives/copy.ts';
+import { restoreCopy } from '../lifecycles/backup.ts';
 import { containerOf } from '../watched.ts';
 import { memberStalls, settingIsRefused } from './any-engine.ts';
-import { ipOf, says, stage, story, watched } from './story.ts';
+import { ipOf, says, scenario, stage, watched } from './scenario.ts';
 
-story('etcd', { copy: { spec: { size: 3 }, members: 3 } }, (cluster, phase) => {
+scenario('etcd', { copy: { spec: { size: 3 }, members: 3 } }, (cluster, phase) => {
   const etcdctl = (member: KubeObject, ...args: string[]) =>
     stage.kubectl('exec', member.metadata.name, '--', 'etcdctl', `--endpoints=${ipOf(member)}:2379`, ...args);
   const onLeader = (...args: string[]) => etcdctl(cluster.pod(cluster.leader()), ...args);

@@ -1,28 +1,28 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { produceV9 } from '@platformatic/kafka';
-import { speakTo } from '../../../libs/engines/kafka/client/connection.ts';
-import { ofTopic, settingsOf } from '../../../libs/engines/kafka/client/topics.ts';
+import { connectorFor } from '../../../libs/engines/kafka/client/connection.ts';
+import { settingsOf, topicResource } from '../../../libs/engines/kafka/client/topics.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import { restoreCopy } from '../lives/copy.ts';
-import { fetchFrom } from '../lives/kafka-stream.ts';
-import { watchedLife } from '../lives/living.ts';
+import { restoreCopy } from '../lifecycles/backup.ts';
+import { fetchFrom } from '../lifecycles/kafka-stream.ts';
+import { watchedCluster } from '../lifecycles/running-cluster.ts';
 import { connectionsAreTaken, secretIsDeleted } from './any-engine.ts';
-import { ipOf, says, stage, story, watched } from './story.ts';
+import { ipOf, says, scenario, stage, watched } from './scenario.ts';
 
-story(
+scenario(
   'kafka',
   { spec: { members: 1, config: { 'max.connections': 50 } }, members: 1 },
   (cluster, phase) => {
     const { pods, patch, until, rests, life } = cluster;
     const retention = () =>
-      speakTo(
+      connectorFor(
         ipOf(pods()[0] ?? assert.fail()),
         AbortSignal.timeout(5000),
         undefined,
       )(life.port, async (connection, kafka) => {
         const asked = [
-          { resourceType: ofTopic, resourceName: 'orders', configurationKeys: ['retention.ms'] },
+          { resourceType: topicResource, resourceName: 'orders', configurationKeys: ['retention.ms'] },
         ];
         return (await settingsOf(connection, kafka, asked)).get('orders retention.ms');
       });
@@ -52,7 +52,7 @@ story(
       const config = { 'cleanup.policy': 'compact', 'max.message.bytes': 8_000_000 };
       await patch({ topics: [{ name: topic, partitions: 1, config }] });
       await rests(1);
-      const at = (member: KubeObject) => speakTo(ipOf(member), AbortSignal.timeout(20_000), undefined);
+      const at = (member: KubeObject) => connectorFor(ipOf(member), AbortSignal.timeout(20_000), undefined);
       const records = [
         { key: odd, value: Buffer.alloc(0), timestamp: 1n },
         {
@@ -90,5 +90,5 @@ story(
       await secretIsDeleted(cluster);
     });
   },
-  watchedLife,
+  watchedCluster,
 );

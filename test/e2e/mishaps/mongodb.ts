@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { BSON, MongoClient } from 'mongodb';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { entriesOf } from '../../../libs/members/auth/password.ts';
-import { restoreCopy } from '../lives/copy.ts';
+import { restoreCopy } from '../lifecycles/backup.ts';
 import { connectionsAreTaken, secretIsDeleted } from './any-engine.ts';
-import { ipOf, says, stage, story, watched } from './story.ts';
+import { ipOf, says, scenario, stage, watched } from './scenario.ts';
 
 const ownFolder = { storage: { wiredTiger: { engineConfig: { directoryForIndexes: true } } } };
 
-story(
+scenario(
   'mongodb',
   { spec: { config: { ...ownFolder, net: { maxIncomingConnections: 100 } } } },
   (cluster, phase) => {

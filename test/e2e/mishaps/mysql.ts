@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createConnection } from 'mysql2/promise';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import { restoreCopy } from '../lives/copy.ts';
-import { watchedLife } from '../lives/living.ts';
-import { mysqlLife } from '../lives/mysql.ts';
+import { restoreCopy } from '../lifecycles/backup.ts';
+import { mysqlLifecycle } from '../lifecycles/mysql.ts';
+import { watchedCluster } from '../lifecycles/running-cluster.ts';
 import { containerOf } from '../watched.ts';
 import { settingIsRefused } from './any-engine.ts';
-import { awkward, ipOf, says, stage, story, watched } from './story.ts';
+import { awkward, ipOf, says, scenario, stage, watched } from './scenario.ts';
 
 const settings = (more: string) => ({
   apiVersion: 'v1',
@@ -18,10 +18,10 @@ const settings = (more: string) => ({
   },
 });
 
-story(
+scenario(
   'mysql',
   {
-    needs: [...(mysqlLife.needs ?? []), settings('')],
+    needs: [...(mysqlLifecycle.needs ?? []), settings('')],
     spec: { members: 1, config: { name: 'my-cnf' } },
     members: 1,
     copy: { spec: { members: 2 }, members: 2 },
@@ -114,5 +114,5 @@ story(
       for (const each of watched.pods(copy.name)) assert.deepEqual(await contentOf(each), before);
     });
   },
-  watchedLife,
+  watchedCluster,
 );

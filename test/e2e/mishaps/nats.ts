@@ -10,9 +10,9 @@ import {
 } from '@nats-io/jetstream';
 import { connect, headers } from '@nats-io/transport-node';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import { restoreCopy } from '../lives/copy.ts';
+import { restoreCopy } from '../lifecycles/backup.ts';
 import { memberStalls } from './any-engine.ts';
-import { ipOf, isReal, says, stage, story, watched } from './story.ts';
+import { ipOf, isReal, says, scenario, stage, watched } from './scenario.ts';
 
 /** The numbers are those of public reports. */
 
@@ -27,7 +27,7 @@ async function on<Result>(
   );
 }
 
-story('nats', { spec: { storage: { size: '320Mi' } } }, (cluster, phase) => {
+scenario('nats', { spec: { storage: { size: '320Mi' } } }, (cluster, phase) => {
   const { pods, rests, patch, until } = cluster;
   const onFirst: <Result>(run: Parameters<typeof on<Result>>[1]) => Promise<Result> = (run) =>
     on(pods()[0], run);

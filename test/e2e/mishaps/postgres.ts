@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
-import { allLives } from '../lives/all.ts';
-import { restoreCopy } from '../lives/copy.ts';
-import { chapters } from '../lives/life.ts';
+import { allLifecycles } from '../lifecycles/all.ts';
+import { restoreCopy } from '../lifecycles/backup.ts';
+import { phases } from '../lifecycles/lifecycle.ts';
 import { conditionOf } from '../stage.ts';
 import { containerOf, isReady } from '../watched.ts';
 import { connectionsAreTaken } from './any-engine.ts';
-import { awkward, ipOf, isReal, says, shell, stage, story, watched } from './story.ts';
+import { awkward, ipOf, isReal, says, scenario, shell, stage, watched } from './scenario.ts';
 
-story(
+scenario(
   'postgres',
-  { spec: { version: allLives['postgres']?.upgrade.version, config: { wal_level: 'logical' } } },
+  { spec: { version: allLifecycles['postgres']?.upgrade.version, config: { wal_level: 'logical' } } },
   (cluster, phase) => {
     const { leader, pods, pod, rests, patch, until, loses, life } = cluster;
     const sql = (statement: string, on = leader()) =>
@@ -28,7 +28,7 @@ story(
     phase('a DBA changes the password of postgres: it stays, and failover works', async () => {
       await sql(`ALTER ROLE postgres PASSWORD 'mine'`);
       const before = leader();
-      await chapters['a pod is lost: it returns with its data'](cluster);
+      await phases['a pod is lost: it returns with its data'](cluster);
       assert.notEqual(leader(), before);
       assert.equal(
         (await shell(leader(), `PGPASSWORD=mine psql -h "$1" -tAc 'SELECT 1'`, ipOf(pod(leader())))).trim(),
@@ -163,7 +163,7 @@ story(
       await until('the replicas have it', isSynced);
       await sql(`SELECT pg_logical_emit_message(true, 'probe', 'unread')`);
       const before = leader();
-      await chapters['a pod is lost: it returns with its data'](cluster);
+      await phases['a pod is lost: it returns with its data'](cluster);
       assert.notEqual(leader(), before);
       assert.match(await changes('peek'), /unread/);
       await until('the former primary has it again', isSynced);

@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Redis } from 'ioredis';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import { allLives, inGate } from '../lives/all.ts';
-import { restoreCopy } from '../lives/copy.ts';
-import { chapters } from '../lives/life.ts';
-import { watchedLife } from '../lives/living.ts';
+import { allLifecycles, inGate } from '../lifecycles/all.ts';
+import { restoreCopy } from '../lifecycles/backup.ts';
+import { phases } from '../lifecycles/lifecycle.ts';
+import { watchedCluster } from '../lifecycles/running-cluster.ts';
 import { conditionOf } from '../stage.ts';
 import { containerOf, isReady } from '../watched.ts';
-import { chosen, ipOf, says, seen, stage, story, watched } from './story.ts';
+import { chosen, ipOf, says, scenario, seen, stage, watched } from './scenario.ts';
 
 const withLineBreak = {
   apiVersion: 'v1',
@@ -17,7 +17,7 @@ const withLineBreak = {
   stringData: { password: 's3cret\n' },
 };
 
-story(
+scenario(
   'session',
   { needs: [withLineBreak], spec: { password: { secret: 'by-echo' }, config: { 'syslog-ident': 'my app' } } },
   (cluster, phase) => {
@@ -149,7 +149,7 @@ story(
       },
     );
   },
-  watchedLife,
+  watchedCluster,
 );
 
 test('a Postgres and a Redis of one name: the advice is another name', {
@@ -157,8 +157,8 @@ test('a Postgres and a Redis of one name: the advice is another name', {
 }, async () => {
   const apply = (kind: string, spec: object) =>
     stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name: 'same' }, spec });
-  const first = watchedLife(seen, 'same', inGate(allLives['session'] ?? assert.fail()));
-  await chapters['it is created'](first);
+  const first = watchedCluster(seen, 'same', inGate(allLifecycles['session'] ?? assert.fail()));
+  await phases['it is created'](first);
   await apply('Postgres', { members: 1 });
   await first.until('the second one is blocked', async () =>
     /What you can do: create the cluster under another name\./.test(

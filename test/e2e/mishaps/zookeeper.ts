@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { int, openSession, text, types } from '../../../libs/engines/zookeeper/client/session.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { entriesOf } from '../../../libs/members/auth/password.ts';
-import { restoreCopy } from '../lives/copy.ts';
+import { restoreCopy } from '../lifecycles/backup.ts';
 import { connectionsAreTaken, secretIsDeleted, settingIsRefused } from './any-engine.ts';
-import { ipOf, stage, story, watched } from './story.ts';
+import { ipOf, scenario, stage, watched } from './scenario.ts';
 
-story('zookeeper', { spec: { config: { maxCnxns: 30 } } }, (cluster, phase) => {
+scenario('zookeeper', { spec: { config: { maxCnxns: 30 } } }, (cluster, phase) => {
   phase('a session ends that has 12,000 ephemeral nodes with long paths', async () => {
     const primary = cluster.leader();
     const open = () => openSession(ipOf(cluster.pod(primary)), 2181, AbortSignal.timeout(240_000));

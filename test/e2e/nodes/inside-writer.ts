@@ -1,12 +1,12 @@
 import { text } from 'node:stream/consumers';
 import { until } from '../../support/wait.ts';
 import { startWriter } from '../../support/writer.ts';
-import { allLives } from '../lives/all.ts';
+import { allLifecycles } from '../lifecycles/all.ts';
 
 /** `inside-writer.ts CLUSTER ENDPOINT…` writes until its standard input ends, and then reads back from the endpoints named there. */
 
 const [name = '', ...endpoints] = process.argv.slice(2);
-const life = allLives[name];
+const life = allLifecycles[name];
 if (!life) throw new Error(`there is no cluster ${name}`);
 const writer = startWriter({
   endpoints: () => endpoints,

@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import type { Placement } from '../../../libs/members/nodes/survival.ts';
 import { startWriter } from '../../support/writer.ts';
-import { addressesOf, type Living } from '../lives/living.ts';
+import { addressesOf, type RunningCluster } from '../lifecycles/running-cluster.ts';
 import { conditionOf, statusOf } from '../stage.ts';
 
 /** Faults for the nodes of test/kubernetes/four-nodes.sh, and cluster checks for the node failure tests. */
@@ -41,17 +41,17 @@ export const machine = (verb: 'off' | 'on' | 'cut' | 'join', node: string): Prom
 
 export const nodeOf = ({ spec }: KubeObject): string => (spec as { nodeName?: string }).nodeName ?? '';
 
-export const placementOf = ({ resource }: Living): Placement =>
+export const placementOf = ({ resource }: RunningCluster): Placement =>
   (statusOf(resource()) as { placement?: Placement }).placement ?? { members: [], nodes: [], zones: [] };
 
 /** The node whose loss means a failover, by the status; else that of its first member. */
-export function leaderNode(cluster: Living): string {
+export function leaderNode(cluster: RunningCluster): string {
   const { nodes } = placementOf(cluster);
   return (nodes.find(({ loss }) => loss === 'Failover') ?? nodes[0])?.name ?? '';
 }
 
 /** The node that the test's clients depend on. For Kafka that has the leader of their partition, which alone takes their writes. */
-export async function writingNode(cluster: Living): Promise<string> {
+export async function writingNode(cluster: RunningCluster): Promise<string> {
   const { life, pods, until } = cluster;
   if (life.engine !== 'kafka') return leaderNode(cluster);
   const ifItWrites = async (pod: KubeObject) => {
@@ -65,7 +65,7 @@ export async function writingNode(cluster: Living): Promise<string> {
 }
 
 /** All members are up, and the cluster would survive the loss of any node. */
-export async function isSpread(cluster: Living): Promise<void> {
+export async function isSpread(cluster: RunningCluster): Promise<void> {
   await cluster.rests(cluster.life.members);
   await cluster.until(
     'it survives any node',
@@ -83,7 +83,7 @@ export interface Application {
 }
 
 /** A client that uses the primary's Service if there is one, and otherwise tries the members in turn. */
-export function startApplication({ seen, name, life, pods, until }: Living): Application {
+export function startApplication({ seen, name, life, pods, until }: RunningCluster): Application {
   const service = seen.watched.services(name).find(({ metadata }) => metadata.name === `${name}-primary`);
   const { clusterIP } = (service?.['spec'] ?? {}) as { clusterIP?: string };
   const endpoints = () => (clusterIP ? [`${clusterIP}:${life.port}`] : addressesOf(pods(), life.port));
@@ -109,7 +109,7 @@ export function startApplication({ seen, name, life, pods, until }: Living): App
  * Starts a client on a node, for the members there. The returned function stops it and checks that all members have its
  * acknowledged writes.
  */
-export async function writeInside(node: string, cluster: Living): Promise<() => Promise<void>> {
+export async function writeInside(node: string, cluster: RunningCluster): Promise<() => Promise<void>> {
   const { name, life, pods } = cluster;
   const there = addressesOf(
     pods().filter((pod) => nodeOf(pod) === node),

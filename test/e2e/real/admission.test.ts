@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { createAuthority, yearFrom } from '../../../libs/certificates/authority.ts';
+import { createCa, yearFrom } from '../../../libs/certificates/ca.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { realBenchOf } from '../bench/bench.ts';
 import { adoptCluster, specOf } from '../cluster.ts';
@@ -87,7 +87,7 @@ test('an unreachable webhook is named', async (t) => {
 
 test("a webhook's denial is quoted", async (t) => {
   t.after(takeGuardAway);
-  const authority = await createAuthority('guard', yearFrom(new Date()));
+  const authority = await createCa('guard', yearFrom(new Date()));
   const { certificate, key } = await authority.issue({
     commonName: 'guard',
     usages: ['server'],

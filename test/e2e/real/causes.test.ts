@@ -8,7 +8,7 @@ const seen = await openStage();
 const { stage } = seen;
 
 const { pod, ...spec } = specOf({ size: 1 });
-const claimOf = (storageClassName: string | null) => ({
+const pvcOf = (storageClassName: string | null) => ({
   persistentVolumeClaimSpec: { resources: { requests: { storage: '1Gi' } }, storageClassName },
 });
 
@@ -30,10 +30,10 @@ const causes = {
   'a PVC that stays pending': {
     name: 'claim',
     claims: true,
-    wrong: { pod: { ...pod, ...claimOf('nonesuch') } },
+    wrong: { pod: { ...pod, ...pvcOf('nonesuch') } },
     reason: 'ClaimPending',
     words: /claim is Pending \(storage class: "nonesuch"\)/,
-    right: { pod: claimOf(null) },
+    right: { pod: pvcOf(null) },
   },
 } as const;
 

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { chosenLives, inGate } from '../lives/all.ts';
-import { shareCpuEvenly } from '../lives/cpu-share.ts';
-import { chapters } from '../lives/life.ts';
-import { type Living, watchedLife } from '../lives/living.ts';
+import { chosenLifecycles, inGate } from '../lifecycles/all.ts';
+import { shareCpuEvenly } from '../lifecycles/cpu-share.ts';
+import { phases } from '../lifecycles/lifecycle.ts';
+import { type RunningCluster, watchedCluster } from '../lifecycles/running-cluster.ts';
 import { nodeOf } from '../nodes/machines.ts';
 import { openStage } from '../stage.ts';
 
@@ -22,7 +22,7 @@ interface Summary {
   pods: { podRef: { uid: string }; cpu: { time: string; usageCoreNanoSeconds: number } }[];
 }
 
-async function cpuOf({ pods }: Living): Promise<{ usedMs: number; atMs: number }[]> {
+async function cpuOf({ pods }: RunningCluster): Promise<{ usedMs: number; atMs: number }[]> {
   return Promise.all(
     pods().map(async (pod) => {
       const path = `/api/v1/nodes/${nodeOf(pod)}/proxy/stats/summary?only_cpu_and_memory=true`;
@@ -34,9 +34,9 @@ async function cpuOf({ pods }: Living): Promise<{ usedMs: number; atMs: number }
 }
 
 test('idle members', { timeout: 1_800_000 }, async (context) => {
-  const clusters = chosenLives().map(([name, life]) => watchedLife(seen, name, inGate(life)));
+  const clusters = chosenLifecycles().map(([name, life]) => watchedCluster(seen, name, inGate(life)));
   context.after(() => Promise.all(clusters.map(({ remove }) => remove())));
-  await Promise.all(clusters.map(chapters['it is created']));
+  await Promise.all(clusters.map(phases['it is created']));
   await sleep(warmUpMs);
   const before = await Promise.all(clusters.map(cpuOf));
   await sleep(measureMs);

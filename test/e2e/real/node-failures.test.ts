@@ -3,10 +3,10 @@ import { after, describe } from 'node:test';
 import { type KubeObject, labels } from '../../../libs/kube/object.ts';
 import { realBenchOf } from '../bench/bench.ts';
 import { fromLaptop } from '../command-line.ts';
-import { chosenLives, inGate } from '../lives/all.ts';
-import { shareCpuEvenly } from '../lives/cpu-share.ts';
-import { chapters, storyteller } from '../lives/life.ts';
-import { type Living, living } from '../lives/living.ts';
+import { chosenLifecycles, inGate } from '../lifecycles/all.ts';
+import { shareCpuEvenly } from '../lifecycles/cpu-share.ts';
+import { phases, sequentialPhases } from '../lifecycles/lifecycle.ts';
+import { type RunningCluster, runningCluster } from '../lifecycles/running-cluster.ts';
 import {
   type Application,
   isSpread,
@@ -36,17 +36,18 @@ for (const name of ['local', 'network'])
     `storageclass.kubernetes.io/is-default-class=${name === STORAGE}`,
   );
 
-const clusters = chosenLives().map(([name, life]) => living(seen, name, inGate(life)));
+const clusters = chosenLifecycles().map(([name, life]) => runningCluster(seen, name, inGate(life)));
 /** An App has none: each of its members has its own data, and the lost one's client has to wait for it. */
-const applications = new Map<Living, Application>();
+const applications = new Map<RunningCluster, Application>();
 after(() => Promise.all([...applications.values()].map(({ stop }) => stop())));
 
-const forAll = (run: (cluster: Living) => Promise<unknown> | undefined, some = clusters) =>
+const forAll = (run: (cluster: RunningCluster) => Promise<unknown> | undefined, some = clusters) =>
   Promise.all(some.map(async (each) => run(each)));
-const hasMemberOn = (node: string) => (cluster: Living) => cluster.pods().some((pod) => nodeOf(pod) === node);
-const writesAgain = (cluster: Living) => applications.get(cluster)?.writes();
+const hasMemberOn = (node: string) => (cluster: RunningCluster) =>
+  cluster.pods().some((pod) => nodeOf(pod) === node);
+const writesAgain = (cluster: RunningCluster) => applications.get(cluster)?.writes();
 
-async function allIsWell(): Promise<void> {
+async function allIsHealthy(): Promise<void> {
   await forAll(isSpread);
   await forAll(async (cluster) => {
     await cluster.servesAll();
@@ -55,7 +56,7 @@ async function allIsWell(): Promise<void> {
 }
 
 /** Prints the longest pause since the last call. */
-function tellPauses(what: string, of: Living[]): void {
+function printPauses(what: string, of: RunningCluster[]): void {
   for (const [cluster, application] of applications) {
     const seconds = application.takePause();
     if (of.includes(cluster)) console.log(`pause ${cluster.name}, ${what}: ${seconds} s`);
@@ -78,7 +79,7 @@ async function strikeLeaders(what: string, [begin, end]: ['off', 'on'] | ['cut',
     const inside = begin === 'cut' ? led.filter(({ life }) => !life.isEachAlone) : [];
     const verifiers = await Promise.all(inside.map((cluster) => writeInside(node, cluster)));
     const withQuorate = node === (await quorateNode()) ? ", Quorate's too" : '';
-    tellPauses('', []);
+    printPauses('', []);
     await machine(begin, node);
     try {
       await forAll(async (cluster) => {
@@ -88,18 +89,18 @@ async function strikeLeaders(what: string, [begin, end]: ['off', 'on'] | ['cut',
         );
         await writesAgain(cluster);
       }, hit);
-      tellPauses(`${what} of the leader's node${withQuorate}`, led);
+      printPauses(`${what} of the leader's node${withQuorate}`, led);
     } finally {
       await machine(end, node);
     }
-    await allIsWell();
+    await allIsHealthy();
     for (const verify of verifiers) await verify();
     left = left.filter((cluster) => !led.includes(cluster));
   }
 }
 
 const namesOf = (objects: KubeObject[]) => objects.map(({ metadata }) => metadata.name).sort();
-const keptClaims = ({ claims }: Living) =>
+const keptPvcs = ({ claims }: RunningCluster) =>
   namesOf(claims().filter(({ metadata }) => metadata.labels?.[labels.keepUntil]));
 
 type NodeAction = (node: string) => Promise<unknown>;
@@ -115,7 +116,7 @@ async function loseForGood(giveUp: NodeAction, takeBack?: NodeAction): Promise<v
   const before = clusters.map((cluster) => ({
     cluster,
     lost: namesOf(cluster.pods().filter((pod) => nodeOf(pod) === node)),
-    kept: keptClaims(cluster),
+    kept: keptPvcs(cluster),
   }));
   await machine('off', node);
   try {
@@ -130,7 +131,7 @@ async function loseForGood(giveUp: NodeAction, takeBack?: NodeAction): Promise<v
             () => conditionOf(resource(), 'Degraded')?.reason === 'VolumeNodeUnavailable',
           );
         await cluster.rests(life.members);
-        assert.deepEqual(keptClaims(cluster), [...kept, ...(STORAGE === 'local' ? lost : [])].sort());
+        assert.deepEqual(keptPvcs(cluster), [...kept, ...(STORAGE === 'local' ? lost : [])].sort());
         return cluster.servesAll();
       }),
     );
@@ -138,7 +139,7 @@ async function loseForGood(giveUp: NodeAction, takeBack?: NodeAction): Promise<v
     await machine('on', node);
     await takeBack?.(node);
   }
-  await allIsWell();
+  await allIsHealthy();
 }
 
 const faults: Record<string, () => Promise<void>> = {
@@ -146,7 +147,7 @@ const faults: Record<string, () => Promise<void>> = {
   partition: () => strikeLeaders('partition', ['cut', 'join']),
 
   async drain() {
-    tellPauses('', []);
+    printPauses('', []);
     for (const node of (await stage.list('nodes')).map(({ metadata }) => metadata.name)) {
       const forecast = await fromLaptop(stage, 'plan', '--drain', node);
       assert.doesNotMatch(forecast, /Stopped|Waits|Unknown/);
@@ -163,9 +164,9 @@ const faults: Record<string, () => Promise<void>> = {
       } finally {
         await stage.kubectl('uncordon', node);
       }
-      await allIsWell();
+      await allIsHealthy();
     }
-    tellPauses('drain of each node', clusters);
+    printPauses('drain of each node', clusters);
   },
 
   deletion: () => loseForGood((node) => stage.kubectl('delete', 'node', node)),
@@ -176,31 +177,31 @@ const faults: Record<string, () => Promise<void>> = {
     ),
 
   async replace() {
-    tellPauses('', []);
+    printPauses('', []);
     await forAll(async (cluster) => {
-      const [member, kept] = [cluster.leader(), keptClaims(cluster)];
+      const [member, kept] = [cluster.leader(), keptPvcs(cluster)];
       const request = fromLaptop(stage, 'replace', member, '--yes', '--namespace', stage.namespace);
       if (cluster.life.isEachAlone)
         return assert.rejects(request, /no other member is known to have the data/);
       await request;
       await cluster.until(`${member} is gone`, () => !namesOf(cluster.pods()).includes(member));
       await cluster.rests(cluster.life.members);
-      return assert.deepEqual(keptClaims(cluster), [...kept, member].sort());
+      return assert.deepEqual(keptPvcs(cluster), [...kept, member].sort());
     });
-    tellPauses('replacement of the leader', clusters);
-    await allIsWell();
+    printPauses('replacement of the leader', clusters);
+    await allIsHealthy();
   },
 };
 
 describe(`nodes fail, with ${STORAGE} volumes`, { concurrency: 1 }, () => {
-  const phase = storyteller();
+  const phase = sequentialPhases();
   after(() => forAll((cluster) => cluster.remove()));
   phase('the clusters are spread', async () => {
-    await forAll(chapters['it is created']);
+    await forAll(phases['it is created']);
     for (const cluster of clusters)
       if (!cluster.life.isEachAlone) applications.set(cluster, startApplication(cluster));
     await forAll(writesAgain);
-    await allIsWell();
+    await allIsHealthy();
   });
   for (const fault of FAULTS.split(','))
     phase(fault, faults[fault] ?? assert.fail(`there is no fault ${fault}`));

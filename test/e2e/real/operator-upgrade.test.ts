@@ -4,7 +4,7 @@ import { realBenchOf } from '../bench/bench.ts';
 import { helmOf, releaseName } from '../bench/helm.ts';
 import { services } from '../bench/operator.ts';
 import { createCluster } from '../cluster.ts';
-import { morePasses } from '../passes.ts';
+import { moreReconciles } from '../reconciles.ts';
 import { openStage } from '../stage.ts';
 import { assertUntouched, fingerprint } from '../untouched.ts';
 
@@ -53,7 +53,7 @@ describe('another version of Quorate', {
       // The cluster has not changed; the new version alone triggers a reconcile.
       const passes = () => watched.decisions(cluster.name).length;
       await cluster.until('the new version has seen it', () => passes() > (seen[index] ?? 0));
-      await morePasses(stage, watched, cluster.name, 1);
+      await moreReconciles(stage, watched, cluster.name, 1);
       await cluster.settled(cluster.pods().length);
       await assertUntouched(stage, cluster.name, before[index] ?? []);
       await cluster.verify();

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { createRandom } from '../../support/random.ts';
-import { storyteller } from '../lives/life.ts';
-import { addressesOf, living } from '../lives/living.ts';
-import { connectServer, postgresLife } from '../lives/postgres.ts';
+import { sequentialPhases } from '../lifecycles/lifecycle.ts';
+import { connectServer, postgresLifecycle } from '../lifecycles/postgres.ts';
+import { addressesOf, runningCluster } from '../lifecycles/running-cluster.ts';
 import { openStage } from '../stage.ts';
 
 /**
@@ -17,9 +17,9 @@ console.log(`To cut in the same way again: SEED=${seed} PARTITIONS=${rounds} npm
 
 const seen = await openStage();
 const { stage } = seen;
-const cluster = living(seen, 'partition', postgresLife);
+const cluster = runningCluster(seen, 'partition', postgresLifecycle);
 const { life, pod, pods, leader, until } = cluster;
-const tell = storyteller();
+const tell = sequentialPhases();
 
 /** Prints each acknowledged key. A hanging commit is not cancelled, because PostgreSQL would then report success. */
 const writeOne = `write() { timeout 2 psql app -qc "INSERT INTO kept VALUES ('$1', '')" >/dev/null 2>&1 && echo "$1"; }`;

@@ -7,12 +7,12 @@ import { realBenchOf } from '../bench/bench.ts';
 import { helmOf, releaseName } from '../bench/helm.ts';
 import { canaryEnvironment } from '../canary.ts';
 import { fromLaptop } from '../command-line.ts';
-import { chosenLives, inGate } from '../lives/all.ts';
-import { backUp, backupNames, createBackupClaim, type Taken } from '../lives/copy.ts';
-import { shareCpuEvenly } from '../lives/cpu-share.ts';
-import { etcdLife } from '../lives/etcd.ts';
-import { chapters, type Life } from '../lives/life.ts';
-import { type Living, living } from '../lives/living.ts';
+import { chosenLifecycles, inGate } from '../lifecycles/all.ts';
+import { backUp, backupNames, type CompletedBackup, createBackupPvc } from '../lifecycles/backup.ts';
+import { shareCpuEvenly } from '../lifecycles/cpu-share.ts';
+import { etcdLifecycle } from '../lifecycles/etcd.ts';
+import { type Lifecycle, phases } from '../lifecycles/lifecycle.ts';
+import { type RunningCluster, runningCluster } from '../lifecycles/running-cluster.ts';
 import { namesOf } from '../look.ts';
 import { conditionOf, openStage } from '../stage.ts';
 import { assertUntouched, fingerprint } from '../untouched.ts';
@@ -27,9 +27,9 @@ await shareCpuEvenly(stage);
 /** It has only etcd, and no backups. */
 const isFirst = fromRelease === 'f25e926';
 const long = { timeout: 3_600_000 };
-const hasArchive = ({ engine }: Life) => ['postgres', 'mysql'].includes(engine);
+const hasArchive = ({ engine }: Lifecycle) => ['postgres', 'mysql'].includes(engine);
 
-function forRelease(name: string, life: Life): Life {
+function forRelease(name: string, life: Lifecycle): Lifecycle {
   const backup = {
     continuous: true,
     schedule: '0 3 1 1 *',
@@ -41,13 +41,13 @@ function forRelease(name: string, life: Life): Life {
   return { ...life, spec: mergePatch(life.spec, more) as object };
 }
 
-const clusters = chosenLives(isFirst ? ['etcd'] : undefined).map(([name, life]) =>
-  living(seen, name, forRelease(name, inGate(life))),
+const clusters = chosenLifecycles(isFirst ? ['etcd'] : undefined).map(([name, life]) =>
+  runningCluster(seen, name, forRelease(name, inGate(life))),
 );
 const [first = assert.fail('no engine is chosen')] = clusters;
-const guarded = isFirst ? living(seen, 'guarded', inGate(etcdLife)) : undefined;
+const guarded = isFirst ? runningCluster(seen, 'guarded', inGate(etcdLifecycle)) : undefined;
 const all = [...clusters, ...(guarded ? [guarded] : [])];
-const backups = new Map<string, Taken>();
+const backups = new Map<string, CompletedBackup>();
 const fingerprints = new Map<string, string[]>();
 
 /** The reporter holds back a suite until it has ended. */
@@ -60,23 +60,24 @@ const step = (title: string, work: () => Promise<unknown>) =>
     console.log(`passed ${t.fullName}`);
   });
 
-const forEach = (title: string, concurrency: number, work: (cluster: Living) => Promise<unknown>) =>
+const forEach = (title: string, concurrency: number, work: (cluster: RunningCluster) => Promise<unknown>) =>
   describe(title, { concurrency, ...long }, () => {
     for (const cluster of clusters) step(cluster.name, () => work(cluster));
   });
 
-const isHeld = (cluster: Living) => conditionOf(cluster.resource(), 'Blocked')?.reason === 'ApprovalRequired';
+const isHeld = (cluster: RunningCluster) =>
+  conditionOf(cluster.resource(), 'Blocked')?.reason === 'ApprovalRequired';
 
 forEach(`${fromRelease} creates a cluster and backs it up`, 3, async (cluster) => {
-  if (hasArchive(cluster.life)) await createBackupClaim(cluster);
-  await chapters['it is created'](cluster);
+  if (hasArchive(cluster.life)) await createBackupPvc(cluster);
+  await phases['it is created'](cluster);
   await cluster.servesAll();
   if (!isFirst) backups.set(cluster.name, await backUp(cluster, hasArchive(cluster.life)));
 });
 
 if (guarded)
   step(`${fromRelease} spends a member number, and holds a scale-in`, async () => {
-    await chapters['it is created'](guarded);
+    await phases['it is created'](guarded);
     await stage.kubectl('annotate', guarded.kind, guarded.name, 'quorate.io/approval=required');
     await guarded.until(
       'its spec is accepted',
@@ -152,7 +153,7 @@ if (guarded) {
   });
 
   step('spec.pod reaches the old pods, and no member number is given twice', async () => {
-    await chapters['a setting of its pods is changed: one after another gets it'](first);
+    await phases['spec.pod changes: a rolling update applies it'](first);
     await first.patch({ size: 4 });
     await first.rests(4);
     assert.match(namesOf(first.pods()), /etcd-5/);

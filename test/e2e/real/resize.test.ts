@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe, type TestContext, test } from 'node:test';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import { appLife } from '../lives/app.ts';
-import { type Living, living, uidsOf } from '../lives/living.ts';
+import { appLifecycle } from '../lifecycles/app.ts';
+import { type RunningCluster, runningCluster, uidsOf } from '../lifecycles/running-cluster.ts';
 import { conditionOf, openStage } from '../stage.ts';
 import { containerOf } from '../watched.ts';
 
@@ -13,9 +13,9 @@ const { stage, watched } = seen;
 
 const members = 2;
 
-async function createApp(name: string, spec: object): Promise<Living> {
-  const app = living(seen, name, { ...appLife, members });
-  await app.apply({ ...appLife.spec, members, ...spec });
+async function createApp(name: string, spec: object): Promise<RunningCluster> {
+  const app = runningCluster(seen, name, { ...appLifecycle, members });
+  await app.apply({ ...appLifecycle.spec, members, ...spec });
   await app.rests(members);
   return app;
 }
@@ -45,7 +45,7 @@ interface Asking {
 }
 
 /** The PVC requests. Volumes follow only if the provisioner supports it, and the hostPath one does not. */
-const sizesOf = ({ claims }: Living) =>
+const sizesOf = ({ claims }: RunningCluster) =>
   claims().map((claim) => (claim['spec'] as Asking).resources?.requests?.storage);
 
 const cpuAskedBy = (pod: KubeObject) =>
@@ -56,10 +56,11 @@ const cpuGivenTo = (pod: KubeObject) =>
   (pod['status'] as { containerStatuses?: Asking[] }).containerStatuses?.[0]?.resources?.requests?.cpu;
 
 /** Unchanged unless a member restarts. */
-const processesOf = ({ pods }: Living) => pods().map((pod) => `${pod.metadata.uid} ${containerOf(pod)}`);
+const processesOf = ({ pods }: RunningCluster) =>
+  pods().map((pod) => `${pod.metadata.uid} ${containerOf(pod)}`);
 
 /** Waits until this step is recorded for all members. Returns the members in step order. */
-async function turnsOf({ name, until }: Living, step: string): Promise<string[]> {
+async function turnsOf({ name, until }: RunningCluster, step: string): Promise<string[]> {
   const subjects = () =>
     watched
       .decisions(name)

@@ -6,7 +6,7 @@ import { clusterOperator } from '../bench/cluster.ts';
 import { helmOf, releaseName } from '../bench/helm.ts';
 import { createKubectl } from '../bench/kubectl.ts';
 import { createCluster, specOf } from '../cluster.ts';
-import { morePasses } from '../passes.ts';
+import { moreReconciles } from '../reconciles.ts';
 import { etcdCluster, openStage } from '../stage.ts';
 import { assertUntouched, fingerprint } from '../untouched.ts';
 
@@ -67,7 +67,7 @@ test('Quorate shrinks to one pod and back without affecting a cluster', async (t
     assert.equal(await stage.kubectl('exec', ...here, ...listed), '', `${server} has no token`);
   }
   await remembers('statefulset/quorate-operator');
-  await morePasses(stage, watched, 'kept', 1);
+  await moreReconciles(stage, watched, 'kept', 1);
   await assertUntouched(stage, 'kept', before);
   // This needs the permissions of all three services.
   const other = await createCluster(seen, t, 'other', { size: 1 });
@@ -76,7 +76,7 @@ test('Quorate shrinks to one pod and back without affecting a cluster', async (t
   await replicate();
   assert.doesNotMatch(await stage.kubectl('get', 'pods', ...here, '--output', 'name'), /operator/);
   await remembers('deployment/quorate-worker');
-  await morePasses(stage, watched, 'kept', 1);
+  await moreReconciles(stage, watched, 'kept', 1);
   await assertUntouched(stage, 'kept', before);
   await cluster.finish();
 });

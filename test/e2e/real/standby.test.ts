@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { after, describe } from 'node:test';
 import { realBenchOf } from '../bench/bench.ts';
 import { fromLaptop } from '../command-line.ts';
-import { inGate } from '../lives/all.ts';
-import { chapters, storyteller } from '../lives/life.ts';
-import { living } from '../lives/living.ts';
-import { postgresLife } from '../lives/postgres.ts';
+import { inGate } from '../lifecycles/all.ts';
+import { phases, sequentialPhases } from '../lifecycles/lifecycle.ts';
+import { postgresLifecycle } from '../lifecycles/postgres.ts';
+import { runningCluster } from '../lifecycles/running-cluster.ts';
 import { isSpread, leaderNode, machine, startApplication } from '../nodes/machines.ts';
 import { openStage, statusOf } from '../stage.ts';
 
@@ -31,22 +31,22 @@ const isStandbyActive = async () =>
 
 describe("Quorate's own node", { concurrency: 1 }, async () => {
   const [own, other] = [await nodeWith('operator,nats'), await nodeWith('standby')];
-  const life = inGate(postgresLife);
+  const life = inGate(postgresLifecycle);
   const preference = { matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: [own] }] };
   const affinity = {
     nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference }] },
   };
-  const cluster = living(seen, 'postgres', {
+  const cluster = runningCluster(seen, 'postgres', {
     ...life,
     spec: { ...life.spec, pod: { affinity, antiAffinity: true } },
   });
   const quorate = (...args: string[]) => fromLaptop(stage, ...args, '--namespace', stage.namespace);
-  const phase = storyteller();
+  const phase = sequentialPhases();
   after(cluster.remove);
 
   phase('cordons move the primary there', async () => {
     assert.notEqual(own, other, 'the standby is on another node');
-    await chapters['it is created'](cluster);
+    await phases['it is created'](cluster);
     await isSpread(cluster);
     const others = `--selector=kubernetes.io/hostname!=${own}`;
     await stage.kubectl('cordon', others);

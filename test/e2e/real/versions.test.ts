@@ -1,7 +1,7 @@
 import { describe } from 'node:test';
-import { chosenLives } from '../lives/all.ts';
-import { shareCpuEvenly } from '../lives/cpu-share.ts';
-import { smokeTest } from '../lives/smoke.ts';
+import { chosenLifecycles } from '../lifecycles/all.ts';
+import { shareCpuEvenly } from '../lifecycles/cpu-share.ts';
+import { smokeTest } from '../lifecycles/smoke.ts';
 import { openStage } from '../stage.ts';
 
 /** The smoke test on the versions that people choose today, which only have images for a real Kubernetes. */
@@ -23,7 +23,7 @@ const current: Record<string, Record<string, object>> = {
 };
 
 describe('current versions', { concurrency: 3 }, () => {
-  for (const [of, life] of chosenLives())
+  for (const [of, life] of chosenLifecycles())
     for (const [name, spec] of Object.entries(current[of] ?? {}))
       smokeTest(seen, name, { ...life, spec: { ...life.spec, ...spec } });
 });

@@ -3,6 +3,6 @@ import { action } from '../vocabulary.ts';
 import { linkChoice } from './cut.ts';
 
 /** Ends a `cut`. Data sent meanwhile arrives late. */
-export const mend = action(linkChoice, async ({ lane }, { worker, from }) => {
+export const ensure = action(linkChoice, async ({ lane }, { worker, from }) => {
   for (const { links } of chooseWorkers(lane, worker)) links[from].mend();
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { z } from 'zod';
-import { isGoing, restartsOf } from '../../e2e/look.ts';
+import { isDeleting, restartsOf } from '../../e2e/look.ts';
 import type { Scene } from '../run/scene.ts';
 import { check } from '../vocabulary.ts';
 
@@ -10,7 +10,7 @@ export const membersUntouched = check(z.strictObject({}), (scene) => () => asser
 export function assertUntouchedSoFar({ subjects, watched }: Scene): void {
   for (const name of subjects.keys()) {
     for (const pod of watched.past(name)) {
-      assert.ok(!isGoing(pod), `${pod.kind} ${pod.metadata.name} was deleted`);
+      assert.ok(!isDeleting(pod), `${pod.kind} ${pod.metadata.name} was deleted`);
       if (pod.kind === 'Pod') assert.equal(restartsOf(pod), 0, `${pod.metadata.name} was started again`);
     }
   }

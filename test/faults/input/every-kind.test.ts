@@ -5,9 +5,9 @@ import { allSimulated, simulated } from '../../../libs/engines/testing/simulated
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { createMemoryKube } from '../../../libs/kube/memory-kube.ts';
 import { resourceTypes } from '../../../libs/kube/object.ts';
-import { standingOf } from '../../../libs/reconciler/blocked-status.ts';
+import { blockedStateOf } from '../../../libs/reconciler/blocked-status.ts';
 import type { Engine } from '../../../libs/reconciler/contract.ts';
-import { runPass } from '../../../libs/reconciler/reconcile.ts';
+import { runReconcile } from '../../../libs/reconciler/reconcile.ts';
 import { everything } from '../../../libs/reconciler/scope.ts';
 import { caseMaker, describeCase } from './cases.ts';
 import { readDefinitions } from './definition.ts';
@@ -91,7 +91,7 @@ for (const definition of readDefinitions())
         for (const object of objects[index] ?? [])
           kube.put(type, { ...structuredClone(object), ...(index === 0 && { spec }) });
       }
-      const decision = await runPass({
+      const decision = await runReconcile({
         engine,
         kube,
         key,
@@ -104,7 +104,7 @@ for (const definition of readDefinitions())
       assert.notEqual(decision.error?.code, 'UNEXPECTED', `${decision.error?.message}: ${again}`);
       if (decision.error?.code !== 'SPEC_UNFIT' && engine.resource.spec.safeParse(spec).success) continue;
       refused++;
-      assert.match(JSON.stringify(standingOf(decision)), /"evidence":".*spec/, again);
+      assert.match(JSON.stringify(blockedStateOf(decision)), /"evidence":".*spec/, again);
       assert.deepEqual(decision.steps, [], again);
     }
     assert.ok(only || refused > 0);

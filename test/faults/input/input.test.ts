@@ -25,7 +25,7 @@ const count = Number(process.env['FAULTS_CASES'] ?? 200);
 const first = only === undefined ? 0 : Number(only);
 const numbers = Array.from({ length: only === undefined ? count : 1 }, (_, index) => first + index);
 /** Further failures add no information. */
-const mostFailures = 20;
+const maxFailures = 20;
 
 const seen = await openStage({ servers: [servers] });
 const { stage } = seen;
@@ -66,7 +66,7 @@ for (const definition of readDefinitions().filter(({ kind }) => kind === 'EtcdCl
     };
     const work = async (name: string, size: number, mine: Iterator<number>) => {
       const lane = await openLane(seen, t, sender, definition, { name, size });
-      for (let next = mine.next(); !next.done && failures.length < mostFailures; next = mine.next()) {
+      for (let next = mine.next(); !next.done && failures.length < maxFailures; next = mine.next()) {
         const given = make(next.value);
         const before = performance.now();
         try {

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import { notesAnnotation } from '../../../libs/members/state.ts';
+import { stateAnnotation } from '../../../libs/members/state.ts';
 import { tlsAnnotation } from '../../../libs/members/tls/certificates.ts';
 import { createCluster, type Owner, type Seen, specOf, type TestCluster } from '../../e2e/cluster.ts';
-import { isGoing } from '../../e2e/look.ts';
+import { isDeleting } from '../../e2e/look.ts';
 import { conditionOf, etcdCluster } from '../../e2e/stage.ts';
 import { isReady } from '../../e2e/watched.ts';
 import { until } from '../../support/wait.ts';
@@ -23,7 +23,7 @@ export interface Lane {
 }
 
 /** How long a cluster may take to settle after a case or its revert. */
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 
 export async function openLane(
   seen: Seen,
@@ -60,11 +60,11 @@ export async function openLane(
       watched
         .decisions(cluster.name)
         .some(({ resource }) => Number(resource?.resourceVersion) >= Number(resourceVersion));
-    await cluster.until('a pass has read it', hasRead, patienceMs);
+    await cluster.until('a pass has read it', hasRead, timeoutMs);
     const isSeen = () =>
       Number(watched.resource(cluster.name)?.metadata.resourceVersion) >= Number(resourceVersion);
     const rests = () => isSeen() && stateOf(watched.resource(cluster.name)) !== undefined;
-    await cluster.until('it rests, or says why not', rests, patienceMs);
+    await cluster.until('it rests, or says why not', rests, timeoutMs);
     const resource = watched.resource(cluster.name);
     if (!resource) throw new Error('the resource is gone');
     return resource;
@@ -77,8 +77,8 @@ export async function openLane(
         const { name: known, resourceVersion, annotations: present = {} } = (await read()).metadata;
         const { labels = {}, annotations: old = {} } = before.metadata;
         // Member numbers assigned meanwhile must not be reused, and only this annotation records them.
-        const notes = isOfAnnotations ? old[notesAnnotation] : present[notesAnnotation];
-        const annotations = { ...old, ...(notes !== undefined && { [notesAnnotation]: notes }) };
+        const notes = isOfAnnotations ? old[stateAnnotation] : present[stateAnnotation];
+        const annotations = { ...old, ...(notes !== undefined && { [stateAnnotation]: notes }) };
         const restored = {
           apiVersion: before.apiVersion,
           kind: before.kind,
@@ -93,17 +93,17 @@ export async function openLane(
       });
     await rested((await put()).metadata);
     // Pods and the resource have separate watches, and either may lag.
-    const isWell = () =>
+    const isHealthy = () =>
       stateOf(watched.resource(cluster.name)) === 'settled' &&
       conditionOf(watched.resource(cluster.name), 'SpecApplied')?.status === 'True' &&
       cluster.pods().length === size &&
       cluster.pods().every(isReady);
-    await cluster.until('all is as before', isWell, patienceMs);
+    await cluster.until('all is as before', isHealthy, timeoutMs);
   }
 
   /** Processes by pod. A removed member may exit and restart before its pod is gone. */
   const processes = () => {
-    const staying = cluster.pods().filter((pod) => !isGoing(pod));
+    const staying = cluster.pods().filter((pod) => !isDeleting(pod));
     return new Map(staying.map((pod) => [pod.metadata.name, processOf(pod)]));
   };
 
@@ -111,7 +111,7 @@ export async function openLane(
   function assertUntouched(before: Map<string, string>, stored: KubeObject, sizeMayDiffer: boolean): void {
     const isEnablingTls =
       'tls' in (stored['spec'] as object) && stateOf(watched.resource(cluster.name)) !== 'blocked';
-    const plain = cluster.pods().filter((pod) => !isGoing(pod) && !hasTls(pod));
+    const plain = cluster.pods().filter((pod) => !isDeleting(pod) && !hasTls(pod));
     const isJudged = (name: string) => !isEnablingTls || plain.some(({ metadata }) => metadata.name === name);
     const judged = (all: Map<string, string>) => new Map([...all].filter(([name]) => isJudged(name)));
     untouched(judged(before), judged(processes()), sizeMayDiffer);
@@ -134,7 +134,7 @@ export async function openLane(
     const isTlsAnswered = () =>
       cluster.pods().every(hasTls) || isTold(watched.resource(cluster.name) ?? after, 'tls');
     if (isEnablingTls)
-      await cluster.until('members have TLS, or a condition names it', isTlsAnswered, patienceMs);
+      await cluster.until('members have TLS, or a condition names it', isTlsAnswered, timeoutMs);
     const ignored = ignoredFields(after, changed).filter((field) => field !== 'tls' || !isEnablingTls);
     if (ignored.length > 0)
       throw new Error(`accepted and silently ignored: ${ignored.join(', ')}; Blocked: ${message}`);

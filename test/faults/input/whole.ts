@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /** Cases per CRD in a full run. */
-const wholeCount = 2000;
+const fullRunCount = 2000;
 
 /** Runs the bad input of a full run. Returns whether it passed, and its section of the report. */
 export function runInput(seed: number): { isWell: boolean; section: string[] } {
@@ -13,7 +13,7 @@ export function runInput(seed: number): { isWell: boolean; section: string[] } {
   try {
     const env = {
       ...process.env,
-      FAULTS_CASES: String(wholeCount),
+      FAULTS_CASES: String(fullRunCount),
       FAULTS_SEED: String(seed),
       FAULTS_REPORT: reportPath,
     };
@@ -21,7 +21,7 @@ export function runInput(seed: number): { isWell: boolean; section: string[] } {
     const { status } = spawnSync(process.execPath, args, { stdio: 'inherit', env });
     const isWell = status === 0;
     const counts = readFileSync(reportPath, 'utf8').trimEnd().split('\n');
-    const outcome = `**${isWell ? 'holds' : 'FAILED'}** (${wholeCount} cases a definition, seed ${seed})`;
+    const outcome = `**${isWell ? 'holds' : 'FAILED'}** (${fullRunCount} cases a definition, seed ${seed})`;
     return { isWell, section: ['## Bad input', '', outcome, '', ...counts, ''] };
   } catch {
     // It exited before writing its counts, and has printed why.

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { join } from 'node:path';
-import { bound, endChild, hasEnded } from '../../support/child.ts';
+import { bound, endChild, hasExited } from '../../support/child.ts';
 import { type HookOptions, hookVariable } from '../hook/hook.ts';
 
 /** A worker that is not restarted automatically. */
@@ -29,7 +29,7 @@ export function defineWorker(options: {
   return {
     name,
     get isRunning() {
-      return child !== undefined && !hasEnded(child);
+      return child !== undefined && !hasExited(child);
     },
     get hasFailed() {
       return failed;

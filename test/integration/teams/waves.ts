@@ -35,8 +35,12 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
       assert.equal((await running(`script:${to}`)).length, 1);
 
       await kube.patch(appType, 'mail', 'app30', { spec: { image: 'script:1' } });
-      const isWell = (app: KubeObject | undefined) => app && !clusterFact(app, '1').unwell;
-      await until('it is well again', async () => isWell(await kube.get(appType, 'mail', 'app30')), limitMs);
+      const isHealthy = (app: KubeObject | undefined) => app && !clusterFact(app, '1').unwell;
+      await until(
+        'it is well again',
+        async () => isHealthy(await kube.get(appType, 'mail', 'app30')),
+        limitMs,
+      );
       assert.equal((await statusOf(name))['state'], 'Stopped');
     });
   }

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { runProcess } from '../../../libs/service/process.ts';
 
 /** A fake member's behaviour. */
-export interface Part {
+export interface MemberBehaviour {
   /** The response; `null` drops the connection. */
   says: string | null;
   /** The response delay. */
@@ -16,12 +16,12 @@ export interface Part {
  * `GET /` returns the query counts.
  */
 await runProcess('members', async ({ signal }) => {
-  const parts = new Map<string, Part>();
+  const parts = new Map<string, MemberBehaviour>();
   const askedCounts = new Map<string, number>();
   const server = createServer(async (request, response) => {
     const [name = ''] = (request.url ?? '').slice(1).split('/');
     if (request.method === 'PUT') {
-      parts.set(name, (await json(request)) as Part);
+      parts.set(name, (await json(request)) as MemberBehaviour);
       return response.end();
     }
     if (name === '') return response.end(JSON.stringify(Object.fromEntries(askedCounts)));

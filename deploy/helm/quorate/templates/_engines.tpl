@@ -22,7 +22,7 @@
 {{- end }}
 {{- end }}
 {{- define "quorate.watcher.definitionRules" }}
-# To see at the start that its kinds are installed, in a version that says all it needs.
+# To check at startup that the CRDs are installed and current.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
   resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com, mysqlbackups.mysql.oracle.com, mysqlbackupschedules.mysql.oracle.com, mysqlrestores.mysql.oracle.com, presets.quorate.io, upgrades.quorate.io]
@@ -47,31 +47,31 @@
 - apiGroups: [quorate.io]
   resources: [presets]
   verbs: [get, list]
-# Clusters that begin with a backup, and what clusters ask for by a schedule.
+# To create restored clusters, scheduled Backups and drills.
 - apiGroups: [etcd.database.coreos.com]
   resources: [etcdclusters]
   verbs: [create]
-# Clusters that begin with a backup, and what clusters ask for by a schedule.
+# To create restored clusters, scheduled Backups and drills.
 - apiGroups: [quorate.io]
   resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores]
   verbs: [create]
-# Clusters that begin with a backup, and what clusters ask for by a schedule.
+# To create restored clusters, scheduled Backups and drills.
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters, mysqlbackups]
   verbs: [create]
-# Of backups whose files were deleted by their age, and of drills that are over.
+# To delete expired Backups and finished drills.
 - apiGroups: [quorate.io]
   resources: [backups, restores]
   verbs: [delete]
-# Where the API server checks who may block an owner's deletion, as on OpenShift.
+# For the admission plugin OwnerReferencesPermissionEnforcement, as on OpenShift.
 - apiGroups: [etcd.database.coreos.com]
   resources: [etcdclusters/finalizers, etcdbackups/finalizers, etcdrestores/finalizers]
   verbs: [update]
-# Where the API server checks who may block an owner's deletion, as on OpenShift.
+# For the admission plugin OwnerReferencesPermissionEnforcement, as on OpenShift.
 - apiGroups: [quorate.io]
   resources: [redises/finalizers, postgreses/finalizers, mongodbs/finalizers, zookeepers/finalizers, kafkas/finalizers, cassandras/finalizers, nats/finalizers, apps/finalizers, backups/finalizers, restores/finalizers, presets/finalizers, upgrades/finalizers]
   verbs: [update]
-# Where the API server checks who may block an owner's deletion, as on OpenShift.
+# For the admission plugin OwnerReferencesPermissionEnforcement, as on OpenShift.
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters/finalizers, mysqlbackups/finalizers, mysqlbackupschedules/finalizers, mysqlrestores/finalizers]
   verbs: [update]
@@ -81,23 +81,23 @@
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [create, delete, get, list, patch]
-# To give a running member other resources, from Kubernetes 1.33 on.
+# To resize a pod in place, from Kubernetes 1.33 on.
 - apiGroups: [""]
   resources: [pods/resize]
   verbs: [patch]
-# For the passwords of clusters, and to tell applications how to connect. Their names are not known before, and none is listed or watched.
+# For passwords and binding Secrets. Their names are not known in advance. Secrets are never listed or watched.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create, get, patch]
-# For settings that a cluster keeps in a ConfigMap, to bring a change to its members.
+# To apply settings that a cluster keeps in a ConfigMap.
 - apiGroups: [""]
   resources: [configmaps]
   verbs: [get]
-# For clusters whose certificates an issuer of cert-manager makes.
+# For clusters whose certificates cert-manager issues.
 - apiGroups: [cert-manager.io]
   resources: [certificates]
   verbs: [create, delete, get, patch]
-# To tell why an issuer makes none.
+# To report why an issuer has not issued a certificate.
 - apiGroups: [cert-manager.io]
   resources: [certificaterequests]
   verbs: [get]

@@ -6,7 +6,7 @@ import { Readable } from 'node:stream';
 import { z } from 'zod';
 import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
 import { outputOf } from '../../../members/backup/program.ts';
-import type { Copying } from '../../../reconciler/backup.ts';
+import type { BackupDriver } from '../../../reconciler/backup.ts';
 import { appSpec } from '../resource.ts';
 import { fileOf, restoredFolder } from './restore.ts';
 
@@ -24,7 +24,7 @@ type Saving = z.infer<typeof saving>;
 const fromSecret = z.object({ name: z.string(), valueFrom: z.object({ secretKeyRef: z.looseObject({}) }) });
 
 /** Runs `spec.save` for each member. It connects as a client, so no RBAC permission on the pods is needed. */
-export const copying: Copying = {
+export const backupDriver: BackupDriver = {
   smallest: {},
   isEachAlone: true,
 

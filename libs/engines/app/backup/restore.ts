@@ -16,7 +16,7 @@ export const restoreCommand = (dataFolder: string, number: number, load: string[
 ];
 
 /** A new member would reuse the PVC with its name, whose data differs from the backup. */
-export const claimsInTheWay: Situation = {
+export const pvcsInTheWay: Situation = {
   reason: 'ClaimsInTheWay',
   decide({ resource, notes, facts: { claims } }) {
     if (!resource.origin || notes || !claims.ok) return undefined;

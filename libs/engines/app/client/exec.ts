@@ -3,29 +3,29 @@ import type { Facts } from '../../../members/index.ts';
 import { answer } from '../../../members/runtime.ts';
 import type { ObserveContext } from '../../../reconciler/contract.ts';
 import { withoutSecrets } from '../../../reconciler/quoted-secrets.ts';
-import type { AppSaid } from '../facts.ts';
+import type { AppStatus } from '../facts.ts';
 import { appSpec } from '../resource.ts';
 import { appRules } from '../rules.ts';
-import { leaverOf } from '../runbook.ts';
+import { nextToStop } from '../runbook.ts';
 
-const answerTimeoutMs = 5000;
+const execTimeoutMs = 5000;
 
 /** Observes the pods, runs `spec.role` in every member, and runs `spec.leave` only in the next member to stop. */
-export async function observeApp(context: ObserveContext): Promise<Facts<AppSaid>> {
+export async function observeApp(context: ObserveContext): Promise<Facts<AppStatus>> {
   const { key, kube, resource, signal } = context;
   const spec = appSpec.safeParse(resource?.['spec']).data;
   const run = (name: string, command: string[]) =>
     answer(async () => {
       const pod = { namespace: key.namespace, name, container: appRules.name };
-      const { exitCode, output } = await kube.exec(pod, command, { timeoutMs: answerTimeoutMs, signal });
+      const { exitCode, output } = await kube.exec(pod, command, { timeoutMs: execTimeoutMs, signal });
       const lastLine = output.trim().split('\n').at(-1)?.trim() ?? '';
       // An error message may quote a password from the environment.
       return { exitCode, words: withoutSecrets(lastLine, resource, [key.namespace, key.name]).slice(0, 300) };
     });
-  const ask = async ({ name }: { name: string }): Promise<AppSaid> =>
+  const ask = async ({ name }: { name: string }): Promise<AppStatus> =>
     spec?.role ? { role: await run(name, spec.role) } : {};
   const facts = await observe(appRules, { ask, isAnswer: () => true }, context);
-  const leaver = spec?.leave && leaverOf(spec, facts);
+  const leaver = spec?.leave && nextToStop(spec, facts);
   if (!leaver || !spec?.leave) return facts;
   const said = { ...facts.members[leaver], leave: await run(leaver, spec.leave) };
   return { ...facts, members: { ...facts.members, [leaver]: said } };

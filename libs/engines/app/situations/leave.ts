@@ -2,17 +2,20 @@ import { isFinished } from '../../../members/facts/facts.ts';
 import type { World as AnyWorld, Decided, PodFact, Situation } from '../../../members/index.ts';
 import type { Cause } from '../../../members/status/degraded.ts';
 import type { Blocked } from '../../../reconciler/contract.ts';
-import type { AppSaid } from '../facts.ts';
+import type { AppStatus } from '../facts.ts';
 import type { AppSpec } from '../resource.ts';
 
 /** Runs `spec.leave` before a member is stopped or restarted. */
 
-export type World = AnyWorld<AppSpec, AppSaid>;
+export type World = AnyWorld<AppSpec, AppStatus>;
 
-const askAgainMs = 5000;
+const retryMs = 5000;
 
 /** The member that these steps stop, if it is running. Otherwise no command can run in it. */
-export function takenAway({ pods }: Pick<World, 'pods'>, steps: Decided['steps'] = []): string | undefined {
+export function memberStoppedBy(
+  { pods }: Pick<World, 'pods'>,
+  steps: Decided['steps'] = [],
+): string | undefined {
   const subject = steps.find(({ disruptive }) => disruptive)?.subject;
   return pods.find((pod) => pod.name === subject && runs(pod))?.name;
 }
@@ -20,12 +23,12 @@ export function takenAway({ pods }: Pick<World, 'pods'>, steps: Decided['steps']
 const runs = (pod: PodFact): boolean =>
   pod.ip !== null && !isFinished(pod) && (pod.hindrance === null || pod.hindrance.runsSinceMs !== null);
 
-export const askedFirst = (situations: Situation<World>[]): Situation<World>[] =>
+export const withLeaveCheck = (situations: Situation<World>[]): Situation<World>[] =>
   situations.map(({ reason, decide }) => ({
     reason,
     decide(world) {
       const decided = decide(world);
-      const name = world.spec.leave && takenAway(world, decided?.steps);
+      const name = world.spec.leave && memberStoppedBy(world, decided?.steps);
       if (!decided || !name) return decided;
       const reply = world.facts.members[name]?.leave;
       if (reply?.ok && reply.value.exitCode === 0) return decided;
@@ -35,7 +38,7 @@ export const askedFirst = (situations: Situation<World>[]): Situation<World>[] =
       return {
         message: `${decided.message}: ${said}`,
         about: [name],
-        requeueAfterMs: askAgainMs,
+        requeueAfterMs: retryMs,
         ...(reply?.ok === false && reply.code === 'KUBE_FORBIDDEN' && { blocked: notAllowed(name) }),
       };
     },
@@ -50,7 +53,7 @@ const notAllowed = (name: string): Blocked => ({
 });
 
 /** Members whose stop or restart is held up by `spec.leave`. */
-export const staying = ({ facts }: World): Cause[] =>
+export const leaveRefused = ({ facts }: World): Cause[] =>
   Object.entries(facts.members).flatMap(([object, { leave }]) =>
     leave?.ok && leave.value.exitCode !== 0
       ? [
@@ -66,7 +69,7 @@ export const staying = ({ facts }: World): Cause[] =>
   );
 
 /** Members whose role is unknown because pods/exec is forbidden. */
-export const notAsked = ({ facts }: World): Cause[] =>
+export const execForbidden = ({ facts }: World): Cause[] =>
   Object.entries(facts.members).flatMap(([object, { role }]) =>
     role?.ok === false && role.code === 'KUBE_FORBIDDEN'
       ? [

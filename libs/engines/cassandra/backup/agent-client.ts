@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import type { Readable } from 'node:stream';
 import { z } from 'zod';
 import { openSocket } from '../../../members/client/socket.ts';
-import type { Access } from '../../../reconciler/backup.ts';
+import type { BackupAccess } from '../../../reconciler/backup.ts';
 import type { Login } from '../client/session.ts';
 import { cassandraError } from '../errors.ts';
 import { ports } from '../pod/start.ts';
@@ -34,7 +34,7 @@ const keepAliveMs = 30_000;
  */
 export async function openAgent(
   host: string,
-  { password, tls, signal }: Access,
+  { password, tls, signal }: BackupAccess,
   request: Request,
   archive?: Readable,
 ): Promise<Answer & { rest: Socket }> {

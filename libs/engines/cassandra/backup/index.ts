@@ -1,6 +1,6 @@
-import type { Copying } from '../../../reconciler/backup.ts';
+import type { BackupDriver } from '../../../reconciler/backup.ts';
 import { fill } from './restore.ts';
 import { snapshotOf } from './snapshot.ts';
 
 /** A backup is a snapshot of every member. It contains every replica, so it does not fit on a smaller cluster. */
-export const copying: Copying = { smallest: {}, copy: snapshotOf, fill };
+export const copying: BackupDriver = { smallest: {}, copy: snapshotOf, fill };

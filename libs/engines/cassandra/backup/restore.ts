@@ -2,17 +2,17 @@ import { randomUUID } from 'node:crypto';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
-import type { Access, KeptPart } from '../../../reconciler/backup.ts';
+import type { BackupAccess, StoredFile } from '../../../reconciler/backup.ts';
 import { quoted, textIn } from '../client/cql.ts';
 import type { Login } from '../client/session.ts';
 import { cassandraError } from '../errors.ts';
 import { askAgent } from './agent-client.ts';
 import { schemaPart, tableIn } from './parts.ts';
-import { askPatiently } from './retry.ts';
-import { agreedIn, derivedIn, type Schema, statementsFor } from './schema.ts';
+import { queryWithRetries } from './retry.ts';
+import { derivedIn, type Schema, schemaAgreement, statementsFor } from './schema.ts';
 
 /** Loading fails while any member restarts. Retrying one archive avoids repeating hours of work. */
-const mostAttempts = 10;
+const maxAttempts = 10;
 const pauseMs = 30_000;
 
 /** For building indexes and materialized views. */
@@ -22,14 +22,14 @@ const buildTimeoutMs = 48 * 3_600_000;
  * Restores a backup into a ring of any size. Each member takes one archive at a time, and its `sstableloader` streams
  * the rows to their replicas. Loading is idempotent, so the restore can be restarted at any point.
  */
-export async function fill(hosts: string[], parts: KeptPart[], access: Access): Promise<void> {
+export async function fill(hosts: string[], parts: StoredFile[], access: BackupAccess): Promise<void> {
   const [first = ''] = hosts;
   async function run(statements: string[]): Promise<void> {
-    for (const each of statements) await askPatiently(first, access, ({ query }) => query(each));
-    await askPatiently(first, access, agreedIn);
+    for (const each of statements) await queryWithRetries(first, access, ({ query }) => query(each));
+    await queryWithRetries(first, access, schemaAgreement);
   }
   const { before, after } = statementsFor(await schemaIn(parts));
-  const ofEarlierAttempt = await askPatiently(first, access, derivedIn);
+  const ofEarlierAttempt = await queryWithRetries(first, access, derivedIn);
   // `sstableloader` accepts a password only on its command line, so it gets a role that can only read the schema.
   const user: Login = { name: 'quorate loader', password: randomUUID() };
   const dropUser = `DROP ROLE IF EXISTS ${quoted(user.name)}`;
@@ -52,7 +52,7 @@ export async function fill(hosts: string[], parts: KeptPart[], access: Access): 
   for (const host of hosts) await untilBuilt(host, access);
 }
 
-async function schemaIn(parts: KeptPart[]): Promise<Schema> {
+async function schemaIn(parts: StoredFile[]): Promise<Schema> {
   let schema: Schema | undefined;
   await parts
     .find(({ name }) => name === schemaPart)
@@ -63,27 +63,32 @@ async function schemaIn(parts: KeptPart[]): Promise<Schema> {
   throw new QuorateError('BACKUP_DAMAGED', `${schemaPart} is missing, so this is not a Cassandra snapshot`);
 }
 
-async function load({ name, read }: KeptPart, host: string, user: Login, access: Access): Promise<void> {
+async function load(
+  { name, read }: StoredFile,
+  host: string,
+  user: Login,
+  access: BackupAccess,
+): Promise<void> {
   const request = { do: 'load' as const, table: tableIn(name), user };
   for (let attempt = 1; ; attempt++) {
     try {
       return await read(async (archive) => void (await askAgent(host, access, request, archive)));
     } catch (error) {
-      if (attempt === mostAttempts || (error instanceof QuorateError && !error.retryable)) throw error;
-      console.error(`${name}, attempt ${attempt} of ${mostAttempts}: ${messageOf(error)}`);
+      if (attempt === maxAttempts || (error instanceof QuorateError && !error.retryable)) throw error;
+      console.error(`${name}, attempt ${attempt} of ${maxAttempts}: ${messageOf(error)}`);
       await sleep(pauseMs, undefined, { signal: access.signal });
     }
   }
 }
 
 /** Until then, index queries fail and views lack rows. */
-async function untilBuilt(host: string, access: Access): Promise<void> {
+async function untilBuilt(host: string, access: BackupAccess): Promise<void> {
   for (
     const endMs = performance.now() + buildTimeoutMs;
     ;
     await sleep(2000, undefined, { signal: access.signal })
   ) {
-    const late = (await askPatiently(host, access, derivedIn)).find(({ isBuilt }) => !isBuilt);
+    const late = (await queryWithRetries(host, access, derivedIn)).find(({ isBuilt }) => !isBuilt);
     if (!late) return;
     if (performance.now() > endMs)
       throw cassandraError('CASSANDRA_NOT_BUILT', `${host}: ${late.kind} ${late.name}`);

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
-import type { Access } from '../../../reconciler/backup.ts';
+import type { BackupAccess } from '../../../reconciler/backup.ts';
 import { openSession, type Session } from '../client/session.ts';
 import { ownUser } from '../client/users.ts';
 import { cassandraError } from '../errors.ts';
@@ -9,10 +9,10 @@ import { ports } from '../pod/start.ts';
 const answerTimeoutMs = 60_000;
 
 /** How long to retry. Long enough for a member to restart. */
-const patienceMs = 300_000;
+const timeoutMs = 300_000;
 
 /** Retries while the member is unreachable, then rejects with CASSANDRA_UNREACHABLE. A QuorateError is not retried. */
-export async function patiently<Result>(
+export async function withRetries<Result>(
   host: string,
   signal: AbortSignal,
   run: () => Promise<Result>,
@@ -23,7 +23,7 @@ export async function patiently<Result>(
     } catch (error) {
       signal.throwIfAborted();
       if (error instanceof QuorateError) throw error;
-      endMs ??= performance.now() + patienceMs;
+      endMs ??= performance.now() + timeoutMs;
       if (performance.now() > endMs)
         throw cassandraError('CASSANDRA_UNREACHABLE', `${host}: ${messageOf(error)}`);
     }
@@ -31,12 +31,12 @@ export async function patiently<Result>(
 }
 
 /** Queries a member as Quorate's own user, with retries. */
-export const askPatiently = <Result>(
+export const queryWithRetries = <Result>(
   host: string,
-  { tls, signal, password = '' }: Access,
+  { tls, signal, password = '' }: BackupAccess,
   run: (session: Session) => Promise<Result>,
 ): Promise<Result> =>
-  patiently(host, signal, async () => {
+  withRetries(host, signal, async () => {
     const session = await openSession(host, ports.client, {
       signal: AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs)]),
       tls: tls && { authority: tls.authority, name: host },

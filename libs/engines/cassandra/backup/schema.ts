@@ -1,4 +1,4 @@
-import { ownKeyspace } from '../client/client.ts';
+import { systemKeyspace } from '../client/client.ts';
 import { quoted, textIn } from '../client/cql.ts';
 import { type Session, textOf, textsOf, uuidOf } from '../client/session.ts';
 import { cassandraError } from '../errors.ts';
@@ -13,7 +13,7 @@ export interface Schema {
   grants: { role: string; resource: string; permissions: string[] }[];
 }
 
-export interface Agreed {
+export interface SchemaAgreement {
   /** The Cassandra version. */
   version: string;
   /** The size of the ring. */
@@ -23,7 +23,7 @@ export interface Agreed {
 }
 
 /** Throws unless there is schema agreement. */
-export async function agreedIn({ query }: Session): Promise<Agreed> {
+export async function schemaAgreement({ query }: Session): Promise<SchemaAgreement> {
   const columns = 'host_id, schema_version, release_version';
   const local = await query(`SELECT ${columns} FROM system.local`);
   const all = [...local, ...(await query(`SELECT ${columns} FROM system.peers_v2`)).filter(([id]) => id)];
@@ -41,7 +41,7 @@ export async function schemaOf({ query }: Session): Promise<Schema> {
     'SELECT keyspace_name, table_name, flags, gc_grace_seconds FROM system_schema.tables',
   );
   const graces = tables
-    .filter(([keyspace]) => !ownKeyspace.test(textOf(keyspace)))
+    .filter(([keyspace]) => !systemKeyspace.test(textOf(keyspace)))
     .map(([keyspace, name, flags, grace]) => {
       const table = `${textOf(keyspace)}.${textOf(name)}`;
       // Its DESCRIBE output cannot recreate it.
@@ -134,7 +134,7 @@ const lists = {
 export async function derivedIn({ query }: Session): Promise<Derived[]> {
   const namesIn = async (list: string) =>
     (await query(`SELECT ${list}`))
-      .filter(([keyspace]) => !ownKeyspace.test(textOf(keyspace)))
+      .filter(([keyspace]) => !systemKeyspace.test(textOf(keyspace)))
       .map((row) => row.map(textOf).map(quoted).join('.'));
   const found: Derived[] = [];
   for (const kind of ['INDEX', 'MATERIALIZED VIEW'] as const) {

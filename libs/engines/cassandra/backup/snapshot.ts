@@ -1,22 +1,22 @@
 import { randomUUID } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { messageOf } from '../../../errors/catalogue.ts';
-import type { Access, Copy, CopyPart } from '../../../reconciler/backup.ts';
+import type { BackupAccess, BackupFile, OpenBackup } from '../../../reconciler/backup.ts';
 import { cassandraError } from '../errors.ts';
 import { leaseSeconds } from './agent.ts';
 import { askAgent, openAgent } from './agent-client.ts';
 import { partOf, schemaPart } from './parts.ts';
-import { askPatiently, patiently } from './retry.ts';
-import { agreedIn, schemaOf } from './schema.ts';
+import { queryWithRetries, withRetries } from './retry.ts';
+import { schemaAgreement, schemaOf } from './schema.ts';
 
 /**
  * Takes a snapshot on all members at once. All must be up, because an acknowledged write may be on only one. Rejects
  * with CASSANDRA_RING_CHANGES if a member is down, or if the ring or schema changes meanwhile.
  */
-export async function snapshotOf(hosts: string[], access: Access): Promise<Copy> {
+export async function snapshotOf(hosts: string[], access: BackupAccess): Promise<OpenBackup> {
   const [first = ''] = hosts;
-  const { version, members, mark, schema } = await askPatiently(first, access, async (session) => ({
-    ...(await agreedIn(session)),
+  const { version, members, mark, schema } = await queryWithRetries(first, access, async (session) => ({
+    ...(await schemaAgreement(session)),
     schema: await schemaOf(session),
   }));
   const tables = Object.keys(schema.graceSeconds);
@@ -25,7 +25,7 @@ export async function snapshotOf(hosts: string[], access: Access): Promise<Copy>
   const snapshots = await Promise.all(
     tables.length > 0 ? hosts.map((host) => take(host, tables, access)) : [],
   );
-  if ((await askPatiently(first, access, agreedIn)).mark !== mark)
+  if ((await queryWithRetries(first, access, schemaAgreement)).mark !== mark)
     throw cassandraError('CASSANDRA_RING_CHANGES', 'the schema or the ring changed during the snapshot');
   return {
     version,
@@ -35,7 +35,7 @@ export async function snapshotOf(hosts: string[], access: Access): Promise<Copy>
   };
 }
 
-const schemaPartOf = (text: Buffer): CopyPart => ({
+const schemaPartOf = (text: Buffer): BackupFile => ({
   name: schemaPart,
   expectedBytes: text.length,
   open: () => Readable.from([text], { objectMode: false }),
@@ -45,7 +45,7 @@ const schemaPartOf = (text: Buffer): CopyPart => ({
  * The parts of one member's snapshot, which is deleted after the last part is read. Views and indexes are omitted,
  * because a restore rebuilds them.
  */
-async function take(host: string, tables: string[], access: Access): Promise<CopyPart[]> {
+async function take(host: string, tables: string[], access: BackupAccess): Promise<BackupFile[]> {
   const tag = `quorate-${randomUUID()}`;
   const keyspaces = [...new Set(tables.map((table) => table.split('.')[0] ?? ''))];
   // If neither request arrives, the agent deletes the snapshot when its lease expires.
@@ -79,7 +79,7 @@ async function take(host: string, tables: string[], access: Access): Promise<Cop
 /** A snapshot survives a member restart, so an interrupted download resumes. */
 async function* archiveOf(
   { host, tag, table, sizeBytes }: { host: string; tag: string; table: string; sizeBytes: number },
-  access: Access,
+  access: BackupAccess,
 ): AsyncGenerator<Buffer> {
   let offset = 0;
   let blocks: AsyncIterator<Buffer> | undefined;
@@ -101,7 +101,7 @@ async function* archiveOf(
   }
   try {
     while (offset < sizeBytes) {
-      const block = await patiently(host, access.signal, next);
+      const block = await withRetries(host, access.signal, next);
       offset += block.length;
       yield block;
     }

@@ -1,14 +1,22 @@
 import { messageOf } from '../../../errors/catalogue.ts';
 import type { Connection, Connect as ConnectTo } from '../../../members/client/member-client.ts';
-import type { AccessKeeper } from '../../../members/steps/users.ts';
+import type { UserAdmin } from '../../../members/steps/users.ts';
 import { cassandraError, isCassandraError } from '../errors.ts';
 import type { MemberFact } from '../facts.ts';
 import { ports } from '../pod/start.ts';
 import { cleanupIn, repairPercent, streamsIn } from './progress.ts';
 import { inetOf, type Login, mapOf, openSession, type Session, textOf, timeOf, uuidOf } from './session.ts';
-import { accessKeeper, endFirstUser, firstUser, isGuarded, makeOwnUser, ownUser, usersIn } from './users.ts';
+import {
+  accessKeeper,
+  defaultSuperuser,
+  disableDefaultSuperuser,
+  isGuarded,
+  makeOwnUser,
+  ownUser,
+  usersIn,
+} from './users.ts';
 
-export interface CassandraMember extends Connection<MemberFact>, AccessKeeper {
+export interface CassandraMember extends Connection<MemberFact>, UserAdmin {
   /** Disables the default superuser. */
   guard(): Promise<void>;
 }
@@ -23,7 +31,7 @@ export const connectCassandra: Connect = (ip, signal, { tls, passwords } = {}) =
   const openFirst = () =>
     open().catch((error: unknown) => {
       if (!isRefused(error)) throw error;
-      return openAs(firstUser).catch(() => {
+      return openAs(defaultSuperuser).catch(() => {
         throw error;
       });
     });
@@ -42,7 +50,7 @@ export const connectCassandra: Connect = (ip, signal, { tls, passwords } = {}) =
     look: () => within(openFirst(), factOf),
     async guard() {
       await within(openFirst(), (session) => makeOwnUser(session, password));
-      await within(open(), endFirstUser);
+      await within(open(), disableDefaultSuperuser);
     },
   };
 };
@@ -59,10 +67,10 @@ async function factOf(session: Session): Promise<MemberFact> {
   const keyspaces = await query('SELECT keyspace_name, replication FROM system_schema.keyspaces');
   const copied = keyspaces.map(([name, replication]) => ({
     keyspace: textOf(name),
-    copies: copiesOf(mapOf(replication)),
+    copies: replicationFactorOf(mapOf(replication)),
   }));
   const ofUsers = copied
-    .filter(({ keyspace }) => !ownKeyspace.test(keyspace))
+    .filter(({ keyspace }) => !systemKeyspace.test(keyspace))
     .sort((a, b) => b.copies - a.copies || (a.keyspace < b.keyspace ? -1 : 1));
   const access = copied.find(({ keyspace }) => keyspace === 'system_auth');
   return {
@@ -85,7 +93,7 @@ async function factOf(session: Session): Promise<MemberFact> {
 }
 
 /** The system keyspaces. User keyspaces may also start with `system`. */
-export const ownKeyspace =
+export const systemKeyspace =
   /^system(_(schema|auth|distributed|traces|views|virtual_schema|cluster_metadata))?$/;
 
 /** Its data is useful for only a few days, so `nodetool repair` skips it. */
@@ -113,7 +121,8 @@ async function repairsIn(
       return [keyspace, Math.max(0, ...times)];
     }),
   );
-  const [name, id] = repairs.find(([its, , isOver]) => !isOver?.[0] && !ownKeyspace.test(textOf(its))) ?? [];
+  const [name, id] =
+    repairs.find(([its, , isOver]) => !isOver?.[0] && !systemKeyspace.test(textOf(its))) ?? [];
   if (!id) return { repaired };
   return { repaired, repairing: { keyspace: textOf(name), percent: await repairPercent(session, id) } };
 }
@@ -122,5 +131,5 @@ async function repairsIn(
  * The replication factor in a single data center: `{class: …, replication_factor: 3}` or `{class: …, dc1: 3}`. For
  * `3/1`, the first number counts.
  */
-export const copiesOf = ({ class: _class, ...counts }: Record<string, string>): number =>
+export const replicationFactorOf = ({ class: _class, ...counts }: Record<string, string>): number =>
   Math.max(0, ...Object.values(counts).map((count) => Number.parseInt(count, 10) || 0));

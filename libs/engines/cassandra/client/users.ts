@@ -1,4 +1,4 @@
-import type { AccessKeeper } from '../../../members/steps/users.ts';
+import type { UserAdmin } from '../../../members/steps/users.ts';
 import { app } from '../resource.ts';
 import { quoted, textIn } from './cql.ts';
 import { type Login, type Session, textOf } from './session.ts';
@@ -10,7 +10,7 @@ import { type Login, type Session, textOf } from './session.ts';
  * A marker role without login, such as `app:VERSION`, records each user's password version.
  */
 
-export const firstUser: Login = { name: 'cassandra', password: 'cassandra' };
+export const defaultSuperuser: Login = { name: 'cassandra', password: 'cassandra' };
 export const ownUser = 'quorate';
 
 /**
@@ -41,12 +41,12 @@ export async function makeOwnUser({ query }: Session, password: string): Promise
 }
 
 /** Every statement is idempotent. The last one marks completion. */
-export async function endFirstUser(session: Session): Promise<void> {
+export async function disableDefaultSuperuser(session: Session): Promise<void> {
   const { query } = session;
-  await query(`ALTER ROLE ${firstUser.name} WITH SUPERUSER = false AND LOGIN = false`);
+  await query(`ALTER ROLE ${defaultSuperuser.name} WITH SUPERUSER = false AND LOGIN = false`);
   const roles = await rolesIn(session);
   // Any role that predates the application user was created with the default password.
-  const strangers = roles.filter((role) => role !== firstUser.name && role !== ownUser);
+  const strangers = roles.filter((role) => role !== defaultSuperuser.name && role !== ownUser);
   if (!roles.some((role) => role.startsWith(`${app}:`)))
     for (const role of strangers) await query(`DROP ROLE ${quoted(role)}`);
   await query(
@@ -74,5 +74,5 @@ export function accessKeeper(inSession: (run: (session: Session) => Promise<void
     keepDatabase: async () => undefined,
     endUser: (name) =>
       inSession((session) => drop(session, (role) => role === name || markerIn(role)?.[0] === name)),
-  } satisfies AccessKeeper;
+  } satisfies UserAdmin;
 }

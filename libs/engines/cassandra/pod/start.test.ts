@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { until } from '../../../../test/support/wait.ts';
 import { leaveMark } from './cleanup-mark.ts';
-import { begin, commandFile, dataFolder, ports, tlsFolder, tlsPair } from './start.ts';
+import { commandFile, dataFolder, ports, startScript, tlsFolder, tlsPair } from './start.ts';
 
 /** A loopback address that no sandbox pod uses. */
 const host = '127.94.2.2';
@@ -34,7 +34,7 @@ test('if the disk is full during certificate renewal, the member keeps the old c
   // Every write to /dev/full fails with ENOSPC.
   const renewal = `ln -s /dev/full ${here(tlsPair)}.new; echo renewed >${here(`${tlsFolder}/tls.crt`)}`;
   program('cassandra', `${renewal}; while :; do /bin/sleep 0.1; done`);
-  const script = begin.replaceAll(/\/(data|etc|quorate)\b/g, `${root}$&`);
+  const script = startScript.replaceAll(/\/(data|etc|quorate)\b/g, `${root}$&`);
   const member = spawn('bash', ['-c', script, 'cassandra', '', 'begins', '', 'ring', 'rack1'], {
     detached: true,
     env: { PATH: `${here('/bin')}:${process.env['PATH']}`, POD_IP: host, SETTINGS: '' },

@@ -14,4 +14,4 @@ export const dataFolder = '/data';
 export const tlsFolder = '/etc/cassandra-tls';
 export const tlsPair = `${dataFolder}/conf/tls.pem`;
 
-export const begin = script('libs/engines/cassandra/pod/start.sh');
+export const startScript = script('libs/engines/cassandra/pod/start.sh');

@@ -1,12 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
+import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
 import type { Disk, Process } from '../../../members/simulator/node.ts';
 import { minorOf } from '../../../members/spec/versions.ts';
 import type { Connect } from '../client/client.ts';
 import { cassandraError } from '../errors.ts';
-import type { CassandraSaid } from '../facts.ts';
+import type { CassandraMemberStatus } from '../facts.ts';
 import { markOf } from '../pod/cleanup-mark.ts';
-import { isHeard, modeIn } from '../tls.ts';
+import { canConnect, modeIn } from '../tls.ts';
 
 /**
  * Simulates Cassandra: ring membership, range ownership and writes. Clients write continuously to every range at
@@ -35,7 +35,7 @@ interface Server {
   begins: boolean;
 }
 
-export interface CassandraLikeness extends FamiliarLikeness<CassandraSaid> {
+export interface CassandraSimulator extends SeededSimulator<CassandraMemberStatus> {
   connect: Connect;
   /** Clients may create more. */
   keyspaces: string[];
@@ -68,10 +68,10 @@ function rank(part: string, id: string): number {
 const repairTicks = 3;
 
 /** `now` defaults to the far future. */
-export function cassandraLikeness(
+export function cassandraSimulator(
   disks?: () => Map<string, Disk>,
   now = () => Number.MAX_SAFE_INTEGER,
-): CassandraLikeness {
+): CassandraSimulator {
   let servers: Server[] = [];
   let given = 0;
   /** The last address of each host ID. All members share this view. */
@@ -115,7 +115,7 @@ export function cassandraLikeness(
   function judgeTls(): void {
     for (const { process } of joined())
       for (const { process: other } of joined())
-        if (!isHeard(versionOf(process), modeIn(process.settings), modeIn(other.settings)))
+        if (!canConnect(versionOf(process), modeIn(process.settings), modeIn(other.settings)))
           violations.push(`${other.name} rejects connections from ${process.name}`);
   }
 
@@ -173,7 +173,7 @@ export function cassandraLikeness(
     delete data.repair;
   }
 
-  function obey({ data, process }: Server): void {
+  function runCommand({ data, process }: Server): void {
     repair(data, process.told);
     if (!areAlike()) return;
     const [what, id = ''] = process.told?.split(' ') ?? [];
@@ -259,7 +259,7 @@ export function cassandraLikeness(
       servers = servers.filter(({ process }) => names.has(process.name) || process.frozenTicks > 0);
       given += 1;
       for (const server of up()) if (server.data.state === 'joining') join(server);
-      for (const server of up()) obey(server);
+      for (const server of up()) runCommand(server);
       spread([...ring.keys()]);
       judgeTls();
       for (const part of parts) {

@@ -1,6 +1,6 @@
-import { recordNotes, type Situation } from '../../../members/index.ts';
+import { recordState, type Situation } from '../../../members/index.ts';
 import { markOf } from '../pod/cleanup-mark.ts';
-import type { Notes } from '../state.ts';
+import type { State } from '../state.ts';
 import { numberIn, type World } from '../topology.ts';
 import { command } from './command.ts';
 import { repairing } from './repairs.ts';
@@ -11,7 +11,7 @@ import { repairing } from './repairs.ts';
  */
 
 /** The cleanup to schedule when a new member appears. None is needed while every member owns all data. */
-export function cleanupDue(world: World): Pick<Notes, 'cleanup'> {
+export function cleanupDue(world: World): Pick<State, 'cleanup'> {
   const { ring, notes } = world;
   const joined = ring.members.filter(({ name }) => notes?.places?.[name] === undefined);
   const isShared = ring.members.some(
@@ -38,7 +38,7 @@ export const cleaningUp: Situation<World> = {
     const member = older.find(({ number }) => number > cleanup.done);
     if (!member) {
       const why = 'cleanup has finished on all members';
-      return { message: why, steps: [recordNotes(world, rest, why)], requeueAfterMs: 100 };
+      return { message: why, steps: [recordState(world, rest, why)], requeueAfterMs: 100 };
     }
     const { name, number, pod, said } = member;
     // Cleanups can take days in total, so repairs take priority. A pod runs one command at a time.
@@ -47,7 +47,7 @@ export const cleaningUp: Situation<World> = {
     if (said.cleanedAfter === cleanup.after) {
       const why = `${name}: cleanup has finished`;
       const { steps = [] } = command(pod, '', why);
-      const noted = recordNotes(world, { ...rest, cleanup: { ...cleanup, done: number } }, why);
+      const noted = recordState(world, { ...rest, cleanup: { ...cleanup, done: number } }, why);
       return { message: why, steps: [...steps, noted], requeueAfterMs: 100 };
     }
     const turn = `member ${older.indexOf(member) + 1} of ${older.length}`;

@@ -3,13 +3,13 @@ import {
   correctingDown,
   memberName,
   type PodFact,
-  recordNotes,
+  recordState,
   type Situation,
 } from '../../../members/index.ts';
 import { balanceOf, joining } from '../../../members/spec/groups.ts';
 import { minorOf } from '../../../members/spec/versions.ts';
-import { createMember, deleteClaim, deletePod } from '../../../members/steps/plan.ts';
-import { claimOfPod, highestNumber, wantedNames } from '../../../members/world.ts';
+import { createMember, deletePod, deletePvc } from '../../../members/steps/plan.ts';
+import { highestNumber, pvcOfPod, wantedNames } from '../../../members/world.ts';
 import type { Start } from '../rules.ts';
 import {
   hasData,
@@ -92,10 +92,10 @@ export const joinerHeldUp: Situation<World> = {
     const why = lost
       ? `${joiner.name}: cannot join, because ${lost.name ?? lost.ip} has lost its data`
       : `${joiner.name}: has not joined, and is no longer needed`;
-    const claim = claimOfPod(world, joiner);
+    const claim = pvcOfPod(world, joiner);
     return {
       message: why,
-      steps: [deletePod(joiner, why), ...(claim && !claim.deleting ? [deleteClaim(claim, why)] : [])],
+      steps: [deletePod(joiner, why), ...(claim && !claim.deleting ? [deletePvc(claim, why)] : [])],
       requeueAfterMs: 500,
     };
   },
@@ -121,7 +121,7 @@ export const correcting: Situation<World> = {
 };
 
 /** Replaces a dead node in the same rack. The replacement streams the same ranges from the other replicas. */
-export const placeTaken: Situation<World> = {
+export const replacingDeadNode: Situation<World> = {
   reason: 'PlaceTaken',
   decide(world) {
     const { ring, notes, pods } = world;
@@ -140,7 +140,7 @@ export const placeTaken: Situation<World> = {
     return {
       message: why,
       steps: [
-        recordNotes(world, { ...notes, lastNumber: next, places }, why),
+        recordState(world, { ...notes, lastNumber: next, places }, why),
         ...createMember(joining(world, lost.rack), next, start, why),
       ],
       requeueAfterMs: 500,
@@ -149,7 +149,7 @@ export const placeTaken: Situation<World> = {
 };
 
 /** Removes a dead node that needs no replacement. */
-export const placeGivenUp: Situation<World> = {
+export const removingDeadNode: Situation<World> = {
   reason: 'PlaceGivenUp',
   decide(world) {
     const [lost] = world.ring.lost;

@@ -1,7 +1,7 @@
-import { recordNotes, type Situation, well } from '../../../members/index.ts';
+import { healthy, recordState, type Situation } from '../../../members/index.ts';
 import { durationMs } from '../../../members/spec/duration.ts';
 import type { Condition } from '../../../reconciler/contract.ts';
-import type { Notes } from '../state.ts';
+import type { State } from '../state.ts';
 import { type Member, numberIn, numbersIn, type World } from '../topology.ts';
 import { command } from './command.ts';
 
@@ -13,20 +13,20 @@ import { command } from './command.ts';
 /** The primary ranges of all members together cover the ring. */
 const repair = 'repair -full -pr';
 
-type Repair = NonNullable<Notes['repair']>;
+type Repair = NonNullable<State['repair']>;
 
 /** The length of each member's repair window. `undefined` if no repairs are scheduled. */
-function turnMs(world: World): number | undefined {
+function windowMs(world: World): number | undefined {
   const everyMs = durationMs(String(world.spec.repairEvery)) ?? 0;
   const members = numbersIn(world).length;
   return everyMs === 0 || members < 2 ? undefined : everyMs / members;
 }
 
 /** A repair never counts as late before this, however short the interval. */
-const leastMs = 3_600_000;
+const minWindowMs = 3_600_000;
 
 const isLate = (world: World, sinceMs: number): boolean =>
-  world.nowMs > sinceMs + Math.max(leastMs, turnMs(world) ?? 0);
+  world.nowMs > sinceMs + Math.max(minWindowMs, windowMs(world) ?? 0);
 
 /**
  * Due immediately if the stored time is in the future (a wrong clock), or the last repair is unfinished (its member may
@@ -34,7 +34,7 @@ const isLate = (world: World, sinceMs: number): boolean =>
  */
 function dueMs(world: World): number | undefined {
   const { notes, resource, nowMs } = world;
-  const ms = turnMs(world);
+  const ms = windowMs(world);
   const { atMs, isOver = false } = notes?.repair ?? { atMs: resource.createdAtMs, isOver: true };
   return ms === undefined ? undefined : atMs > nowMs || !isOver ? nowMs : atMs + ms;
 }
@@ -53,7 +53,7 @@ function underWay(world: World) {
   const member = ring.members.find(({ name }) => name === last?.name);
   if (!last || last.isOver || !member) return undefined;
   const beganMs = Object.values(member.said.repaired ?? {});
-  const sinceMs = last.atMs - (turnMs(world) ?? 0) / 2;
+  const sinceMs = last.atMs - (windowMs(world) ?? 0) / 2;
   const done = beganMs.filter((ms) => ms >= sinceMs).length;
   const far = [`${done} of ${beganMs.length} keyspaces`, ...atWork(member)].join(' and ');
   return { member, last, isDone: done === beganMs.length, far };
@@ -67,13 +67,13 @@ export const repairing: Situation<World> = {
   decide(world) {
     const { notes, nowMs, ring } = world;
     if (!notes) return undefined;
-    const note = (noted: Repair, why: string) => recordNotes(world, { ...notes, repair: noted }, why);
+    const note = (noted: Repair, why: string) => recordState(world, { ...notes, repair: noted }, why);
     const late = (notes.repair?.late ?? []).filter((name) => ring.members.some((each) => each.name === name));
     const present = underWay(world);
     if (present) {
       const { member, last, isDone, far } = present;
       const { name } = member;
-      const isOff = turnMs(world) === undefined;
+      const isOff = windowMs(world) === undefined;
       const isOver = isDone || isOff || isLate(world, last.atMs);
       if (!isOver) return command(member.pod, repair, `${name}: repaired ${far}`);
       const others = late.filter((each) => each !== name);
@@ -97,10 +97,10 @@ export const repairing: Situation<World> = {
   },
 };
 
-export const wellUntilRepair: Situation<World> = {
-  reason: well.reason,
+export const healthyUntilRepair: Situation<World> = {
+  reason: healthy.reason,
   decide(world) {
-    const decided = well.decide(world);
+    const decided = healthy.decide(world);
     const due = dueMs(world);
     const isRepairing = world.ring.members.some(({ said }) => said.repairing);
     const soon = isRepairing && { requeueAfterMs: 5000 };

@@ -1,12 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isDown } from '../../../members/facts/facts.ts';
-import { type PodFact, recordNotes, type Situation, waiting } from '../../../members/index.ts';
+import { type PodFact, recordState, type Situation, waiting } from '../../../members/index.ts';
 import { balanceOf } from '../../../members/spec/groups.ts';
-import { createMember, deleteClaim, deletePod, recordNumber } from '../../../members/steps/plan.ts';
-import { claimOfPod, highestNumber } from '../../../members/world.ts';
+import { createMember, deletePod, deletePvc, recordNumber } from '../../../members/steps/plan.ts';
+import { highestNumber, pvcOfPod } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import type { Start } from '../rules.ts';
-import type { Notes } from '../state.ts';
+import type { State } from '../state.ts';
 import type { Left } from '../steps/index.ts';
 import { hasData, isRackOverfull, numberIn, numbersIn, sentSoFar, type World } from '../topology.ts';
 import { cleanupDue } from './cleanups.ts';
@@ -34,15 +34,15 @@ export const ringNoted: Situation<World> = {
       ...Object.fromEntries(ring.members.map(({ name, said }) => [name, { id: said.id }])),
     };
     const isLeaving = leaver !== undefined && hasData(world, leaver);
-    const now: Notes = { ...rest, places, ...cleanupDue(world), ...(isLeaving && { leaving: leaver }) };
+    const now: State = { ...rest, places, ...cleanupDue(world), ...(isLeaving && { leaving: leaver }) };
     if (isDeepStrictEqual(now, notes)) return undefined;
     const why = `recording the ring members: ${Object.keys(places).sort().join(', ')}`;
-    return { message: why, steps: [recordNotes(world, now, why)], requeueAfterMs: 100 };
+    return { message: why, steps: [recordState(world, now, why)], requeueAfterMs: 100 };
   },
 };
 
 /** Waits while versions are mixed, because streaming may fail across versions. */
-export const growing: Situation<World> = {
+export const scalingOut: Situation<World> = {
   reason: 'Growing',
   decide(world) {
     const { template, pods, wantedVersion } = world;
@@ -94,7 +94,7 @@ export const leaving: Situation<World> = {
       .flatMap(({ said }) => said.mostCopied ?? [])
       .sort((a, b) => b.copies - a.copies);
     if (!most || most.copies <= left) {
-      const steps = [recordNotes(world, { ...notes, leaving: last.name }, why)];
+      const steps = [recordState(world, { ...notes, leaving: last.name }, why)];
       return { message: why, steps, requeueAfterMs: 100 };
     }
     const evidence = `keyspace ${most.keyspace} has replication factor ${most.copies}, but only ${left} members would remain`;
@@ -135,7 +135,7 @@ export const left: Situation<World> = {
         message: why,
         steps: [
           { ...deletePod(pod, why, args), disruptive: true },
-          recordNotes(world, rest, `${why}; updating the stored state`),
+          recordState(world, rest, `${why}; updating the stored state`),
         ],
         requeueAfterMs: 500,
       };
@@ -148,9 +148,9 @@ export const left: Situation<World> = {
 };
 
 function dismiss(world: World, pod: PodFact, why: string, evidence: Left): Step[] {
-  const claim = claimOfPod(world, pod);
+  const claim = pvcOfPod(world, pod);
   return [
     ...(pod.deleting ? [] : [{ ...deletePod(pod, why, evidence), disruptive: true as const }]),
-    ...(claim && !claim.deleting ? [deleteClaim(claim, why, evidence)] : []),
+    ...(claim && !claim.deleting ? [deletePvc(claim, why, evidence)] : []),
   ];
 }

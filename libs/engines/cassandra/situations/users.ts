@@ -1,8 +1,8 @@
 import type { Situation } from '../../../members/index.ts';
-import { accessChanged } from '../../../members/situations/users.ts';
+import { usersUpdated } from '../../../members/situations/users.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { app } from '../resource.ts';
-import type { Place, SetPassword } from '../steps/index.ts';
+import type { Endpoint, SetPassword } from '../steps/index.ts';
 import type { Member, World } from '../topology.ts';
 
 const versionIn = ({ facts: { password } }: World) => (password?.ok ? password.value?.version : undefined);
@@ -14,14 +14,14 @@ function setPassword({ name, ip }: Member, version: string): Step {
 }
 
 /** Runs before the first member gets clients or peers. */
-export const guarding: Situation<World> = {
+export const securingSuperuser: Situation<World> = {
   reason: 'Guarding',
   decide(world) {
     const open = world.ring.members.find(({ said }) => said.users === undefined);
     const version = versionIn(world);
     if (!open || version === undefined) return undefined;
     const why = `${open.name}: disabling the default superuser`;
-    const args: Place = { ip: open.ip };
+    const args: Endpoint = { ip: open.ip };
     const guard: Step = { step: 'guard', subject: open.name, why, args };
     return { message: why, steps: [guard, setPassword(open, version)], requeueAfterMs: 200 };
   },
@@ -38,9 +38,9 @@ export const passwordSet: Situation<World> = {
   },
 };
 
-export const usersChanged = accessChanged<World>(({ ring: { members } }) => {
+export const usersChanged = usersUpdated<World>(({ ring: { members } }) => {
   const [first] = members;
   if (!first) return undefined;
   const { [app]: _, ...users } = first.said.users ?? {};
-  return { name: first.name, access: { users, databases: {} }, place: { ip: first.ip } satisfies Place };
+  return { name: first.name, access: { users, databases: {} }, place: { ip: first.ip } satisfies Endpoint };
 });

@@ -23,11 +23,11 @@ export interface Left {
   left?: { id: string; others: string[]; stays?: true };
 }
 
-export interface Place {
+export interface Endpoint {
   ip: string;
 }
 
-export interface SetPassword extends Place {
+export interface SetPassword extends Endpoint {
   /** The version of the password Secret. */
   version: string;
 }
@@ -38,7 +38,7 @@ const done: StepOutcome = { outcome: 'done' };
 const timeoutMs = 10_000;
 
 export function cassandraSteps(connect: Connect): Record<string, StepAction> {
-  const at = ({ ip }: Place, { signal }: ActContext): CassandraMember =>
+  const at = ({ ip }: Endpoint, { signal }: ActContext): CassandraMember =>
     connect(ip, AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]));
   const passwordsOf = ({ key, kube, signal }: ActContext) =>
     kube.get(resourceTypes.secret, key.namespace, passwordSecretName(key.name), signal);
@@ -59,7 +59,7 @@ export function cassandraSteps(connect: Connect): Record<string, StepAction> {
     deletePod: ofLeft(deletePod),
     deleteClaim: ofLeft(deleteClaim),
 
-    async guard(place: Place, context) {
+    async guard(place: Endpoint, context) {
       await at(place, context).guard();
       return done;
     },
@@ -76,7 +76,7 @@ export function cassandraSteps(connect: Connect): Record<string, StepAction> {
     /** The only online change is the password, which `setPassword` applies. */
     takeConfig: takeConfig(async () => undefined),
 
-    async changeAccess(args: Place & AccessChange, context) {
+    async changeAccess(args: Endpoint & AccessChange, context) {
       const { members = '' } = entriesOf(await passwordsOf(context));
       return changeAccess(at(args, context), args, members, context);
     },

@@ -2,21 +2,21 @@ import { existsSync } from 'node:fs';
 import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { messageOf } from '../../../errors/catalogue.ts';
-import type { Copy, Copying } from '../../../reconciler/backup.ts';
+import type { BackupDriver, OpenBackup } from '../../../reconciler/backup.ts';
 import { type ClientTls, connectEtcd } from '../client/client.ts';
 import { etcdError } from '../client/errors.ts';
 import { checkSnapshot, snapshotOf } from '../client/snapshot.ts';
 import { clientPort, dataIn, restoredIn, snapshotName } from '../names.ts';
 import { bumpsRevision, bumpsSince } from '../version-rules.ts';
 
-const answerTimeoutMs = 5000;
+const queryTimeoutMs = 5000;
 
 /** Members that Quorate did not start may use another port. */
 const port = /:\d+$/;
 const endpointAt = (host: string): string => (port.test(host) ? host : `${host}:${clientPort}`);
 
 /** Takes an etcd snapshot, preferably from a follower, that contains every committed write. */
-export const copying: Copying = {
+export const backupDriver: BackupDriver = {
   smallest: { size: 1 },
   isUnpacked: true,
   warning: ({ version = bumpsSince }: { version?: string }) =>
@@ -56,7 +56,7 @@ function copyAt(
   tls: ClientTls | undefined,
   signal: AbortSignal,
   needsQuorum: boolean,
-): Copy {
+): OpenBackup {
   let counted: Promise<number> | undefined;
   const counting = (keys: Promise<number>) => {
     counted = keys;
@@ -80,7 +80,7 @@ async function candidateAt(
   signal: AbortSignal,
   needsQuorum = true,
 ) {
-  const client = connectEtcd(endpointAt(host), { timeoutMs: answerTimeoutMs, signal, tls });
+  const client = connectEtcd(endpointAt(host), { timeoutMs: queryTimeoutMs, signal, tls });
   try {
     if (needsQuorum) await client.readLinearizable();
     const { version, revision, memberId, leaderId, dbSizeBytes } = await client.status();

@@ -6,13 +6,13 @@ import type { Connect } from './client.ts';
 import { isEtcdError } from './errors.ts';
 
 /** A frozen member delays a reconcile by this much. */
-const answerTimeoutMs = 1500;
+const queryTimeoutMs = 1500;
 
 /** Queries the member at `host:port`. Rejects only if `signal` is already aborted. */
-export const askMember =
+export const queryMember =
   (connect: Connect) =>
   async (endpoint: string, signal: AbortSignal): Promise<MemberFact> => {
-    const client = connect(endpoint, { timeoutMs: answerTimeoutMs, signal });
+    const client = connect(endpoint, { timeoutMs: queryTimeoutMs, signal });
     try {
       const status = await answer(async () => {
         const said = await client.status();

@@ -1,7 +1,7 @@
 import type { TrustedName } from '../../../members/auth/credentials.ts';
 import type { MemberClient } from '../../../members/client/member-client.ts';
 import type { Observing } from '../../../members/define-engine.ts';
-import { observe, type Questions } from '../../../members/facts/observe.ts';
+import { type MemberQueries, observe } from '../../../members/facts/observe.ts';
 import { memberHost, memberNumber } from '../../../members/index.ts';
 import { addressOf, type ClusterName } from '../../../members/names.ts';
 import { type CertificateFiles, clientFiles } from '../../../members/tls/certificates.ts';
@@ -11,9 +11,9 @@ import type { EtcdFacts, MemberFact } from '../facts.ts';
 import { clientPort } from '../names.ts';
 import { etcdSpec } from '../resource.ts';
 import { etcdRules } from '../rules.ts';
-import { filesOf, tlsAsked } from '../tls.ts';
+import { filesOf, requestedTls } from '../tls.ts';
 import { type Connect, connectEtcd } from './client.ts';
-import { askMember } from './facts.ts';
+import { queryMember } from './facts.ts';
 
 export const etcdClient: MemberClient<Connect, MemberFact> = {
   connect: connectEtcd,
@@ -22,7 +22,7 @@ export const etcdClient: MemberClient<Connect, MemberFact> = {
     const tls = pair && { authority, certificate: pair.cert, key: pair.key, name };
     return connect(endpoint, { ...options, tls });
   },
-  ask: (connect, endpoint, signal) => askMember(connect)(endpoint, signal),
+  ask: (connect, endpoint, signal) => queryMember(connect)(endpoint, signal),
 };
 
 /** Unlike other engines, etcd takes certificates from Secrets that the spec names, and each pod may use another one. */
@@ -33,7 +33,7 @@ export async function observeEtcd(
   const { key, resource } = context;
   const read = secretReader(etcdRules, context);
   const spec = etcdSpec.safeParse(resource?.['spec']).data;
-  const questions: Questions<MemberFact> = {
+  const questions: MemberQueries<MemberFact> = {
     async ask({ name, ip, tls }, { signal }) {
       const endpoint = addressOf(ip, clientPort);
       const found = tls?.clients && (await clientTls(tls.clients.own, key, name, read));
@@ -43,7 +43,7 @@ export async function observeEtcd(
     },
     isAnswer: ({ status }) => status.ok,
     async authority(pods) {
-      const files = clientFiles(pods, spec && tlsAsked(spec, key.name).clients?.own);
+      const files = clientFiles(pods, spec && requestedTls(spec, key.name).clients?.own);
       return files && (await read(files.secret))?.[files.authority];
     },
   };

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { Readable } from 'node:stream';
 import type { Client, ClientReadableStream, ServiceError } from '@grpc/grpc-js';
-import type { WholeCheck } from '../../../reconciler/backup.ts';
+import type { IntegrityCheck } from '../../../reconciler/backup.ts';
 import { type ClientTls, openClient } from './client.ts';
 import { etcdError, toEtcdError } from './errors.ts';
 import { methodOf } from './grpc.ts';
@@ -10,10 +10,10 @@ import { methodOf } from './grpc.ts';
 const countTimeoutMs = 5000;
 
 /** The default of `--max-txn-ops`. */
-const mostKeysAtOnce = 128;
+const maxTxnOps = 128;
 
 /** With more leases, their keys are not queried. */
-const mostLeases = 1000;
+const maxLeases = 1000;
 
 const everyKey = { key: Buffer.from([0]), rangeEnd: Buffer.from([0]) };
 
@@ -37,7 +37,7 @@ export function snapshotOf(endpoint: string, options: SnapshotOptions): Readable
 }
 
 /** Verifies a snapshot's trailing SHA-256, block by block. */
-export function checkSnapshot(): WholeCheck {
+export function checkSnapshot(): IntegrityCheck {
   const hash = createHash('sha256');
   let last = Buffer.alloc(0);
   return {
@@ -73,7 +73,7 @@ const count = (client: Client, range: { key: Buffer; rangeEnd?: Buffer; serializ
 /** These keys expire quickly in a drill, where no client renews the leases. */
 async function leasedKeys(client: Client): Promise<number> {
   const { leases } = await ask<{ leases: { id: string }[] }>(client, 'Lease', 'LeaseLeases', {});
-  if (leases.length > mostLeases) throw new Error(`too many leases to query: ${leases.length}`);
+  if (leases.length > maxLeases) throw new Error(`too many leases to query: ${leases.length}`);
   const each = await Promise.all(
     leases.map(({ id }) => ask<{ keys: Buffer[] }>(client, 'Lease', 'LeaseTimeToLive', { id, keys: true })),
   );
@@ -81,11 +81,11 @@ async function leasedKeys(client: Client): Promise<number> {
 }
 
 /** The snapshot's revision is unknown, so any write since `before` may be missing from it. */
-async function leastKeys(client: Client, before: Counted): Promise<number> {
+async function minKeys(client: Client, before: Counted): Promise<number> {
   const leased = await leasedKeys(client);
   const now = await count(client, { ...everyKey, serializable: true });
   const writes = Number(BigInt(now.header.revision) - BigInt(before.header.revision));
-  return Math.max(0, Number(now.count) - leased - writes * mostKeysAtOnce);
+  return Math.max(0, Number(now.count) - leased - writes * maxTxnOps);
 }
 
 async function* blocksOf(
@@ -106,7 +106,7 @@ async function* blocksOf(
     let keys: Promise<number> | undefined;
     for await (const { blob } of call as AsyncIterable<{ blob: Buffer }>) {
       if (!keys) {
-        keys = leastKeys(client, before);
+        keys = minKeys(client, before);
         counting(keys);
       }
       yield blob;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { BackupPodFact } from '../../../members/backup/facts.ts';
-import { jobVariable, type TakeJob } from '../../../members/backup/job.ts';
+import { type BackupJob, jobVariable } from '../../../members/backup/job.ts';
 import type { BackupNotes } from '../../../members/backup/state.ts';
 import type { Plan } from '../../../reconciler/contract.ts';
 import { decide } from '../../../reconciler/decide.ts';
@@ -58,7 +58,7 @@ function planFor(spec: object, afterSeconds: number, seen: Seen = {}) {
 const stepsOf = ({ steps }: Plan) => steps.map(({ step }) => step);
 const notedBy = ({ steps }: Plan): BackupNotes =>
   (steps.find(({ step }) => step === 'recordNotes') as { args: { notes: BackupNotes } }).args.notes;
-function jobOf({ steps }: Plan): TakeJob {
+function jobOf({ steps }: Plan): BackupJob {
   const { args } = steps.find(({ step }) => step === 'createPod') as {
     args: { object: { spec: { containers: { env: { name: string; value: string }[] }[] } } };
   };

@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { plan as planBackup } from '../../../controllers/backup/plan.ts';
 import type { BackupFacts } from '../../../members/backup/facts.ts';
-import type { TakeJob } from '../../../members/backup/job.ts';
+import type { BackupJob } from '../../../members/backup/job.ts';
 import type { BackupNotes } from '../../../members/backup/state.ts';
 import type { Plan, ResourceDefinition } from '../../../reconciler/contract.ts';
 import { observedStatus } from '../../../reconciler/status.ts';
 import { coreosApi } from '../resource.ts';
-import { checkPlace, placeOf, storageType, stores } from './destination.ts';
+import { checkDestination, destinationOf, storageType, stores } from './destination.ts';
 
 /**
  * The EtcdBackup kind of the archived CoreOS etcd-operator, implemented with `Backup` against plain endpoints. It
@@ -35,12 +35,12 @@ const backupSpec = stores
       .optional()
       .describe('Backup interval and retention.'),
   })
-  .superRefine((spec, context) => checkPlace(spec.storageType, spec, context));
+  .superRefine((spec, context) => checkDestination(spec.storageType, spec, context));
 
 export type EtcdBackupSpec = z.infer<typeof backupSpec>;
 
 /** The archived operator's status fields. */
-const saidFields = z.object({
+const legacyStatusFields = z.object({
   succeeded: z.boolean().optional().describe('Whether the last backup succeeded.'),
   Reason: z.string().optional().describe('Why the last backup failed.'),
   etcdVersion: z.string().optional().describe('etcd version at the last backup.'),
@@ -48,7 +48,7 @@ const saidFields = z.object({
   lastSuccessDate: z.string().optional().describe('Completion time of the last successful backup.'),
 });
 
-type Said = z.infer<typeof saidFields>;
+type LegacyStatus = z.infer<typeof legacyStatusFields>;
 
 export const etcdBackupResource = {
   ...coreosApi,
@@ -58,7 +58,7 @@ export const etcdBackupResource = {
   shortNames: [],
   description: 'One-off or periodic backups of an etcd cluster, wherever it runs.',
   spec: backupSpec,
-  status: observedStatus('Complete (stored and read back) or Failed.').extend(saidFields.shape),
+  status: observedStatus('Complete (stored and read back) or Failed.').extend(legacyStatusFields.shape),
   printerColumns: [
     {
       name: 'Succeeded',
@@ -86,7 +86,7 @@ export interface EtcdBackupFacts extends BackupFacts {
 /** The archived operator adds this to periodic backups. It blocks deletion, and nothing else removes it. */
 const oldFinalizer = 'backup-operator-periodic';
 
-export interface LetGo {
+export interface RemoveFinalizer {
   uid: string;
   resourceVersion: string;
   /** The finalizers to keep. */
@@ -98,10 +98,10 @@ const asking = { engine: 'etcdbackup', resource: etcdBackupResource };
 /** The equivalent `Backup`. */
 function asked(spec: EtcdBackupSpec, { namespace }: BackupFacts) {
   const { etcdEndpoints, storageType, clientTLSSecret: secret, backupPolicy: policy } = spec;
-  const { to, name: folder } = placeOf(storageType, spec);
+  const { to, name: folder } = destinationOf(storageType, spec);
   const cluster = { kind: 'etcd', name: etcdEndpoints.join(', ') };
   const isDated = Boolean(policy?.backupIntervalInSecond);
-  const job: Partial<TakeJob> = {
+  const job: Partial<BackupJob> = {
     folder,
     fileOf: 'etcd',
     ...(isDated && { isDated }),
@@ -126,7 +126,7 @@ function plan(spec: EtcdBackupSpec | undefined, facts: EtcdBackupFacts, nowMs: n
   if (!spec || !resource) return planBackup(undefined, facts, nowMs);
   if (finalizers) {
     const { uid, resourceVersion } = resource;
-    const args: LetGo = {
+    const args: RemoveFinalizer = {
       uid,
       resourceVersion,
       finalizers: finalizers.filter((each) => each !== oldFinalizer),
@@ -141,7 +141,7 @@ function plan(spec: EtcdBackupSpec | undefined, facts: EtcdBackupFacts, nowMs: n
     const message = 'skipped: another operator has handled this backup, and its snapshot is not overwritten';
     return { reason: 'MadeBefore', message, steps: [], status: undefined };
   }
-  const said = saidOf(notes);
+  const said = legacyStatusOf(notes);
   const isResting = everyMs > 0 && (!notes || notes.ended !== undefined);
   const leftMs = (notes?.ended ? Date.parse(notes.ended.at) : createdAtMs) + everyMs - nowMs;
   if (isResting && !notes && leftMs > 0) {
@@ -163,7 +163,7 @@ function plan(spec: EtcdBackupSpec | undefined, facts: EtcdBackupFacts, nowMs: n
 }
 
 /** Status fields for the last finished and the last successful backup. */
-function saidOf(notes: BackupNotes | null): Said {
+function legacyStatusOf(notes: BackupNotes | null): LegacyStatus {
   const { ended, said = {} } = notes ?? {};
   if (!ended) return said;
   const { at, complete, failed } = ended;

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type BackupPlace, backupPlace } from '../../../members/backup/spec.ts';
+import { type BackupDestination, backupDestination } from '../../../members/backup/spec.ts';
 
 /** The storage fields of EtcdBackup and EtcdRestore, as in the archived CoreOS etcd-operator. Pure. */
 
@@ -60,9 +60,9 @@ export const storageType = z.enum(types).describe('Selects which of s3, abs, gcs
 type Type = (typeof types)[number];
 
 /** Validates the field that the storage type selects. */
-export function checkPlace(type: Type, given: Stores, context: z.RefinementCtx): void {
+export function checkDestination(type: Type, given: Stores, context: z.RefinementCtx): void {
   const field = type.toLowerCase() as keyof Stores;
-  const { error } = backupPlace.shape.to.safeParse(placeOf(type, given).to);
+  const { error } = backupDestination.shape.to.safeParse(destinationOf(type, given).to);
   const problems = given[field]
     ? (error?.issues ?? []).map((issue) => `${String(issue.path.at(-1))}: ${issue.message}`)
     : [`is required for the storage type ${type}`];
@@ -70,7 +70,10 @@ export function checkPlace(type: Type, given: Stores, context: z.RefinementCtx):
 }
 
 /** The destination in Quorate's format, and the snapshot's name. */
-export function placeOf(type: Type, { s3, abs, gcs, oss }: Stores): { to: BackupPlace['to']; name: string } {
+export function destinationOf(
+  type: Type,
+  { s3, abs, gcs, oss }: Stores,
+): { to: BackupDestination['to']; name: string } {
   const { path = '' } = { S3: s3, ABS: abs, GCS: gcs, OSS: oss }[type] ?? {};
   const bucket = path.slice(0, path.indexOf('/'));
   const name = path.slice(bucket.length + 1);

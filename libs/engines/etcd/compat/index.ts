@@ -4,8 +4,8 @@ import { restoreEngine } from '../../../controllers/restore/engine.ts';
 import { resourceTypeOf } from '../../../kube/definition.ts';
 import type { KubeObject } from '../../../kube/object.ts';
 import { timeOf } from '../../../members/facts/objects.ts';
-import { notesAnnotation } from '../../../members/state.ts';
-import { recordNotes } from '../../../members/steps/state.ts';
+import { stateAnnotation } from '../../../members/state.ts';
+import { recordState } from '../../../members/steps/state.ts';
 import type { ActContext, Engine } from '../../../reconciler/contract.ts';
 import { patchAsRead } from '../../../reconciler/patch.ts';
 import {
@@ -13,7 +13,7 @@ import {
   type EtcdBackupFacts,
   type EtcdBackupSpec,
   etcdBackupResource,
-  type LetGo,
+  type RemoveFinalizer,
 } from './backup.ts';
 import {
   type EtcdRestoreFacts,
@@ -65,11 +65,11 @@ const etcdRestore = ({
     return {
       ...facts,
       source: found ? { ok: true, value: { ...found, origin: { ...found.origin, fileOf: 'etcd' } } } : source,
-      isTaken: resource?.metadata.annotations?.[notesAnnotation] !== undefined,
+      isTaken: resource?.metadata.annotations?.[stateAnnotation] !== undefined,
       isOver: isOver(resource),
     };
   },
-  steps: { ...steps, recordNotes: recordNotes(etcdRestoreResource) },
+  steps: { ...steps, recordNotes: recordState(etcdRestoreResource) },
 });
 
 function finalizersOf(resource: KubeObject | undefined): string[] | null {
@@ -77,7 +77,7 @@ function finalizersOf(resource: KubeObject | undefined): string[] | null {
   return deletionTimestamp === undefined ? null : finalizers;
 }
 
-const letGo = (metadata: LetGo, context: ActContext) =>
+const letGo = (metadata: RemoveFinalizer, context: ActContext) =>
   patchAsRead(resourceTypeOf(etcdBackupResource), { metadata }, context);
 
 /** The archived operator never revisits a resource whose status has a result. */

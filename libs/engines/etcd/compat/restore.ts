@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { plan as planRestore, type RestoreFacts } from '../../../controllers/restore/plan.ts';
 import type { RestoreSpec } from '../../../members/backup/restore-resource.ts';
-import type { RecordNotes } from '../../../members/steps/state.ts';
+import type { RecordState } from '../../../members/steps/state.ts';
 import type { Plan, ResourceDefinition } from '../../../reconciler/contract.ts';
 import { observedStatus } from '../../../reconciler/status.ts';
 import { coreosApi } from '../resource.ts';
-import { checkPlace, placeOf, storageType, stores } from './destination.ts';
+import { checkDestination, destinationOf, storageType, stores } from './destination.ts';
 
 /**
  * The EtcdRestore kind of the archived CoreOS etcd-operator: a `Restore` that replaces a cluster's data. Nothing is
@@ -19,7 +19,7 @@ const restoreSpec = stores
       .describe('The EtcdCluster whose data is replaced.'),
     backupStorageType: storageType,
   })
-  .superRefine((spec, context) => checkPlace(spec.backupStorageType, spec, context));
+  .superRefine((spec, context) => checkDestination(spec.backupStorageType, spec, context));
 
 export type EtcdRestoreSpec = z.infer<typeof restoreSpec>;
 
@@ -56,7 +56,7 @@ const asking = { engine: 'etcdrestore', resource: etcdRestoreResource };
 
 /** The equivalent `Restore` spec. */
 export function restoreOf(spec: EtcdRestoreSpec): RestoreSpec {
-  const { to, name: location } = placeOf(spec.backupStorageType, spec);
+  const { to, name: location } = destinationOf(spec.backupStorageType, spec);
   const cluster = { name: spec.etcdCluster.name, replace: true };
   return { from: { kind: 'EtcdCluster', to, location }, cluster, drill: false };
 }
@@ -70,7 +70,7 @@ function plan(spec: EtcdRestoreSpec | undefined, facts: EtcdRestoreFacts, nowMs:
       return { reason: 'DoneBefore', message, steps: [], status: undefined };
     }
     const { uid, resourceVersion } = resource;
-    const args: RecordNotes = { uid, resourceVersion, notes: { isDone: false } };
+    const args: RecordState = { uid, resourceVersion, notes: { isDone: false } };
     // From then on, the status is known to be Quorate's.
     const why = 'recording that Quorate handles this restore';
     return {

@@ -1,7 +1,7 @@
 import type { Process } from '../../../members/simulator/node.ts';
 import { compareVersions } from '../../../members/spec/versions.ts';
 import type { EtcdAlarm, EtcdStatus } from '../client/messages.ts';
-import { type DatabaseFile, mayDefragment, mostInUse } from '../database.ts';
+import { type DatabaseFile, maxInUseShare, mayDefragment } from '../database.ts';
 import type { MemberFact } from '../facts.ts';
 import type { Data } from './data.ts';
 
@@ -60,7 +60,7 @@ export class Databases {
     return [
       ...(silent.length > 0 ? [`${process.name} defragments while ${silent} does not respond`] : []),
       ...(isLeader && others.length > 0 ? [`${process.name} defragments while it is the leader`] : []),
-      ...((this.full.length > 0 ? mostInUse(version) > 0 : mayDefragment(version))
+      ...((this.full.length > 0 ? maxInUseShare(version) > 0 : mayDefragment(version))
         ? []
         : [`${process.name} defragments with ${version}`]),
     ];

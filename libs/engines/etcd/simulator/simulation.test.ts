@@ -9,7 +9,7 @@ import type { EtcdSpec } from '../resource.ts';
 import { clusterOf } from '../testing/cluster.ts';
 
 /** Forecasts an edit of the observed cluster. */
-async function foresee(observed: Observed<EtcdSpec, EtcdFacts>, edit: object = {}): Promise<Forecast> {
+async function simulateEdit(observed: Observed<EtcdSpec, EtcdFacts>, edit: object = {}): Promise<Forecast> {
   const { resource } = observed;
   const spec = observed.spec && { ...observed.spec, ...edit };
   const found = await forecast(etcd, { ...observed, spec, resource: resource && { ...resource, spec } });
@@ -30,14 +30,14 @@ const joined = (name: string): string[] => [
 
 test('a healthy cluster needs no steps', async () => {
   const { observe } = await clusterOf();
-  const found = await foresee(await observe());
+  const found = await simulateEdit(await observe());
   assert.deepEqual([found.steps, found.end, found.reason], [[], 'rests', 'Healthy']);
   assert.deepEqual(found.margin, { serving: 3, of: 3, needed: 2, away: [] });
 });
 
 test('from three to five: one learner at a time, and quorum is never at risk', async () => {
   const { observe } = await clusterOf();
-  const found = await foresee(await observe(), { size: 5 });
+  const found = await simulateEdit(await observe(), { size: 5 });
   assert.deepEqual(stepsOf(found), [...joined('example-4'), ...joined('example-5')]);
   assert.deepEqual([found.end, found.reason, found.marginAtEnd?.of], ['rests', 'Healthy', 5]);
   assert.ok(found.steps.every(({ margin }) => margin && spareOf(margin) >= 1));
@@ -48,7 +48,7 @@ test('from five to three: the newest followers are removed, each with its pod an
   const leader = node.running().find(({ name }) => name === likeness.leader());
   const youngest = likeness.members()?.find(({ name }) => name === 'example-5');
   await likeness.connect(`${leader?.ip}:2379`).moveLeader(youngest?.id ?? '');
-  const found = await foresee(await observe(), { size: 3 });
+  const found = await simulateEdit(await observe(), { size: 3 });
   assert.deepEqual(stepsOf(found), [
     ...['removeMember example-4', 'deletePod example-4', 'deleteClaim example-4'],
     ...['removeMember example-3', 'deletePod example-3', 'deleteClaim example-3'],
@@ -65,7 +65,7 @@ async function silenced(...names: string[]): Promise<Observed<EtcdSpec, EtcdFact
 }
 
 test('the forecast assumes that an unresponsive member stays so', async () => {
-  const found = await foresee(await silenced('example-3'), { size: 4 });
+  const found = await simulateEdit(await silenced('example-3'), { size: 4 });
   assert.deepEqual(stepsOf(found).slice(0, 1), ['addMember example-4']);
   assert.equal(found.reason, 'MemberUnhealthy');
   assert.deepEqual(found.marginAtEnd, { serving: 3, of: 4, needed: 3, away: ['example-3'] });
@@ -73,7 +73,7 @@ test('the forecast assumes that an unresponsive member stays so', async () => {
 });
 
 test('a cluster without quorum is blocked, now and at the end', async () => {
-  const found = await foresee(await silenced('example-2', 'example-3'));
+  const found = await simulateEdit(await silenced('example-2', 'example-3'));
   assert.deepEqual([found.steps, found.end, found.reason], [[], 'blocked', 'QuorumLost']);
   assert.deepEqual(found.margin, { serving: 1, of: 3, needed: 2, away: ['example-2', 'example-3'] });
 });
@@ -82,7 +82,7 @@ test('a lost member is replaced: removed, and another one added under a new numb
   const { node, observe } = await clusterOf();
   const lost = node.kube.kept(resourceTypes.pod).find(({ metadata }) => metadata.name === 'example-3');
   if (lost) node.kube.remove(resourceTypes.pod, lost);
-  assert.deepEqual(stepsOf(await foresee(await observe())), [
+  assert.deepEqual(stepsOf(await simulateEdit(await observe())), [
     'removeMember example-3',
     ...joined('example-4'),
   ]);
@@ -90,7 +90,7 @@ test('a lost member is replaced: removed, and another one added under a new numb
 
 test('a new cluster is bootstrapped', async () => {
   const { observe } = await clusterOf({}, 0);
-  const found = await foresee(await observe());
+  const found = await simulateEdit(await observe());
   assert.deepEqual(stepsOf(found), [
     ...['recordNotes ', 'applyService example', 'applyService example-client'],
     'applyBinding example-app',
@@ -105,7 +105,7 @@ test('the objects of a deleted resource are deleted in order', async () => {
   const { observe } = await clusterOf({ pod: { persistentVolumeClaimSpec: {} } });
   const { facts, ...rest } = await observe();
   const gone = { ...rest, spec: undefined, resource: undefined, facts: { ...facts, resource: null } };
-  const found = await foresee(gone);
+  const found = await simulateEdit(gone);
   assert.deepEqual(
     [...new Set(found.steps.map(({ step }) => step))],
     ['deletePod', 'keepClaim', 'deleteService', 'deleteBudget'],

@@ -1,4 +1,4 @@
-import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
+import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
 import type { Disk, Process } from '../../../members/simulator/node.ts';
 import { compareMinors, compareVersions, lowestVersion, partsOf } from '../../../members/spec/versions.ts';
 import type { Connect, EtcdClient } from '../client/client.ts';
@@ -9,7 +9,7 @@ import type { MemberFact } from '../facts.ts';
 import { nameFromPeerUrls } from '../names.ts';
 import { agreedBy, type Data, dataOn, isListed, newest, seedAt, urlOf } from './data.ts';
 import { Databases } from './database.ts';
-import { deafAmong, wantsTls } from './tls.ts';
+import { connectionFailures, wantsTls } from './tls.ts';
 
 /**
  * Simulates etcd's membership, leadership and quorum. Data is only a count of log entries, elections are instant, and
@@ -24,7 +24,7 @@ interface Running {
   hasServed: boolean;
 }
 
-export interface EtcdLikeness extends FamiliarLikeness<MemberFact> {
+export interface EtcdSimulator extends SeededSimulator<MemberFact> {
   connect: Connect;
   /** The members that a running majority agrees on; `undefined` without one. */
   members(): EtcdMember[] | undefined;
@@ -45,7 +45,7 @@ export interface EtcdLikeness extends FamiliarLikeness<MemberFact> {
 const nameOf = ({ peerUrls }: EtcdMember): string => nameFromPeerUrls(peerUrls);
 
 /** `hasClients`: whether any write has been acknowledged to a client. */
-export function etcdLikeness(hasClients: () => boolean = () => true): EtcdLikeness {
+export function etcdSimulator(hasClients: () => boolean = () => true): EtcdSimulator {
   const processes = new Map<string, Running>();
   /** The member ID last used under each name. */
   const held = new Map<string, string>();
@@ -115,12 +115,12 @@ export function etcdLikeness(hasClients: () => boolean = () => true): EtcdLikene
     const members = known ?? urls.map(seedAt);
     const member = members.find((each) => urlOf(each) === own);
     if (!member) return 'error validating peerURLs: it is none of the members';
-    noteHolder(name, member, members);
+    checkIdentity(name, member, members);
     return { id: member.id, log: 0, members };
   }
 
   /** A voter that lost its data may vote against committed entries. With two members, the other still has them all. */
-  function noteHolder(name: string, { id, isLearner }: EtcdMember, members: EtcdMember[]): void {
+  function checkIdentity(name: string, { id, isLearner }: EtcdMember, members: EtcdMember[]): void {
     const before = held.get(name);
     held.set(name, id);
     if (before === undefined || !hasClients()) return;
@@ -145,7 +145,7 @@ export function etcdLikeness(hasClients: () => boolean = () => true): EtcdLikene
     if (hasClients() && log <= acknowledged)
       violations.push(`acknowledged entries are lost: ${acknowledged} became ${log - 1}`);
     acknowledged = log;
-    noteDeaf(next);
+    checkPeerConnections(next);
     const mayLead = next.filter((member) => !member.isLearner && runs(member.id));
     if (!mayLead.some(({ id }) => id === leaderId)) leaderId = mayLead[0]?.id;
     const isComplete = next.every(({ id }) => runs(id));
@@ -154,12 +154,12 @@ export function etcdLikeness(hasClients: () => boolean = () => true): EtcdLikene
   }
 
   /** Any two running members must be able to connect, even during a TLS migration. */
-  function noteDeaf(members: EtcdMember[]): void {
+  function checkPeerConnections(members: EtcdMember[]): void {
     const listed = members.flatMap((member) => {
       const process = runs(member.id)?.process;
       return process ? [{ process, url: urlOf(member) }] : [];
     });
-    violations.push(...deafAmong(listed));
+    violations.push(...connectionFailures(listed));
   }
 
   const connect: Connect = (endpoint, options = {}): EtcdClient => {

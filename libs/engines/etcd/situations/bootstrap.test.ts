@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Origin } from '../../../members/backup/origin.ts';
-import type { ClaimFact, ResourceFact } from '../../../members/facts/facts.ts';
-import type { KeepClaim } from '../../../members/steps/pvcs.ts';
+import type { PvcFact, ResourceFact } from '../../../members/facts/facts.ts';
+import type { KeepPvc } from '../../../members/steps/pvcs.ts';
 import { origin } from '../../../members/testing/restored.ts';
 import type { EtcdFacts } from '../facts.ts';
-import type { Notes } from '../state.ts';
+import type { State } from '../state.ts';
 import {
   firstArgs,
   flagsOf,
+  healthy,
   planFor,
   type Sketch,
   stepsOf,
-  strayClaim,
+  strayPvc,
   uid,
   type WorldSketch,
-  well,
   worldOf,
 } from '../testing/world.ts';
 
@@ -52,7 +52,7 @@ test('each seed gets its PVC before its pod', () => {
 });
 
 test('a missing seed is created while the cluster is bootstrapping', () => {
-  const members = [...well(1, 2).map((seed) => ({ ...seed, silent: true as const }))];
+  const members = [...healthy(1, 2).map((seed) => ({ ...seed, silent: true as const }))];
   const plan = planFor({
     size: 3,
     members,
@@ -74,12 +74,12 @@ test('the number of seeds is the recorded one, even if the size was changed mean
 });
 
 test('when all seeds reach quorum, that is recorded before clients get their service', () => {
-  const plan = planFor({ members: well(1, 2, 3), notes: { formed: false }, services: 'closed' });
+  const plan = planFor({ members: healthy(1, 2, 3), notes: { formed: false }, services: 'closed' });
   assert.deepEqual(stepsOf(plan), ['recordNotes formed 3', 'applyService example-client']);
 });
 
 test('one late seed is waited for at first, and after a while a quorum of seeds is enough', () => {
-  const members = [...well(1, 2), { number: 3, unstarted: true as const }];
+  const members = [...healthy(1, 2), { number: 3, unstarted: true as const }];
   const sketch = { members, notes: { formed: false }, services: 'closed' as const };
   const early = planFor({ ...sketch, ageSeconds: 5 });
   assert.deepEqual([early.reason, stepsOf(early)], ['Seeding', []]);
@@ -88,7 +88,7 @@ test('one late seed is waited for at first, and after a while a quorum of seeds 
 });
 
 test('a seed that joined and lost its data is not restarted, because the others still know it', () => {
-  const members = [...well(1, 2), { number: 3, pod: 'none' as const }];
+  const members = [...healthy(1, 2), { number: 3, pod: 'none' as const }];
   const plan = planFor({ members, notes: { formed: false }, services: 'closed', ageSeconds: 5 });
   assert.deepEqual(stepsOf(plan), ['recordNotes formed 3', 'applyService example-client']);
 });
@@ -108,7 +108,7 @@ test('a PVC deleted before its seed was scheduled is recreated, because the pod 
 });
 
 test('nothing is touched while the cluster is paused, even if members are missing', () => {
-  const plan = planFor({ size: 3, members: well(1), spec: { paused: true }, services: 'none' });
+  const plan = planFor({ size: 3, members: healthy(1), spec: { paused: true }, services: 'none' });
   assert.deepEqual([plan.reason, plan.steps], ['Paused', []]);
   assert.equal(plan.status?.['controlPaused'], true);
 });
@@ -120,14 +120,14 @@ test('an invalid Service name is rejected with the field, before anything is cre
 });
 
 test('a removed annotation is restored without a bootstrap, because members exist', () => {
-  const plan = planFor({ members: well(2, 3, 4), notes: null });
+  const plan = planFor({ members: healthy(2, 3, 4), notes: null });
   assert.deepEqual([plan.reason, stepsOf(plan)], ['NotesLost', ['recordNotes formed 4']]);
 });
 
 test('the version is restored from the oldest member, because a newer one may not run', () => {
   const tried: Sketch = { number: 1, version: '3.5.99', trouble: 'ImagePullBackOff' };
-  const plan = planFor({ members: [tried, ...well(2, 3)], version: '3.4.23', notes: null });
-  assert.equal(firstArgs<{ notes: Notes }>(plan).notes.version, '3.4.23');
+  const plan = planFor({ members: [tried, ...healthy(2, 3)], version: '3.4.23', notes: null });
+  assert.equal(firstArgs<{ notes: State }>(plan).notes.version, '3.4.23');
 });
 
 test('with the annotation and members deleted, the Services still show that the cluster existed', () => {
@@ -142,7 +142,7 @@ test('a corrupt annotation with nothing else left blocks, because the cluster ma
 });
 
 test('the leftovers of a deleted resource of the same name are removed before its data is adopted', () => {
-  const older = worldOf({ members: well(1, 2), claims: true, notes: { lastNumber: 5 } });
+  const older = worldOf({ members: healthy(1, 2), claims: true, notes: { lastNumber: 5 } });
   const left = <Fact extends { ownerUid: string | null }>(fact: Fact): Fact => ({
     ...fact,
     ownerUid: 'older',
@@ -156,7 +156,7 @@ test('the leftovers of a deleted resource of the same name are removed before it
     ['PredecessorLeft', ['deletePod example-1', 'deletePod example-2']],
   );
   // Applied after a minute, and first reconciled after an hour.
-  const planned = (changed: Partial<ClaimFact>, more: Partial<ResourceFact> = {}) => {
+  const planned = (changed: Partial<PvcFact>, more: Partial<ResourceFact> = {}) => {
     const value = claims.map((claim) => ({ ...claim, ...changed }));
     const facts = ({ resource }: EtcdFacts) => ({
       claims: { ok: true as const, value },
@@ -172,18 +172,18 @@ test('the leftovers of a deleted resource of the same name are removed before it
   for (const changed of [{ keepUntilMs: 59_000 }, { afterDelete: notKept }])
     assert.deepEqual([planned(changed).reason, stepsOf(planned(changed))], ['DataFound', deleted]);
   // A cluster restored from a backup leaves the PVC to the user who retained it.
-  assert.equal(firstArgs<KeepClaim>(planned({ keepUntilMs: null }, { origin })).until, 'forever');
+  assert.equal(firstArgs<KeepPvc>(planned({ keepUntilMs: null }, { origin })).until, 'forever');
 });
 
 test('PVCs retained by a restore are deleted when they expire, but never before the bootstrap completes', () => {
-  const aside = { ...strayClaim, keepUntilMs: 1000 };
+  const aside = { ...strayPvc, keepUntilMs: 1000 };
   const stepsWith = (formed: boolean, replacement?: Origin) => {
     const facts = ({ resource }: EtcdFacts) => ({
       claims: { ok: true as const, value: [aside] },
       resource: resource && { ...resource, ...(replacement && { replacement }) },
     });
     const services = formed ? {} : { services: 'closed' as const };
-    return stepsOf(planFor({ members: well(2), notes: { formed, seeds: 1 }, ...services, facts }));
+    return stepsOf(planFor({ members: healthy(2), notes: { formed, seeds: 1 }, ...services, facts }));
   };
   assert.deepEqual(stepsWith(true), ['deleteClaim example-1']);
   assert.ok(!stepsWith(false).includes('deleteClaim example-1'));
@@ -203,7 +203,7 @@ test('the client Service is closed before a new bootstrap, even if nothing else 
 });
 
 test('an object that carries the labels but has no owner blocks, because it is neither used nor deleted', () => {
-  const facts = () => ({ claims: { ok: true as const, value: [strayClaim] } });
+  const facts = () => ({ claims: { ok: true as const, value: [strayPvc] } });
   const plan = planFor({ size: 1, notes: null, services: 'none', facts });
   assert.deepEqual([plan.reason, plan.steps], ['PredecessorLeft', []]);
   assert.match(plan.blocked?.evidence ?? '', /PVC example-1/);
@@ -211,7 +211,7 @@ test('an object that carries the labels but has no owner blocks, because it is n
 
 test('outdated pre-bootstrap state is corrected, and no second cluster is seeded', () => {
   const unformed = { formed: false, seeds: 5, lastNumber: 1 };
-  const members = well(1, 2, 3);
+  const members = healthy(1, 2, 3);
   const evidences: [evidence: RegExp, sketch: WorldSketch][] = [
     [/Service example-client selects its members/, { members }],
     [
@@ -241,7 +241,7 @@ test('stored state with impossible numbers is corrupt', () => {
     { lastNumber: Number.MAX_SAFE_INTEGER },
     { lastNumber: 999_999_999 },
   ]) {
-    const plan = planFor({ members: well(1, 2, 3), notes: wrong });
+    const plan = planFor({ members: healthy(1, 2, 3), notes: wrong });
     assert.equal(plan.reason, 'NotesLost', JSON.stringify(wrong));
   }
 });

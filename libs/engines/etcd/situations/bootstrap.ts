@@ -1,35 +1,35 @@
 import { isFinished } from '../../../members/facts/facts.ts';
 import {
-  claimOf,
   imageCorrected,
   isKept,
   memberName,
   opening,
   podOf,
-  recordNotes,
+  pvcOf,
+  recordState,
   specCorrected,
   versionCorrected,
 } from '../../../members/index.ts';
-import { mendLabels, mendServices } from '../../../members/objects/ensure.ts';
+import { ensureLabels, ensureServices } from '../../../members/objects/ensure.ts';
 import { runByAnother } from '../../../members/situations/bootstrap.ts';
 import { certificateMissing } from '../../../members/situations/certificates.ts';
-import { hasEnded } from '../../../members/situations/config.ts';
-import { renewalOf } from '../../../members/situations/rolling-update.ts';
-import { notesOutdated } from '../../../members/situations/state.ts';
-import { hasBegun, seedNumbers } from '../../../members/state.ts';
-import { createClaim, createMember, deletePod } from '../../../members/steps/plan.ts';
+import { hasExited } from '../../../members/situations/config.ts';
+import { pendingUpdateOf } from '../../../members/situations/rolling-update.ts';
+import { stateOutdated } from '../../../members/situations/state.ts';
+import { hasBootstrapped, seedNumbers } from '../../../members/state.ts';
+import { createMember, createPvc, deletePod } from '../../../members/steps/plan.ts';
 import { certificateSteps } from '../../../members/tls/certificates.ts';
 import { highestNumber } from '../../../members/world.ts';
 import type { Blocked } from '../../../reconciler/contract.ts';
 import { isDataGone } from '../facts.ts';
-import type { Notes } from '../state.ts';
+import type { State } from '../state.ts';
 import type { Situation, World } from '../world.ts';
 
 /** How long to wait for all seeds before a quorum of them completes the bootstrap. */
-const seedingPatienceMs = 20_000;
+const seedingTimeoutMs = 20_000;
 
 /** A membership other than the seeds proves that the bootstrap has completed. */
-const otherMembers = ({ membership }: World, notes: Notes): string | undefined => {
+const otherMembers = ({ membership }: World, notes: State): string | undefined => {
   const numbers = membership?.members.map(({ number }) => number ?? 0).sort((a, b) => a - b);
   const isOther = numbers && numbers.join() !== seedNumbers(notes).join();
   return isOther ? `its members are not the ${notes.seeds} that it was seeded with` : undefined;
@@ -38,23 +38,23 @@ const otherMembers = ({ membership }: World, notes: Notes): string | undefined =
 const notBootstrapped: Situation = {
   reason: 'NotBootstrapped',
   decide(world) {
-    if (hasBegun(world.notes)) return undefined;
+    if (hasBootstrapped(world.notes)) return undefined;
     // A backup is restored into one member and the others join, so the source cluster's size does not matter.
     const size = world.resource.origin ? 1 : world.spec.size;
     const { version, tls } = world.template;
     const listed = tls?.members && { tls: tls.members.files, onlyTls: true as const };
     const lastNumber = highestNumber(world) + size;
-    const notes: Notes = { seeds: size, lastNumber, formed: false, version, ...listed };
+    const notes: State = { seeds: size, lastNumber, formed: false, version, ...listed };
     const seeds = seedNumbers(notes);
     return {
       message: `bootstrapping a new cluster of ${size} member(s)`,
       steps: [
-        recordNotes(
+        recordState(
           world,
           notes,
           `recording a new cluster of ${size} before creating members, so that it is never bootstrapped twice`,
         ),
-        ...mendServices({ ...world, notes }, false),
+        ...ensureServices({ ...world, notes }, false),
         ...seeds.flatMap((number, index) =>
           createMember({ ...world, notes }, number, { as: 'seed', seeds }, `seed ${index + 1} of ${size}`),
         ),
@@ -76,14 +76,15 @@ const seeding: Situation = {
     const seeds = seedNumbers(notes);
     const listed = (number: number) => membership?.members.find((member) => member.number === number);
     const missing = seeds.filter((number) => !podOf(world, number));
-    const tookPart = missing.filter((number) => listed(number)?.started && !isKept(claimOf(world, number)));
+    const tookPart = missing.filter((number) => listed(number)?.started && !isKept(pvcOf(world, number)));
     // The old spec may be the cause, and members that do not run have committed nothing.
     const isSilent = Object.values(world.facts.members).every(({ status }) => !status.ok);
     const corrected = world.pods.filter(
-      (pod) => isSilent && hasEnded(pod) && !pod.deleting && renewalOf(world, pod, pod.version)?.by === 'pod',
+      (pod) =>
+        isSilent && hasExited(pod) && !pod.deleting && pendingUpdateOf(world, pod, pod.version)?.by === 'pod',
     );
     const steps = [
-      ...mendServices(world, false),
+      ...ensureServices(world, false),
       ...corrected.map((pod) =>
         deletePod(pod, `pod ${pod.name}: it is not running, and the spec has changed`),
       ),
@@ -92,15 +93,15 @@ const seeding: Situation = {
         .map((pod) => deletePod(pod, `pod ${pod.name}: it terminated during the bootstrap`)),
       // A pod whose PVC was deleted before scheduling waits for a PVC of that name.
       ...seeds
-        .filter((number) => podOf(world, number)?.claimName && !claimOf(world, number))
-        .flatMap((number) => createClaim(world, number)),
+        .filter((number) => podOf(world, number)?.claimName && !pvcOf(world, number))
+        .flatMap((number) => createPvc(world, number)),
       ...missing
-        .filter((number) => !tookPart.includes(number) && !claimOf(world, number)?.deleting)
+        .filter((number) => !tookPart.includes(number) && !pvcOf(world, number)?.deleting)
         .flatMap((number) =>
           createMember(world, number, { as: 'seed', seeds }, `one of ${seeds.length} seeds is missing`),
         ),
     ];
-    const patient = world.nowMs - world.resource.createdAtMs < seedingPatienceMs;
+    const patient = world.nowMs - world.resource.createdAtMs < seedingTimeoutMs;
     const complete =
       membership !== undefined &&
       seeds.every((number) => listed(number)?.healthy || tookPart.includes(number));
@@ -108,12 +109,12 @@ const seeding: Situation = {
       return {
         message: `${membership.healthy.length} of ${seeds.length} seeds have formed the cluster`,
         steps: [
-          recordNotes(
+          recordState(
             world,
             { ...notes, formed: true },
             'the cluster is bootstrapped: its seeds have quorum, so any new member must join it',
           ),
-          ...mendServices(world, true),
+          ...ensureServices(world, true),
         ],
         requeueAfterMs: 100,
       };
@@ -129,7 +130,7 @@ const seeding: Situation = {
     return {
       message: `${up} of ${seeds.length} seeds reach quorum; waiting for ${waiting.join(', ')}${trouble.length > 0 ? ` (${trouble.join('; ')})` : ''}`,
       about: waiting,
-      steps: [...certificateSteps(world), ...steps, ...mendLabels(world)],
+      steps: [...certificateSteps(world), ...steps, ...ensureLabels(world)],
       requeueAfterMs: patient ? 200 : 2000,
       ...(!membership && world.pods.some((pod) => isDataGone(pod)) && { blocked: seedLostRule(trouble) }),
     };
@@ -144,8 +145,8 @@ const seedLostRule = (trouble: string[]): Blocked => ({
 });
 
 /** In order of precedence. All precede the situations of a bootstrapped cluster. */
-export const birth: Situation[] = [
-  ...opening({ instead: { notesOutdated: notesOutdated(otherMembers) }, after: { badName: runByAnother } }),
+export const bootstrap: Situation[] = [
+  ...opening({ instead: { notesOutdated: stateOutdated(otherMembers) }, after: { badName: runByAnother } }),
   certificateMissing,
   notBootstrapped,
   versionCorrected,

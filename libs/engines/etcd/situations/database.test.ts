@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Plan } from '../../../reconciler/contract.ts';
 import type { DatabaseFile } from '../database.ts';
-import { idOf, planFor, type Sketch, stepsOf, type WorldSketch, well } from '../testing/world.ts';
+import { healthy, idOf, planFor, type Sketch, stepsOf, type WorldSketch } from '../testing/world.ts';
 
 const quota = 2 ** 31;
 const [large, small] = [quota, quota / 4];
 
 /** Members with these file sizes. Defaults to three members, with the first as leader. */
 function planWith(sizes: number[], { inUse = small, alarm = true, ...sketch }: Asked = {}): Plan {
-  const members: Sketch[] = sketch.members ?? well(...sizes.map((_, index) => index + 1));
+  const members: Sketch[] = sketch.members ?? healthy(...sizes.map((_, index) => index + 1));
   const facts: WorldSketch['facts'] = ({ members: answers }) => ({
     members: Object.fromEntries(
       Object.entries(answers).map(([name, answer], index) => {
@@ -61,7 +61,7 @@ test('a member that reports less free space than another recounts before it defr
 test('no defragmentation if it is useless, a member is down, or the version could lose data', () => {
   const nothing = (plan: Plan) => assert.deepEqual(stepsOf(plan), []);
   nothing(planWith([large, large, large], { inUse: large * 0.95 }));
-  nothing(planWith([large, large], { members: [...well(1, 2), { number: 3, silent: true }] }));
+  nothing(planWith([large, large], { members: [...healthy(1, 2), { number: 3, silent: true }] }));
   nothing(planWith([large, large, large], { version: '3.5.4' }));
   const hidden = { pod: { etcdEnv: [{ name: 'ETCD_QUOTA_BACKEND_BYTES', value: '9' }] } };
   nothing(planWith([large, large, large], { spec: hidden }));

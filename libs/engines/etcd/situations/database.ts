@@ -1,6 +1,6 @@
-import { type Decided, recordNotes } from '../../../members/index.ts';
+import { type Decided, recordState } from '../../../members/index.ts';
 import type { Step } from '../../../reconciler/contract.ts';
-import { isLarge, isNearlyFull, mayDefragment, mostInUse, notShrunk, quotaOf } from '../database.ts';
+import { isLarge, isNearlyFull, maxInUseShare, mayDefragment, notShrunk, quotaOf } from '../database.ts';
 import { defragment, disarm, moveLeader, recount } from '../steps/plan.ts';
 import type { Member } from '../topology.ts';
 import type { QuorateWorld, Situation } from '../world.ts';
@@ -32,7 +32,7 @@ function defragmented(world: QuorateWorld, members: Member[], goal: string): Dec
   const noted = { ...notes, defragmented: { name: member.name, atMs: nowMs } };
   const steps: Step[] = [
     defragment(membership, member, why),
-    recordNotes(
+    recordState(
       world,
       noted,
       `member ${member.name}: recording the attempt, to back off for hours if the file does not shrink`,
@@ -49,7 +49,7 @@ export const databaseShrunk: Situation<QuorateWorld> = {
     const last = notes?.defragmented;
     if (!last || isLarge(world, last.name) !== false) return undefined;
     const why = `member ${last.name}: defragmentation is complete`;
-    const steps = [recordNotes(world, { ...notes, defragmented: undefined }, why)];
+    const steps = [recordState(world, { ...notes, defragmented: undefined }, why)];
     return { message: why, about: [last.name], steps, requeueAfterMs: 100 };
   },
 };
@@ -68,7 +68,7 @@ function fullness(world: QuorateWorld) {
     /** The members with an active alarm. */
     ids: ids.sort(),
     large: voters.filter((member) => isNearlyFull(fileOf(member).sizeBytes, quota)),
-    isMuchFree: (member: Member) => fileOf(member).inUseBytes < quota * mostInUse(member.runs ?? ''),
+    isMuchFree: (member: Member) => fileOf(member).inUseBytes < quota * maxInUseShare(member.runs ?? ''),
   };
 }
 

@@ -18,7 +18,7 @@ export const urlsOf = (membership: Membership): Record<string, string> =>
   Object.fromEntries(membership.members.map((member) => [member.name, member.peerUrl]));
 
 /** Adds one member. `undefined` if that would break quorum. */
-export function newcomer(world: QuorateWorld, goal: string): Decided | undefined {
+export function addOneMember(world: QuorateWorld, goal: string): Decided | undefined {
   const { membership, spec, cluster, notes } = world;
   const learner = hasLearners(world);
   if (!mayAdd(membership, learner)) return undefined;

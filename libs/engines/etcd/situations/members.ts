@@ -1,13 +1,13 @@
 import { type Decided, isKept, podFinished } from '../../../members/index.ts';
-import { createMember, deleteClaim, deletePod, recordNumber } from '../../../members/steps/plan.ts';
+import { createMember, deletePod, deletePvc, recordNumber } from '../../../members/steps/plan.ts';
 import type { Blocked } from '../../../reconciler/contract.ts';
-import { losesClaim, mostVoters } from '../pending-updates.ts';
+import { losesPvc, maxVoters } from '../pending-updates.ts';
 import type { Start } from '../pod/start.ts';
 import { health, mayPromote, mayRemove } from '../quorum.ts';
 import { moveLeader, promoteMember, removeMember, unlisted } from '../steps/plan.ts';
 import { hasData, type Member, type Membership } from '../topology.ts';
 import type { QuorateWorld, Situation } from '../world.ts';
-import { newcomer, urlsOf } from './learner.ts';
+import { addOneMember, urlsOf } from './learner.ts';
 
 /** Reconciles etcd's membership with the pods and PVCs, in a bootstrapped cluster with quorum. */
 
@@ -53,7 +53,7 @@ const learner: MemberSituation = {
     const { membership, spec } = world;
     const member = membership.learners[0];
     if (!member) return undefined;
-    const surplus = membership.voters.length >= mostVoters(world);
+    const surplus = membership.voters.length >= maxVoters(world);
     const lost = !member.pod && !mayStart(member);
     const hinders = !member.healthy && membership.voters.some((voter) => !hasData(voter));
     if (surplus || lost || hinders || !hasData(member)) {
@@ -102,7 +102,7 @@ const memberStarting: MemberSituation = {
     const { membership, spec } = world;
     const member = membership.voters.find((voter) => !voter.started && voter.pod && hasData(voter));
     if (!member) return undefined;
-    const surplus = membership.voters.length > mostVoters(world);
+    const surplus = membership.voters.length > maxVoters(world);
     const hinders = membership.voters.some((voter) => !hasData(voter));
     if ((surplus || hinders) && mayRemove(membership, member)) {
       const why = surplus
@@ -162,7 +162,7 @@ const notListed: MemberSituation = {
       steps: [
         ...going.map((pod) => deletePod(pod, `pod ${pod.name}: ${why}`, unlisted(pod.name, membership))),
         ...claims.map((claim) =>
-          deleteClaim(claim, `PVC ${claim.name}: ${why}`, unlisted(claim.name, membership)),
+          deletePvc(claim, `PVC ${claim.name}: ${why}`, unlisted(claim.name, membership)),
         ),
       ],
       requeueAfterMs: 300,
@@ -171,12 +171,12 @@ const notListed: MemberSituation = {
 };
 
 /** Replaces a running member whose PVC is terminating, while its data still exists. */
-const claimGoing: MemberSituation = {
+const pvcGoing: MemberSituation = {
   reason: 'ClaimGoing',
   decide(world) {
     const { membership, spec } = world;
     const { voters } = membership;
-    const member = voters.find(losesClaim);
+    const member = voters.find(losesPvc);
     if (!member) return undefined;
     const why = `member ${member.name}: its PVC is being deleted, so it is replaced while the other members have its data`;
     const others = voters.filter((voter) => voter.id !== member.id);
@@ -192,8 +192,8 @@ const claimGoing: MemberSituation = {
       };
     }
     const added =
-      voters.length < mostVoters(world)
-        ? newcomer(world, `replacing ${member.name}, whose PVC is being deleted`)
+      voters.length < maxVoters(world)
+        ? addOneMember(world, `replacing ${member.name}, whose PVC is being deleted`)
         : undefined;
     return added ? { ...added, about: [member.name] } : removal(membership, member, why);
   },
@@ -239,5 +239,5 @@ export const members: MemberSituation[] = [
   memberStarting,
   memberLost,
   notListed,
-  claimGoing,
+  pvcGoing,
 ];

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { flagsOf, planFor, stepsOf, well } from '../testing/world.ts';
+import { flagsOf, healthy, planFor, stepsOf } from '../testing/world.ts';
 
 test('a responding majority without quorum is an election, which is waited for', () => {
-  const plan = planFor({ members: well(1, 2, 3), quorum: false });
+  const plan = planFor({ members: healthy(1, 2, 3), quorum: false });
   assert.deepEqual([plan.reason, plan.steps, plan.blocked], ['Electing', [], undefined]);
 });
 
@@ -74,7 +74,7 @@ test('two unstarted voters of three are not started empty, because only a majori
 
 test('members that each reach a quorum of their own are left alone, because two clusters have one name', () => {
   const plan = planFor({
-    members: well(1, 2, 3),
+    members: healthy(1, 2, 3),
     facts: ({ members }) => {
       const first = members['example-1'];
       if (!first?.members.ok) throw new Error('the sketch has no first member');
@@ -86,6 +86,6 @@ test('members that each reach a quorum of their own are left alone, because two 
 });
 
 test('Services are restored even without quorum', () => {
-  const plan = planFor({ members: well(1, 2, 3), quorum: false, services: 'closed' });
+  const plan = planFor({ members: healthy(1, 2, 3), quorum: false, services: 'closed' });
   assert.deepEqual(stepsOf(plan), ['applyService example-client']);
 });

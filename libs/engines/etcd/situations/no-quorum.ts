@@ -1,7 +1,7 @@
-import { type ClaimFact, isFinished } from '../../../members/facts/facts.ts';
+import { isFinished, type PvcFact } from '../../../members/facts/facts.ts';
 import { isKept, memberNumber, podOf } from '../../../members/index.ts';
-import { hasEnded } from '../../../members/situations/config.ts';
-import { renewalOf } from '../../../members/situations/rolling-update.ts';
+import { hasExited } from '../../../members/situations/config.ts';
+import { pendingUpdateOf } from '../../../members/situations/rolling-update.ts';
 import { isSameVersion } from '../../../members/spec/versions.ts';
 import { createMember, deletePod, recordNumber, setImage } from '../../../members/steps/plan.ts';
 import type { Step } from '../../../reconciler/contract.ts';
@@ -16,7 +16,7 @@ import type { Situation, World } from '../world.ts';
  */
 function returning(world: World, remembered: Member[] | undefined): Step[] {
   const finished = world.pods
-    .filter((pod) => isFinished(pod) && !pod.deleting && isKept(claimNamed(world, pod.claimName)))
+    .filter((pod) => isFinished(pod) && !pod.deleting && isKept(pvcNamed(world, pod.claimName)))
     .map((pod) => deletePod(pod, `pod ${pod.name}: it has terminated, and its PVC has the data`));
   const pods = world.claims
     .filter((claim) => isKept(claim) && (remembered?.some((member) => member.name === claim.name) ?? true))
@@ -33,9 +33,9 @@ function returning(world: World, remembered: Member[] | undefined): Step[] {
 /** Failing pods that differ from the current spec and have a PVC. */
 const outdated = (world: World): Step[] =>
   world.pods
-    .filter((pod) => hasEnded(pod) && !pod.deleting && isKept(claimNamed(world, pod.claimName)))
+    .filter((pod) => hasExited(pod) && !pod.deleting && isKept(pvcNamed(world, pod.claimName)))
     .flatMap((pod) => {
-      const renewal = renewalOf(world, pod, pod.version);
+      const renewal = pendingUpdateOf(world, pod, pod.version);
       if (renewal?.by !== 'pod') return [];
       return deletePod(pod, `pod ${pod.name}: not running; recreating it, because ${renewal.because}`);
     });
@@ -57,7 +57,7 @@ const unstartable = (world: World): Step[] =>
 const isOther = (version: string, recorded: string): boolean =>
   version !== '' && !isSameVersion(version, recorded);
 
-const claimNamed = (world: World, name: string | null): ClaimFact | undefined =>
+const pvcNamed = (world: World, name: string | null): PvcFact | undefined =>
   world.claims.find((claim) => claim.name === name);
 
 /**

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { firstArgs, flagsOf, planFor, stepsOf, well, worldOf } from '../testing/world.ts';
+import { firstArgs, flagsOf, healthy, planFor, stepsOf, worldOf } from '../testing/world.ts';
 
 test('a cluster of the right size and version whose members all respond is healthy', () => {
-  const plan = planFor({ members: well(1, 2, 3) });
+  const plan = planFor({ members: healthy(1, 2, 3) });
   assert.deepEqual([plan.reason, plan.steps, plan.blocked], ['Healthy', [], undefined]);
   assert.equal(plan.message, 'healthy: 3 of 3 voting members reach quorum');
 });
 
 test('members are added one at a time, as learners, with the full initial cluster', () => {
-  const plan = planFor({ size: 5, members: well(1, 2, 3) });
+  const plan = planFor({ size: 5, members: healthy(1, 2, 3) });
   assert.equal(plan.reason, 'ScaleOut');
   assert.deepEqual(stepsOf(plan), ['addMember example-4', 'recordNotes formed 4', 'createPod example-4']);
   const { learner, members } = firstArgs<{ learner: boolean; members: string[] }>(plan);
@@ -19,40 +19,44 @@ test('members are added one at a time, as learners, with the full initial cluste
 });
 
 test('an ordinal is never reused, even if nothing of its member is left', () => {
-  const plan = planFor({ size: 3, members: well(1, 2), notes: { lastNumber: 9 } });
+  const plan = planFor({ size: 3, members: healthy(1, 2), notes: { lastNumber: 9 } });
   assert.equal(stepsOf(plan)[0], 'addMember example-10');
 });
 
 test('an ordinal is never reused, even after older stored state is restored', () => {
-  const later = worldOf({ size: 3, members: well(1, 2), notes: { lastNumber: 9 } }).facts;
-  const sketch = { size: 3, members: well(1, 2), facts: () => ({ services: later.services }) };
+  const later = worldOf({ size: 3, members: healthy(1, 2), notes: { lastNumber: 9 } }).facts;
+  const sketch = { size: 3, members: healthy(1, 2), facts: () => ({ services: later.services }) };
   const plan = planFor(sketch);
   assert.deepEqual([plan.reason, stepsOf(plan)], ['NotesOutdated', ['recordNotes formed 9']]);
 });
 
 test('before etcd 3.4 a member joins with a vote, because there are no learners', () => {
-  const plan = planFor({ size: 3, members: well(1), version: '3.2.13' });
+  const plan = planFor({ size: 3, members: healthy(1), version: '3.2.13' });
   assert.equal(firstArgs<{ learner: boolean }>(plan).learner, false);
 });
 
 test('without learners, no member is added while one is unresponsive, because the new one counts at once', () => {
-  const plan = planFor({ size: 5, members: [...well(1, 2), { number: 3, silent: true }], version: '3.2.13' });
+  const plan = planFor({
+    size: 5,
+    members: [...healthy(1, 2), { number: 3, silent: true }],
+    version: '3.2.13',
+  });
   assert.deepEqual([plan.reason, plan.steps], ['MemberUnhealthy', []]);
 });
 
 test('the newest follower is removed first', () => {
-  const members = [...well(1, 2), { number: 3, leads: true as const }];
+  const members = [...healthy(1, 2), { number: 3, leads: true as const }];
   const plan = planFor({ size: 1, members });
   assert.deepEqual([plan.reason, stepsOf(plan)], ['ScaleIn', ['removeMember example-2']]);
 });
 
 test('an unresponsive member is removed before any healthy one', () => {
-  const members = [{ number: 1, leads: true as const }, { number: 2, silent: true as const }, ...well(3)];
+  const members = [{ number: 1, leads: true as const }, { number: 2, silent: true as const }, ...healthy(3)];
   assert.deepEqual(stepsOf(planFor({ size: 2, members })), ['removeMember example-2']);
 });
 
 test('no member is removed if that would break quorum', () => {
-  const members = [...well(1, 2), { number: 3, silent: true as const }];
+  const members = [...healthy(1, 2), { number: 3, silent: true as const }];
   const oneSilent = planFor({
     size: 1,
     members,
@@ -70,17 +74,17 @@ test('no member is removed if that would break quorum', () => {
 });
 
 test('a temporarily unresponsive member is kept', () => {
-  const plan = planFor({ members: [...well(1, 2), { number: 3, silent: true }] });
+  const plan = planFor({ members: [...healthy(1, 2), { number: 3, silent: true }] });
   assert.deepEqual([plan.reason, plan.steps, plan.blocked], ['MemberUnhealthy', [], undefined]);
   assert.match(plan.message, /not responding: example-3/);
 });
 
 test('a missing or modified Service is restored', () => {
-  assert.deepEqual(stepsOf(planFor({ members: well(1), services: 'closed' })), [
+  assert.deepEqual(stepsOf(planFor({ members: healthy(1), services: 'closed' })), [
     'applyService example-client',
   ]);
   const changed = planFor({
-    members: well(1),
+    members: healthy(1),
     facts: ({ services }) => ({
       services: services.ok
         ? {

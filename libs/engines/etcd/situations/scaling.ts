@@ -3,7 +3,7 @@ import { health, mayRemove } from '../quorum.ts';
 import type { Member } from '../topology.ts';
 import type { QuorateWorld, Situation } from '../world.ts';
 import { databaseFragmented, databaseFull, databaseShrunk, roomUncounted } from './database.ts';
-import { newcomer } from './learner.ts';
+import { addOneMember } from './learner.ts';
 import { quorumRule, removal, troubleOf } from './members.ts';
 import { upgrade, upgradeWaits } from './upgrade.ts';
 
@@ -53,7 +53,7 @@ const scaleOut: SizeSituation = {
   decide(world) {
     const { length } = world.membership.members;
     const { size: wanted } = world.spec;
-    return length >= wanted ? undefined : newcomer(world, `${length} members, ${wanted} wanted`);
+    return length >= wanted ? undefined : addOneMember(world, `${length} members, ${wanted} wanted`);
   },
 };
 

@@ -1,6 +1,6 @@
-import { recordNotes } from '../../../members/index.ts';
+import { recordState } from '../../../members/index.ts';
 import { peerUrl } from '../names.ts';
-import type { Notes } from '../state.ts';
+import type { State } from '../state.ts';
 import { updateMember } from '../steps/plan.ts';
 import { isTlsUrl, listedWithTls } from '../tls.ts';
 import type { QuorateWorld, Situation } from '../world.ts';
@@ -19,9 +19,9 @@ export const addressesChanging: Situation<QuorateWorld> = {
     const isTls = files !== false;
     const how = isTls ? 'with TLS' : 'without TLS';
     const { tls, onlyTls, ...rest } = notes;
-    const recorded = (changed: Notes, why: string) => ({
+    const recorded = (changed: State, why: string) => ({
       message: why,
-      steps: [recordNotes(world, changed, why)],
+      steps: [recordState(world, changed, why)],
       requeueAfterMs: 100,
     });
     if (isTls ? !tls : onlyTls) {

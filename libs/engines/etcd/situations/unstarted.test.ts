@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { claimMadeFor, podMadeFor } from '../../../members/objects/made-with.ts';
+import { podMadeFor, pvcMadeFor } from '../../../members/objects/made-with.ts';
 import type { SetImage } from '../../../members/steps/image.ts';
 import type { DeleteObject } from '../../../members/steps/objects.ts';
 import { etcdSpec } from '../resource.ts';
 import { etcdRules } from '../rules.ts';
-import { firstArgs, planFor, type Sketch, stepsOf, type WorldSketch, well } from '../testing/world.ts';
+import { firstArgs, healthy, planFor, type Sketch, stepsOf, type WorldSketch } from '../testing/world.ts';
 
 const unformed = { notes: { formed: false }, services: 'closed' } as const;
 const notRun = (number: number, podFact: Sketch['podFact'] = {}): Sketch => ({
@@ -47,7 +47,7 @@ test('a pod that has never run gets a corrected image in place, also when joinin
     ['ImageCorrected', ['setImage example-1', 'setImage example-2', 'setImage example-3']],
   );
   const newcomer: Sketch = { ...notRun(4), learner: true };
-  const formed = planFor({ members: [...well(1, 2, 3), newcomer], spec: { repository: image } });
+  const formed = planFor({ members: [...healthy(1, 2, 3), newcomer], spec: { repository: image } });
   assert.deepEqual(stepsOf(formed), ['setImage example-4']);
   assert.deepEqual(firstArgs(formed), {
     name: 'example-4',
@@ -62,7 +62,7 @@ test('a member whose new image cannot be pulled gets the corrected repository', 
   const hindrance = { reason: 'ImagePull', words: 'ErrImagePull', sinceMs: 0, runsSinceMs: null } as const;
   const podFact = { hindrance, image: 'typo.example/etcd:v3.5.16' };
   const tried: Sketch = { number: 2, version: '3.5.16', trouble: 'ErrImagePull', podFact };
-  const members = [...well(1), tried, ...well(3)];
+  const members = [...healthy(1), tried, ...healthy(3)];
   const plan = planFor({ members, spec: { version: '3.5.16', repository: 'r.example/etcd' } });
   assert.deepEqual([plan.reason, stepsOf(plan)], ['ImageCorrected', ['setImage example-2']]);
   const { image, version } = firstArgs<SetImage>(plan);
@@ -99,7 +99,7 @@ test('an unbound PVC is recreated with its pod when the PVC spec changes', () =>
     pod: { persistentVolumeClaimSpec: { storageClassName: 'nonesuch' } },
   });
   const pod = { nodeName: null, ip: null, madeFor: madeFor({}) };
-  const claim = { phase: 'Pending', madeFor: claimMadeFor(etcdRules.template(wrong)) ?? null };
+  const claim = { phase: 'Pending', madeFor: pvcMadeFor(etcdRules.template(wrong)) ?? null };
   const waiting = { ...notRun(1, pod), claimFact: claim };
   const plan = planFor({ members: [waiting], claims: true, ...unformed });
   assert.deepEqual(stepsOf(plan), ['deletePod example-1', 'deleteClaim example-1']);
@@ -109,7 +109,7 @@ test('an unbound PVC is recreated with its pod when the PVC spec changes', () =>
 
 test('the recorded spec of a pod or PVC does not depend on field order', () => {
   const claim = (spec: object) =>
-    claimMadeFor(etcdRules.template(etcdSpec.parse({ size: 1, pod: { persistentVolumeClaimSpec: spec } })));
+    pvcMadeFor(etcdRules.template(etcdSpec.parse({ size: 1, pod: { persistentVolumeClaimSpec: spec } })));
   assert.equal(claim({ a: 1, b: { c: 1, d: [2] } }), claim({ b: { d: [2], c: 1 }, a: 1 }));
   assert.notEqual(claim({ a: [1, 2] }), claim({ a: [2, 1] }));
 });

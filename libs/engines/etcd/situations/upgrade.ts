@@ -1,18 +1,18 @@
 import { isFinished } from '../../../members/facts/facts.ts';
-import { type Decided, isKept, recordNotes } from '../../../members/index.ts';
-import { hasEnded } from '../../../members/situations/config.ts';
-import { mountsBackup, renew, renewalOf } from '../../../members/situations/rolling-update.ts';
+import { type Decided, isKept, recordState } from '../../../members/index.ts';
+import { hasExited } from '../../../members/situations/config.ts';
+import { mountsBackup, pendingUpdateOf, updatePod } from '../../../members/situations/rolling-update.ts';
 import { isSameVersion } from '../../../members/spec/versions.ts';
 import { deletePod } from '../../../members/steps/plan.ts';
 import type { Blocked } from '../../../reconciler/contract.ts';
 import { isJustFull } from '../database.ts';
-import { type Behind, behindOf, isReplaced } from '../pending-updates.ts';
+import { isReplaced, type OutdatedMember, outdatedMembers } from '../pending-updates.ts';
 import { health, mayRestart } from '../quorum.ts';
-import { moveLeader, renewMember, restartAs } from '../steps/plan.ts';
+import { moveLeader, restartAs, updateMemberPod } from '../steps/plan.ts';
 import { type Member, type PodMember, quorumOf } from '../topology.ts';
 import { refusalOf } from '../version-rules.ts';
 import type { QuorateWorld, Situation } from '../world.ts';
-import { newcomer } from './learner.ts';
+import { addOneMember } from './learner.ts';
 import { troubleOf } from './members.ts';
 import { addressesChanging } from './tls.ts';
 
@@ -87,7 +87,7 @@ const versionProven: UpgradeSituation = {
     if (!proof) return undefined;
     const from = isSameVersion(notes.version, wanted) ? {} : { upgradingFrom: notes.version };
     const why = `${proof.name} runs version ${wanted}; recording it for new pods`;
-    const step = recordNotes(world, { ...notes, version: wanted, ...from }, why);
+    const step = recordState(world, { ...notes, version: wanted, ...from }, why);
     return { message: why, about: [proof.name], steps: [step], requeueAfterMs: 100 };
   },
 };
@@ -126,14 +126,14 @@ const settingsCorrected: UpgradeSituation = {
     const mayReturn = ({ claim, isLearner, started }: Member) => isKept(claim) || (isLearner && !started);
     const stopped = world.membership.members
       .filter(hasPod)
-      .filter((each) => !each.answering && !each.pod.deleting && hasEnded(each.pod) && mayReturn(each));
+      .filter((each) => !each.answering && !each.pod.deleting && hasExited(each.pod) && mayReturn(each));
     for (const member of stopped) {
-      const renewal = renewalOf(world, member.pod, member.pod.version);
+      const renewal = pendingUpdateOf(world, member.pod, member.pod.version);
       if (renewal?.by !== 'pod') continue;
       const why = `member ${member.name}: not running; recreating its pod, because ${renewal.because}`;
       const step = member.isLearner
         ? deletePod(member.pod, why)
-        : renewMember(world, { member, renewal }, why);
+        : updateMemberPod(world, { member, renewal }, why);
       return { message: why, steps: [step], requeueAfterMs: 300 };
     }
     return undefined;
@@ -207,7 +207,7 @@ const notReady: UpgradeSituation = {
     const member = world.membership.voters.find(
       (voter) => voter.pod && !voter.pod.ready && !(voter.healthy && isJustFull(world, voter.name)),
     );
-    if (!member || (targetOf(world) === undefined && behindOf(world).length === 0)) return undefined;
+    if (!member || (targetOf(world) === undefined && outdatedMembers(world).length === 0)) return undefined;
     return {
       message: `${reached(world)}; ${member.name} is not ready yet`,
       about: [member.name],
@@ -221,11 +221,11 @@ function reached(world: QuorateWorld): string {
   const target = targetOf(world);
   if (target !== undefined) return progress(world, target);
   const { length } = world.membership.voters;
-  return `${length - behindOf(world).length} of ${length} members match the spec`;
+  return `${length - outdatedMembers(world).length} of ${length} members match the spec`;
 }
 
 /** Followers go first. Leadership then moves to an updated member, so the last one restarts as a follower too. */
-function nextMember(world: QuorateWorld, behind: Behind[]): Decided | undefined {
+function nextMember(world: QuorateWorld, behind: OutdatedMember[]): Decided | undefined {
   const { membership, wantedVersion } = world;
   const next = behind.find(({ member }) => !member.isLeader) ?? behind[0];
   if (!next) return undefined;
@@ -233,7 +233,7 @@ function nextMember(world: QuorateWorld, behind: Behind[]): Decided | undefined 
   const about = [member.name];
   const [goal, { because }] = [reached(world), renewal];
   if (isReplaced(next)) {
-    return newcomer(world, `${goal} (${because}); replacing the others, because they have no PVCs`);
+    return addOneMember(world, `${goal} (${because}); replacing the others, because they have no PVCs`);
   }
   if (member.isLeader && renewal.by !== 'resources') {
     const heir = membership.healthy.find(({ id }) => behind.every((each) => each.member.id !== id));
@@ -249,13 +249,13 @@ function nextMember(world: QuorateWorld, behind: Behind[]): Decided | undefined 
   const isOther = !isAssigned(member, wantedVersion);
   const what = isOther ? `from ${member.assigned} to ${wantedVersion}` : `updating, because ${because}`;
   const why = `member ${member.name}: ${what}; ${goal}, and the others keep quorum`;
-  return { message: why, steps: [renewMember(world, next, why)], requeueAfterMs: 300 };
+  return { message: why, steps: [updateMemberPod(world, next, why)], requeueAfterMs: 300 };
 }
 
 const nextVersion: UpgradeSituation = {
   reason: 'Upgrading',
   decide(world) {
-    const behind = behindOf(world);
+    const behind = outdatedMembers(world);
     if (behind.every(({ member }) => isAssigned(member, world.wantedVersion))) return undefined;
     if (world.membership.voters.length >= 3) return nextMember(world, behind);
     const message = `${progress(world, world.wantedVersion)}: a restart would break quorum`;
@@ -264,13 +264,13 @@ const nextVersion: UpgradeSituation = {
 };
 
 /** With fewer than three members none is restarted, which the condition SpecApplied reports. */
-const nextRenewal: UpgradeSituation = {
+const nextUpdate: UpgradeSituation = {
   reason: 'Renewing',
   decide(world) {
     const mayGo = world.membership.voters.length >= 3;
     return nextMember(
       world,
-      behindOf(world).filter(({ renewal }) => mayGo || renewal.by === 'resources'),
+      outdatedMembers(world).filter(({ renewal }) => mayGo || renewal.by === 'resources'),
     );
   },
 };
@@ -280,10 +280,16 @@ const releasingBackup: UpgradeSituation = {
   reason: 'Renewing',
   decide(world) {
     if (world.membership.voters.length >= 3) return undefined;
-    const next = behindOf(world).find((each) => mountsBackup(world, each.member.pod) && !isReplaced(each));
+    const next = outdatedMembers(world).find(
+      (each) => mountsBackup(world, each.member.pod) && !isReplaced(each),
+    );
     if (next?.renewal.by !== 'pod') return undefined;
     const why = `restarting ${next.member.name} to release the backup's PVC`;
-    return { message: why, steps: [renew(world, next.member.pod, next.renewal, why)], requeueAfterMs: 300 };
+    return {
+      message: why,
+      steps: [updatePod(world, next.member.pod, next.renewal, why)],
+      requeueAfterMs: 300,
+    };
   },
 };
 
@@ -305,7 +311,7 @@ const complete: UpgradeSituation = {
     if (!membership.voters.every((voter) => hasReached(voter, notes.version))) return undefined;
     const { upgradingFrom, ...rest } = notes;
     const why = `upgrade from ${upgradingFrom} complete: all ${membership.voters.length} members run ${notes.version}`;
-    return { message: why, steps: [recordNotes(world, rest, why)], requeueAfterMs: 100 };
+    return { message: why, steps: [recordState(world, rest, why)], requeueAfterMs: 100 };
   },
 };
 
@@ -322,6 +328,6 @@ export const upgrade: UpgradeSituation[] = [
   addressesChanging,
   nextVersion,
   releasingBackup,
-  nextRenewal,
+  nextUpdate,
   complete,
 ];

@@ -1,7 +1,7 @@
-import { renew } from '../../../members/situations/rolling-update.ts';
+import { updatePod } from '../../../members/situations/rolling-update.ts';
 import { restartAs as restartPodAs } from '../../../members/steps/plan.ts';
 import type { Step } from '../../../reconciler/contract.ts';
-import type { Behind } from '../pending-updates.ts';
+import type { OutdatedMember } from '../pending-updates.ts';
 import { endpointOf, type Member, type Membership, type PodMember, quorumOf } from '../topology.ts';
 import type { QuorateWorld } from '../world.ts';
 import type { Defragment, Disarm, Recount } from './database.ts';
@@ -66,10 +66,10 @@ export function restartAs(world: QuorateWorld, member: PodMember, version: strin
 }
 
 /** Updates a member to the current spec, while the others keep quorum. */
-export function renewMember(world: QuorateWorld, { member, renewal }: Behind, why: string): Step {
+export function updateMemberPod(world: QuorateWorld, { member, renewal }: OutdatedMember, why: string): Step {
   const isAway = renewal.by !== 'resources';
   const evidence = isAway ? { voter: voterOf(world.membership, member) } : {};
-  return renew(world, member.pod, renewal, why, evidence);
+  return updatePod(world, member.pod, renewal, why, evidence);
 }
 
 export function defragment(membership: Membership, member: Member, why: string): Step {

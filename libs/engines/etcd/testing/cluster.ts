@@ -4,14 +4,14 @@ import type { Engine, Observed } from '../../../reconciler/contract.ts';
 import type { EtcdFacts } from '../facts.ts';
 import { engine as etcd } from '../index.ts';
 import { type EtcdSpec, etcdResource, etcdResourceType, etcdSpec } from '../resource.ts';
-import { etcdLikeness } from '../simulator/simulator.ts';
+import { etcdSimulator } from '../simulator/simulator.ts';
 
 const key = { engine: 'etcd', namespace: 'default', name: 'example' };
 const { signal } = new AbortController();
 
 /** A simulated cluster, by default of three members, after this many reconciles. */
 export async function clusterOf(asked: object = {}, passes = 40) {
-  const likeness = etcdLikeness();
+  const likeness = etcdSimulator();
   const node = simulatedNode('etcd', likeness);
   const { kube } = node;
   const engine: Engine<EtcdSpec, EtcdFacts> = etcd.connectedTo(likeness.connect);

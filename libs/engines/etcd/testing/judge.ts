@@ -1,14 +1,14 @@
 import { controllerOf, type KubeObject, resourceTypes } from '../../../kube/object.ts';
 import { memberNumber } from '../../../members/names.ts';
-import { budgetShape } from '../../../members/objects/pdb.ts';
+import { pdbShape } from '../../../members/objects/pdb.ts';
 import { lastNumberOn } from '../../../members/objects/services.ts';
 import type { SimulatedNode } from '../../../members/simulator/node.ts';
-import { notesAnnotation, parseNotes } from '../../../members/state.ts';
+import { parseState, stateAnnotation } from '../../../members/state.ts';
 import type { StepAction } from '../../../reconciler/contract.ts';
 import type { EtcdMember } from '../client/messages.ts';
 import { nameFromPeerUrls } from '../names.ts';
-import { etcdResourceType, mostMembers } from '../resource.ts';
-import type { EtcdLikeness } from '../simulator/simulator.ts';
+import { etcdResourceType, maxMembers } from '../resource.ts';
+import type { EtcdSimulator } from '../simulator/simulator.ts';
 import { etcdState } from '../state.ts';
 import { quorumOf } from '../topology.ts';
 
@@ -16,7 +16,7 @@ import { quorumOf } from '../topology.ts';
 
 export interface Truth {
   node: SimulatedNode;
-  likeness: EtcdLikeness;
+  likeness: EtcdSimulator;
   /** The membership was changed externally after the plan was made. */
   isOutdated: boolean;
   /** Members that were terminating when the plan was made, or that its steps stopped. */
@@ -27,9 +27,9 @@ export interface Truth {
 
 export const nameOf = ({ peerUrls }: EtcdMember): string => nameFromPeerUrls(peerUrls);
 
-export function notesOf(node: SimulatedNode) {
+export function stateOf(node: SimulatedNode) {
   const [resource] = node.kube.kept(etcdResourceType);
-  const read = parseNotes(resource?.metadata.annotations?.[notesAnnotation], mostMembers, etcdState);
+  const read = parseState(resource?.metadata.annotations?.[stateAnnotation], maxMembers, etcdState);
   return read.state === 'recorded' ? read.notes : undefined;
 }
 
@@ -45,7 +45,7 @@ export const judged =
     const claim = truth.node.kube
       .kept(resourceTypes.claim)
       .find(({ metadata }) => metadata.name === args.name);
-    const isUnused = claim?.metadata.annotations?.[notesAnnotation]?.includes('"formed":false');
+    const isUnused = claim?.metadata.annotations?.[stateAnnotation]?.includes('"formed":false');
     if (claim && isUnused && controllerOf(claim)?.uid !== resource.metadata.uid) return action(args, context);
     const before = lookAt(truth);
     const spent = lastNumberGiven(truth.node);
@@ -67,10 +67,7 @@ function lookAt({ node, likeness, isOutdated, ending, removed = [] }: Truth) {
   const running = node.running().map(({ name }) => name);
   const [budget] = node.kube.kept(resourceTypes.budget);
   // A member that has just stopped is about to become unready.
-  const evictable = Math.max(
-    0,
-    live.length - Number(budget ? budgetShape(budget).minAvailable : live.length),
-  );
+  const evictable = Math.max(0, live.length - Number(budget ? pdbShape(budget).minAvailable : live.length));
   return {
     members,
     voters,
@@ -79,7 +76,7 @@ function lookAt({ node, likeness, isOutdated, ending, removed = [] }: Truth) {
     /** The voters that run. One that was just killed still counts for the others. */
     present: present.filter((name) => running.includes(name)),
     leader: likeness.leader(),
-    hasFormed: notesOf(node)?.formed === true,
+    hasFormed: stateOf(node)?.formed === true,
     /** The running voters that are not terminating. */
     lasting: present.filter((name) => !ending.includes(name)),
     withData: [...node.disks()].filter(([, disk]) => disk['etcd'] !== undefined).map(([name]) => name),
@@ -90,7 +87,7 @@ function lookAt({ node, likeness, isOutdated, ending, removed = [] }: Truth) {
 /** The highest recorded ordinal. Older stored state may be restored at any time, so the Service counts too. */
 function lastNumberGiven(node: SimulatedNode): number {
   const ofServices = node.kube.kept(resourceTypes.service).map((service) => lastNumberOn(service) ?? 0);
-  return Math.max(notesOf(node)?.lastNumber ?? 0, ...ofServices);
+  return Math.max(stateOf(node)?.lastNumber ?? 0, ...ofServices);
 }
 
 interface Done {

@@ -1,24 +1,18 @@
 import type { KubeObject } from '../../../kube/object.ts';
-import type {
-  BudgetShape,
-  ClaimFact,
-  PodFact,
-  ServiceFact,
-  ShapedFact,
-} from '../../../members/facts/facts.ts';
+import type { PdbShape, PodFact, PvcFact, ServiceFact, ShapedFact } from '../../../members/facts/facts.ts';
 import { podFact } from '../../../members/facts/pod.ts';
 import { memberName } from '../../../members/names.ts';
-import { budgetShape, disruptionBudget } from '../../../members/objects/pdb.ts';
+import { pdbShape, podDisruptionPdb } from '../../../members/objects/pdb.ts';
 import { firstStartAnnotation, memberPod } from '../../../members/objects/pod.ts';
 import { clientService, headlessService, serviceShape } from '../../../members/objects/services.ts';
-import { formatNotes, type NotesFact, parseNotes } from '../../../members/state.ts';
+import { formatState, parseState, type StateFact } from '../../../members/state.ts';
 import type { Plan, Step } from '../../../reconciler/contract.ts';
 import type { EtcdFacts, MemberFact } from '../facts.ts';
 import { clientUrl, peerUrl } from '../names.ts';
-import { type EtcdSpec, etcdSpec, mostMembers } from '../resource.ts';
+import { type EtcdSpec, etcdSpec, maxMembers } from '../resource.ts';
 import { etcdRules } from '../rules.ts';
 import { plan } from '../runbook.ts';
-import type { Notes } from '../state.ts';
+import type { State } from '../state.ts';
 import { etcdState } from '../state.ts';
 import { quorumOf } from '../topology.ts';
 
@@ -40,7 +34,7 @@ export interface Sketch {
   leads?: true;
   /** Overrides for the pod and PVC facts. */
   podFact?: Partial<PodFact>;
-  claimFact?: Partial<ClaimFact>;
+  claimFact?: Partial<PvcFact>;
   /** The pod's version. Defaults to the cluster's. */
   version?: string;
   /** The version that the process reports. Defaults to the pod's. */
@@ -57,7 +51,7 @@ export interface WorldSketch {
   keep?: string;
   version?: string;
   /** `null` for no stored state, or a string for the raw annotation. */
-  notes?: Partial<Notes> | string | null;
+  notes?: Partial<State> | string | null;
   members?: Sketch[];
   /** The members respond without quorum. By default a responding majority has it. */
   quorum?: false;
@@ -72,7 +66,7 @@ export interface WorldSketch {
 export const uid = 'uid-of-the-resource';
 const cluster = { namespace: 'default', name: 'example', uid };
 
-export const well = (...numbers: number[]): Sketch[] => numbers.map((number) => ({ number }));
+export const healthy = (...numbers: number[]): Sketch[] => numbers.map((number) => ({ number }));
 
 export function planFor(sketch: WorldSketch): Plan {
   const { spec, facts, nowMs } = worldOf(sketch);
@@ -84,7 +78,7 @@ export function worldOf(sketch: WorldSketch): { spec: EtcdSpec; facts: EtcdFacts
   const { members = [], version = '3.4.23', size = members.length, ageSeconds = 60 } = sketch;
   const pod = sketch.claims ? { pod: { persistentVolumeClaimSpec: {} } } : {};
   const spec = etcdSpec.parse({ size, version, ...pod, ...sketch.spec });
-  const notes = parseNotes(annotationOf(sketch, version), mostMembers, etcdState);
+  const notes = parseState(annotationOf(sketch, version), maxMembers, etcdState);
   const facts: EtcdFacts = {
     namespace: cluster.namespace,
     name: cluster.name,
@@ -97,9 +91,9 @@ export function worldOf(sketch: WorldSketch): { spec: EtcdSpec; facts: EtcdFacts
       notes,
     },
     pods: { ok: true, value: members.flatMap((member) => podOf(member, sketch, version)) },
-    claims: { ok: true, value: members.flatMap((member) => claimOf(member, sketch, notes)) },
+    claims: { ok: true, value: members.flatMap((member) => pvcOf(member, sketch, notes)) },
     services: { ok: true, value: servicesOf(sketch, notes) },
-    budgets: { ok: true, value: sketch.services === undefined ? [budgetOf(members)] : [] },
+    budgets: { ok: true, value: sketch.services === undefined ? [pdbOf(members)] : [] },
     nodes: {},
     members: Object.fromEntries(
       members
@@ -116,7 +110,7 @@ function annotationOf({ notes, members = [] }: WorldSketch, version: string): st
   if (notes === null) return undefined;
   if (typeof notes === 'string') return notes;
   const lastNumber = Math.max(0, ...members.map(({ number }) => number));
-  return formatNotes({ seeds: members.length, lastNumber, formed: true, version, ...notes });
+  return formatState({ seeds: members.length, lastNumber, formed: true, version, ...notes });
 }
 
 function podOf(member: Sketch, { claims }: WorldSketch, version: string): PodFact[] {
@@ -150,7 +144,7 @@ function podOf(member: Sketch, { claims }: WorldSketch, version: string): PodFac
   ];
 }
 
-function claimOf(member: Sketch, { claims, keep = '1d' }: WorldSketch, notes: NotesFact): ClaimFact[] {
+function pvcOf(member: Sketch, { claims, keep = '1d' }: WorldSketch, notes: StateFact): PvcFact[] {
   const { claim = claims ? 'kept' : 'none', number } = member;
   if (claim === 'none') return [];
   const phase = claim === 'lost' ? 'Lost' : 'Bound';
@@ -173,7 +167,7 @@ function claimOf(member: Sketch, { claims, keep = '1d' }: WorldSketch, notes: No
 }
 
 /** Has the cluster's labels, but no owner. */
-export const strayClaim: ClaimFact = {
+export const strayPvc: PvcFact = {
   name: 'example-1',
   uid: 'x',
   ownerUid: null,
@@ -188,15 +182,15 @@ export const strayClaim: ClaimFact = {
 };
 
 /** The expected PDB for these members. */
-function budgetOf(members: Sketch[]): ShapedFact<BudgetShape> {
+function pdbOf(members: Sketch[]): ShapedFact<PdbShape> {
   const voters = members.filter((member) => !member.learner && !member.unlisted).length;
   const lettingGo = voters >= 3 && !members.some((member) => member.changing);
-  const budget = disruptionBudget(etcdRules, cluster, members.length - (lettingGo ? 1 : 0));
-  const shape = budgetShape(budget);
+  const budget = podDisruptionPdb(etcdRules, cluster, members.length - (lettingGo ? 1 : 0));
+  const shape = pdbShape(budget);
   return { name: cluster.name, uid: 'budget', ownerUid: uid, deleting: false, labelled: true, shape };
 }
 
-function servicesOf(sketch: WorldSketch, notes: NotesFact): ServiceFact[] {
+function servicesOf(sketch: WorldSketch, notes: StateFact): ServiceFact[] {
   const { services } = sketch;
   if (services === 'none') return [];
   const lastNumber = notes.state === 'recorded' ? notes.notes.lastNumber : undefined;
@@ -270,20 +264,20 @@ export function madeFor(number: number, pod: EtcdSpec['pod'], sketch: Partial<Sk
 
 /** Step names and subjects. Omits the PDB, which has its own tests. */
 export function stepsOf(plan: Plan): string[] {
-  return withoutBudget(plan).map((step) => `${step.step} ${toldOf(step)}`.trim());
+  return withoutPdb(plan).map((step) => `${step.step} ${toldOf(step)}`.trim());
 }
 
-const withoutBudget = ({ steps }: Plan): Step[] => steps.filter(({ step }) => step !== 'applyBudget');
+const withoutPdb = ({ steps }: Plan): Step[] => steps.filter(({ step }) => step !== 'applyBudget');
 
 /** The subject, or for a step on the resource, the state that it records. */
 function toldOf({ subject, args }: Step): string {
-  const { notes } = args as { notes?: Notes };
+  const { notes } = args as { notes?: State };
   return subject ?? (notes ? `${notes.formed ? 'formed' : 'unformed'} ${notes.lastNumber}` : '');
 }
 
 /** The arguments of the first step, ignoring the PDB. */
 export function firstArgs<Args>(plan: Plan): Args {
-  const [first] = withoutBudget(plan);
+  const [first] = withoutPdb(plan);
   if (!first) throw new Error('the plan has no step');
   return first.args as Args;
 }

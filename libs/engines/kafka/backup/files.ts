@@ -8,7 +8,7 @@ import { z } from 'zod';
 export const topicsFile = 'topics.json';
 export const groupsFile = 'groups.json';
 
-export const keptTopics = z.array(
+export const savedTopics = z.array(
   z.object({
     name: z.string(),
     partitions: z.number().int(),
@@ -20,9 +20,9 @@ export const keptTopics = z.array(
   }),
 );
 
-export type KeptTopic = z.infer<typeof keptTopics>[number];
+export type SavedTopic = z.infer<typeof savedTopics>[number];
 
-export const keptPositions = z.array(
+export const savedPositions = z.array(
   z.object({
     group: z.string(),
     topic: z.string(),
@@ -33,7 +33,7 @@ export const keptPositions = z.array(
   }),
 );
 
-export type KeptPosition = z.infer<typeof keptPositions>[number];
+export type SavedPosition = z.infer<typeof savedPositions>[number];
 
 /** One record batch of a partition, in the format that a producer sends. */
 export interface Frame {

@@ -1,21 +1,21 @@
 import { Readable } from 'node:stream';
 import type * as Kafka from '@platformatic/kafka';
-import type { Copying, CopyPart } from '../../../reconciler/backup.ts';
+import type { BackupDriver, BackupFile } from '../../../reconciler/backup.ts';
 import { type Brokers, ends, offsetAt, openBrokers } from '../brokers.ts';
 import { loadKafka, type Use } from '../client/connection.ts';
 import { featuresOf } from '../client/queries.ts';
 import { isRefusal } from '../client/refusals.ts';
-import { ofTopic } from '../client/topics.ts';
-import { copiesFor } from '../config.ts';
+import { topicResource } from '../client/topics.ts';
+import { replicationDefaults } from '../config.ts';
 import { kafkaError } from '../errors.ts';
 import { metadataVersion } from '../facts.ts';
 import {
   formatFrame,
   groupsFile,
-  type KeptPosition,
-  type KeptTopic,
-  keptPositions,
-  keptTopics,
+  type SavedPosition,
+  type SavedTopic,
+  savedPositions,
+  savedTopics,
   topicsFile,
 } from './files.ts';
 import { batchOf, inBatches, type Message, messagesIn } from './messages.ts';
@@ -29,18 +29,18 @@ const longestHoldMs = 20 * 60_000;
 /** Kafka protocol constants. */
 const [readCommitted, setForTopic] = [1, 1];
 
-type Topic = KeptTopic & { isCompacted: boolean; isDeleted?: true };
+type Topic = SavedTopic & { isCompacted: boolean; isDeleted?: true };
 
 /** A group's committed offset. `read` is counted while the partition is backed up. */
-type Position = KeptPosition & { offset: bigint };
+type Position = SavedPosition & { offset: bigint };
 
 /**
  * Backs up topics through the consumer API, with group positions. A restore rebuilds the internal topics from these.
  */
-export const copying: Copying = {
+export const copying: BackupDriver = {
   smallest: {
     members: 1,
-    config: copiesFor(1),
+    config: replicationDefaults(1),
     controllers: undefined,
     topics: undefined,
     externalAccess: undefined,
@@ -55,7 +55,7 @@ export const copying: Copying = {
       const topics = await topicsOf(brokers);
       const { known } = await brokers.atAny(featuresOf);
       const level = known.find(({ name }) => name === metadataVersion)?.maxVersion;
-      const files: CopyPart[] = [];
+      const files: BackupFile[] = [];
       for (const topic of topics) {
         const lasts: bigint[] = [];
         for (let index = 0; index < topic.partitions; index++)
@@ -75,8 +75,8 @@ export const copying: Copying = {
         from: 'the partition leaders',
         parts: [
           ...files,
-          asJson(topicsFile, () => keptTopics.parse(whole())),
-          asJson(groupsFile, () => keptPositions.parse(positions.filter(isCopied))),
+          asJson(topicsFile, () => savedTopics.parse(whole())),
+          asJson(groupsFile, () => savedPositions.parse(positions.filter(isCopied))),
         ],
         // Messages are not counted, because retention also deletes them in a restored cluster.
         counts: async () => ({
@@ -92,7 +92,7 @@ export const copying: Copying = {
   fill,
 };
 
-const part = (name: string, content: () => Iterable<Buffer> | AsyncIterable<Buffer>): CopyPart => ({
+const part = (name: string, content: () => Iterable<Buffer> | AsyncIterable<Buffer>): BackupFile => ({
   name,
   open: () => Readable.from(content(), { objectMode: false }),
 });
@@ -105,7 +105,7 @@ const topicsOf = (brokers: Brokers): Promise<Topic[]> =>
   brokers.atAny(async (connection, kafka) => {
     const ofUsers = (await readTopics(connection, kafka)).filter(({ isInternal }) => !isInternal);
     const asked = ofUsers.map(({ name }) => ({
-      resourceType: ofTopic,
+      resourceType: topicResource,
       resourceName: name ?? '',
       configurationKeys: null,
     }));

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { test } from 'node:test';
 import * as kafka from '@platformatic/kafka';
-import { batchOf, inBatches, messagesIn, signed } from './messages.ts';
+import { batchOf, inBatches, messagesIn, withProducerSequence } from './messages.ts';
 
 const dayMs = 86_400_000n;
 
@@ -11,7 +11,7 @@ test('a backup preserves message timestamps, however far apart', async () => {
   const messages = times.map((timestamp) => ({ offset: 0n, timestamp, key: null, value: null, headers: [] }));
   const producer = { producerId: 7n, producerEpoch: 1 };
   const batches = (await Readable.from(inBatches([messages])).toArray()).map((some) =>
-    kafka.readRecordsBatch(kafka.Reader.from(signed(kafka, batchOf(kafka, some), producer, 3))),
+    kafka.readRecordsBatch(kafka.Reader.from(withProducerSequence(kafka, batchOf(kafka, some), producer, 3))),
   );
   assert.partialDeepStrictEqual(batches[0], { ...producer, firstSequence: 3 });
   const read = messagesIn({ records: batches, abortedTransactions: null }, 0n, 9n).messages;

@@ -85,7 +85,7 @@ export interface Producer {
  * Adds the producer ID and sequence number, so that the broker deduplicates retries. `sent` is the number of messages
  * already sent to the partition.
  */
-export function signed(
+export function withProducerSequence(
   { crc32c }: typeof Kafka,
   batch: Buffer,
   { producerId, producerEpoch }: Producer,

@@ -1,29 +1,29 @@
 import { json } from 'node:stream/consumers';
 import { QuorateError } from '../../../errors/catalogue.ts';
-import type { Access, KeptPart } from '../../../reconciler/backup.ts';
+import type { BackupAccess, StoredFile } from '../../../reconciler/backup.ts';
 import { answerTimeoutMs, type Brokers, ends, offsetAt, openBrokers } from '../brokers.ts';
 import { loadKafka } from '../client/connection.ts';
 import { isRefusal } from '../client/refusals.ts';
 import { requestsOf } from '../client/requests.ts';
-import { ofTopic, settingsOf } from '../client/topics.ts';
+import { settingsOf, topicResource } from '../client/topics.ts';
 import { kafkaError } from '../errors.ts';
 import {
   framesIn,
   groupsFile,
-  type KeptPosition,
-  type KeptTopic,
-  keptPositions,
-  keptTopics,
+  type SavedPosition,
+  type SavedTopic,
+  savedPositions,
+  savedTopics,
   topicsFile,
 } from './files.ts';
-import { signed } from './messages.ts';
+import { withProducerSequence } from './messages.ts';
 
 /** Restores a backup into a cluster that has no clients yet. */
 
 /**
  * During the restore, a topic must accept every message unchanged and retain it. Its own config is applied at the end.
  */
-const whileFilled = {
+const restoreConfig = {
   'cleanup.policy': 'delete',
   'retention.ms': '-1',
   'retention.bytes': '-1',
@@ -36,8 +36,8 @@ const whileFilled = {
 const listOf = (config: Record<string, string>) =>
   Object.entries(config).map(([name, value]) => ({ name, value }));
 
-export async function fill(hosts: string[], parts: KeptPart[], access: Access): Promise<void> {
-  const partOf = (name: string): KeptPart => {
+export async function fill(hosts: string[], parts: StoredFile[], access: BackupAccess): Promise<void> {
+  const partOf = (name: string): StoredFile => {
     const found = parts.find((part) => part.name === name);
     if (!found) throw new QuorateError('BACKUP_DAMAGED', `the file ${name} is missing`);
     return found;
@@ -49,8 +49,8 @@ export async function fill(hosts: string[], parts: KeptPart[], access: Access): 
     });
     return value;
   };
-  const topics = keptTopics.parse(await contentOf(topicsFile));
-  const positions = keptPositions.parse(await contentOf(groupsFile));
+  const topics = savedTopics.parse(await contentOf(topicsFile));
+  const positions = savedPositions.parse(await contentOf(groupsFile));
   const brokers = openBrokers(await loadKafka(), hosts, access);
   try {
     const starts = new Map<string, bigint[]>();
@@ -70,7 +70,7 @@ export async function fill(hosts: string[], parts: KeptPart[], access: Access): 
 /** Replaces the topic's config, skipping keys that this Kafka version no longer has. */
 const configure = (brokers: Brokers, name: string, config: Record<string, string>) =>
   brokers.atAny(async (connection, kafka) => {
-    const topic = { resourceType: ofTopic, resourceName: name };
+    const topic = { resourceType: topicResource, resourceName: name };
     const known = await settingsOf(connection, kafka, [{ ...topic, configurationKeys: null }]);
     const configs = listOf(config).filter((each) => known.has(`${name} ${each.name}`));
     await kafka.alterConfigsV2.api.async(connection, [{ ...topic, configs }], false);
@@ -82,13 +82,13 @@ const configure = (brokers: Brokers, name: string, config: Record<string, string
  */
 async function makeEmpty(
   brokers: Brokers,
-  { name, partitions, copies }: KeptTopic,
+  { name, partitions, copies }: SavedTopic,
   count: number,
 ): Promise<bigint[]> {
   const shape = { numPartitions: partitions, replicationFactor: Math.min(copies, count), assignments: [] };
   const isNew = await brokers.atAny((connection, kafka) =>
     kafka.createTopicsV7.api
-      .async(connection, [{ name, ...shape, configs: listOf(whileFilled) }], answerTimeoutMs, false)
+      .async(connection, [{ name, ...shape, configs: listOf(restoreConfig) }], answerTimeoutMs, false)
       .then(
         () => true,
         (error: unknown) => {
@@ -98,7 +98,7 @@ async function makeEmpty(
       ),
   );
   if (isNew) return Array(partitions).fill(0n);
-  await configure(brokers, name, whileFilled);
+  await configure(brokers, name, restoreConfig);
   const firsts: bigint[] = [];
   for (let partitionIndex = 0; partitionIndex < partitions; partitionIndex++) {
     const offset = await brokers.atLeader(name, partitionIndex, offsetAt(name, partitionIndex, ends.last));
@@ -132,7 +132,7 @@ async function send(
         connection,
         name,
         partition,
-        signed(kafka, batch, producer, before),
+        withProducerSequence(kafka, batch, producer, before),
         answerTimeoutMs,
       ),
     );
@@ -151,7 +151,7 @@ async function send(
 async function commit(
   brokers: Brokers,
   group: string,
-  positions: KeptPosition[],
+  positions: SavedPosition[],
   starts: Map<string, bigint[]>,
 ): Promise<void> {
   const topics = [...Map.groupBy(positions, ({ topic }) => topic)].map(([name, some]) => ({

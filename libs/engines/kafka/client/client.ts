@@ -1,14 +1,23 @@
 import type { Connection, Connect as ConnectTo } from '../../../members/runtime.ts';
 import { type ControllerFact, isMoving, type MemberFact, type Partition } from '../facts.ts';
 import { ports, tlsPorts } from '../pod/start.ts';
-import { type Move, throttledCopies } from '../reassignment.ts';
+import { type Move, throttledReplicas } from '../reassignment.ts';
 import type { Listener } from '../tls.ts';
 import type { Topic, TopicsChange, TopicsFact } from '../topics.ts';
-import { isClosed, speakTo } from './connection.ts';
-import { brokersOf, featuresOf, least, ofAll, ofBroker, partitionsOf, quorumOf, rates } from './queries.ts';
+import { connectorFor, isClosed } from './connection.ts';
+import {
+  brokerResource,
+  brokersOf,
+  clusterDefault,
+  featuresOf,
+  minIsrKey,
+  partitionsOf,
+  quorumOf,
+  rates,
+} from './queries.ts';
 import { isRefusal } from './refusals.ts';
 import { requestsOf, timeoutMs } from './requests.ts';
-import { changeTopics, ofTopic, readTopics, set } from './topics.ts';
+import { changeTopics, readTopics, set, topicResource } from './topics.ts';
 import { type UserKeeper, userKeeper } from './users.ts';
 
 /** The admin client for one member. Voter changes go to the active controller, and all other changes to a broker. */
@@ -46,8 +55,8 @@ const ofControllers = 2;
 const lists = ['leader.replication.throttled.replicas', 'follower.replication.throttled.replicas'];
 
 const setForAll = (names: string[], value: number) => ({
-  resourceType: ofBroker,
-  resourceName: ofAll,
+  resourceType: brokerResource,
+  resourceName: clusterDefault,
   configs: names.map((name) => ({ name, configOperation: set, value: String(value) })),
 });
 
@@ -59,7 +68,7 @@ function noSuchPart(error: unknown): null {
 
 export const connectKafka: Connect = (ip, signal, { tls } = {}) => {
   const here = tls ? tlsPorts : ports;
-  const at = speakTo(ip, signal, tls);
+  const at = connectorFor(ip, signal, tls);
 
   return {
     async look() {
@@ -100,8 +109,8 @@ export const connectKafka: Connect = (ip, signal, { tls } = {}) => {
       at(here.client, async (connection, kafka) => {
         const limits = [
           setForAll(rates, bytesPerSecond),
-          ...[...throttledCopies(moves)].map(([topic, { senders, receivers }]) => ({
-            resourceType: ofTopic,
+          ...[...throttledReplicas(moves)].map(([topic, { senders, receivers }]) => ({
+            resourceType: topicResource,
             resourceName: topic,
             configs: lists.map((name, index) => ({
               name,
@@ -141,7 +150,7 @@ export const connectKafka: Connect = (ip, signal, { tls } = {}) => {
       }),
     setLeastInSync: (copies) =>
       at(here.client, async (connection, kafka) => {
-        await kafka.incrementalAlterConfigsV1.api.async(connection, [setForAll([least], copies)], false);
+        await kafka.incrementalAlterConfigsV1.api.async(connection, [setForAll([minIsrKey], copies)], false);
       }),
     topics: (asked) =>
       at(here.client, async (connection, kafka) => {
@@ -157,13 +166,17 @@ export const connectKafka: Connect = (ip, signal, { tls } = {}) => {
         const { partitions } = await partitionsOf(connection, kafka);
         const topics = [...new Set(partitions.map(({ topic }) => topic))];
         const off =
-          (resourceType: typeof ofTopic | typeof ofBroker, names: string[]) => (resourceName: string) => ({
+          (resourceType: typeof topicResource | typeof brokerResource, names: string[]) =>
+          (resourceName: string) => ({
             resourceType,
             resourceName,
             configs: names.map((name) => ({ name, configOperation: remove, value: null })),
           });
         // Remove the rates last: they signal that cleanup is still needed.
-        for (const some of [topics.map(off(ofTopic, lists)), [off(ofBroker, rates)(ofAll)]])
+        for (const some of [
+          topics.map(off(topicResource, lists)),
+          [off(brokerResource, rates)(clusterDefault)],
+        ])
           await kafka.incrementalAlterConfigsV1.api.async(connection, some, false);
       }),
     raiseFeatures: (gone) =>

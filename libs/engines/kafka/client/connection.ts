@@ -26,7 +26,7 @@ export function connectionFor(kafka: typeof Kafka, tls: TrustedName | undefined,
 }
 
 /** Runs each call on a new connection to this member. Rejects with KAFKA_UNREACHABLE or KAFKA_REFUSED. */
-export const speakTo = (ip: string, signal: AbortSignal, tls: TrustedName | undefined) =>
+export const connectorFor = (ip: string, signal: AbortSignal, tls: TrustedName | undefined) =>
   async function at<Value>(port: number, use: Use<Value>): Promise<Value> {
     const kafka = await loadKafka();
     const connection = connectionFor(kafka, tls, timeoutMs);
@@ -41,14 +41,14 @@ export const speakTo = (ip: string, signal: AbortSignal, tls: TrustedName | unde
       };
       return await Promise.race([work(), aborted]);
     } catch (error) {
-      throw asOurs(ip, error);
+      throw toKafkaError(ip, error);
     } finally {
       signal.removeEventListener('abort', abort);
       connection.socket?.destroy();
     }
   };
 
-export function asOurs(host: string, error: unknown): unknown {
+export function toKafkaError(host: string, error: unknown): unknown {
   if (isKafkaError(error, 'KAFKA_REFUSED') || isKafkaError(error, 'KAFKA_UNREACHABLE')) return error;
   const refusals = refusalsIn(error).map(({ apiId, serverErrorMessage }) => serverErrorMessage || apiId);
   if (refusals.length === 0)

@@ -10,18 +10,18 @@ import {
 import { nextMoves } from '../reassignment.ts';
 import { isRefusal } from './refusals.ts';
 import { timeoutMs } from './requests.ts';
-import { ofTopic, settingsOf } from './topics.ts';
+import { settingsOf, topicResource } from './topics.ts';
 
 /** Cluster-wide queries to controllers and brokers. */
 
 /** The resource type in config requests. */
-export const ofBroker = 4 as const;
+export const brokerResource = 4 as const;
 
 /** The cluster-wide default config. A per-broker config can be set only on that broker. */
-export const ofAll = '';
+export const clusterDefault = '';
 
 export const rates = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'];
-export const least = 'min.insync.replicas';
+export const minIsrKey = 'min.insync.replicas';
 
 /** A controller is lagging if it has not caught up for this long. */
 const behindMs = 5000;
@@ -60,27 +60,27 @@ export async function brokersOf(connection: Kafka.Connection, kafka: typeof Kafk
   const { partitions, brokers, ...zones } = await partitionsOf(connection, kafka);
   const behind = partitions.filter(({ copies, inSync }) => inSync.length < copies.length);
   const settings = await settingsOf(connection, kafka, [
-    { resourceType: ofBroker, resourceName: ofAll, configurationKeys: [...rates, least] },
+    { resourceType: brokerResource, resourceName: clusterDefault, configurationKeys: [...rates, minIsrKey] },
     ...[...new Set(behind.map(({ topic }) => topic))].map((topic) => ({
-      resourceType: ofTopic,
+      resourceType: topicResource,
       resourceName: topic,
-      configurationKeys: [least],
+      configurationKeys: [minIsrKey],
     })),
   ]);
   const { held } = await featuresOf(connection, kafka);
   const forAll = (name = '') => {
-    const value = settings.get(`${ofAll} ${name}`);
+    const value = settings.get(`${clusterDefault} ${name}`);
     return value == null ? null : Number(value);
   };
   return {
     brokers,
     ...zones,
     partitions: partitionsFact(partitions, brokers, (topic) =>
-      Number(settings.get(`${topic} ${least}`) ?? 1),
+      Number(settings.get(`${topic} ${minIsrKey}`) ?? 1),
     ),
     uneven: nextMoves(partitions, brokers, zones.zones).length,
     rate: forAll(rates[0]),
-    leastInSync: forAll(least),
+    leastInSync: forAll(minIsrKey),
     held,
   };
 }

@@ -5,7 +5,7 @@ import { timeoutMs } from './requests.ts';
 /** Topic and config requests. */
 
 /** Kafka protocol constants. */
-export const ofTopic = 2 as const;
+export const topicResource = 2 as const;
 export const set = 0 as const;
 const unset = 1 as const;
 
@@ -36,7 +36,7 @@ export async function readTopics(
     there
       .filter(({ config }) => config)
       .map(({ name, config = {} }) => ({
-        resourceType: ofTopic,
+        resourceType: topicResource,
         resourceName: name,
         configurationKeys: Object.keys(config),
       })),
@@ -72,7 +72,7 @@ export async function changeTopics(
   if (larger.length > 0)
     await createPartitionsV3.api.async(connection, larger, timeoutMs, false).catch(later);
   const changed = Object.entries(configs).map(([resourceName, texts]) => ({
-    resourceType: ofTopic,
+    resourceType: topicResource,
     resourceName,
     configs: Object.entries(texts).map(([name, value]) =>
       value === null ? { name, configOperation: unset } : { name, value, configOperation: set },

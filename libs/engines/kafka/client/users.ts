@@ -1,7 +1,7 @@
 import { pbkdf2Sync, randomBytes } from 'node:crypto';
 import type * as Kafka from '@platformatic/kafka';
-import type { AccessKeeper } from '../../../members/steps/users.ts';
-import { app, type RightsChange, type UsersSaid } from '../users.ts';
+import type { UserAdmin } from '../../../members/steps/users.ts';
+import { type AclChange, app, type UsersStatus } from '../users.ts';
 import { isRefusal } from './refusals.ts';
 
 /**
@@ -9,9 +9,9 @@ import { isRefusal } from './refusals.ts';
  * version in its host field. That ACL never matches a client.
  */
 
-export interface UserKeeper extends AccessKeeper {
-  read(): Promise<UsersSaid>;
-  changeRights(change: RightsChange): Promise<void>;
+export interface UserKeeper extends UserAdmin {
+  read(): Promise<UsersStatus>;
+  changeRights(change: AclChange): Promise<void>;
 }
 
 /** Runs the call on a new connection. */
@@ -70,7 +70,7 @@ export function userKeeper(at: At): UserKeeper {
         return {
           app: ofApp,
           access: { users, databases: {} },
-          rights: rights.map((each) => rightOf(kafka, each)).sort(),
+          rights: rights.map((each) => formatAcl(kafka, each)).sort(),
         };
       }),
     keepUser: (name, password, version) =>
@@ -100,7 +100,7 @@ export function userKeeper(at: At): UserKeeper {
       }),
     changeRights: ({ given, taken }) =>
       at(async (connection, kafka) => {
-        const acls = (rights: string[]) => rights.map((right) => aclOf(kafka, right));
+        const acls = (rights: string[]) => rights.map((right) => parseAcl(kafka, right));
         if (given.length > 0) await kafka.createAclsV3.api.async(connection, acls(given));
         if (taken.length > 0) await kafka.deleteAclsV3.api.async(connection, acls(taken));
       }),
@@ -117,15 +117,15 @@ type Words = Pick<
   'AclOperations' | 'AclPermissionTypes' | 'ResourceTypes' | 'ResourcePatternTypes'
 >;
 
-/** See `UsersSaid` for the format. */
-export const rightOf = (kafka: Words, each: Kafka.Acl): string =>
+/** See `UsersStatus` for the format. */
+export const formatAcl = (kafka: Words, each: Kafka.Acl): string =>
   [
     ...[nameOf(each), wordOf(kafka.AclPermissionTypes, each.permissionType)],
     ...[wordOf(kafka.AclOperations, each.operation), wordOf(kafka.ResourceTypes, each.resourceType)],
     ...[wordOf(kafka.ResourcePatternTypes, each.resourcePatternType), each.resourceName],
   ].join(' ');
 
-export function aclOf(kafka: Words, right: string): Kafka.Acl {
+export function parseAcl(kafka: Words, right: string): Kafka.Acl {
   const [name = '', permission, operation, type, pattern, ...rest] = right.split(' ');
   return {
     // Group names may contain spaces.

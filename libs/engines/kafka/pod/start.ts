@@ -19,14 +19,14 @@ export const tlsPair = `${dataFolder}/tls.pem`;
  * How long a starting member waits for the active controller before it exits. A voter must stay up for a quorum to
  * form. A dedicated broker has been seen to hang although all others had found the controller, so it restarts.
  */
-const patienceMs = { voter: 86_400_000, broker: 120_000 };
+const timeoutMs = { voter: 86_400_000, broker: 120_000 };
 
 const start = script('libs/engines/kafka/pod/start.sh');
 
 /** `listening`: the role and listener lines of server.properties. */
-export const beginWith = (listening: string[], canVote: boolean): string =>
+export const startScript = (listening: string[], canVote: boolean): string =>
   [
-    `registration_timeout_ms=${canVote ? patienceMs.voter : patienceMs.broker}`,
+    `registration_timeout_ms=${canVote ? timeoutMs.voter : timeoutMs.broker}`,
     printFunction('listener_settings', listening),
     start,
   ].join('\n');

@@ -1,7 +1,7 @@
 import type { Disk, Process } from '../../../members/simulator/node.ts';
 import { partsOf } from '../../../members/spec/versions.ts';
 import type { Voter } from '../client/client.ts';
-import { isMoving, type KafkaSaid, metadataVersion, type Partition } from '../facts.ts';
+import { isMoving, type KafkaMemberStatus, metadataVersion, type Partition } from '../facts.ts';
 
 /** The state of simulated Kafka members. */
 
@@ -57,7 +57,7 @@ export const levelOf = ({ image }: Process): number =>
   firstLevel + partsOf(image.split(':').at(-1) ?? '').patch;
 
 /** Reconstructs an observed member's volume from the status of all members. */
-export function diskFrom(name: string, answers: Record<string, KafkaSaid>): Disk | undefined {
+export function diskFrom(name: string, answers: Record<string, KafkaMemberStatus>): Disk | undefined {
   const said = answers[name];
   const all = Object.values(answers).flatMap((each) => (each.ok ? each.value : []));
   const quorum = all.find((each) => each.quorum)?.quorum;

@@ -11,7 +11,7 @@ import { levelOf, type Server } from './data.ts';
 import { isBroker, isController } from './listeners.ts';
 
 /** The status of a simulated member. */
-export function saidBy(server: Server, leads: boolean, up: Server[]): MemberFact {
+export function memberStatusOf(server: Server, leads: boolean, up: Server[]): MemberFact {
   const { metadata } = server.data;
   if (!metadata || (!leads && isController(server))) return { role: 'follower' };
   const numbersOf = (some: Server[]) => some.map(({ data }) => data.number).sort((a, b) => a - b);

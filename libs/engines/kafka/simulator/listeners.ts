@@ -15,7 +15,7 @@ export const isController = ({ process }: Server): boolean =>
 /**
  * Reports listener mismatches. Each member connects through one listener, and a controller exits if a voter lacks it.
  */
-export function unheard(servers: Server[]): string[] {
+export function listenerMismatches(servers: Server[]): string[] {
   return servers.flatMap(({ process, data }) => {
     const [broker = ''] = listIn(process, 'inter.broker.listener.name');
     const deaf = servers.filter(

@@ -1,11 +1,11 @@
-import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
+import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
 import type { Disk } from '../../../members/simulator/node.ts';
 import type { Connect, Voter } from '../client/client.ts';
 import { kafkaError } from '../errors.ts';
-import { isMoving, type KafkaSaid, nameOf, type Partition } from '../facts.ts';
+import { isMoving, type KafkaMemberStatus, nameOf, type Partition } from '../facts.ts';
 import type { Listener } from '../tls.ts';
 import { type TopicsFact, topicsAfter, topicsAmong } from '../topics.ts';
-import type { UsersSaid } from '../users.ts';
+import type { UsersStatus } from '../users.ts';
 import {
   cancelMoves,
   type Data,
@@ -17,16 +17,16 @@ import {
   type Metadata,
   type Server,
 } from './data.ts';
-import { saidBy } from './facts.ts';
-import { clientListeners, isBroker, isController, listIn, unheard } from './listeners.ts';
-import { usersLikeness } from './users.ts';
+import { memberStatusOf } from './facts.ts';
+import { clientListeners, isBroker, isController, listenerMismatches, listIn } from './listeners.ts';
+import { usersSimulator } from './users.ts';
 
 /**
  * Simulates Kafka: the controller quorum, partition placement and messages. Producers write continuously to every
  * writable partition, and track acknowledgements.
  */
 
-export interface KafkaLikeness extends FamiliarLikeness<KafkaSaid> {
+export interface KafkaSimulator extends SeededSimulator<KafkaMemberStatus> {
   connect: Connect;
   /** Includes acknowledged messages that a partition has lost. */
   violations: string[];
@@ -39,7 +39,7 @@ export interface KafkaLikeness extends FamiliarLikeness<KafkaSaid> {
   isRecoverable(members: number): boolean;
   /** The names of the client listeners. */
   listeners(): string[];
-  users(): UsersSaid;
+  users(): UsersStatus;
   /** Simulates the early loss of the first active controller. */
   loseMetadataVersion(): void;
   /** A writable partition would reject writes without this member. */
@@ -51,12 +51,12 @@ const topics = ['a', 'b', 'c', 'd'];
 const namesOf = (listeners: Listener[]): string[] => listeners.map(({ name }) => name);
 
 /** `there`: the existing users and spec topics. Writes to those topics are not simulated. */
-export function kafkaLikeness(
+export function kafkaSimulator(
   disks: () => Map<string, Disk> = () => new Map(),
-  there: { topics?: TopicsFact; users?: UsersSaid } = {},
-): KafkaLikeness {
+  there: { topics?: TopicsFact; users?: UsersStatus } = {},
+): KafkaSimulator {
   let asked = there.topics ?? {};
-  const users = usersLikeness(there.users);
+  const users = usersSimulator(there.users);
   let servers: Server[] = [];
   let leader: Server | undefined;
   let given = 0;
@@ -260,7 +260,7 @@ export function kafkaLikeness(
     tick(running) {
       const names = new Set(running.map(({ name }) => name));
       servers = servers.filter(({ process }) => names.has(process.name) || process.frozenTicks > 0);
-      violations.push(...unheard(up()));
+      violations.push(...listenerMismatches(up()));
       elect();
       given += 1;
       agree((metadata) => {
@@ -274,7 +274,7 @@ export function kafkaLikeness(
     },
     diskOf: diskFrom,
     connect: (ip) => ({
-      look: async () => saidBy(at(ip), at(ip) === leader, up()),
+      look: async () => memberStatusOf(at(ip), at(ip) === leader, up()),
       async addVoter({ number, directory }, listeners) {
         const server = at(ip) && byNumber(number);
         if (server && !isController(server)) violations.push(`broker ${number} was added as a voter`);

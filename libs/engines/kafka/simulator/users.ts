@@ -1,11 +1,11 @@
 import type { Process } from '../../../members/simulator/node.ts';
 import type { UserKeeper } from '../client/users.ts';
 import { kafkaError } from '../errors.ts';
-import { app, type UsersSaid } from '../users.ts';
+import { app, type UsersStatus } from '../users.ts';
 
 /** Simulated users, shared by all members. */
-export function usersLikeness(
-  said: UsersSaid = { app: null, access: { users: {}, databases: {} }, rights: [] },
+export function usersSimulator(
+  said: UsersStatus = { app: null, access: { users: {}, databases: {} }, rights: [] },
 ) {
   const isOf = (name: string) => (right: string) => right.startsWith(`${name} `);
   return {

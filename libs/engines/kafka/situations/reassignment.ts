@@ -1,9 +1,9 @@
 import type { Decided, Situation } from '../../../members/index.ts';
 import { amountOf } from '../../../members/spec/quantity.ts';
 import type { Step } from '../../../reconciler/contract.ts';
-import { copiesElsewhere } from '../reassignment.ts';
+import { replicasElsewhere } from '../reassignment.ts';
 import type { Limit, MovePartitions } from '../steps/index.ts';
-import { brokersIn, type Overview, type Place, type World } from '../topology.ts';
+import { type AdminEndpoints, brokersIn, type Overview, type World } from '../topology.ts';
 
 /** Partition reassignment, in batches. Kafka completes a batch even if Quorate is down. */
 
@@ -29,14 +29,14 @@ function movePartitions(world: World, { place }: Overview, members: number[], wh
 }
 
 /** Moves all replicas to these members. Returns `undefined` when done. */
-export function emptying(
+export function draining(
   world: World,
   overview: Overview,
   members: number[],
   why: string,
 ): Decided | undefined {
   const { copies, moving, mostCopies } = overview.partitions;
-  const left = copiesElsewhere(copies, members);
+  const left = replicasElsewhere(copies, members);
   if (moving > 0)
     return {
       message: `${why}: ${moving} partitions are being reassigned, with ${left} more replicas pending`,
@@ -66,8 +66,8 @@ export const restoringCopies: Situation<World> = {
   decide(world) {
     const { overview } = world;
     const members = brokersIn(world);
-    if (!overview || copiesElsewhere(overview.partitions.copies, members) === 0) return undefined;
-    return emptying(world, overview, members, 'brokers were lost with their disks');
+    if (!overview || replicasElsewhere(overview.partitions.copies, members) === 0) return undefined;
+    return draining(world, overview, members, 'brokers were lost with their disks');
   },
 };
 
@@ -138,7 +138,7 @@ export const throttleEnded: Situation<World> = {
   decide({ overview }) {
     if (!overview || overview.rate === null || overview.partitions.moving > 0) return undefined;
     const why = 'reassignment has finished: removing the replication throttle';
-    const args: Place = overview.place;
+    const args: AdminEndpoints = overview.place;
     return { message: why, steps: [{ step: 'endThrottle', why, args }], requeueAfterMs: 200 };
   },
 };

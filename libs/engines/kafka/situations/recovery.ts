@@ -3,7 +3,7 @@ import { correctingDown, type PodFact, type Situation } from '../../../members/i
 import { createMember } from '../../../members/steps/plan.ts';
 import { wantedNames } from '../../../members/world.ts';
 import { whyNeeded } from '../facts.ts';
-import { foundersOf, hasData, isController, nameIn, numberIn, type World } from '../topology.ts';
+import { hasData, initialVotersOf, isController, nameIn, numberIn, type World } from '../topology.ts';
 
 /** Recovery of unavailable and lost members. */
 
@@ -50,7 +50,7 @@ export const majorityLost: Situation<World> = {
     const { overview, notes } = world;
     // Until the voters are stored, they are the initial ones.
     const noted = notes?.voters?.map((name) => numberIn(world, { name }));
-    const voters = noted ?? (notes ? foundersOf(notes) : []);
+    const voters = noted ?? (notes ? initialVotersOf(notes) : []);
     const left = voters.filter((number) => hasData(world, number));
     if (overview || left.length * 2 > voters.length) return undefined;
     const names = left.map((number) => nameIn(world, number)).join(', ');

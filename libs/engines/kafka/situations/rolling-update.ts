@@ -1,14 +1,14 @@
-import type { ClaimFact } from '../../../members/facts/facts.ts';
-import { recordNotes, renewing, type Situation } from '../../../members/index.ts';
+import type { PvcFact } from '../../../members/facts/facts.ts';
+import { recordState, rollingUpdate, type Situation } from '../../../members/index.ts';
 import { durationMs } from '../../../members/spec/duration.ts';
 import { minorOf } from '../../../members/spec/versions.ts';
 import { highestNumber } from '../../../members/world.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
-import { leastInSync } from '../config.ts';
+import { minIsrOf } from '../config.ts';
 import { lacksMetadataVersion, metadataVersion, whyNeeded } from '../facts.ts';
 import type { RaiseFeatures, SetLeastInSync, Spared } from '../steps/index.ts';
 import { numberIn, numbersIn, type World } from '../topology.ts';
-import { whyStrange } from './users.ts';
+import { whyWrongSubject } from './users.ts';
 
 /** Rolling updates for version and spec changes, and the delayed feature upgrade. */
 
@@ -19,13 +19,13 @@ export const rolling: Situation<World> = {
     const { overview } = world;
     if (!overview) return undefined;
     // Deleting a PVC requests a new disk. Allow that if other brokers have its data.
-    const isSpare = (claim: ClaimFact) => !overview.partitions.sole?.[numberIn(world, claim)];
+    const isSpare = (claim: PvcFact) => !overview.partitions.sole?.[numberIn(world, claim)];
     const claims = world.claims.map((claim) => (isSpare(claim) ? { ...claim, deleting: false } : claim));
-    const decided = renewing.decide({ ...world, claims });
+    const decided = rollingUpdate.decide({ ...world, claims });
     const { steps = [] } = decided ?? {};
     const restart = steps.find(({ disruptive }) => disruptive);
     if (!decided || restart?.subject === undefined) return decided;
-    const strange = whyStrange(world);
+    const strange = whyWrongSubject(world);
     if (strange) return strange;
     const number = numberIn(world, { name: restart.subject });
     const why = whyNeeded(overview, number);
@@ -60,7 +60,7 @@ export const featuresNoted: Situation<World> = {
       return undefined;
     const { held: _, ...others } = notes;
     const why = `the features of ${features} are enabled, so a downgrade is not possible`;
-    return { message: why, steps: [recordNotes(world, { ...others, features }, why)], requeueAfterMs: 100 };
+    return { message: why, steps: [recordState(world, { ...others, features }, why)], requeueAfterMs: 100 };
   },
 };
 
@@ -79,10 +79,10 @@ export const versionRefused: Situation<World> = {
 };
 
 /** Once the dynamic cluster-wide value exists, it overrides the members' static config. */
-export const leastInSyncSet: Situation<World> = {
+export const minInSyncSet: Situation<World> = {
   reason: 'LeastInSyncSet',
   decide({ overview, spec }) {
-    const copies = leastInSync(spec.config, spec.members);
+    const copies = minIsrOf(spec.config, spec.members);
     if (!overview || overview.leastInSync === null || overview.leastInSync === copies) return undefined;
     const why = `changing min.insync.replicas from ${overview.leastInSync} to ${copies}`;
     const args: SetLeastInSync = { ...overview.place, copies };
@@ -99,7 +99,7 @@ export const featuresRaised: Situation<World> = {
     const { version } = template;
     if (notes.held?.version !== version) {
       const why = `all members run ${version}: ${featuresLater(world)}`;
-      const steps = [recordNotes(world, { ...notes, held: { version, sinceMs: nowMs } }, why)];
+      const steps = [recordState(world, { ...notes, held: { version, sinceMs: nowMs } }, why)];
       return { message: why, steps, requeueAfterMs: 100 };
     }
     if (featuresInMs(world) > 0) return undefined;
@@ -140,7 +140,7 @@ export const copiesBehind: Situation<World> = {
   },
 };
 
-export const well: Situation<World> = {
+export const healthy: Situation<World> = {
   reason: 'Healthy',
   decide(world) {
     const message = `healthy: ${world.pods.length} members are ready`;

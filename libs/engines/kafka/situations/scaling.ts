@@ -1,7 +1,7 @@
-import { claimOf, isKept, memberHost, type PodFact, type Situation } from '../../../members/index.ts';
-import { votersNotedBy } from '../../../members/situations/state.ts';
+import { isKept, memberHost, type PodFact, pvcOf, type Situation } from '../../../members/index.ts';
+import { votersRecordedBy } from '../../../members/situations/state.ts';
 import { balanceOf, groupOf } from '../../../members/spec/groups.ts';
-import { createMember, deleteClaim, deletePod, recordNumber } from '../../../members/steps/plan.ts';
+import { createMember, deletePod, deletePvc, recordNumber } from '../../../members/steps/plan.ts';
 import { highestNumber } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import type { Voter } from '../client/client.ts';
@@ -17,7 +17,7 @@ import {
   type Overview,
   type World,
 } from '../topology.ts';
-import { emptying } from './reassignment.ts';
+import { draining } from './reassignment.ts';
 
 /** Membership and voter changes, one at a time. */
 
@@ -63,7 +63,7 @@ export const electing: Situation<World> = {
 };
 
 /** The voter set cannot be queried without a quorum, so it is stored in advance. */
-export const votersNoted = votersNotedBy<World>((world) =>
+export const votersNoted = votersRecordedBy<World>((world) =>
   world.overview?.voters.map(({ number }) => nameIn(world, number)).sort(),
 );
 
@@ -93,7 +93,7 @@ function countOf(world: World, group: string | undefined): string {
   return `${count} ${group ?? 'member'}s, ${wanted} desired`;
 }
 
-export const growing: Situation<World> = {
+export const scalingOut: Situation<World> = {
   reason: 'Growing',
   decide(world) {
     const { lacking } = balanceOf(world);
@@ -112,7 +112,7 @@ export const growing: Situation<World> = {
 export const brokersGone: Situation<World> = {
   reason: 'BrokersGone',
   decide: (world) =>
-    world.spec.controllers && brokersIn(world).length === 0 ? growing.decide(world) : undefined,
+    world.spec.controllers && brokersIn(world).length === 0 ? scalingOut.decide(world) : undefined,
 };
 
 /** A controller joins as an observer, and becomes a voter once it has caught up. */
@@ -152,7 +152,7 @@ export const leaving: Situation<World> = {
     const others = brokersIn(world).filter((number) => number !== last);
     // Do not move replicas to a broker that is removed next.
     const heirs = others.slice(0, Math.max(spec.members, overview.partitions.mostCopies));
-    const emptied = brokersIn(world).includes(last) && emptying(world, overview, heirs, why);
+    const emptied = brokersIn(world).includes(last) && draining(world, overview, heirs, why);
     if (emptied) return emptied;
     const voter = overview.voters.find(({ number }) => number === last);
     if (voter)
@@ -191,9 +191,9 @@ export const voteTaken: Situation<World> = {
 function dismiss(world: World, { place }: Overview, pod: PodFact, why: string): Step[] {
   const number = numberIn(world, pod);
   const evidence: Spared = { spared: { ...place, number, forGood: true } };
-  const claim = claimOf(world, number);
+  const claim = pvcOf(world, number);
   return [
     { ...deletePod(pod, why, evidence), disruptive: true },
-    ...(isKept(claim) && claim ? [deleteClaim(claim, why, evidence)] : []),
+    ...(isKept(claim) && claim ? [deletePvc(claim, why, evidence)] : []),
   ];
 }

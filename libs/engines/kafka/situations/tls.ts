@@ -1,4 +1,4 @@
-import { recordNotes, type Situation } from '../../../members/index.ts';
+import { recordState, type Situation } from '../../../members/index.ts';
 import { ownCertificate } from '../../../members/tls/certificates.ts';
 import { modesOf, onlyTls } from '../../../members/tls/modes.ts';
 import type { ControllerFact } from '../facts.ts';
@@ -40,6 +40,6 @@ export const listenersChanging: Situation<World> = {
     const { tls: _, ...others } = notes;
     const changed = isAsked ? { ...others, tls: ownCertificate(cluster.name) } : others;
     const why = `switching connections between members to ${how}: updating the stored state first`;
-    return { message: why, steps: [recordNotes(world, changed, why)], requeueAfterMs: 100 };
+    return { message: why, steps: [recordState(world, changed, why)], requeueAfterMs: 100 };
   },
 };

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type Decided, recordNotes, type Situation } from '../../../members/index.ts';
+import { type Decided, recordState, type Situation } from '../../../members/index.ts';
 import type { ChangeTopics } from '../steps/index.ts';
 import { topicsChange } from '../topics.ts';
 import type { World } from '../topology.ts';
@@ -33,7 +33,7 @@ function settingsRemembered(world: World): Decided | undefined {
   const next = Object.keys(wanted).length > 0 ? { ...rest, topicSettings: wanted } : rest;
   const steps = [
     ...(left.length > 0 ? [{ step: 'changeTopics', why, args }] : []),
-    recordNotes(world, next, why),
+    recordState(world, next, why),
   ];
   return { message: why, steps, requeueAfterMs: 100 };
 }

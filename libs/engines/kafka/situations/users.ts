@@ -1,22 +1,22 @@
 import type { Decided, Situation } from '../../../members/index.ts';
-import { accessChanged } from '../../../members/situations/users.ts';
-import { hasBegun } from '../../../members/state.ts';
+import { usersUpdated } from '../../../members/situations/users.ts';
+import { hasBootstrapped } from '../../../members/state.ts';
 import { certificateIn, ownCertificate } from '../../../members/tls/certificates.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import type { ChangeRights, SetPassword } from '../steps/index.ts';
 import type { World } from '../topology.ts';
-import { app, certificateUser, rightsChange } from '../users.ts';
-import { takenBy } from '../users-migration.ts';
+import { aclChange, app, certificateUser } from '../users.ts';
+import { authModeOf } from '../users-migration.ts';
 
 /** Users are stored in Kafka, and can be read once the leading member has authentication enabled. */
 
-const saidIn = ({ facts: { access } }: World) => (access?.ok ? access.value : undefined);
+const usersIn = ({ facts: { access } }: World) => (access?.ok ? access.value : undefined);
 
 /** With authorization on, members identify each other by certificate subject. */
-export function whyStrange(world: World): Decided | undefined {
+export function whyWrongSubject(world: World): Decided | undefined {
   const files = ownCertificate(world.cluster.name);
   const subject = certificateIn(world, files)?.subject;
-  if (subject === undefined || !takenBy(world.template)) return undefined;
+  if (subject === undefined || !authModeOf(world.template)) return undefined;
   const evidence = `the subject of certificate ${files.secret} is "${subject}"`;
   const blocked: Blocked = {
     rule: 'with spec.users, a member is not started with a certificate that its peers would reject',
@@ -26,16 +26,16 @@ export function whyStrange(world: World): Decided | undefined {
   return { message: evidence, blocked, requeueAfterMs: 10_000 };
 }
 
-export const memberStrange: Situation<World> = {
+export const wrongSubject: Situation<World> = {
   reason: 'MemberStrange',
-  decide: (world) => (hasBegun(world.notes) ? undefined : whyStrange(world)),
+  decide: (world) => (hasBootstrapped(world.notes) ? undefined : whyWrongSubject(world)),
 };
 
 export const passwordSet: Situation<World> = {
   reason: 'PasswordSet',
   decide(world) {
     const { overview, facts } = world;
-    const said = saidIn(world);
+    const said = usersIn(world);
     const version = facts.password?.ok ? facts.password.value?.version : undefined;
     if (!overview || !said || version === undefined || said.app === version) return undefined;
     const why = `setting the current password for user "${app}"`;
@@ -44,8 +44,8 @@ export const passwordSet: Situation<World> = {
   },
 };
 
-export const usersChanged = accessChanged<World>((world) => {
-  const said = saidIn(world);
+export const usersChanged = usersUpdated<World>((world) => {
+  const said = usersIn(world);
   return said && world.overview && { name: 'users', access: said.access, place: world.overview.place };
 });
 
@@ -59,12 +59,12 @@ export const usersUnread: Situation<World> = {
   },
 };
 
-export const rightsChanged: Situation<World> = {
+export const aclsChanged: Situation<World> = {
   reason: 'RightsChanged',
   decide(world) {
     const { overview, spec } = world;
-    const said = saidIn(world);
-    const change = said && rightsChange(spec.users ?? [], said);
+    const said = usersIn(world);
+    const change = said && aclChange(spec.users ?? [], said);
     if (!overview || !change) return undefined;
     const names = [...change.given, ...change.taken].map((right) => right.replace(/ .*/, ''));
     const why = `updating the ACLs of ${[...new Set(names)].sort().join(', ')} to match the spec`;

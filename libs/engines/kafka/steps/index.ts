@@ -10,45 +10,45 @@ import { nextMoves } from '../reassignment.ts';
 import { kafkaRules } from '../rules.ts';
 import type { Listener } from '../tls.ts';
 import type { TopicsChange } from '../topics.ts';
-import type { Place } from '../topology.ts';
-import { app, type RightsChange } from '../users.ts';
+import type { AdminEndpoints } from '../topology.ts';
+import { type AclChange, app } from '../users.ts';
 
 /** Cluster-wide steps. Each queries the active controller again before acting. */
 
-export interface ChangeVoter extends Place {
+export interface ChangeVoter extends AdminEndpoints {
   voter: Voter;
   listeners: Listener[];
 }
 
-export interface MovePartitions extends Place {
+export interface MovePartitions extends AdminEndpoints {
   /** The IDs of the brokers that should hold all replicas. */
   members: number[];
   bytesPerSecond: number;
 }
 
-export interface Limit extends Place {
+export interface Limit extends AdminEndpoints {
   bytesPerSecond: number;
 }
 
-export type ChangeTopics = Place & TopicsChange;
+export type ChangeTopics = AdminEndpoints & TopicsChange;
 
-export interface SetLeastInSync extends Place {
+export interface SetLeastInSync extends AdminEndpoints {
   copies: number;
 }
 
-export interface RaiseFeatures extends Place {
+export interface RaiseFeatures extends AdminEndpoints {
   gone: number[];
 }
 
-export interface SetPassword extends Place {
+export interface SetPassword extends AdminEndpoints {
   version: string;
 }
 
-export type ChangeRights = Place & RightsChange;
+export type ChangeRights = AdminEndpoints & AclChange;
 
 /** Checked right before a member is stopped: it is safe to restart or, with `forGood`, to remove. */
 export interface Spared {
-  spared?: Place & { number: number; forGood: boolean };
+  spared?: AdminEndpoints & { number: number; forGood: boolean };
 }
 
 const done: StepOutcome = { outcome: 'done' };
@@ -63,7 +63,7 @@ export function kafkaSteps(
   passwordsOf: (ip: string) => Passwords | undefined,
 ): Record<string, StepAction> {
   async function asLeader(
-    place: Place,
+    place: AdminEndpoints,
     { signal }: Pick<ActContext, 'signal'>,
     run: (
       members: { leader: KafkaMember; broker: KafkaMember },
@@ -130,7 +130,7 @@ export function kafkaSteps(
         return { outcome: 'done', detail: `${moves.length} partitions` };
       }),
 
-    cancelMoves: (place: Place, context) =>
+    cancelMoves: (place: AdminEndpoints, context) =>
       asLeader(place, context, async ({ broker }, { partitions }) => {
         if (partitions.moving === 0) return nothing('no reassignment is in progress');
         await broker.cancelMoves();
@@ -164,7 +164,7 @@ export function kafkaSteps(
         return done;
       }),
 
-    changeAccess: (args: Place & AccessChange, context) =>
+    changeAccess: (args: AdminEndpoints & AccessChange, context) =>
       asLeader(args, context, ({ broker: { users } }) =>
         changeAccess(users, args, passwordsOf(args.ip)?.members ?? '', context),
       ),
@@ -175,7 +175,7 @@ export function kafkaSteps(
         return done;
       }),
 
-    endThrottle: (place: Place, context) =>
+    endThrottle: (place: AdminEndpoints, context) =>
       asLeader(place, context, async ({ broker }) => {
         await broker.endThrottle();
         return done;

@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import type { MongoClient, Timestamp } from 'mongodb';
 import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
 import type { Names } from '../../../members/backup/counts.ts';
-import type { Access, CopyPart } from '../../../reconciler/backup.ts';
+import type { BackupAccess, BackupFile } from '../../../reconciler/backup.ts';
 import { digest } from '../../../reconciler/digest.ts';
 import { tlsOptions } from '../client/client.ts';
 import { driver } from '../client/driver.ts';
@@ -28,7 +28,7 @@ interface Found {
   options: object;
 }
 
-const connectTo = (endpoint: string, { password = '', tls }: Access) =>
+const connectTo = (endpoint: string, { password = '', tls }: BackupAccess) =>
   new (driver().MongoClient)(`mongodb://${endpoint}`, {
     directConnection: true,
     appName: 'quorate-backup',
@@ -49,7 +49,7 @@ async function databasesOf(client: MongoClient): Promise<string[]> {
 }
 
 /** The user databases, with their collections and views. */
-export async function collectionsOf(endpoint: string, access: Access): Promise<Names> {
+export async function collectionsOf(endpoint: string, access: BackupAccess): Promise<Names> {
   const client = connectTo(endpoint, access);
   try {
     const databases = await databasesOf(client);
@@ -68,9 +68,9 @@ export async function collectionsOf(endpoint: string, access: Access): Promise<N
 /** `reached`: the cluster time that the member must reach before the dump. */
 export async function dumpOf(
   endpoint: string,
-  access: Access,
+  access: BackupAccess,
   reached?: unknown,
-): Promise<{ version: string; parts: CopyPart[] }> {
+): Promise<{ version: string; parts: BackupFile[] }> {
   const { signal } = access;
   const connect = () => connectTo(endpoint, access);
 
@@ -98,12 +98,12 @@ export async function dumpOf(
       close();
     }
   }
-  const part = (name: string, read: (client: MongoClient) => AsyncIterable<unknown>): CopyPart => ({
+  const part = (name: string, read: (client: MongoClient) => AsyncIterable<unknown>): BackupFile => ({
     name,
     mayBeEmpty: true,
     open: () => Readable.from(stream(read), { objectMode: false }),
   });
-  const text = (name: string, value: object): CopyPart => ({
+  const text = (name: string, value: object): BackupFile => ({
     name,
     open: () =>
       Readable.from([Buffer.from(driver().BSON.EJSON.stringify(value, { relaxed: false }))], {
@@ -119,9 +119,9 @@ export async function dumpOf(
       const readConcern = { level: 'majority', afterClusterTime: reached };
       await client.db('local').command({ find: 'startup_log', limit: 1, readConcern, maxTimeMS: 60_000 });
     }
-    const begin = await beginOf(client);
+    const begin = await oplogStartOf(client);
     const names = await databasesOf(client);
-    const parts: CopyPart[] = Object.entries(accounts).map(([collection, filter]) =>
+    const parts: BackupFile[] = Object.entries(accounts).map(([collection, filter]) =>
       part(fileOf('admin', collection), (each) =>
         each.db('admin').collection<{ _id: string }>(collection).find(filter, { raw: true }),
       ),
@@ -156,7 +156,7 @@ export async function dumpOf(
           );
       }
     }
-    parts.push(part('oplog.bson', (each) => logSince(each, begin)));
+    parts.push(part('oplog.bson', (each) => oplogSince(each, begin)));
     return { version: String(version), parts };
   } catch (error) {
     signal.throwIfAborted();
@@ -178,12 +178,12 @@ const stemOf = (database: string, collection: string): string =>
 
 const fileOf = (database: string, collection: string): string => `${stemOf(database, collection)}.bson`;
 
-const logOf = (client: MongoClient) =>
+const oplogOf = (client: MongoClient) =>
   client.db('local').collection<{ ts: Timestamp; ns: string }>('oplog.rs');
 
 /** The last write before the dump, or the start of the oldest open transaction. */
-async function beginOf(client: MongoClient): Promise<Timestamp> {
-  const [last] = await logOf(client).find().sort({ $natural: -1 }).limit(1).toArray();
+async function oplogStartOf(client: MongoClient): Promise<Timestamp> {
+  const [last] = await oplogOf(client).find().sort({ $natural: -1 }).limit(1).toArray();
   const [open] = await client
     .db('config')
     .collection<{ startOpTime?: { ts: Timestamp } }>('transactions')
@@ -196,8 +196,8 @@ async function beginOf(client: MongoClient): Promise<Timestamp> {
   return begin;
 }
 
-async function* logSince(client: MongoClient, begin: Timestamp): AsyncGenerator<unknown> {
-  const log = logOf(client);
+async function* oplogSince(client: MongoClient, begin: Timestamp): AsyncGenerator<unknown> {
+  const log = oplogOf(client);
   const [last] = await log.find().sort({ $natural: -1 }).limit(1).toArray();
   if (!(await log.findOne({ ts: begin })))
     throw new Error(

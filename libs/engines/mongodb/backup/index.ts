@@ -3,7 +3,7 @@ import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { messageOf } from '../../../errors/catalogue.ts';
 import { countLasting } from '../../../members/backup/counts.ts';
-import type { Access, Copy, Copying } from '../../../reconciler/backup.ts';
+import type { BackupAccess, BackupDriver, OpenBackup } from '../../../reconciler/backup.ts';
 import { connectMongodb, type MongodbMember } from '../client/client.ts';
 import { mongoError } from '../errors.ts';
 import type { MemberFact } from '../facts.ts';
@@ -19,7 +19,7 @@ interface Server {
 }
 
 /** Dumps a secondary that has all acknowledged writes, plus the oplog written during the dump. */
-export const copying: Copying = {
+export const copying: BackupDriver = {
   smallest: { members: 1 },
   isUnpacked: true,
 
@@ -55,7 +55,7 @@ export const copying: Copying = {
   },
 };
 
-async function copyOf({ host }: Server, access: Access, reached?: unknown): Promise<Copy> {
+async function copyOf({ host }: Server, access: BackupAccess, reached?: unknown): Promise<OpenBackup> {
   const endpoint = `${host}:${clientPort}`;
   const { version, parts } = await dumpOf(endpoint, access, reached);
   const lasting = await countLasting(() => collectionsOf(endpoint, access));
@@ -64,7 +64,7 @@ async function copyOf({ host }: Server, access: Access, reached?: unknown): Prom
 
 async function at<Result>(
   host: string,
-  { password, tls, signal }: Access,
+  { password, tls, signal }: BackupAccess,
   run: (member: MongodbMember) => Promise<Result>,
 ): Promise<Result> {
   const member = connectMongodb(host, {

@@ -3,7 +3,7 @@ import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
 import type { MemberOptions, TrustedName } from '../../../members/auth/credentials.ts';
 import type { Connection } from '../../../members/client/member-client.ts';
 import { addressOf } from '../../../members/names.ts';
-import type { AccessKeeper } from '../../../members/steps/users.ts';
+import type { UserAdmin } from '../../../members/steps/users.ts';
 import { behindBy } from '../../../reconciler/lag.ts';
 import { mongoError } from '../errors.ts';
 import { type MemberFact, type MemberState, nameOf, type SetFact } from '../facts.ts';
@@ -20,7 +20,7 @@ export interface SetMember {
 }
 
 /** The admin client for one member. */
-export interface MongodbMember extends Connection<MemberFact>, AccessKeeper {
+export interface MongodbMember extends Connection<MemberFact>, UserAdmin {
   /** Initiates a single-member replica set at this host and port. */
   initiate(host: string): Promise<void>;
   /**
@@ -62,7 +62,7 @@ const settings = {
 };
 
 /** The maximum replication lag. An idle primary writes every ten seconds. */
-const lateMs = 20_000;
+const maxLagMs = 20_000;
 
 /** Transient error codes (src/mongo/base/error_codes.yml). */
 const busy = new Set([
@@ -149,7 +149,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
   };
 
   /** Any member that was ever in a replica set has an oplog. */
-  async function hasLog(): Promise<boolean> {
+  async function hasOplog(): Promise<boolean> {
     const { cursor } = await ask<{ cursor: { firstBatch: object[] } }>(
       { listCollections: 1, filter: { name: 'oplog.rs' }, nameOnly: true },
       'local',
@@ -167,7 +167,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
       const status = typeof found === 'string' ? undefined : found;
       const self = status?.members.find((each) => each.self);
       if (!status || !self || !hello.setName) {
-        const state = found !== 'new' ? 'apart' : (await hasLog()) ? 'starting' : 'new';
+        const state = found !== 'new' ? 'apart' : (await hasOplog()) ? 'starting' : 'new';
         return { state, isCurrent: false, primary: null, set: null, features: '' };
       }
       const parameter = { getParameter: 1, featureCompatibilityVersion: 1 };
@@ -179,7 +179,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
       const state = status.tooStale ? 'stale' : (states[status.myState] ?? 'syncing');
       const leader = status.members.find((each) => each.state === 1);
       const behindMs = leader ? leader.optimeDate.getTime() - self.optimeDate.getTime() : 0;
-      const behind = state === 'secondary' && behindMs >= lateMs && behindBy(behindMs / 1000, 'seconds');
+      const behind = state === 'secondary' && behindMs >= maxLagMs && behindBy(behindMs / 1000, 'seconds');
       const { config } = await ask<{ config: Config }>({ replSetGetConfig: 1 });
       const namesOf = (isVoter: boolean) =>
         config.members
@@ -201,7 +201,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
         set,
         features: targetVersion === undefined ? version : '',
         ...(targetVersion !== undefined && { nextFeatures: targetVersion }),
-        isCurrent: state === 'primary' || (state === 'secondary' && behindMs < lateMs),
+        isCurrent: state === 'primary' || (state === 'secondary' && behindMs < maxLagMs),
         ...(behind && { behind }),
         primary: hello.primary === undefined ? null : nameOf(hello.primary),
         ...(state === 'primary' && clientsOf(await users())),

@@ -1,6 +1,6 @@
 import type { Document } from 'mongodb';
 import type { AccessFact } from '../../../members/auth/users.ts';
-import type { AccessKeeper } from '../../../members/steps/users.ts';
+import type { UserAdmin } from '../../../members/steps/users.ts';
 
 /**
  * User management. All users live in the application database, with their password version in `customData`. A
@@ -22,10 +22,10 @@ const owns = ({ roles }: KnownUser): string[] =>
   roles.flatMap(({ role, db }) => (role === ownerRole && db !== app ? db : []));
 
 /** Whether Quorate created the user. */
-const isKept = ({ customData }: KnownUser): boolean => customData?.password !== undefined;
+const isManaged = ({ customData }: KnownUser): boolean => customData?.password !== undefined;
 
 export function accessOf(known: KnownUser[]): AccessFact {
-  const kept = known.filter(isKept);
+  const kept = known.filter(isManaged);
   return {
     users: Object.fromEntries(
       kept.filter(({ user }) => user !== app).map((each) => [each.user, each.customData?.password ?? '']),
@@ -38,7 +38,7 @@ export function accessOf(known: KnownUser[]): AccessFact {
 export function accessKeeper(
   ask: (command: Document) => Promise<unknown>,
   users: () => Promise<KnownUser[]>,
-): AccessKeeper {
+): UserAdmin {
   return {
     async keepUser(name, password, version) {
       const user = { pwd: password, customData: { password: version } };
@@ -52,7 +52,7 @@ export function accessKeeper(
       const roles = [{ role: ownerRole, db: name }];
       await ask({ grantRolesToUser: owner, roles });
       for (const each of await users())
-        if (isKept(each) && each.user !== owner && owns(each).includes(name))
+        if (isManaged(each) && each.user !== owner && owns(each).includes(name))
           await ask({ revokeRolesFromUser: each.user, roles });
     },
 

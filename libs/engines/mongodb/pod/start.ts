@@ -12,6 +12,6 @@ export const restoredFolder = 'restored';
 export const tlsFolder = '/etc/mongodb-tls';
 export const tlsPair = `${dataFolder}/tls.pem`;
 
-export const begin = script('libs/engines/mongodb/pod/start.sh');
+export const startScript = script('libs/engines/mongodb/pod/start.sh');
 
 export const restore = script('libs/engines/mongodb/pod/restore.sh');

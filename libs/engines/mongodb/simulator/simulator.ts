@@ -1,11 +1,11 @@
 import type { AccessFact } from '../../../members/auth/users.ts';
 import { memberNumber } from '../../../members/index.ts';
-import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
+import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
 import type { Disk, Process } from '../../../members/simulator/node.ts';
 import { minorOf } from '../../../members/spec/versions.ts';
 import type { Connect, MongodbMember } from '../client/client.ts';
 import { mongoError } from '../errors.ts';
-import { canRun, isNewer, type MemberFact, type MongodbSaid, nameOf } from '../facts.ts';
+import { canRun, isNewer, type MemberFact, type MongodbMemberStatus, nameOf } from '../facts.ts';
 import { type Config, type Data, dataFrom, dataOf, emptyData } from './data.ts';
 
 /**
@@ -24,9 +24,9 @@ interface Server {
 }
 
 /** The election timeout. */
-const patienceTicks = 6;
+const timeoutTicks = 6;
 
-export interface MongodbLikeness extends FamiliarLikeness<MongodbSaid> {
+export interface MongodbSimulator extends SeededSimulator<MongodbMemberStatus> {
   connect: Connect;
   /** Reports primaries that lack acknowledged writes, and voters without data. */
   violations(): string[];
@@ -42,7 +42,7 @@ export interface MongodbLikeness extends FamiliarLikeness<MongodbSaid> {
 
 const versionOf = ({ image }: Process): string => image.split(':').at(-1) ?? '';
 
-export function mongodbLikeness(disks: () => Map<string, Disk> = () => new Map()): MongodbLikeness {
+export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map()): MongodbSimulator {
   const servers = new Map<string, Server>();
   const confirmed = new Set<number>();
   const violations: string[] = [];
@@ -107,7 +107,7 @@ export function mongodbLikeness(disks: () => Map<string, Disk> = () => new Map()
     const isLed = ({ data: { config } }: Server) => config && votersUp(config).some((each) => each.isPrimary);
     for (const server of up()) server.ticksAlone = isLed(server) ? 0 : server.ticksAlone + 1;
     for (const candidate of up())
-      if (candidate.ticksAlone > patienceTicks && !isLed(candidate)) stand(candidate);
+      if (candidate.ticksAlone > timeoutTicks && !isLed(candidate)) stand(candidate);
   }
 
   const leaderOf = (server: Server): Server | undefined =>

@@ -1,16 +1,16 @@
-import { memberName, recordNotes, type Situation } from '../../../members/index.ts';
-import { mendUnformed } from '../../../members/objects/ensure.ts';
-import { notBegunWith } from '../../../members/situations/bootstrap.ts';
+import { memberName, recordState, type Situation } from '../../../members/index.ts';
+import { ensureUnformed } from '../../../members/objects/ensure.ts';
+import { notBootstrappedWith } from '../../../members/situations/bootstrap.ts';
 import { seedNumbers } from '../../../members/state.ts';
 import { createMember } from '../../../members/steps/plan.ts';
 import { initiate, setPassword } from '../steps/plan.ts';
-import { isLiving, type World } from '../topology.ts';
+import { isReachable, type World } from '../topology.ts';
 
 /** A replica set is bootstrapped with one member, which becomes primary. The others then join. */
 
-export const notBegun = notBegunWith<World>(() => 1);
+export const notBootstrapped = notBootstrappedWith<World>(() => 1);
 
-export const forming: Situation<World> = {
+export const bootstrapping: Situation<World> = {
   reason: 'Forming',
   decide(world) {
     const { notes, members, cluster } = world;
@@ -22,21 +22,21 @@ export const forming: Situation<World> = {
       const why = 'bootstrapping the replica set';
       return { message: `starting ${name}: ${why}`, steps: createMember(world, number, undefined, why) };
     }
-    if (isLiving(first) && first.said.state === 'new') {
+    if (isReachable(first) && first.said.state === 'new') {
       const why = `${name}: initiating a single-member replica set for the others to join`;
       return { message: why, steps: [initiate(world, first, why)], requeueAfterMs: 200 };
     }
-    if (!isLiving(first) || first.said.state !== 'primary')
+    if (!isReachable(first) || first.said.state !== 'primary')
       return {
         message: `waiting for ${name} to become primary`,
         about: [name],
-        steps: mendUnformed(world),
+        steps: ensureUnformed(world),
         requeueAfterMs: 500,
       };
     const why = `bootstrap complete: ${name} is primary`;
     return {
       message: why,
-      steps: [...setPassword(world, first), recordNotes(world, { ...notes, formed: true }, why)],
+      steps: [...setPassword(world, first), recordState(world, { ...notes, formed: true }, why)],
       requeueAfterMs: 100,
     };
   },

@@ -1,16 +1,16 @@
 import { labels } from '../../../kube/object.ts';
 import { correctingDown, memberNumber, type Situation, takeRole } from '../../../members/index.ts';
-import { votersNotedBy } from '../../../members/situations/state.ts';
+import { votersRecordedBy } from '../../../members/situations/state.ts';
 import { createMember, deletePod, recordNumber } from '../../../members/steps/plan.ts';
 import { highestNumber } from '../../../members/world.ts';
-import { mostVoters } from '../facts.ts';
+import { maxVoters } from '../facts.ts';
 import { giveVote, goOnAlone, handOver, join, leave, remove, setPassword, stepUp } from '../steps/plan.ts';
-import { hasData, isLiving, type Member, namesIn, silentIn, type World } from '../topology.ts';
+import { hasData, isReachable, type Member, namesIn, unavailableIn, type World } from '../topology.ts';
 
 /** Replica set membership changes, one at a time. */
 
 /** A voter with a wiped volume has forgotten its votes, so it must not start. */
-export const votersNoted = votersNotedBy<World>(
+export const votersNoted = votersRecordedBy<World>(
   ({ primary, set }) => (primary ? set?.voters : undefined),
   'one of them comes back without its data',
 );
@@ -35,7 +35,7 @@ export const majorityLost: Situation<World> = {
     const evidence = set
       ? `no majority: ${voting.length} of ${voters.length} voting members still have their data`
       : 'all members have lost their data';
-    const member = left.filter(isLiving).find(({ pod }) => pod.role === chosen);
+    const member = left.filter(isReachable).find(({ pod }) => pod.role === chosen);
     if (member) {
       const why = `forcing a reconfig with ${member.name} as the only member, as its ${labels.role} label requests`;
       const steps = [goOnAlone(world, member, why), ...takeRole(world, chosen)];
@@ -48,7 +48,7 @@ export const majorityLost: Situation<World> = {
       blocked: {
         rule: 'a forced reconfig can lose acknowledged writes, so it is never automatic',
         evidence,
-        action: left.some(isLiving)
+        action: left.some(isReachable)
           ? `restore a backup; or, ${goOn}`
           : 'restore a backup; or, for an empty replica set, delete and recreate the resource',
       },
@@ -65,7 +65,7 @@ export const allApart: Situation<World> = {
   reason: 'AllApart',
   decide(world) {
     // A member that has not joined cannot contact them.
-    const known = world.members.filter(isLiving).filter(({ said }) => said.state !== 'new');
+    const known = world.members.filter(isReachable).filter(({ said }) => said.state !== 'new');
     if (known.length === 0 || known.some(({ said }) => said.state !== 'apart')) return undefined;
     const why = 'restarting it, because no member could resolve its own host name at startup';
     const pods = known.map(({ pod }) => pod).filter(({ deleting }) => !deleting);
@@ -96,7 +96,7 @@ export const electing: Situation<World> = {
         ...waits,
         message: `${before} does not respond, but the other members still see it as primary`,
       };
-    const voters = members.filter(isLiving).filter(({ name }) => set?.voters.includes(name));
+    const voters = members.filter(isReachable).filter(({ name }) => set?.voters.includes(name));
     const able = voters.filter(({ said, pod }) => said.state === 'secondary' && !pod.deleting);
     if (able.length === 0 || !set || voters.length * 2 <= set.voters.length)
       return { ...waits, message: 'no primary: waiting for an election' };
@@ -133,7 +133,9 @@ export const staleReplaced: Situation<World> = {
     const { members, primary, pods } = world;
     const [member, ...more] = members.filter(({ said }) => said?.state === 'stale');
     if (!primary || !member || members.filter(({ said }) => said?.isCurrent).length < 2) return undefined;
-    const others = silentIn(world).filter((name) => ![member, ...more].some((each) => each.name === name));
+    const others = unavailableIn(world).filter(
+      (name) => ![member, ...more].some((each) => each.name === name),
+    );
     if (others.length > 0 || pods.some((pod) => pod !== member.pod && pod.deleting)) return undefined;
     const why = `${member.name}: ${cannotCatchUp}; replacing it`;
     return { message: why, steps: remove(world, primary, member, why), requeueAfterMs: 500 };
@@ -154,7 +156,7 @@ export const leaving: Situation<World> = {
       (a, b) =>
         Number(isIn(a)) - Number(isIn(b)) || Number(serves(a)) - Number(serves(b)) || b.number - a.number,
     );
-    const others = silentIn(world).filter((name) => name !== member?.name);
+    const others = unavailableIn(world).filter((name) => name !== member?.name);
     if (!member || others.length > 0 || pods.some((pod) => pod !== member.pod && pod.deleting))
       return undefined;
     const { name } = member;
@@ -170,7 +172,7 @@ export const leaving: Situation<World> = {
 };
 
 /** Starts all missing members at once. Adds an extra one if a member is stale and only one is current. */
-export const growing: Situation<World> = {
+export const scalingOut: Situation<World> = {
   reason: 'Growing',
   decide(world) {
     const { members, template } = world;
@@ -203,7 +205,7 @@ export const joining: Situation<World> = {
     const isIn = ({ name }: Member) => namesIn(set).includes(name);
     const isDone = ({ said }: Member) => said?.isCurrent || said?.state === 'stale';
     if (members.some((member) => isIn(member) && !isDone(member))) return undefined;
-    const next = members.filter(isLiving).find((member) => !isIn(member) && !member.pod.deleting);
+    const next = members.filter(isReachable).find((member) => !isIn(member) && !member.pod.deleting);
     if (!next) return undefined;
     const why = `${next.name}: joining the replica set for an initial sync`;
     return { message: why, steps: [join(world, primary, next, why)], requeueAfterMs: 300 };
@@ -218,9 +220,9 @@ export const voting: Situation<World> = {
   reason: 'Voting',
   decide(world) {
     const { set, members, primary } = world;
-    if (!primary || !set || set.voters.length >= mostVoters) return undefined;
+    if (!primary || !set || set.voters.length >= maxVoters) return undefined;
     const next = members
-      .filter(isLiving)
+      .filter(isReachable)
       .find(({ name, said, pod }) => set.others.includes(name) && said.isCurrent && !pod.deleting);
     if (!next) return undefined;
     const why = `${next.name}: synced; making it a voting member`;

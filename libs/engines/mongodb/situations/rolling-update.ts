@@ -1,4 +1,4 @@
-import { renewing, type Situation } from '../../../members/index.ts';
+import { rollingUpdate, type Situation } from '../../../members/index.ts';
 import { minorOf, partsOf } from '../../../members/spec/versions.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import { canRun, wantedFeatures } from '../facts.ts';
@@ -12,7 +12,7 @@ export const rolling: Situation<World> = {
   reason: 'Rolling',
   decide(world) {
     const { primary, members } = world;
-    const decided = renewing.decide(world);
+    const decided = rollingUpdate.decide(world);
     const step = decided?.steps?.find(({ disruptive }) => disruptive);
     if (!primary || members.length === 1 || step?.subject !== primary.name) return decided;
     const { passive } = world.set ?? {};

@@ -5,16 +5,16 @@ import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
 import type { Connect, MongodbMember, SetMember } from '../client/client.ts';
 import { isMongoError } from '../errors.ts';
-import { mostVoters, nameOf } from '../facts.ts';
+import { maxVoters, nameOf } from '../facts.ts';
 import { modeIn } from '../tls.ts';
 
 /** Steps that act on MongoDB members. Each rechecks its preconditions before acting. */
 
-export interface Place {
+export interface Endpoint {
   ip: string;
 }
 
-export interface Named extends Place {
+export interface Named extends Endpoint {
   /** The member's `host:port` in the replica set config. */
   host: string;
 }
@@ -36,11 +36,11 @@ export interface GiveVote extends Named {
   memberIp: string;
 }
 
-export interface SetFeatures extends Place {
+export interface SetFeatures extends Endpoint {
   version: string;
 }
 
-export interface SetPassword extends Place {
+export interface SetPassword extends Endpoint {
   /** The version of the password Secret. */
   version: string;
 }
@@ -55,7 +55,7 @@ const isAt =
   (member: SetMember): boolean =>
     nameOf(member.host) === nameOf(host);
 
-const votesLeft = (members: SetMember[]): boolean => members.filter(({ votes }) => votes).length < mostVoters;
+const votesLeft = (members: SetMember[]): boolean => members.filter(({ votes }) => votes).length < maxVoters;
 
 export function mongodbSteps(
   connect: Connect,
@@ -63,7 +63,7 @@ export function mongodbSteps(
 ): Record<string, StepAction> {
   /** Leaves transient errors to the next reconcile. */
   async function at(
-    { ip }: Place,
+    { ip }: Endpoint,
     { signal }: ActContext,
     run: (member: MongodbMember) => Promise<StepOutcome>,
   ): Promise<StepOutcome> {
@@ -139,7 +139,7 @@ export function mongodbSteps(
         return done;
       }),
 
-    handOver: (place: Place, context) =>
+    handOver: (place: Endpoint, context) =>
       at(place, context, async (primary) => {
         await primary.handOver();
         return done;
@@ -179,7 +179,7 @@ export function mongodbSteps(
         return done;
       }),
 
-    changeAccess: (args: Place & AccessChange, context) =>
+    changeAccess: (args: Endpoint & AccessChange, context) =>
       at(args, context, (primary) =>
         changeAccess(primary, args, passwordsOf(args.ip)?.members ?? '', context),
       ),

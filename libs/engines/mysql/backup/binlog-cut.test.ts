@@ -3,7 +3,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { endLog } from './binlog-cut.ts';
+import { truncateBinlog } from './binlog-cut.ts';
 import { dumpCommand, headerBytes, logMagic } from './binlog-events.ts';
 
 const uuid = '3e11fa47-71ca-11e1-9e33-c80aa9429562';
@@ -42,7 +42,7 @@ test('the binlog is cut before the first transaction committed after the target 
     await writeFile(join(folder, '1'), fileOf(large, replicated));
     await writeFile(join(folder, '2'), fileOf(transaction(3, 2001), transaction(4, 2000)));
     await writeFile(join(folder, '3'), fileOf(transaction(5, 1)));
-    await endLog(folder, 2000);
+    await truncateBinlog(folder, 2000);
     assert.deepEqual(await readdir(folder), ['1', '2']);
     assert.deepEqual(await readFile(join(folder, '1')), fileOf(large, replicated));
     assert.deepEqual(await readFile(join(folder, '2')), fileOf());

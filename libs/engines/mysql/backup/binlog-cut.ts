@@ -8,7 +8,7 @@ import { beginsTransaction, committedMs, headerBytes, logMagic, sizeOfEvent } fr
  * Truncates the binlog after the last transaction committed by `atMs`. MySQL can stop at a transaction, but not at a
  * time.
  */
-export async function endLog(folder: string, atMs: number): Promise<void> {
+export async function truncateBinlog(folder: string, atMs: number): Promise<void> {
   let isOver = false;
   for (const name of (await readdir(folder)).sort()) {
     const path = join(folder, name);

@@ -12,10 +12,10 @@ export const sizeOfEvent = (header: Buffer): number => header.readUInt32LE(9);
 export const isDescription = (event: Buffer): boolean => event[4] === 15;
 
 /** Previous_gtids, the second event of each file. */
-export const tellsBefore = (event: Buffer): boolean => event[4] === 35;
+export const isPreviousGtids = (event: Buffer): boolean => event[4] === 35;
 
 /** Stop, Rotate and heartbeat events. */
-export const isAboutServer = (event: Buffer): boolean => [3, 4, 27, 41].includes(event[4] ?? 0);
+export const isControlEvent = (event: Buffer): boolean => [3, 4, 27, 41].includes(event[4] ?? 0);
 
 const [plainGtid, taggedGtid] = [33, 42];
 
@@ -29,14 +29,14 @@ export const endsRows = (event: Buffer): boolean => event[4] === 16 || event[4] 
 const committedAt = headerBytes + 42;
 
 /** If the timestamp's highest bit is set, the original commit timestamp of another server follows. */
-const isFromAnother = 2 ** 55;
+const hasOriginalTimestamp = 2 ** 55;
 
 /** The original commit time, in epoch milliseconds. */
 export function committedMs(event: Buffer): number {
   // Tagged GTID events have another encoding. Fall back to the header's timestamp, in seconds.
   if (event[4] === taggedGtid) return event.readUInt32LE(0) * 1000;
   const own = readTime(event, committedAt);
-  return (own >= isFromAnother ? readTime(event, committedAt + 7) : own) / 1000;
+  return (own >= hasOriginalTimestamp ? readTime(event, committedAt + 7) : own) / 1000;
 }
 
 const readTime = (event: Buffer, offset: number): number =>

@@ -3,18 +3,18 @@ import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RowDataPacket, Connection as Session } from 'mysql2/promise';
 import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
-import type { Access, LogBlock, LogPlace, WrittenLog } from '../../../reconciler/backup.ts';
+import type { BackupAccess, LogArchiving, LogBlock, LogPosition } from '../../../reconciler/backup.ts';
 import { openSession, sessionWith } from '../client/session.ts';
 import { mysqlError } from '../errors.ts';
-import { endLog } from './binlog-cut.ts';
+import { truncateBinlog } from './binlog-cut.ts';
 import {
   beginsTransaction,
   dumpCommand,
   endsRows,
-  isAboutServer,
+  isControlEvent,
   isDescription,
+  isPreviousGtids,
   logMagic,
-  tellsBefore,
 } from './binlog-events.ts';
 
 /**
@@ -23,22 +23,22 @@ import {
  * transactions that were archived twice.
  */
 
-const answerTimeoutMs = 10_000;
+const queryTimeoutMs = 10_000;
 
 const heartbeatMs = 2000;
-const longestSilenceMs = 15_000;
+const receiveTimeoutMs = 15_000;
 
 /** Interval of the marker write, which proves up to what time the archive is complete. */
 const markEveryMs = 10_000;
 
 /** Backpressure threshold, in events. An event can be as large as a row. */
-const mostWaiting = 32;
+const maxBufferedEvents = 32;
 
 const table = 'quorate.log';
 
 /** The current archive file. A transaction that is in no earlier file is in this one or a later one. */
-export async function presentFile(session: Session): Promise<string | undefined> {
-  const [row] = await ask<{ file: string }>(session, `SELECT MAX(file) AS file FROM ${table}`).catch(
+export async function currentFile(session: Session): Promise<string | undefined> {
+  const [row] = await query<{ file: string }>(session, `SELECT MAX(file) AS file FROM ${table}`).catch(
     // No such table: binlog archiving is not in use.
     (error: { errno?: number }) => {
       if (error.errno === 1146 || error.errno === 1049) return [];
@@ -48,7 +48,7 @@ export async function presentFile(session: Session): Promise<string | undefined>
   return row?.file ?? undefined;
 }
 
-export const log: WrittenLog = {
+export const log: LogArchiving = {
   async *follow(host, last, access) {
     const sessions: Session[] = [];
     const end = () => {
@@ -73,23 +73,27 @@ export const log: WrittenLog = {
     }
   },
 
-  endAt: endLog,
+  endAt: truncateBinlog,
 };
 
-async function sessionAt(host: string, { password }: Access): Promise<Session> {
-  const session = await openSession(sessionWith({ host, password, timeoutMs: answerTimeoutMs }));
+async function sessionAt(host: string, { password }: BackupAccess): Promise<Session> {
+  const session = await openSession(sessionWith({ host, password, timeoutMs: queryTimeoutMs }));
   // A lost connection also rejects its pending queries.
   session.on('error', () => undefined);
   return session;
 }
 
-async function ask<Row extends object>(session: Session, sql: string, values: string[] = []): Promise<Row[]> {
-  const [rows] = await session.query<RowDataPacket[]>({ sql, values, timeout: answerTimeoutMs });
+async function query<Row extends object>(
+  session: Session,
+  sql: string,
+  values: string[] = [],
+): Promise<Row[]> {
+  const [rows] = await session.query<RowDataPacket[]>({ sql, values, timeout: queryTimeoutMs });
   return rows as unknown as Row[];
 }
 
 const idOf = async (session: Session) =>
-  (await ask<{ id: string }>(session, 'SELECT @@server_uuid AS id'))[0]?.id;
+  (await query<{ id: string }>(session, 'SELECT @@server_uuid AS id'))[0]?.id;
 
 /** A marker write that has not appeared in the stream yet. */
 interface Mark {
@@ -102,9 +106,9 @@ interface Mark {
 async function* blocksFrom(
   source: Session,
   writer: Session,
-  last: LogPlace | undefined,
+  last: LogPosition | undefined,
 ): AsyncGenerator<LogBlock> {
-  let kept = await begin(writer, last);
+  let kept = await archivedGtids(writer, last);
   let file = '';
   let offset = 0;
   let marked: Mark | undefined;
@@ -114,12 +118,12 @@ async function* blocksFrom(
     return { file, offset: offset - data.length, data };
   };
   const setMark = async () => {
-    const [now] = await ask<{ ms: string; has: string }>(
+    const [now] = await query<{ ms: string; has: string }>(
       writer,
       `SELECT TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(3)) DIV 1000 AS ms, @@GLOBAL.gtid_executed AS has`,
     );
     marked = { text: randomUUID(), untilMs: Number(now?.ms), has: now?.has ?? '' };
-    await ask(writer, `REPLACE INTO ${table} VALUES (?, ?, ?)`, [file, marked.text, kept]);
+    await query(writer, `REPLACE INTO ${table} VALUES (?, ?, ?)`, [file, marked.text, kept]);
   };
   const marks = async () => {
     for (; ; await sleep(markEveryMs, undefined, ended)) if (!marked) await setMark();
@@ -129,8 +133,8 @@ async function* blocksFrom(
   let transaction: Buffer[] = [];
   try {
     for await (const event of events as AsyncIterable<Buffer>) {
-      if (isAboutServer(event)) continue;
-      if (tellsBefore(event)) {
+      if (isControlEvent(event)) continue;
+      if (isPreviousGtids(event)) {
         yield block(event);
         continue;
       }
@@ -169,24 +173,24 @@ async function* blocksFrom(
 const nextFile = (before = '0'): string => String(Math.max(Date.now(), Number(before) + 1)).padStart(15, '0');
 
 /** Returns the GTID set that is already archived, or need not be. */
-async function begin(writer: Session, last: LogPlace | undefined): Promise<string> {
+async function archivedGtids(writer: Session, last: LogPosition | undefined): Promise<string> {
   // The marker could not be found in a compressed transaction.
   await writer.query('SET SESSION binlog_transaction_compression = OFF');
   // Check first, to avoid writing needless DDL to the binlog.
-  if ((await presentFile(writer)) === undefined) {
-    await ask(writer, 'CREATE DATABASE IF NOT EXISTS quorate');
-    await ask(
+  if ((await currentFile(writer)) === undefined) {
+    await query(writer, 'CREATE DATABASE IF NOT EXISTS quorate');
+    await query(
       writer,
       `CREATE TABLE IF NOT EXISTS ${table} (file VARCHAR(15) PRIMARY KEY, mark CHAR(36) NOT NULL, has LONGTEXT NOT NULL)`,
     );
   }
   if (!last) {
-    const [now] = await ask<{ has: string }>(writer, 'SELECT @@GLOBAL.gtid_executed AS has');
+    const [now] = await query<{ has: string }>(writer, 'SELECT @@GLOBAL.gtid_executed AS has');
     return now?.has ?? '';
   }
   // A new primary may still have a backlog to apply.
-  await ask(writer, "SET SESSION group_replication_consistency = 'BEFORE'");
-  const [row] = await ask<{ file: string; has: string }>(
+  await query(writer, "SET SESSION group_replication_consistency = 'BEFORE'");
+  const [row] = await query<{ file: string; has: string }>(
     writer,
     `SELECT file, has FROM ${table} WHERE file <= ? ORDER BY file DESC LIMIT 1`,
     [last.file],
@@ -194,7 +198,7 @@ async function begin(writer: Session, last: LogPlace | undefined): Promise<strin
   if (!row)
     throw new QuorateError('LOG_INTERRUPTED', `no GTID set is recorded for the archive up to ${last.file}`);
   // Archiving never resumes from an earlier file.
-  await ask(writer, `DELETE FROM ${table} WHERE file < ?`, [row.file]);
+  await query(writer, `DELETE FROM ${table} WHERE file < ?`, [row.file]);
   return row.has;
 }
 
@@ -223,7 +227,7 @@ function eventsOf(source: Session, has: string): Readable {
   let isPaused = false;
   const events = new Readable({
     objectMode: true,
-    highWaterMark: mostWaiting,
+    highWaterMark: maxBufferedEvents,
     read() {
       if (!isPaused) return;
       isPaused = false;
@@ -234,7 +238,7 @@ function eventsOf(source: Session, has: string): Readable {
   const silence = setTimeout(() => {
     if (isPaused) silence.refresh();
     else events.destroy(new Error('the server does not respond'));
-  }, longestSilenceMs);
+  }, receiveTimeoutMs);
   events.once('close', () => clearTimeout(silence));
   wire.on('error', (error) => events.destroy(error));
   wire.on('end', () => events.destroy(new Error('the connection was closed')));
@@ -265,7 +269,7 @@ function eventsOf(source: Session, has: string): Readable {
   // Keeps the checksums as they are in the binlog. Without a unique UUID, the next reader would disconnect this one.
   const settings = `SET @source_binlog_checksum = @@GLOBAL.binlog_checksum, @source_heartbeat_period = ${heartbeatMs * 1e6},
     @replica_uuid = UUID()`;
-  ask(source, settings).then(
+  query(source, settings).then(
     () => wire.addCommand(dump),
     (error) => events.destroy(error),
   );

@@ -4,7 +4,7 @@ import { finished } from 'node:stream/promises';
 import { createGunzip, createGzip } from 'node:zlib';
 import { messageOf } from '../../../errors/catalogue.ts';
 import { outputOf, settingsFile } from '../../../members/backup/program.ts';
-import type { Access, WholeCheck } from '../../../reconciler/backup.ts';
+import type { BackupAccess, IntegrityCheck } from '../../../reconciler/backup.ts';
 import { loadingProgram } from '../compat/restore.ts';
 import { mysqlError } from '../errors.ts';
 import { clientPort, membersUser } from '../pod/start.ts';
@@ -15,11 +15,11 @@ import { unlistedOf } from '../unlisted.ts';
 export const dumpingProgram = 'mysqldump';
 
 /** Runs a MySQL client program against this server and yields its output. */
-async function* run(program: string, host: string, args: string[], access: Access, input?: Readable) {
+async function* run(program: string, host: string, args: string[], access: BackupAccess, input?: Readable) {
   const { address } = await lookup(host);
   const settings = ['[client]', `user=${membersUser}`, `password="${access.password ?? ''}"`, ''].join('\n');
-  const coming = [`--defaults-file=${settingsFile}`, `--host=${address}`, `--port=${clientPort}`];
-  const all = [...coming, '--ssl-mode=REQUIRED', '--max-allowed-packet=1G', ...args];
+  const connectArgs = [`--defaults-file=${settingsFile}`, `--host=${address}`, `--port=${clientPort}`];
+  const all = [...connectArgs, '--ssl-mode=REQUIRED', '--max-allowed-packet=1G', ...args];
   yield* outputOf(program, all, settings, access.signal, input);
 }
 
@@ -44,7 +44,7 @@ export async function* withoutStraySemicolons(blocks: AsyncIterable<Uint8Array>)
   yield rest;
 }
 
-const dump = (host: string, access: Access, args: string[]): Readable =>
+const dump = (host: string, access: BackupAccess, args: string[]): Readable =>
   Readable.from(
     withoutStraySemicolons(
       run(
@@ -61,7 +61,7 @@ const dump = (host: string, access: Access, args: string[]): Readable =>
  * Includes the users and the GTID set, so members that join a restored server copy all of it too. With --source-data,
  * mysqldump flushes tables only on this server.
  */
-export function dumpAll(host: string, access: Access): Readable {
+export function dumpAll(host: string, access: BackupAccess): Readable {
   async function* blocks() {
     yield await unlistedOf(host, access);
     yield* dump(host, access, ['--all-databases', '--events', '--set-gtid-purged=ON', '--source-data=2']);
@@ -70,23 +70,23 @@ export function dumpAll(host: string, access: Access): Readable {
 }
 
 /** The reader of the stream gets the error. */
-const told = () => undefined;
+const ignoreError = () => undefined;
 
 /**
  * A gzipped dump for loading into a running cluster. Omits scheduled events, because a replica does not know which are
  * disabled. Uses REPLACE, because a client may write a row before it is loaded.
  */
-export const dumpDatabases = (host: string, names: string[], access: Access): Readable =>
+export const dumpDatabases = (host: string, names: string[], access: BackupAccess): Readable =>
   pipeline(
     dump(host, access, ['--set-gtid-purged=OFF', '--replace', '--databases', '--', ...names]),
     createGzip(),
-    told,
+    ignoreError,
   );
 
 /** A valid gzip file can hold a truncated dump. mysqldump writes this line last. */
 const lastLine = /\n-- Dump completed[^\n]*\n$/;
 
-export function checkDump(): WholeCheck {
+export function checkDump(): IntegrityCheck {
   const unpacked = createGunzip();
   let end = '';
   unpacked.on('data', (block: Buffer) => {
@@ -115,13 +115,13 @@ export function checkDump(): WholeCheck {
 }
 
 /** Transient errors: connection (2000 to 2099), shutdown, locks, a demoted primary, a rollback by the group. */
-const passing = /ERROR (20\d\d|1053|1205|1213|1290|1836|3100|3101)\b/;
+const transientErrors = /ERROR (20\d\d|1053|1205|1213|1290|1836|3100|3101)\b/;
 
 /**
  * Loads a file from `dumpDatabases`. Each table is dropped and recreated, so an interrupted load can be retried. Throws
  * MYSQL_REFUSED if a retry would fail too.
  */
-export async function loadDatabases(host: string, file: Readable, access: Access): Promise<void> {
+export async function loadDatabases(host: string, file: Readable, access: BackupAccess): Promise<void> {
   // Disables client commands in the file, and serializes concurrent loads.
   const args = ['--binary-mode', '--skip-reconnect', "--init-command=DO GET_LOCK('quorate.load', -1)"];
   try {
@@ -130,12 +130,12 @@ export async function loadDatabases(host: string, file: Readable, access: Access
       host,
       args,
       access,
-      pipeline(file, createGunzip(), told),
+      pipeline(file, createGunzip(), ignoreError),
     ));
   } catch (error) {
     access.signal.throwIfAborted();
     const words = messageOf(error);
-    const [refusal] = passing.test(words) ? [] : (/ERROR \d+[^:]*/.exec(words) ?? []);
+    const [refusal] = transientErrors.test(words) ? [] : (/ERROR \d+[^:]*/.exec(words) ?? []);
     // MySQL's errors quote row data, which must stay out of the status and the records.
     if (refusal) console.error(words);
     const why = refusal ? `${refusal}, see the pod's log` : words;

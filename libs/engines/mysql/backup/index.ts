@@ -3,17 +3,17 @@ import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { messageOf } from '../../../errors/catalogue.ts';
 import { countLasting } from '../../../members/backup/counts.ts';
-import type { Access, Copy, Copying } from '../../../reconciler/backup.ts';
+import type { BackupAccess, BackupDriver, OpenBackup } from '../../../reconciler/backup.ts';
 import { connectMysql } from '../client/client.ts';
 import { openSession, sessionWith } from '../client/session.ts';
 import { mysqlError } from '../errors.ts';
 import { isServing, type ServerFact } from '../facts.ts';
 import { dumpName, restoredFolder } from '../pod/start.ts';
-import { log, presentFile } from './binlog.ts';
+import { currentFile, log } from './binlog.ts';
 import { checkDump, dumpAll, dumpDatabases, dumpingProgram, loadDatabases } from './dump.ts';
 import { tablesOf } from './tables.ts';
 
-const answerTimeoutMs = 5000;
+const queryTimeoutMs = 5000;
 
 /** If no replica catches up in this time, the backup is taken from the primary. */
 const catchUpMs = 10_000;
@@ -26,7 +26,7 @@ interface Server {
 }
 
 /** Dumps a replica that has every acknowledged write, or else the primary. */
-export const copying: Copying = {
+export const backupDriver: BackupDriver = {
   program: dumpingProgram,
   smallest: { members: 1 },
   isUnpacked: true,
@@ -69,13 +69,16 @@ export const copying: Copying = {
 
 const originOf = ({ host, said }: Server) => ({ version: said.version, from: host.split('.')[0] ?? host });
 
-const copyOf = async (server: Server, access: Access): Promise<Copy> => ({
+const copyOf = async (server: Server, access: BackupAccess): Promise<OpenBackup> => ({
   ...originOf(server),
   parts: [{ name: dumpName, open: () => dumpAll(server.host, access) }],
   ...(await countLasting(() => tablesOf(server.host, access))),
 });
 
-async function servingOf(hosts: string[], access: Access): Promise<{ primary: Server; replicas: Server[] }> {
+async function servingOf(
+  hosts: string[],
+  access: BackupAccess,
+): Promise<{ primary: Server; replicas: Server[] }> {
   const asked = await Promise.allSettled(hosts.map((host) => serverAt(host, access)));
   const servers = asked.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
   const serving = servers.filter(({ said }) => isServing(said));
@@ -85,18 +88,18 @@ async function servingOf(hosts: string[], access: Access): Promise<{ primary: Se
   throw mysqlError('MYSQL_UNREACHABLE', ['none of the responding members is the primary', ...why].join('; '));
 }
 
-async function caughtUp(replicas: Server[], access: Access): Promise<Server | undefined> {
+async function caughtUp(replicas: Server[], access: BackupAccess): Promise<Server | undefined> {
   for (const replica of replicas) if (await catchesUp(replica.host, access)) return replica;
   return undefined;
 }
 
-async function serverAt(host: string, { password, signal }: Access): Promise<Server> {
-  const server = connectMysql(host, { timeoutMs: answerTimeoutMs, signal, password });
+async function serverAt(host: string, { password, signal }: BackupAccess): Promise<Server> {
+  const server = connectMysql(host, { timeoutMs: queryTimeoutMs, signal, password });
   return { host, said: await server.look().finally(() => server.close()) };
 }
 
 /** Whether the replica catches up in time. A read with consistency BEFORE waits for all earlier commits. */
-async function catchesUp(host: string, { password }: Access): Promise<boolean> {
+async function catchesUp(host: string, { password }: BackupAccess): Promise<boolean> {
   const session = await openSession(sessionWith({ host, password })).catch(() => undefined);
   if (!session) return false;
   try {
@@ -111,10 +114,10 @@ async function catchesUp(host: string, { password }: Access): Promise<boolean> {
 }
 
 /** A server that has this file's row also has every transaction of the earlier files. */
-async function fileAt(host: string, { password }: Access): Promise<Pick<Copy, 'logFile'>> {
+async function fileAt(host: string, { password }: BackupAccess): Promise<Pick<OpenBackup, 'logFile'>> {
   const session = await openSession(sessionWith({ host, password }));
   try {
-    const logFile = await presentFile(session);
+    const logFile = await currentFile(session);
     return logFile === undefined ? {} : { logFile };
   } finally {
     session.destroy();

@@ -1,23 +1,23 @@
 import type { RowDataPacket } from 'mysql2/promise';
 import type { Names } from '../../../members/backup/counts.ts';
-import type { Access } from '../../../reconciler/backup.ts';
+import type { BackupAccess } from '../../../reconciler/backup.ts';
 import { createConnection } from '../client/driver.ts';
 import { sessionWith } from '../client/session.ts';
 
-const answerTimeoutMs = 5000;
+const queryTimeoutMs = 5000;
 
 const own = `('mysql', 'sys', 'performance_schema', 'information_schema')`;
 
-const question = `SELECT schema_name AS name, NULL AS in_schema FROM information_schema.schemata
+const tablesQuery = `SELECT schema_name AS name, NULL AS in_schema FROM information_schema.schemata
     WHERE schema_name NOT IN ${own}
   UNION ALL SELECT table_name, table_schema FROM information_schema.tables
     WHERE table_type = 'BASE TABLE' AND table_schema NOT IN ${own}`;
 
 /** User databases and their tables. */
-export async function tablesOf(host: string, { password }: Access): Promise<Names> {
-  const session = await createConnection(sessionWith({ host, password, timeoutMs: answerTimeoutMs }));
+export async function tablesOf(host: string, { password }: BackupAccess): Promise<Names> {
+  const session = await createConnection(sessionWith({ host, password, timeoutMs: queryTimeoutMs }));
   try {
-    const [rows] = await session.query<RowDataPacket[]>({ sql: question, timeout: answerTimeoutMs });
+    const [rows] = await session.query<RowDataPacket[]>({ sql: tablesQuery, timeout: queryTimeoutMs });
     const found = rows as { name: string; in_schema: string | null }[];
     const databases = found.filter(({ in_schema }) => in_schema === null).map(({ name }) => name);
     const tables = found.flatMap(({ name, in_schema }) => (in_schema === null ? [] : `${in_schema}.${name}`));

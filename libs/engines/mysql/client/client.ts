@@ -5,20 +5,20 @@ import type { MemberOptions } from '../../../members/auth/credentials.ts';
 import type { Passwords } from '../../../members/auth/password.ts';
 import { noAccess } from '../../../members/auth/users.ts';
 import type { Connection } from '../../../members/client/member-client.ts';
-import type { AccessKeeper } from '../../../members/steps/users.ts';
+import type { UserAdmin } from '../../../members/steps/users.ts';
 import { behindBy } from '../../../reconciler/lag.ts';
 import type { SettingsChange } from '../config.ts';
 import { isMysqlError, mysqlError } from '../errors.ts';
-import { areEventsLate, takeEvents } from '../events.ts';
+import { areEventsLate, enableEvents } from '../events.ts';
 import type { Peer, ServerFact } from '../facts.ts';
 import { countOf } from '../gtids.ts';
 import { membersUser } from '../pod/start.ts';
 import { createConnection } from './driver.ts';
 import { codeOf, openSession, sessionWith } from './session.ts';
 import { setVariables } from './set-variables.ts';
-import { accessKeeper, keptDatabases, keptUsers } from './users.ts';
+import { managedDatabases, managedUsers, userAdmin } from './users.ts';
 
-export interface MysqlServer extends Connection<ServerFact>, AccessKeeper {
+export interface MysqlServer extends Connection<ServerFact>, UserAdmin {
   /** Bootstraps a new group. */
   begin(isMultiPrimary: boolean): Promise<void>;
   /** Starts joining the group, and may return before that completes. `isEmpty` allows cloning a donor. */
@@ -55,7 +55,7 @@ const allOf = `REPLACE(CONCAT_WS(',', NULLIF(@@GLOBAL.gtid_executed, ''), NULLIF
 const lacksRoom = `EXISTS (SELECT * FROM performance_schema.error_log WHERE logged > NOW() - INTERVAL 11 MINUTE
   AND prio <> 'Note' AND (data LIKE '%No space left on device%' OR data LIKE '%system error number 28.%'))`;
 
-const question = `SELECT JSON_OBJECT(
+const statusQuery = `SELECT JSON_OBJECT(
   'id', @@server_uuid,
   'version', @@version,
   'has', ${allOf},
@@ -66,13 +66,13 @@ const question = `SELECT JSON_OBJECT(
   'isSinglePrimary', @@group_replication_single_primary_mode,
   'group', (SELECT JSON_ARRAYAGG(JSON_OBJECT('id', member_id, 'host', member_host, 'state', member_state,
     'role', member_role)) FROM performance_schema.replication_group_members),
-  'users', ${keptUsers},
-  'databases', ${keptDatabases},
+  'users', ${managedUsers},
+  'databases', ${managedDatabases},
   'areEventsLate', ${areEventsLate},
   'lacksRoom', ${lacksRoom}
 ) AS said`;
 
-interface Said
+interface MemberStatus
   extends Omit<
     ServerFact,
     | 'group'
@@ -99,7 +99,7 @@ interface Said
 
 const states: Record<string, ServerFact['state']> = { ONLINE: 'online', RECOVERING: 'recovering' };
 
-function factOf(answer: Said): ServerFact {
+function factOf(answer: MemberStatus): ServerFact {
   const { id, version, has, isBusy, isBeginning, group, users, databases, areEventsLate: late } = answer;
   const own = group?.find((member) => member.id === id);
   const state = states[own?.state ?? ''] ?? 'offline';
@@ -131,19 +131,19 @@ function factOf(answer: Said): ServerFact {
 }
 
 /** How long to wait for an early error from a statement that continues in the background. */
-const soonMs = 1000;
+const earlyErrorMs = 1000;
 
 /** Timeout for bootstrapping or leaving a group. */
-const patienceMs = 10_000;
+const groupTimeoutMs = 10_000;
 
 /**
  * The clone threshold of an empty member. Below it, the member replays the donor's binlog if that is complete.
  * Otherwise it clones the donor and restarts. A member with data always replays, unless the binlog has been purged.
  */
-const mostReplayed = 10_000;
+const cloneThreshold = 10_000;
 
 /** Transactions that delay a switchover for longer are rolled back. */
-const handoverSeconds = 3;
+const switchoverSeconds = 3;
 
 export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => {
   let session: Promise<Session> | undefined;
@@ -167,9 +167,9 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
 
   const server: MysqlServer = {
     async look() {
-      const [row] = await ask<{ said: Said | string }>(question);
+      const [row] = await ask<{ said: MemberStatus | string }>(statusQuery);
       const said = row?.said;
-      return factOf(typeof said === 'string' ? (JSON.parse(said) as Said) : (said as Said));
+      return factOf(typeof said === 'string' ? (JSON.parse(said) as MemberStatus) : (said as MemberStatus));
     },
 
     async begin(isMultiPrimary) {
@@ -177,7 +177,7 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
       if (state === 'offline') {
         await prepare(isMultiPrimary);
         await ask('SET GLOBAL group_replication_bootstrap_group = ON');
-        await ask('START GROUP_REPLICATION', [], patienceMs);
+        await ask('START GROUP_REPLICATION', [], groupTimeoutMs);
       }
       await ask('SET GLOBAL group_replication_bootstrap_group = OFF');
     },
@@ -186,16 +186,16 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
       await prepare(isMultiPrimary);
       await ask('SET GLOBAL group_replication_bootstrap_group = OFF');
       await ask('SET GLOBAL group_replication_group_seeds = ?', [seeds.join(',')]);
-      await ask(`SET GLOBAL group_replication_clone_threshold = ${isEmpty ? mostReplayed : 'DEFAULT'}`);
-      const started = ask('START GROUP_REPLICATION', [], patienceMs);
+      await ask(`SET GLOBAL group_replication_clone_threshold = ${isEmpty ? cloneThreshold : 'DEFAULT'}`);
+      const started = ask('START GROUP_REPLICATION', [], groupTimeoutMs);
       // The join continues on the server after we stop waiting.
-      await Promise.race([started, sleep(soonMs, undefined, { signal })]).finally(() =>
+      await Promise.race([started, sleep(earlyErrorMs, undefined, { signal })]).finally(() =>
         started.catch(() => undefined),
       );
     },
 
     async leave() {
-      const stopped = ask('STOP GROUP_REPLICATION', [], patienceMs).then(() => true);
+      const stopped = ask('STOP GROUP_REPLICATION', [], groupTimeoutMs).then(() => true);
       return stopped.catch((error: unknown) => {
         if (isMysqlError(error, 'MYSQL_REFUSED')) throw error;
         return false;
@@ -203,12 +203,12 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
     },
 
     async handOver(id) {
-      await ask(`SELECT group_replication_set_as_primary(?, ${handoverSeconds})`, [id], patienceMs);
+      await ask(`SELECT group_replication_set_as_primary(?, ${switchoverSeconds})`, [id], groupTimeoutMs);
     },
 
     async changeMode(isMultiPrimary) {
       const mode = isMultiPrimary ? 'multi_primary_mode()' : 'single_primary_mode(@@server_uuid)';
-      await ask(`SELECT group_replication_switch_to_${mode}`, [], patienceMs);
+      await ask(`SELECT group_replication_switch_to_${mode}`, [], groupTimeoutMs);
     },
 
     setVariables: (values) => setVariables(ask, values),
@@ -245,9 +245,9 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
       }
     },
 
-    ...accessKeeper(ask),
+    ...userAdmin(ask),
 
-    takeEvents: () => takeEvents(ask),
+    takeEvents: () => enableEvents(ask),
 
     close: () => void session?.then((opened) => opened.destroy()).catch(() => undefined),
   };

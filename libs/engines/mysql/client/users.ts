@@ -1,4 +1,4 @@
-import type { AccessKeeper } from '../../../members/steps/users.ts';
+import type { UserAdmin } from '../../../members/steps/users.ts';
 import { membersUser } from '../pod/start.ts';
 
 /**
@@ -7,20 +7,20 @@ import { membersUser } from '../pod/start.ts';
  */
 
 const isKept = "JSON_CONTAINS_PATH(attribute, 'one', '$.quorate')";
-const placeOf = (database: string) => `CONCAT('$.databases.', JSON_QUOTE(${database}))`;
+const jsonPathOf = (database: string) => `CONCAT('$.databases.', JSON_QUOTE(${database}))`;
 
-export const keptUsers = `(SELECT JSON_OBJECTAGG(user, JSON_VALUE(attribute, '$.quorate'))
+export const managedUsers = `(SELECT JSON_OBJECTAGG(user, JSON_VALUE(attribute, '$.quorate'))
   FROM information_schema.user_attributes WHERE ${isKept})`;
-export const keptDatabases = `(SELECT JSON_OBJECTAGG(schema_name, JSON_UNQUOTE(JSON_EXTRACT(attribute, ${placeOf('schema_name')})))
+export const managedDatabases = `(SELECT JSON_OBJECTAGG(schema_name, JSON_UNQUOTE(JSON_EXTRACT(attribute, ${jsonPathOf('schema_name')})))
   FROM information_schema.user_attributes JOIN information_schema.schemata
-  ON JSON_CONTAINS_PATH(attribute, 'one', ${placeOf('schema_name')}) WHERE user = '${membersUser}')`;
+  ON JSON_CONTAINS_PATH(attribute, 'one', ${jsonPathOf('schema_name')}) WHERE user = '${membersUser}')`;
 
 /** `_` and `%` are wildcards in GRANT. */
 const allOf = (database: string): string => `\`${database.replace(/[_%]/g, '\\$&')}\`.*`;
 
-export const accessKeeper = (
+export const userAdmin = (
   ask: <Row extends object>(sql: string, values?: string[]) => Promise<Row[]>,
-): AccessKeeper => ({
+): UserAdmin => ({
   async keepUser(name, password, version) {
     await ask('CREATE USER IF NOT EXISTS ? IDENTIFIED BY ?', [name, password]);
     const kept = JSON.stringify({ quorate: version });
@@ -30,7 +30,7 @@ export const accessKeeper = (
   async keepDatabase(name, owner) {
     await ask(`CREATE DATABASE IF NOT EXISTS \`${name}\``);
     const [before] = await ask<{ owner: string | null }>(
-      `SELECT JSON_UNQUOTE(JSON_EXTRACT(attribute, ${placeOf('?')})) AS owner
+      `SELECT JSON_UNQUOTE(JSON_EXTRACT(attribute, ${jsonPathOf('?')})) AS owner
         FROM information_schema.user_attributes WHERE user = ?`,
       [name, membersUser],
     );

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { plan as planBackup } from '../../../controllers/backup/plan.ts';
 import type { BackupSpec } from '../../../members/backup/backup-resource.ts';
 import type { BackupFacts } from '../../../members/backup/facts.ts';
-import type { BackupPlace } from '../../../members/backup/spec.ts';
+import type { BackupDestination } from '../../../members/backup/spec.ts';
 import { isoSeconds, timeName } from '../../../members/backup/time-name.ts';
 import type { Plan, ResourceDefinition } from '../../../reconciler/contract.ts';
 import { observedStatus } from '../../../reconciler/status.ts';
@@ -95,7 +95,7 @@ export const mysqlBackupResource = {
 } satisfies ResourceDefinition;
 
 /** The destination in Quorate's format. */
-export function placeOf({ storageProvider }: MysqlBackupSpec): BackupPlace['to'] {
+export function destinationOf({ storageProvider }: MysqlBackupSpec): BackupDestination['to'] {
   const { bucket, region, endpoint, forcePathStyle = false, credentialsSecret } = storageProvider.s3;
   return {
     s3: {
@@ -111,7 +111,7 @@ export function placeOf({ storageProvider }: MysqlBackupSpec): BackupPlace['to']
 /** The equivalent quorate.io `Backup` spec. */
 export const backupOf = (spec: MysqlBackupSpec): BackupSpec => ({
   cluster: { kind: mysqlResource.kind, name: spec.cluster.name },
-  to: placeOf(spec),
+  to: destinationOf(spec),
 });
 
 const asking = { engine: 'mysqlbackup', resource: mysqlBackupResource };

@@ -1,27 +1,27 @@
 import { backupEngine } from '../../../controllers/backup/engine.ts';
 import { clusterFact } from '../../../controllers/backup/observe.ts';
 import { stepsOn } from '../../../controllers/backup/steps.ts';
-import { ownFacts } from '../../../controllers/restore/notes.ts';
+import { ownFacts } from '../../../controllers/restore/state.ts';
 import { resourceTypeOf } from '../../../kube/definition.ts';
 import { type KubeObject, resourceTypes } from '../../../kube/object.ts';
 import type { BackupFacts } from '../../../members/backup/facts.ts';
 import { jobPodsOf, ownImage } from '../../../members/backup/observe.ts';
-import { backupNotesOf, readAs } from '../../../members/backup/state.ts';
+import { backupStateOf, readAs } from '../../../members/backup/state.ts';
 import { timeOf } from '../../../members/facts/objects.ts';
 import { answer } from '../../../members/runtime.ts';
-import { notesAnnotation } from '../../../members/state.ts';
+import { stateAnnotation } from '../../../members/state.ts';
 import { createObject, deleteObject } from '../../../members/steps/objects.ts';
 import { createRequest } from '../../../members/steps/requests.ts';
-import { recordNotes } from '../../../members/steps/state.ts';
+import { recordState } from '../../../members/steps/state.ts';
 import type { Engine, ObserveContext } from '../../../reconciler/contract.ts';
 import { mysqlResource } from '../resource.ts';
 import {
   planner as backup,
   backupOf,
+  destinationOf,
   type MysqlBackupSpec,
   mysqlBackupResource,
   mysqlBackupSpec,
-  placeOf,
 } from './backup.ts';
 import {
   type MysqlRestoreFacts,
@@ -33,8 +33,8 @@ import {
   type ScheduleFacts,
   type ScheduleSpec,
   planner as schedule,
-  scheduleNotes,
   scheduleResource,
+  scheduleState,
 } from './schedule.ts';
 
 /** Engines for the Backup, BackupSchedule and Restore kinds of Oracle's archived operator. */
@@ -72,18 +72,18 @@ const mysqlSchedule: Engine<ScheduleSpec, ScheduleFacts> = {
   creates: [mysqlBackupResource],
   async observe({ key: { namespace, name }, kube, resource, signal }) {
     const { uid = '', resourceVersion = '', generation = 0 } = resource?.metadata ?? {};
-    const notes = readAs(scheduleNotes, resource?.metadata.annotations?.[notesAnnotation] ?? '');
+    const notes = readAs(scheduleState, resource?.metadata.annotations?.[stateAnnotation] ?? '');
     const createdAtMs = timeOf(resource?.metadata.creationTimestamp);
     const last = await answer(async () => {
       const found = notes && (await kube.get(backupType, namespace, notes.name, signal));
       if (!found) return null;
-      const { ended } = backupNotesOf(found) ?? {};
+      const { ended } = backupStateOf(found) ?? {};
       return { hasEnded: ended !== undefined, ...(ended?.failed && { failure: ended.failed.message }) };
     });
     const own = { uid, resourceVersion, generation, createdAtMs, notes };
     return { namespace, name, resource: resource ? own : null, last };
   },
-  steps: { createRequest: createRequest([backupType]), recordNotes: recordNotes(scheduleResource) },
+  steps: { createRequest: createRequest([backupType]), recordNotes: recordState(scheduleResource) },
 };
 
 const mysqlRestore = (mysql: Engine): Engine<MysqlRestoreSpec, MysqlRestoreFacts> => ({
@@ -102,7 +102,7 @@ const mysqlRestore = (mysql: Engine): Engine<MysqlRestoreSpec, MysqlRestoreFacts
     ]);
     return { namespace: key.namespace, resource: own, backup: file, cluster, pods };
   },
-  steps: { recordNotes: recordNotes(mysqlRestoreResource), createPod: createObject, deletePod: deleteObject },
+  steps: { recordNotes: recordState(mysqlRestoreResource), createPod: createObject, deletePod: deleteObject },
 });
 
 async function fileOf(name: string, { key, kube, resource, signal }: ObserveContext) {
@@ -114,7 +114,7 @@ async function fileOf(name: string, { key, kube, resource, signal }: ObserveCont
   if (!found) return { missing: `there is no ${said}`, action };
   const { data: spec, error } = mysqlBackupSpec.safeParse(found['spec']);
   if (!spec) return { missing: `the spec of ${said} is invalid: ${error.issues[0]?.message}`, action };
-  const notes = backupNotesOf(found);
+  const notes = backupStateOf(found);
   const isEarlier = !notes && Boolean(spec.scheduledMember);
   if (!isEarlier && !notes?.ended) return { awaited: `${said} is not complete yet` };
   const folder = isEarlier ? locationOf(found) : notes?.ended?.complete && notes.folder;
@@ -122,7 +122,7 @@ async function fileOf(name: string, { key, kube, resource, signal }: ObserveCont
   const { uid = '', creationTimestamp } = resource?.metadata ?? {};
   const asked = { restore: uid, askedAtMs: timeOf(creationTimestamp), image: ownImage() };
   return {
-    origin: { ...asked, to: notes?.to ?? placeOf(spec), folder, fileOf: 'mysql', isEncrypted: false },
+    origin: { ...asked, to: notes?.to ?? destinationOf(spec), folder, fileOf: 'mysql', isEncrypted: false },
   };
 }
 

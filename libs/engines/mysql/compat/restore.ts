@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { noteEnd } from '../../../controllers/restore/notes.ts';
 import type { RestoreFacts } from '../../../controllers/restore/plan.ts';
+import { recordResult } from '../../../controllers/restore/state.ts';
 import { blocked, failed, served, waiting } from '../../../controllers/restore/status.ts';
 import { type Asked, loaderName, verified } from '../../../controllers/restore/verify.ts';
 import type { BackupPodFact, ClusterFact } from '../../../members/backup/facts.ts';
@@ -80,7 +80,7 @@ function loaded(spec: MysqlRestoreSpec, facts: MysqlRestoreFacts & Asked, nowMs:
   // Record completion before reporting it. Clients then resume writing, and a lost pod must not trigger a second load.
   const closing = ({ createdAtMs, endedAtMs }: BackupPodFact): Plan => {
     const said = { timeStarted: isoSeconds(createdAtMs), timeCompleted: isoSeconds(endedAtMs ?? nowMs) };
-    return { ...waiting('Loaded', done, 'Running'), steps: [noteEnd(resource, done, { said })] };
+    return { ...waiting('Loaded', done, 'Running'), steps: [recordResult(resource, done, { said })] };
   };
   const own = pods.value.find((pod) => pod.name === loaderName(resource));
   if (own?.isVerified) return closing(own);

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { type CreateRequest, cronOf, dueTimesMs, requestFor } from '../../../members/backup/schedule.ts';
 import { schedule } from '../../../members/backup/spec.ts';
 import { isoSeconds } from '../../../members/backup/time-name.ts';
-import type { RecordNotes } from '../../../members/steps/state.ts';
+import type { RecordState } from '../../../members/steps/state.ts';
 import type { Answer, Plan, ResourceDefinition } from '../../../reconciler/contract.ts';
 import { observedStatus } from '../../../reconciler/status.ts';
 import { oracleApi } from '../resource.ts';
@@ -40,9 +40,9 @@ export const scheduleResource = {
 } satisfies ResourceDefinition;
 
 /** The last Backup created, and the spec generation that it came from. */
-export const scheduleNotes = z.object({ name: z.string(), dueMs: z.number(), generation: z.number() });
+export const scheduleState = z.object({ name: z.string(), dueMs: z.number(), generation: z.number() });
 
-type Notes = z.infer<typeof scheduleNotes>;
+type State = z.infer<typeof scheduleState>;
 
 export interface ScheduleFacts {
   namespace: string;
@@ -53,14 +53,14 @@ export interface ScheduleFacts {
     resourceVersion: string;
     generation: number;
     createdAtMs: number;
-    notes: Notes | null;
+    notes: State | null;
   } | null;
   /** The state of the last Backup. `null` if there is none. */
   last: Answer<{ hasEnded: boolean; failure?: string } | null>;
 }
 
 /** Polling interval: no event tells the schedule that its Backup has finished. */
-const askAgainMs = 5000;
+const pollIntervalMs = 5000;
 
 function plan(spec: ScheduleSpec | undefined, facts: ScheduleFacts, nowMs: number): Plan {
   const { resource, last, name } = facts;
@@ -81,7 +81,7 @@ function plan(spec: ScheduleSpec | undefined, facts: ScheduleFacts, nowMs: numbe
   // with a mistyped spec may wait forever.
   if (last.value?.hasEnded === false && notes?.generation === generation) {
     const message = `${notes.name} has not finished; not starting another backup`;
-    return { reason: 'BackupUnderWay', message, steps: [], status, requeueAfterMs: askAgainMs };
+    return { reason: 'BackupUnderWay', message, steps: [], status, requeueAfterMs: pollIntervalMs };
   }
   if (dueMs <= (notes?.dueMs ?? createdAtMs)) {
     const dueAtMs = cronOf(timing)?.nextRun(new Date(nowMs))?.getTime();
@@ -94,7 +94,7 @@ function plan(spec: ScheduleSpec | undefined, facts: ScheduleFacts, nowMs: numbe
   const object = requestFor(mysqlBackupResource, { namespace: facts.namespace, name }, dueMs, template);
   const subject = object.metadata.name;
   const why = `a backup was due at ${isoSeconds(dueMs)}`;
-  const noted: RecordNotes<Notes> = { uid, resourceVersion, notes: { name: subject, dueMs, generation } };
+  const noted: RecordState<State> = { uid, resourceVersion, notes: { name: subject, dueMs, generation } };
   return {
     reason: 'Due',
     message: why,
@@ -107,7 +107,7 @@ function plan(spec: ScheduleSpec | undefined, facts: ScheduleFacts, nowMs: numbe
 }
 
 function statusOf(
-  notes: Notes | null,
+  notes: State | null,
   last: { hasEnded: boolean; failure?: string } | null,
   dueMs: number,
 ): Plan['status'] {

@@ -25,6 +25,6 @@ export const restoredFolder = 'restored';
 /** The mount path of spec.sslSecret. */
 export const tlsFolder = '/tls';
 
-export const begin = script('libs/engines/mysql/pod/start.sh');
+export const startScript = script('libs/engines/mysql/pod/start.sh');
 
 export const restore = script('libs/engines/mysql/pod/restore.sh');

@@ -1,10 +1,10 @@
 import { type AccessFact, noAccess } from '../../../members/auth/users.ts';
-import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
+import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
 import type { Disk } from '../../../members/simulator/node.ts';
 import { compareVersions } from '../../../members/spec/versions.ts';
 import type { Connect, MysqlServer } from '../client/client.ts';
 import { mysqlError } from '../errors.ts';
-import { isServing, type MysqlSaid, type Peer, type ServerFact } from '../facts.ts';
+import { isServing, type MysqlStatus, type Peer, type ServerFact } from '../facts.ts';
 import { neededVersion } from '../pod/start.ts';
 import { skippedLts } from '../upgrade-path.ts';
 import { type Data, dataOf, type Group, type Server, setOf, versionOf } from './server.ts';
@@ -14,7 +14,7 @@ import { type Data, dataOf, type Group, type Server, setOf, versionOf } from './
  * accepts writes, and track which were acknowledged.
  */
 
-export interface MysqlLikeness extends FamiliarLikeness<MysqlSaid> {
+export interface MysqlSimulator extends SeededSimulator<MysqlStatus> {
   connect: Connect;
   /** Acknowledged writes missing from a primary, and split brains. */
   violations(): string[];
@@ -24,7 +24,7 @@ export interface MysqlLikeness extends FamiliarLikeness<MysqlSaid> {
   hasAccess(is: (access: AccessFact) => boolean): boolean;
 }
 
-interface Surroundings {
+interface SimulatorOptions {
   /** The contents of the volumes that are not being deleted. */
   disks?(): Map<string, Disk>;
   /** Whether clients are writing. */
@@ -32,16 +32,16 @@ interface Surroundings {
 }
 
 /** The time until an unreachable member is expelled. */
-const patienceTicks = 4;
+const timeoutTicks = 4;
 
 /** Some of the variables that a server reads only when it starts. */
 const readOnly =
   /^(performance_schema|lower_case_table_names|skip_|innodb_(page_size|buffer_pool_instances))/;
 
-export function mysqlLikeness({
+export function mysqlSimulator({
   disks = () => new Map(),
   isOpen = () => false,
-}: Surroundings = {}): MysqlLikeness {
+}: SimulatorOptions = {}): MysqlSimulator {
   const servers = new Map<string, Server>();
   const confirmed = new Set<number>();
   const violations: string[] = [];
@@ -51,13 +51,13 @@ export function mysqlLikeness({
   const isUp = ({ process }: Server) => process.frozenTicks === 0;
   const membersOf = (group: Group) => [...group.silentTicks.keys()];
   /** The reachable members. A restarted member is in no group. */
-  const heardIn = (group: Group) => all().filter((each) => each.group === group && isUp(each));
-  const hasMajority = (group: Group) => heardIn(group).length * 2 > group.silentTicks.size;
+  const reachableIn = (group: Group) => all().filter((each) => each.group === group && isUp(each));
+  const hasMajority = (group: Group) => reachableIn(group).length * 2 > group.silentTicks.size;
   const groups = () => [...new Set(all().flatMap(({ group }) => group ?? []))];
 
   /** The lowest version wins, then the earliest to join. */
   function elect(group: Group): void {
-    const heard = heardIn(group).filter(({ recovering }) => recovering === 0);
+    const heard = reachableIn(group).filter(({ recovering }) => recovering === 0);
     const isThere = heard.some(({ process }) => process.name === group.primary);
     if (isThere && group.silentTicks.has(group.primary)) return;
     const [first] = heard.sort((a, b) => compareVersions(versionOf(a.process), versionOf(b.process)));
@@ -66,20 +66,20 @@ export function mysqlLikeness({
 
   function keepGroups(): void {
     for (const group of groups()) {
-      const heard = heardIn(group).map(({ process }) => process.name);
+      const heard = reachableIn(group).map(({ process }) => process.name);
       for (const name of membersOf(group)) {
         const ticks = heard.includes(name) ? 0 : (group.silentTicks.get(name) ?? 0) + 1;
         group.silentTicks.set(name, ticks);
       }
       if (!hasMajority(group)) continue;
-      for (const [name, ticks] of group.silentTicks) if (ticks > patienceTicks) remove(group, name);
+      for (const [name, ticks] of group.silentTicks) if (ticks > timeoutTicks) remove(group, name);
       spread(group);
       elect(group);
-      for (const server of heardIn(group)) recover(server, group);
+      for (const server of reachableIn(group)) recover(server, group);
     }
   }
 
-  const onlineIn = (group: Group) => heardIn(group).filter(({ recovering }) => recovering === 0);
+  const onlineIn = (group: Group) => reachableIn(group).filter(({ recovering }) => recovering === 0);
 
   /** Reachable members get every write that any of them has. */
   function spread(group: Group): void {
@@ -100,7 +100,7 @@ export function mysqlLikeness({
   }
 
   function recover(server: Server, group: Group): void {
-    const primary = heardIn(group).find(({ process }) => process.name === group.primary);
+    const primary = reachableIn(group).find(({ process }) => process.name === group.primary);
     if (server.recovering === 0 || !primary) return;
     server.recovering -= 1;
     if (server.recovering > 0) return;
@@ -142,7 +142,7 @@ export function mysqlLikeness({
   }
 
   function factOf({ data, group, process, recovering }: Server): ServerFact {
-    const heard = group ? heardIn(group).map((each) => each.process.name) : [];
+    const heard = group ? reachableIn(group).map((each) => each.process.name) : [];
     const leads = (name: string) =>
       name === group?.primary || (group?.isMultiPrimary === true && servers.get(name)?.recovering === 0);
     const peers = group
@@ -260,7 +260,7 @@ export function mysqlLikeness({
       data.version = version;
       const said = disk['group'] as Peer[] | undefined;
       delete disk['group'];
-      const group = said && groupAsSaid(said);
+      const group = said && observedGroup(said);
       servers.set(name, { process, data, group, received: [], recovering: 0 });
       return undefined;
     },
@@ -284,7 +284,7 @@ export function mysqlLikeness({
   };
 
   /** The group shared with the observed peers. */
-  function groupAsSaid(peers: Peer[]): Group {
+  function observedGroup(peers: Peer[]): Group {
     const isMember = (group: Group) => peers.some(({ name }) => group.silentTicks.has(name));
     return (
       groups().find(isMember) ?? {

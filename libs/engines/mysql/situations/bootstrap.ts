@@ -1,20 +1,20 @@
-import { isEnding } from '../../../members/facts/facts.ts';
-import { memberName, recordNotes, type Situation } from '../../../members/index.ts';
-import { mendServices, mendUnformed } from '../../../members/objects/ensure.ts';
-import { notBegunWith } from '../../../members/situations/bootstrap.ts';
+import { isTerminating } from '../../../members/facts/facts.ts';
+import { memberName, recordState, type Situation } from '../../../members/index.ts';
+import { ensureServices, ensureUnformed } from '../../../members/objects/ensure.ts';
+import { notBootstrappedWith } from '../../../members/situations/bootstrap.ts';
 import { seedNumbers } from '../../../members/state.ts';
 import { createMember, recordNumber } from '../../../members/steps/plan.ts';
 import { highestNumber } from '../../../members/world.ts';
 import { isServing } from '../facts.ts';
-import { beginGroup, joinGroup, leaderWith } from '../steps/plan.ts';
-import { isLiving, type World } from '../topology.ts';
+import { bootstrapGroup, joinGroup, leaderWith } from '../steps/plan.ts';
+import { isResponding, type World } from '../topology.ts';
 
 /** Bootstrap, scale-out and joining. */
 
 /** Only one member bootstraps the group. The others join it. */
-export const notBegun = notBegunWith<World>(() => 1);
+export const notBootstrapped = notBootstrappedWith<World>(() => 1);
 
-export const forming: Situation<World> = {
+export const bootstrapping: Situation<World> = {
   reason: 'Forming',
   decide(world) {
     const { notes, servers, cluster } = world;
@@ -26,8 +26,8 @@ export const forming: Situation<World> = {
       const why = 'it bootstraps the cluster';
       return { message: `starting ${name}: ${why}`, steps: createMember(world, number, undefined, why) };
     }
-    const services = mendUnformed(world);
-    if (!isLiving(first) || first.said.isBusy)
+    const services = ensureUnformed(world);
+    if (!isResponding(first) || first.said.isBusy)
       return {
         message: `waiting for ${name} to respond`,
         about: [name],
@@ -36,14 +36,18 @@ export const forming: Situation<World> = {
       };
     if (!isServing(first.said)) {
       const why = `bootstrapping the group on ${name}`;
-      return { message: why, steps: [...services, beginGroup(world, first, [], why)], requeueAfterMs: 200 };
+      return {
+        message: why,
+        steps: [...services, bootstrapGroup(world, first, [], why)],
+        requeueAfterMs: 200,
+      };
     }
     const why = `${name} accepts writes: the cluster is bootstrapped`;
     return {
       message: why,
       steps: [
-        recordNotes(world, { ...notes, formed: true, leader: leaderWith(first, []) }, why),
-        ...mendServices(world, true),
+        recordState(world, { ...notes, formed: true, leader: leaderWith(first, []) }, why),
+        ...ensureServices(world, true),
       ],
       requeueAfterMs: 100,
     };
@@ -51,7 +55,7 @@ export const forming: Situation<World> = {
 };
 
 /** Pods are created at once, and then join one at a time. */
-export const growing: Situation<World> = {
+export const scalingOut: Situation<World> = {
   reason: 'Growing',
   decide(world) {
     const { servers, template, primary } = world;
@@ -72,7 +76,7 @@ export const growing: Situation<World> = {
 };
 
 /** How long one member may try to join before the next one is tried. */
-const turnMs = 20_000;
+const joinAttemptMs = 20_000;
 
 /** One at a time, because each may clone a donor. A member that cannot join does not block the others. */
 export const joining: Situation<World> = {
@@ -80,19 +84,19 @@ export const joining: Situation<World> = {
   decide(world) {
     const { servers, primary, template } = world;
     if (!primary) return undefined;
-    const living = servers.filter(isLiving);
+    const living = servers.filter(isResponding);
     if (living.some(({ said }) => said.isBusy || said.state === 'recovering')) return undefined;
     const isSurplus = servers.length > template.members;
     // Members with data go first: they have less to recover.
     const able = living
       .filter(({ said }) => said.state === 'offline')
       // A terminating member would become unreachable, which could cost the group its majority.
-      .filter(({ pod }) => !isEnding(pod))
+      .filter(({ pod }) => !isTerminating(pod))
       .filter(({ said }) => said.has !== '' || !isSurplus)
       // Until the member's previous incarnation is expelled, the group may still lose its majority.
       .filter(({ name }) => !primary.said.group.some((peer) => peer.name === name))
       .sort((a, b) => Number(a.said.has === '') - Number(b.said.has === ''));
-    const server = able[Math.floor(world.nowMs / turnMs) % able.length];
+    const server = able[Math.floor(world.nowMs / joinAttemptMs) % able.length];
     if (!server) return undefined;
     const why = `${server.name}: joining the group of ${primary.name}${server.said.has === '' ? ' and copying its data' : ''}`;
     return { message: why, steps: [joinGroup(world, server, primary, why)], requeueAfterMs: 500 };

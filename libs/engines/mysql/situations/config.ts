@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { World as AnyWorld, Situation, Template } from '../../../members/index.ts';
-import { configTaken, hasEnded, takesConfig } from '../../../members/situations/config.ts';
+import { canReloadConfig, configReloaded, hasExited } from '../../../members/situations/config.ts';
 import { insteadOfFile, settingsIn, settingsText } from '../config.ts';
-import type { MysqlFacts, MysqlSaid } from '../facts.ts';
+import type { MysqlFacts, MysqlStatus } from '../facts.ts';
 import type { MysqlSpec } from '../resource.ts';
 import type { ChangeMode } from '../steps/index.ts';
 import { processOf } from '../steps/plan.ts';
@@ -20,7 +20,7 @@ export function withLines(spec: MysqlSpec, { settings }: MysqlFacts): MysqlSpec 
 }
 
 /** Adds the ConfigMap's lines. While it is unreadable, members keep their settings. */
-export function templateOf({ template, spec, facts, pods }: AnyWorld<MysqlSpec, MysqlSaid>): Template {
+export function templateOf({ template, spec, facts, pods }: AnyWorld<MysqlSpec, MysqlStatus>): Template {
   const { settings }: MysqlFacts = facts;
   if (!spec.config || !template.config) return template;
   const { name, lines }: Config = spec.config;
@@ -60,16 +60,16 @@ export const settingsAwaited: Situation<World> = {
  * The primary goes first, because the passwords replicate from it. If a setting needs a restart, the pod records that
  * and `rolling` recreates it.
  */
-export const settingsTaken: Situation<World> = {
-  reason: configTaken.reason,
+export const settingsApplied: Situation<World> = {
+  reason: configReloaded.reason,
   decide(world) {
     const { primary, facts, template } = world;
     const isLate =
-      !primary || (primary.pod.config !== template.config?.text && takesConfig(world, primary.pod));
-    return configTaken.decide({
+      !primary || (primary.pod.config !== template.config?.text && canReloadConfig(world, primary.pod));
+    return configReloaded.decide({
       ...world,
       pods: world.pods.filter((pod) =>
-        isLate ? pod === primary?.pod : hasEnded(pod) || facts.members[pod.name]?.ok,
+        isLate ? pod === primary?.pod : hasExited(pod) || facts.members[pod.name]?.ok,
       ),
     });
   },

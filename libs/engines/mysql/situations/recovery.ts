@@ -9,13 +9,13 @@ import {
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import { includes } from '../gtids.ts';
 import { roles } from '../rules.ts';
-import { beginGroup, leaveGroup } from '../steps/plan.ts';
+import { bootstrapGroup, leaveGroup } from '../steps/plan.ts';
 import {
   isExpected,
   isGrouped,
-  isLiving,
-  type Living,
+  isResponding,
   namesOf,
+  type Responding,
   type Server,
   type World,
 } from '../topology.ts';
@@ -29,15 +29,15 @@ export const groupLost: Situation<World> = {
   reason: 'GroupLost',
   decide(world) {
     const { notes, servers } = world;
-    const living = servers.filter(isLiving);
+    const living = servers.filter(isResponding);
     if (!notes?.formed || living.some(isGrouped)) return undefined;
-    const silent = servers.filter((server) => !isLiving(server) && isExpected(server));
+    const silent = servers.filter((server) => !isResponding(server) && isExpected(server));
     if (silent.length > 0) return awaited(world, silent);
     const busy = living.filter(({ said }) => said.isBusy);
     if (busy.length > 0) return { message: `waiting for ${namesOf(busy)}`, about: [], requeueAfterMs: 500 };
     const left = living.filter(({ said }) => said.state !== 'offline');
     if (left.length > 0) return dissolved(living, left);
-    return begunAgain(world, living);
+    return rebootstrapped(world, living);
   },
 };
 
@@ -45,11 +45,12 @@ export const groupLost: Situation<World> = {
  * Split brain: both groups may have acknowledged writes. Quorate never bootstraps a second group, so a user did, and
  * must choose.
  */
-export const groupsApart: Situation<World> = {
+export const splitBrain: Situation<World> = {
   reason: 'GroupsApart',
   decide({ group }) {
-    const lists = ({ said }: Living, { name }: Living) => said.group.some((peer) => peer.name === name);
-    const apart = (one: Living) => group.find((other) => !lists(one, other) && !lists(other, one));
+    const lists = ({ said }: Responding, { name }: Responding) =>
+      said.group.some((peer) => peer.name === name);
+    const apart = (one: Responding) => group.find((other) => !lists(one, other) && !lists(other, one));
     const one = group.find(apart);
     const other = one && apart(one);
     if (!other) return undefined;
@@ -69,14 +70,14 @@ export const groupsApart: Situation<World> = {
 };
 
 /** How long a member may fail to start before the cluster is reported as blocked. */
-const patienceMs = 30_000;
+const timeoutMs = 30_000;
 
 /** An unresponsive member may be in its own group, or have writes that no other member has. */
 function awaited(world: World, silent: Server[]): Decided {
   const { steps = [] } = returning.decide(world) ?? correctingDown.decide(world) ?? {};
   const message = `the group has no reachable majority: waiting for ${namesOf(silent)}`;
   const isStuck = ({ hindrance }: PodFact) =>
-    hindrance?.runsSinceMs === null && world.nowMs - hindrance.sinceMs > patienceMs;
+    hindrance?.runsSinceMs === null && world.nowMs - hindrance.sinceMs > timeoutMs;
   const stuck = silent.filter(({ pod }) => pod && (isStuck(pod) || isNodeLost(world, pod)));
   const blocked: Blocked = {
     rule: 'the group is bootstrapped again only when every member with data is known to be outside any group',
@@ -101,7 +102,7 @@ function isNodeLost({ facts }: World, { nodeName }: PodFact): boolean {
  * Dissolves the group only if an unreachable member has certainly left, or all members are RECOVERING. Otherwise the
  * partition may heal.
  */
-function dissolved(living: Living[], left: Living[]): Decided {
+function dissolved(living: Responding[], left: Responding[]): Decided {
   const isOut = (name: string) => !left.some((server) => server.name === name);
   const missing = left.flatMap(({ said }) => said.group.filter(({ isHeard }) => !isHeard));
   const isWithoutData = left.every(({ said }) => said.state === 'recovering');
@@ -115,12 +116,12 @@ function dissolved(living: Living[], left: Living[]): Decided {
   };
 }
 
-function begunAgain(world: World, living: Living[]): Decided | undefined {
+function rebootstrapped(world: World, living: Responding[]): Decided | undefined {
   const { notes } = world;
   const { leader } = notes ?? {};
   const noted = { ...leader?.followers, ...(leader && { [leader.name]: leader.claim }) };
   // A member that was never in the group has stale data or none.
-  const isCurrent = ({ name, claim, pod }: Living) =>
+  const isCurrent = ({ name, claim, pod }: Responding) =>
     noted[name] === (claim?.uid ?? '') || pod.role === roles.primary;
   const best = living.find(({ said }) =>
     living.every((other) => includes(said.has ?? '', other.said.has ?? '')),
@@ -128,7 +129,7 @@ function begunAgain(world: World, living: Living[]): Decided | undefined {
   if (best && living.some(isCurrent)) {
     const why = `bootstrapping the group again on ${best.name}, which has every transaction of the other members`;
     const others = living.filter((server) => server !== best);
-    return { message: why, steps: [beginGroup(world, best, others, why)], requeueAfterMs: 200 };
+    return { message: why, steps: [bootstrapGroup(world, best, others, why)], requeueAfterMs: 200 };
   }
   const names = namesOf(living);
   const blocked: Blocked = best

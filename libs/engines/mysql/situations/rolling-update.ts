@@ -1,9 +1,9 @@
 import type { Situation } from '../../../members/index.ts';
-import { lossBy, renew, renewalOf } from '../../../members/situations/rolling-update.ts';
+import { lossBy, pendingUpdateOf, updatePod } from '../../../members/situations/rolling-update.ts';
 import { compareVersions } from '../../../members/spec/versions.ts';
-import { deleteClaim, deletePod } from '../../../members/steps/plan.ts';
-import { handOver, leaveGroup } from '../steps/plan.ts';
-import { isLiving, type Living, type World } from '../topology.ts';
+import { deletePod, deletePvc } from '../../../members/steps/plan.ts';
+import { leaveGroup, setPrimary } from '../steps/plan.ts';
+import { isResponding, type Responding, type World } from '../topology.ts';
 
 /** Rolling updates and scale-in. */
 
@@ -32,17 +32,17 @@ export const rolling: Situation<World> = {
     if (!primary) return undefined;
     const replicas = group.filter((server) => server !== primary);
     for (const server of [...replicas, primary]) {
-      const renewal = renewalOf(world, server.pod);
+      const renewal = pendingUpdateOf(world, server.pod);
       if (!renewal) continue;
       const { because } = renewal;
       if (renewal.by === 'resources') {
         const why = `${server.name}: resizing, because ${because}`;
-        return { message: why, steps: [renew(world, server.pod, renewal, why)], requeueAfterMs: 500 };
+        return { message: why, steps: [updatePod(world, server.pod, renewal, why)], requeueAfterMs: 500 };
       }
-      const heir = server === primary && !primary.said.isMultiPrimary && heirOf(primary, replicas);
+      const heir = server === primary && !primary.said.isMultiPrimary && candidateOf(primary, replicas);
       if (heir) {
         const why = `switchover from ${server.name} to ${heir.name}, because ${because}`;
-        return { message: why, steps: [handOver(server, heir, why)], requeueAfterMs: 100 };
+        return { message: why, steps: [setPrimary(server, heir, why)], requeueAfterMs: 100 };
       }
       const blocked = replicas.length === 0 && lossBy(world, server.pod, renewal);
       if (blocked)
@@ -50,7 +50,7 @@ export const rolling: Situation<World> = {
       const why = `${server.name}: updating, because ${because}`;
       return {
         message: why,
-        steps: [leaveGroup(server, false, why), renew(world, server.pod, renewal, why)],
+        steps: [leaveGroup(server, false, why), updatePod(world, server.pod, renewal, why)],
         requeueAfterMs: 200,
       };
     }
@@ -62,14 +62,14 @@ export const rolling: Situation<World> = {
  * Only a member on the group's lowest version can be primary. Without a candidate, the primary leaves and the group
  * elects one.
  */
-export const heirOf = (primary: Living, replicas: Living[]): Living | undefined =>
+export const candidateOf = (primary: Responding, replicas: Responding[]): Responding | undefined =>
   replicas.find(({ said }) => compareVersions(said.version, primary.said.version) <= 0);
 
 /**
  * Members outside the group go first. That is safe: the group has every acknowledged write, and a member with errant
  * transactions gets stuck earlier, in `joining`.
  */
-export const leaving: Situation<World> = {
+export const scalingIn: Situation<World> = {
   reason: 'Leaving',
   decide(world) {
     const { servers, group, template, pods, primary } = world;
@@ -89,9 +89,9 @@ export const leaving: Situation<World> = {
     return {
       message: why,
       steps: [
-        ...(isLiving(server) && isIn(server) ? [leaveGroup(server, false, why)] : []),
+        ...(isResponding(server) && isIn(server) ? [leaveGroup(server, false, why)] : []),
         ...(pod && !pod.deleting ? [{ ...deletePod(pod, why), disruptive: true as const }] : []),
-        ...(claim && !claim.deleting ? [deleteClaim(claim, why)] : []),
+        ...(claim && !claim.deleting ? [deletePvc(claim, why)] : []),
       ],
       requeueAfterMs: 500,
     };

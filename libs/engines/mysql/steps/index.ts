@@ -4,7 +4,7 @@ import { takeConfig } from '../../../members/steps/config.ts';
 import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
 import type { Connect, MysqlServer } from '../client/client.ts';
-import { changeBetween, takenBut } from '../config.ts';
+import { appliedExcept, changeBetween } from '../config.ts';
 import { mysqlError } from '../errors.ts';
 import { isAlive, isServing, type ServerFact } from '../facts.ts';
 
@@ -17,7 +17,7 @@ export interface Process {
   id: string;
 }
 
-export interface BeginGroup extends Process {
+export interface BootstrapGroup extends Process {
   /** The member's GTID set when it was chosen. */
   has: string;
   /** None of them may be in a group. */
@@ -36,7 +36,7 @@ export interface LeaveGroup extends Process {
   isLost: boolean;
 }
 
-export interface HandOver extends Process {
+export interface SetPrimary extends Process {
   heir: Process;
 }
 
@@ -76,13 +76,13 @@ export function mysqlSteps(
       try {
         const readOnly = await server.setVariables(values);
         if (passwords) await server.takePassword(passwords);
-        return takenBut([...restartFor, ...readOnly], text, before);
+        return appliedExcept([...restartFor, ...readOnly], text, before);
       } finally {
         server.close();
       }
     }),
 
-    async beginGroup({ has, others, isMultiPrimary, ...args }: BeginGroup, context) {
+    async beginGroup({ has, others, isMultiPrimary, ...args }: BootstrapGroup, context) {
       for (const other of others) {
         const { outcome } = await at(other, context, async (_server, { state, isBusy }) =>
           state === 'offline' && !isBusy ? done : moved('the member is in a group'),
@@ -120,7 +120,7 @@ export function mysqlSteps(
         return (await server.leave()) ? done : moved('the member is still leaving');
       }),
 
-    handOver: ({ heir, ...args }: HandOver, context) =>
+    handOver: ({ heir, ...args }: SetPrimary, context) =>
       at(args, context, async (server, { isPrimary }) => {
         if (!isPrimary) return moved('the member is no longer primary');
         await server.handOver(heir.id);

@@ -10,7 +10,7 @@ import {
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import { QuorateError } from '../../../errors/catalogue.ts';
 import { addressOf } from '../../../members/names.ts';
-import type { Copying, CopyPart, KeptPart } from '../../../reconciler/backup.ts';
+import type { BackupDriver, BackupFile, StoredFile } from '../../../reconciler/backup.ts';
 import { natsError } from '../errors.ts';
 import { ports } from '../rules.ts';
 import { type Described, restoreSnapshot, takeSnapshot, timeout } from './snapshots.ts';
@@ -18,7 +18,7 @@ import { type Described, restoreSnapshot, takeSnapshot, timeout } from './snapsh
 /** The last file of a backup, which describes the others. */
 const streamsFile = 'streams.json';
 
-interface KeptStream extends Described {
+interface SavedStream extends Described {
   /** Absent for a memory stream, which NATS cannot snapshot. */
   file?: string;
   /** The durable consumers. A snapshot includes only those on the stream leader's disk. */
@@ -32,7 +32,7 @@ const consumersMs = 10_000;
 const stalledMs = 120_000;
 
 /** Takes a native snapshot of each stream in turn. Only a stream's leader can take one. */
-export const copying: Copying = {
+export const copying: BackupDriver = {
   smallest: { members: 3 },
 
   async copy(hosts, { signal }) {
@@ -40,7 +40,7 @@ export const copying: Copying = {
       version: client.info?.version ?? '',
       streams: await streamsOf(manager),
     }));
-    async function* snapshotOf(stream: KeptStream): AsyncGenerator<Buffer> {
+    async function* snapshotOf(stream: SavedStream): AsyncGenerator<Buffer> {
       const { content, ...described } = await withCluster(hosts, signal, (_, client) =>
         takeSnapshot(client, stream.config.name),
       );
@@ -62,9 +62,9 @@ export const copying: Copying = {
 
   fill: (hosts, parts, { signal }) =>
     withCluster(hosts, signal, async (manager, client) => {
-      let streams: KeptStream[] = [];
+      let streams: SavedStream[] = [];
       await partNamed(parts, streamsFile).read(async (content) => {
-        streams = (await json(content)) as KeptStream[];
+        streams = (await json(content)) as SavedStream[];
       });
       for (const name of await allOf(manager.streams.names())) await manager.streams.delete(name);
       for (const { config: kept, state, file, consumers } of streams) {
@@ -90,14 +90,14 @@ export const copying: Copying = {
     }),
 };
 
-const part = (name: string, content: () => Iterable<Buffer> | AsyncIterable<Buffer>): CopyPart => ({
+const part = (name: string, content: () => Iterable<Buffer> | AsyncIterable<Buffer>): BackupFile => ({
   name,
   open: () => Readable.from(content(), { objectMode: false }),
 });
 
 const allOf = <Item>(items: AsyncIterable<Item>): Promise<Item[]> => Readable.from(items).toArray();
 
-function partNamed(parts: KeptPart[], name: string): KeptPart {
+function partNamed(parts: StoredFile[], name: string): StoredFile {
   const found = parts.find((each) => each.name === name);
   if (!found) throw new QuorateError('BACKUP_DAMAGED', `${name} is missing`);
   return found;
@@ -123,8 +123,8 @@ async function withCluster<Result>(
 }
 
 /** Lists names first, because the stream list omits unresponsive streams. */
-async function streamsOf(manager: JetStreamManager): Promise<KeptStream[]> {
-  const streams: KeptStream[] = [];
+async function streamsOf(manager: JetStreamManager): Promise<SavedStream[]> {
+  const streams: SavedStream[] = [];
   for (const name of await allOf(manager.streams.names())) {
     const { config, state } = await manager.streams.info(name);
     const file = config.storage === StorageType.File && { file: `stream-${streams.length}.tar.s2` };
@@ -141,10 +141,10 @@ async function lacking(
   manager: JetStreamManager,
   stream: string,
   wanted: ConsumerConfig[],
-  patienceMs: number,
+  timeoutMs: number,
   signal: AbortSignal,
 ): Promise<ConsumerConfig[]> {
-  for (const untilMs = performance.now() + patienceMs; ; await sleep(200, undefined, { signal })) {
+  for (const untilMs = performance.now() + timeoutMs; ; await sleep(200, undefined, { signal })) {
     const present = (await consumersOf(manager, stream)).map((each) => each.durable_name);
     const missing = wanted.filter((each) => !present.includes(each.durable_name));
     if (missing.length === 0 || performance.now() >= untilMs) return missing;

@@ -3,10 +3,10 @@ import { connect as connectNats } from '@nats-io/transport-node';
 import { addressOf } from '../../../members/names.ts';
 import type { Connection } from '../../../members/runtime.ts';
 import { natsError } from '../errors.ts';
-import { ports, type Said, system } from '../rules.ts';
+import { type NatsMemberStatus, ports, system } from '../rules.ts';
 
 /** The admin client for one member: HTTP monitoring, and requests that need the system account. */
-export interface Member extends Connection<Said> {
+export interface Member extends Connection<NatsMemberStatus> {
   /** Removes a permanently lost server from the meta group. */
   removePeer(id: string): Promise<void>;
   /** Starts moving the streams off this member, given its name. Returns those that it still has. */

@@ -2,18 +2,18 @@ import type { Process } from '../../../members/simulator/node.ts';
 import type { Member } from '../client/client.ts';
 
 /** Processes whose Raft messages never reach their peers. See unheard-members.ts. */
-export const withoutVoice = new WeakSet<Process>();
+export const unheardProcesses = new WeakSet<Process>();
 
 /**
  * A simulated member. Once there is a leader, a running member becomes a voter by name until it is removed. An election
  * needs more running members than half the voters, and non-voters count towards that.
  */
-export function natsLikeness(process: Process, running: Process[]): Member {
+export function natsSimulator(process: Process, running: Process[]): Member {
   const settle = (voters: string[]) => {
     for (const { disk } of running) disk['voters'] = voters;
   };
   const before = [...new Set(running.flatMap(({ disk }) => (disk['voters'] ?? []) as string[]))];
-  const heard = running.filter((each) => !withoutVoice.has(each)).map((each) => each.name);
+  const heard = running.filter((each) => !unheardProcesses.has(each)).map((each) => each.name);
   const isLed = heard.length * 2 > before.length;
   const voters = isLed ? [...new Set([...before, ...heard])] : before;
   settle(voters);

@@ -1,8 +1,8 @@
 import { answer, type Connect } from '../../../members/runtime.ts';
 import type { ActContext, Answer, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
 import type { Member } from '../client/client.ts';
-import type { Said } from '../rules.ts';
-import { voicelessIn } from '../unheard-members.ts';
+import type { NatsMemberStatus } from '../rules.ts';
+import { unheardIn } from '../unheard-members.ts';
 
 export const natsSteps = (connect: Connect<Member>): Record<string, StepAction> => ({
   async removePeer({ ip, id }: { ip: string; id: string }, { signal }: ActContext): Promise<StepOutcome> {
@@ -23,10 +23,12 @@ export const natsSteps = (connect: Connect<Member>): Record<string, StepAction> 
   ): Promise<StepOutcome> {
     for (let beats = 0; beats < 10; beats++) {
       const soon = AbortSignal.any([signal, AbortSignal.timeout(1500)]);
-      const looks = Object.entries(ips).map(async ([member, ip]): Promise<[string, Answer<Said>]> => {
-        return [member, await answer(() => connect(ip, soon).look())];
-      });
-      if (!voicelessIn(Object.fromEntries(await Promise.all(looks)), Date.now()).includes(name))
+      const looks = Object.entries(ips).map(
+        async ([member, ip]): Promise<[string, Answer<NatsMemberStatus>]> => {
+          return [member, await answer(() => connect(ip, soon).look())];
+        },
+      );
+      if (!unheardIn(Object.fromEntries(await Promise.all(looks)), Date.now()).includes(name))
         return { outcome: 'moved', detail: 'the member now responds to its peers' };
       await connect(ips[name] ?? '', signal).heartbeat();
     }

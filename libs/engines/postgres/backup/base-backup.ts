@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import type { ClientConfig, Connection, Submittable } from 'pg';
 import { messageOf } from '../../../errors/catalogue.ts';
 import { partsOf } from '../../../members/spec/versions.ts';
-import type { Access, CopyPart } from '../../../reconciler/backup.ts';
+import type { BackupAccess, BackupFile } from '../../../reconciler/backup.ts';
 import { openClient, tlsOptions } from '../client/connection.ts';
 import { postgresError } from '../errors.ts';
 import { backupName } from '../pod/files.ts';
@@ -11,7 +11,7 @@ import { backupName } from '../pod/files.ts';
 const connectTimeoutMs = 5000;
 
 /** Backpressure threshold. */
-const mostWaitingBytes = 1 << 20;
+const maxBufferedBytes = 1 << 20;
 
 /** The slot is temporary: it is dropped with its connection. */
 const slotName = (): string => `quorate_backup_${randomBytes(4).toString('hex')}`;
@@ -30,7 +30,10 @@ export function assertCanBackUp(version: string): void {
  * Starts a base backup and returns its tar archives: `<oid>.tar` per tablespace, then the data directory with the WAL
  * needed for consistency. Read them in that order. An incomplete archive fails its stream.
  */
-export async function baseBackupOf(host: string, { password, tls, signal }: Access): Promise<CopyPart[]> {
+export async function baseBackupOf(
+  host: string,
+  { password, tls, signal }: BackupAccess,
+): Promise<BackupFile[]> {
   const failure = (error: unknown) => postgresError('POSTGRES_UNREACHABLE', `${host}: ${messageOf(error)}`);
   const config = {
     host,
@@ -43,13 +46,13 @@ export async function baseBackupOf(host: string, { password, tls, signal }: Acce
   const client = await openClient(config as ClientConfig, signal).catch((error) =>
     Promise.reject(failure(error)),
   );
-  const { promise: listed, resolve, reject } = Promise.withResolvers<CopyPart[]>();
+  const { promise: listed, resolve, reject } = Promise.withResolvers<BackupFile[]>();
   const archives: { name: string; stream: Readable }[] = [];
   let source: Connection['stream'] | undefined;
-  let [results, index, isWhole] = [0, -1, false];
+  let [results, index, isComplete] = [0, -1, false];
   const end = () => void client.end().catch(() => undefined);
   function fail(error: unknown): void {
-    if (isWhole) return;
+    if (isComplete) return;
     reject(failure(error));
     for (const { stream } of archives) stream.destroy(failure(error));
     end();
@@ -67,7 +70,7 @@ export async function baseBackupOf(host: string, { password, tls, signal }: Acce
     // The second result has a row for each archive.
     handleDataRow({ fields: [oid] }: { fields: (string | null)[] }) {
       if (results !== 2) return;
-      const stream = new Readable({ highWaterMark: mostWaitingBytes, read: () => source?.resume() });
+      const stream = new Readable({ highWaterMark: maxBufferedBytes, read: () => source?.resume() });
       // A reader that attaches later still gets the error.
       stream
         .on('error', () => undefined)
@@ -85,7 +88,7 @@ export async function baseBackupOf(host: string, { password, tls, signal }: Acce
     },
     handleError: fail,
     handleReadyForQuery() {
-      isWhole = true;
+      isComplete = true;
       archives[index]?.stream.push(null);
       end();
     },

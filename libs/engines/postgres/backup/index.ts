@@ -5,18 +5,18 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../errors/catalogue.ts';
 import type { MemberOptions } from '../../../members/auth/credentials.ts';
 import { countLasting } from '../../../members/backup/counts.ts';
-import type { Access, Copying } from '../../../reconciler/backup.ts';
+import type { BackupAccess, BackupDriver } from '../../../reconciler/backup.ts';
 import { connectPostgres, type PostgresServer } from '../client/client.ts';
-import { askPostgres } from '../client/connection.ts';
+import { sqlRunner } from '../client/connection.ts';
 import { postgresError } from '../errors.ts';
-import { hasAll, isAhead, type Position, type ServerFact } from '../facts.ts';
+import { hasAllData, isAhead, type Position, type ServerFact } from '../facts.ts';
 import { restoredFile, restoredFolder } from '../pod/files.ts';
 import { assertCanBackUp, baseBackupOf } from './base-backup.ts';
 import { tablesOf } from './tables.ts';
 import { log } from './wal.ts';
-import { fileAt } from './wal-files.ts';
+import { segmentAt } from './wal-files.ts';
 
-const answerTimeoutMs = 5000;
+const queryTimeoutMs = 5000;
 
 /** If no replica catches up in this time, the backup is taken from the primary. */
 const catchUpMs = 10_000;
@@ -27,20 +27,20 @@ interface Server {
 }
 
 /** Takes a base backup from a replica that has every acknowledged write, or else from the primary. */
-export const copying: Copying = {
+export const backupDriver: BackupDriver = {
   smallest: { members: 1 },
   isUnpacked: true,
 
   async copy(hosts, access) {
-    const servers = await askAll(hosts, access);
-    const primary = servers.find(({ said }) => hasAll(said));
+    const servers = await queryAll(hosts, access);
+    const primary = servers.find(({ said }) => hasAllData(said));
     if (!primary)
       throw postgresError('POSTGRES_UNREACHABLE', 'none of the responding members is the primary');
     const replicas = servers.filter(({ host }) => primary.said.copies.includes(nameOf(host)));
     const reached = await serverAt(primary.host, access).shows();
-    const copied = await copyOf(await spareOf(primary, replicas, reached, access), access);
+    const copied = await copyOf(await backupSourceOf(primary, replicas, reached, access), access);
     // The backup contains all WAL up to its end, which is after this LSN.
-    return { ...copied, logFile: fileAt({ ...reached, bytes: Number.parseInt(reached.bytes, 16) }) };
+    return { ...copied, logFile: segmentAt({ ...reached, bytes: Number.parseInt(reached.bytes, 16) }) };
   },
 
   async copyOf(host, access) {
@@ -66,13 +66,13 @@ export const copying: Copying = {
 
 const nameOf = (host: string): string => host.split('.')[0] ?? host;
 
-async function copyOf({ host, said }: Server, access: Access) {
+async function copyOf({ host, said }: Server, access: BackupAccess) {
   assertCanBackUp(said.version);
-  const counting = await countLasting(() => tablesOf(askPostgres(host, optionsFor(host, access))));
+  const counting = await countLasting(() => tablesOf(sqlRunner(host, optionsFor(host, access))));
   return { version: said.version, from: nameOf(host), parts: await baseBackupOf(host, access), ...counting };
 }
 
-async function askAll(hosts: string[], access: Access): Promise<Server[]> {
+async function queryAll(hosts: string[], access: BackupAccess): Promise<Server[]> {
   const asked = await Promise.allSettled(
     hosts.map(async (host) => ({ host, said: await serverAt(host, access).look() })),
   );
@@ -83,11 +83,11 @@ async function askAll(hosts: string[], access: Access): Promise<Server[]> {
 }
 
 /** A replica that catches up to `reached` in time, or else the primary. */
-async function spareOf(
+async function backupSourceOf(
   primary: Server,
   replicas: Server[],
   reached: Position,
-  access: Access,
+  access: BackupAccess,
 ): Promise<Server> {
   for (const replica of replicas) {
     for (const endMs = performance.now() + catchUpMs; performance.now() < endMs; ) {
@@ -102,12 +102,12 @@ async function spareOf(
   return primary;
 }
 
-const optionsFor = (host: string, { password, tls, signal }: Access): MemberOptions => ({
-  timeoutMs: answerTimeoutMs,
+const optionsFor = (host: string, { password, tls, signal }: BackupAccess): MemberOptions => ({
+  timeoutMs: queryTimeoutMs,
   signal,
   password,
   tls: tls && { authority: tls.authority, name: host },
 });
 
-const serverAt = (host: string, access: Access): PostgresServer =>
+const serverAt = (host: string, access: BackupAccess): PostgresServer =>
   connectPostgres(host, optionsFor(host, access));

@@ -1,5 +1,5 @@
 import type { Names } from '../../../members/backup/counts.ts';
-import type { Ask } from '../client/connection.ts';
+import type { RunSql } from '../client/connection.ts';
 
 const databases = 'SELECT datname AS name FROM pg_database WHERE datallowconn AND NOT datistemplate';
 
@@ -8,7 +8,7 @@ const tables = `SELECT oid::text AS name FROM pg_class
   WHERE relkind IN ('r', 'm') AND relpersistence <> 't' AND oid >= 16384`;
 
 /** `pg_class` is per database, so each database is queried separately. */
-export async function tablesOf(ask: Ask): Promise<Names> {
+export async function tablesOf(ask: RunSql): Promise<Names> {
   const namesIn = async (text: string, database?: string) =>
     (await ask<{ name: string }>(text, database)).map(({ name }) => name);
   const found = await namesIn(databases);

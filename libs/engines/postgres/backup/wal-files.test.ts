@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isError } from '../../../errors/catalogue.ts';
-import { fileAt, fileBytes, historyOf, nextIn } from './wal-files.ts';
+import { historyOf, nextIn, segmentAt, segmentBytes } from './wal-files.ts';
 
 /** In PostgreSQL's format. Timeline 2 was lost before it was seen, so 3 follows 1. */
 const history = '1\t0/2800000\tno recovery target specified\n\n3\t1/2000000\tno recovery target specified\n';
-const present = { timeline: 4, bytes: 2 ** 32 + 5 * fileBytes };
+const present = { timeline: 4, bytes: 2 ** 32 + 5 * segmentBytes };
 
 const after = (timeline: number, bytes: number) => {
-  const file = fileAt({ timeline, bytes });
-  const { place, isBegun } = nextIn(history, present, { file, offset: bytes % fileBytes });
-  return [fileAt(place), place.bytes % fileBytes, isBegun];
+  const file = segmentAt({ timeline, bytes });
+  const { place, isBegun } = nextIn(history, present, { file, offset: bytes % segmentBytes });
+  return [segmentAt(place), place.bytes % segmentBytes, isBegun];
 };
 
 test("WAL segment names match PostgreSQL's", () => {
-  assert.equal(fileAt(present), '000000040000000100000005');
-  assert.equal(fileAt({ timeline: 1, bytes: 2 ** 32 - 1 }), '0000000100000000000000FF');
+  assert.equal(segmentAt(present), '000000040000000100000005');
+  assert.equal(segmentAt({ timeline: 1, bytes: 2 ** 32 - 1 }), '0000000100000000000000FF');
 });
 
 test('an empty archive starts at the current segment', () => {
@@ -24,7 +24,7 @@ test('an empty archive starts at the current segment', () => {
 });
 
 test('archiving resumes up to the promotion, then rereads that segment on the new timeline', () => {
-  assert.deepEqual(after(4, present.bytes - 1), ['000000040000000100000004', fileBytes - 1, false]);
+  assert.deepEqual(after(4, present.bytes - 1), ['000000040000000100000004', segmentBytes - 1, false]);
   assert.deepEqual(after(1, 0x27fffff), ['000000010000000000000002', 0x7fffff, false]);
   assert.deepEqual(after(1, 0x2800000), ['000000030000000000000002', 0, true]);
   // The old primary wrote more WAL, which was never acknowledged.
@@ -33,7 +33,7 @@ test('archiving resumes up to the promotion, then rereads that segment on the ne
 
 test("after a timeline history file, archiving continues with that timeline's WAL", () => {
   const { place, isBegun } = nextIn(history, present, { file: historyOf(3), offset: 41 });
-  assert.deepEqual([fileAt(place), isBegun], ['000000030000000000000002', false]);
+  assert.deepEqual([segmentAt(place), isBegun], ['000000030000000000000002', false]);
 });
 
 test('an abandoned timeline and a server on an older timeline are both rejected', () => {

@@ -1,19 +1,19 @@
 import { QuorateError } from '../../../errors/catalogue.ts';
-import type { LogPlace } from '../../../reconciler/backup.ts';
+import type { LogPosition } from '../../../reconciler/backup.ts';
 import { bytesOf } from '../facts.ts';
 
 /** WAL segment names, and how archiving continues across timeline switches. Pure. */
 
 /** The archiver's `application_name`, which distinguishes it from replicas. */
-export const logReader = 'quorate-log';
+export const archiverName = 'quorate-log';
 
 /** The default segment size of `initdb`. */
-export const fileBytes = 16 << 20;
+export const segmentBytes = 16 << 20;
 
-const filesPerName = 2 ** 32 / fileBytes;
+const filesPerName = 2 ** 32 / segmentBytes;
 
 /** An LSN on a timeline. Each promotion forks a new timeline. */
-export interface LogLocation {
+export interface WalLocation {
   timeline: number;
   bytes: number;
 }
@@ -22,16 +22,16 @@ export const digits = (number: number): string => number.toString(16).toUpperCas
 
 export const historyOf = (timeline: number): string => `${digits(timeline)}.history`;
 
-export function fileAt({ timeline, bytes }: LogLocation): string {
-  const number = Math.floor(bytes / fileBytes);
+export function segmentAt({ timeline, bytes }: WalLocation): string {
+  const number = Math.floor(bytes / segmentBytes);
   return [timeline, Math.floor(number / filesPerName), number % filesPerName].map(digits).join('');
 }
 
-function locationIn({ file, offset }: LogPlace): LogLocation {
+function locationIn({ file, offset }: LogPosition): WalLocation {
   const [timeline = 0, high = 0, low = 0] = (file.match(/.{8}/g) ?? []).map((part) =>
     Number.parseInt(part, 16),
   );
-  return { timeline, bytes: (high * filesPerName + low) * fileBytes + offset };
+  return { timeline, bytes: (high * filesPerName + low) * segmentBytes + offset };
 }
 
 /** Parses an LSN such as `1/6B374D8`. */
@@ -44,30 +44,30 @@ export const numberOf = (location: string): number => Number.parseInt(bytesOf(lo
  */
 export function nextIn(
   history: string,
-  present: LogLocation,
-  last: LogPlace | undefined,
-): { place: LogLocation; isBegun: boolean } {
-  const beginningOf = (bytes: number) => bytes - (bytes % fileBytes);
-  if (!last) return { place: { ...present, bytes: beginningOf(present.bytes) }, isBegun: false };
+  present: WalLocation,
+  last: LogPosition | undefined,
+): { place: WalLocation; isBegun: boolean } {
+  const segmentStart = (bytes: number) => bytes - (bytes % segmentBytes);
+  if (!last) return { place: { ...present, bytes: segmentStart(present.bytes) }, isBegun: false };
   const [from, isHistory] = [locationIn(last), last.file === historyOf(locationIn(last).timeline)];
   if (from.timeline > present.timeline)
     throw new Error(
       `the server is on timeline ${present.timeline}, but the archive is on timeline ${from.timeline}`,
     );
-  const path = [...endsIn(history), { timeline: present.timeline, bytes: Number.POSITIVE_INFINITY }];
+  const path = [...switchPointsIn(history), { timeline: present.timeline, bytes: Number.POSITIVE_INFINITY }];
   const index = path.findIndex(({ timeline }) => timeline === from.timeline);
   const [before, own, after] = [path[index - 1], path[index], path[index + 1]];
   if (!own) {
     const why = `timeline ${from.timeline} was abandoned and is not an ancestor of timeline ${present.timeline}`;
     throw new QuorateError('LOG_INTERRUPTED', why);
   }
-  if (isHistory) return { place: { ...own, bytes: beginningOf(before?.bytes ?? 0) }, isBegun: false };
+  if (isHistory) return { place: { ...own, bytes: segmentStart(before?.bytes ?? 0) }, isBegun: false };
   if (!after || from.bytes < own.bytes) return { place: from, isBegun: false };
-  return { place: { timeline: after.timeline, bytes: beginningOf(own.bytes) }, isBegun: true };
+  return { place: { timeline: after.timeline, bytes: segmentStart(own.bytes) }, isBegun: true };
 }
 
 /** The switch point of each ancestor timeline. */
-const endsIn = (history: string): LogLocation[] =>
+const switchPointsIn = (history: string): WalLocation[] =>
   history.split('\n').flatMap((line) => {
     const [, timeline, location] = /^\s*(\d+)\t(\S+)/.exec(line) ?? [];
     return location === undefined ? [] : [{ timeline: Number(timeline), bytes: numberOf(location) }];

@@ -2,19 +2,19 @@ import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client, Connection, QueryConfig, Submittable } from 'pg';
 import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
-import type { Access, LogBlock, LogPlace, WrittenLog } from '../../../reconciler/backup.ts';
+import type { BackupAccess, LogArchiving, LogBlock, LogPosition } from '../../../reconciler/backup.ts';
 import { openClient, tlsOptions } from '../client/connection.ts';
 import { postgresError } from '../errors.ts';
 import { locationOf } from '../facts.ts';
 import {
+  archiverName,
   digits,
-  fileAt,
-  fileBytes,
   historyOf,
-  type LogLocation,
-  logReader,
   nextIn,
   numberOf,
+  segmentAt,
+  segmentBytes,
+  type WalLocation,
 } from './wal-files.ts';
 
 /**
@@ -23,7 +23,7 @@ import {
  */
 
 /** Applies to connecting and to commits. */
-const answerTimeoutMs = 10_000;
+const queryTimeoutMs = 10_000;
 
 /** Interval of the marker write, which proves up to what time the archive is complete. */
 const markEveryMs = 10_000;
@@ -31,10 +31,10 @@ const markEveryMs = 10_000;
 /** Interval of status updates, which also request a reply. Replicas report at the same rate. */
 const replyEveryMs = 1000;
 
-const longestSilenceMs = 15_000;
+const receiveTimeoutMs = 15_000;
 
 /** Backpressure threshold, in blocks of at most 128 KiB. */
-const mostWaiting = 32;
+const maxBufferedBlocks = 32;
 
 /**
  * A marker write that returns its start time. Once it commits, every write acknowledged by that time precedes it in the
@@ -43,11 +43,11 @@ const mostWaiting = 32;
  */
 const mark = `SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::text AS begun,
   pg_logical_emit_message(true, 'quorate', '')
-  WHERE NOT EXISTS (SELECT FROM pg_stat_activity WHERE application_name = '${logReader}' AND wait_event = 'SyncRep')`;
+  WHERE NOT EXISTS (SELECT FROM pg_stat_activity WHERE application_name = '${archiverName}' AND wait_event = 'SyncRep')`;
 
 const reached = `SELECT pg_current_wal_flush_lsn() AS location, pg_walfile_name(pg_current_wal_flush_lsn()) AS file`;
 
-export const log: WrittenLog = {
+export const log: LogArchiving = {
   async *follow(host, last, access) {
     const ended = new AbortController();
     const end = () => ended.abort();
@@ -55,11 +55,11 @@ export const log: WrittenLog = {
     try {
       const [source, writer] = await Promise.all([
         clientOf(host, own, { replication: 'true' }),
-        clientOf(host, own, { database: 'postgres', query_timeout: answerTimeoutMs }),
+        clientOf(host, own, { database: 'postgres', query_timeout: queryTimeoutMs }),
       ]);
       // A shutdown waits indefinitely for WAL receivers to catch up, but closes this connection first.
       writer.once('end', end);
-      const { place, isCurrent, history } = await nextPlace(source, last);
+      const { place, isCurrent, history } = await resumePosition(source, last);
       if (history) yield { file: historyOf(place.timeline), offset: 0, data: history };
       yield* blocksFrom(place, source, isCurrent ? writer : undefined);
     } catch (error) {
@@ -75,13 +75,13 @@ export const log: WrittenLog = {
   },
 };
 
-const clientOf = (host: string, { password, tls, signal }: Access, more: object): Promise<Client> =>
+const clientOf = (host: string, { password, tls, signal }: BackupAccess, more: object): Promise<Client> =>
   openClient(
     {
       host,
       password,
-      application_name: logReader,
-      connectionTimeoutMillis: answerTimeoutMs,
+      application_name: archiverName,
+      connectionTimeoutMillis: queryTimeoutMs,
       ...tlsOptions(tls && { authority: tls.authority, name: host }),
       ...more,
     },
@@ -89,9 +89,9 @@ const clientOf = (host: string, { password, tls, signal }: Access, more: object)
   );
 
 /** Where to resume, according to the server's timeline history. `history` is set when a new timeline starts there. */
-async function nextPlace(source: Client, last: LogPlace | undefined) {
+async function resumePosition(source: Client, last: LogPosition | undefined) {
   const ask = async <Row extends object>(text: string): Promise<Row | undefined> =>
-    (await source.query<Row>({ text, query_timeout: answerTimeoutMs } as QueryConfig)).rows[0];
+    (await source.query<Row>({ text, query_timeout: queryTimeoutMs } as QueryConfig)).rows[0];
   const said = await ask<{ timeline: number; xlogpos: string }>('IDENTIFY_SYSTEM');
   const present = { timeline: Number(said?.timeline), bytes: numberOf(said?.xlogpos ?? '0/0') };
   const read = async (timeline: number): Promise<Buffer> => {
@@ -109,13 +109,13 @@ async function nextPlace(source: Client, last: LogPlace | undefined) {
 
 /** Streams WAL from this LSN, up to the switch point on an old timeline. `writer` writes the markers. */
 async function* blocksFrom(
-  { timeline, bytes }: LogLocation,
+  { timeline, bytes }: WalLocation,
   source: Client,
   writer: Client | undefined,
 ): AsyncGenerator<LogBlock> {
   const blocks = new Readable({
     objectMode: true,
-    highWaterMark: mostWaiting,
+    highWaterMark: maxBufferedBlocks,
     read: () => socket?.resume(),
   });
   const fail = (error: unknown) => void blocks.destroy(error as Error);
@@ -124,7 +124,7 @@ async function* blocksFrom(
   let heardMs = performance.now();
   let marked: { bytes: number; untilMs: number } | undefined;
   const push = (block: Omit<LogBlock, 'file' | 'offset'>) => {
-    const place = { file: fileAt({ timeline, bytes: received }), offset: received % fileBytes };
+    const place = { file: segmentAt({ timeline, bytes: received }), offset: received % segmentBytes };
     received += block.data.length;
     return blocks.push({ ...place, ...block });
   };
@@ -155,7 +155,7 @@ async function* blocksFrom(
       // Copy the chunk: the driver may reuse its buffer.
       let data = Buffer.from(chunk.subarray(dataAt));
       while (data.length > 0) {
-        const ofFile = data.subarray(0, fileBytes - (received % fileBytes));
+        const ofFile = data.subarray(0, segmentBytes - (received % segmentBytes));
         if (!push({ data: ofFile })) socket?.pause();
         data = data.subarray(ofFile.length);
       }
@@ -171,7 +171,7 @@ async function* blocksFrom(
   source.once('end', () => fail(new Error('the connection was closed')));
   const replies = setInterval(() => {
     if (socket?.isPaused()) heardMs = performance.now();
-    if (performance.now() - heardMs > longestSilenceMs) fail(new Error('the server does not respond'));
+    if (performance.now() - heardMs > receiveTimeoutMs) fail(new Error('the server does not respond'));
     else reply(source, received);
   }, replyEveryMs);
   const ended = new AbortController();

@@ -1,41 +1,49 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MemberOptions } from '../../../members/auth/credentials.ts';
 import type { Connection } from '../../../members/client/member-client.ts';
-import type { AccessKeeper } from '../../../members/steps/users.ts';
+import type { UserAdmin } from '../../../members/steps/users.ts';
 import { forAnyRole, ownRole, restoreRole } from '../account.ts';
-import { fileBytes } from '../backup/wal-files.ts';
+import { segmentBytes } from '../backup/wal-files.ts';
 import { isPostgresError, postgresError } from '../errors.ts';
 import {
   bytesOf,
-  type Confirming,
-  formatConfirming,
+  fencingStandbys,
+  formatSyncStandbys,
   locationOf,
-  nobodyEver,
   type Position,
   type ServerFact,
+  type SyncStandbys,
 } from '../facts.ts';
 import {
-  accessFile,
-  accessRules,
-  againFile,
-  anewFile,
   clientPort,
   databaseFolder,
+  hbaFile,
+  hbaRules,
   onlyTlsLine,
   onlyTlsOptions,
   passedOver,
   passwordFile,
+  restartFile,
+  resyncFile,
   settingsFile,
 } from '../pod/files.ts';
-import { askPostgres } from './connection.ts';
-import { hasRoom } from './disk-space.ts';
+import { sqlRunner } from './connection.ts';
+import { hasFreeSpace } from './disk-space.ts';
 import { escapeLiteral } from './driver.ts';
-import { obstaclesOf, type SuccessorKeeper, successorKeeper, uncopiedOf } from './major-upgrade.ts';
-import { factOf, isLogFile, isSettled, positionOf, question, type Said, timeline } from './query.ts';
-import { type SlotKeeper, slotKeeper, withDatabase } from './slots.ts';
-import { accessKeeper, verifierOf } from './users.ts';
+import { type UpgradeAdmin, uncopiedOf, upgradeAdmin, upgradeBlockersOf } from './major-upgrade.ts';
+import {
+  factOf,
+  isDetached,
+  isWalSegment,
+  type MemberStatus,
+  positionOf,
+  statusQuery,
+  timeline,
+} from './query.ts';
+import { type SlotAdmin, slotAdmin, withDatabase } from './slots.ts';
+import { userAdmin, verifierOf } from './users.ts';
 
-export interface PostgresServer extends Connection<ServerFact>, AccessKeeper, SlotKeeper, SuccessorKeeper {
+export interface PostgresServer extends Connection<ServerFact>, UserAdmin, SlotAdmin, UpgradeAdmin {
   /** Detaches a replica, so that it acknowledges no more writes. Returns whether it has replayed all its WAL. */
   turnAway(): Promise<boolean>;
   /** The LSN that a replica has received. */
@@ -43,7 +51,7 @@ export interface PostgresServer extends Connection<ServerFact>, AccessKeeper, Sl
   /** The LSN visible to clients. On a primary it covers every acknowledged write. */
   shows(): Promise<Position>;
   /** Promotes a detached replica to `timeline` if it is still at `position`. Returns whether it is now primary. */
-  lead(position: Position, timeline: number, confirming: Confirming): Promise<boolean>;
+  lead(position: Position, timeline: number, confirming: SyncStandbys): Promise<boolean>;
   /** Why a replica at `position` cannot stream from this server: its WAL diverged, or the WAL it needs is gone. */
   lacksFor(position: Position): Promise<'diverged' | 'gone' | undefined>;
   /** Sets `primary_conninfo`, requiring TLS if `isSecured`. Returns whether it changed. */
@@ -51,7 +59,7 @@ export interface PostgresServer extends Connection<ServerFact>, AccessKeeper, Sl
   /** Lets Quorate's role log in and replicate. */
   restoreAccount(): Promise<void>;
   /** Sets the synchronous standbys. Returns whether enough of them have flushed all earlier WAL. */
-  confirmBy(confirming: Confirming): Promise<boolean>;
+  confirmBy(confirming: SyncStandbys): Promise<boolean>;
   /** Marks the server to resync from the primary at its next start, and optionally restarts it. */
   beginAnew(how: 'rewind' | 'copy', isRestarted: boolean): Promise<void>;
   restart(): Promise<void>;
@@ -77,19 +85,19 @@ const refusedSettings = `SELECT name, error FROM pg_file_settings AS asked WHERE
   (SELECT pending_restart FROM pg_settings WHERE pg_settings.name = asked.name), false)`;
 
 /** Terminates queries while they block WAL replay: a long report could take hours. */
-const endReaders = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+const terminateBlockingQueries = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity
   WHERE backend_type = 'client backend' AND xact_start IS NOT NULL AND pid <> pg_backend_pid() AND EXISTS (
     SELECT FROM pg_stat_activity WHERE backend_type = 'startup'
       AND (wait_event LIKE 'RecoveryConflict%' OR wait_event_type IN ('Lock', 'BufferPin')))`;
 
 /** Timeout for operations that are normally immediate. */
-const soonMs = 3000;
+const pollTimeoutMs = 3000;
 
 export const connectPostgres: Connect = (ip, options) => {
   const { signal } = options;
-  const ask = askPostgres(ip, options);
+  const ask = sqlRunner(ip, options);
 
-  const askOne = async <Value>(expression: string): Promise<Value> =>
+  const queryValue = async <Value>(expression: string): Promise<Value> =>
     ((await ask<{ value: Value }>(`SELECT ${expression} AS value`))[0] as { value: Value }).value;
 
   async function positionAt(location: string): Promise<Position> {
@@ -102,11 +110,11 @@ export const connectPostgres: Connect = (ip, options) => {
   /** Polls the expression briefly, running `help` between polls. */
   async function awaitTrue(expression: string, help?: string): Promise<boolean> {
     for (
-      const endMs = performance.now() + soonMs;
+      const endMs = performance.now() + pollTimeoutMs;
       performance.now() < endMs;
       await sleep(20, undefined, { signal })
     ) {
-      if (await askOne<boolean>(expression)) return true;
+      if (await queryValue<boolean>(expression)) return true;
       if (help) await ask(help);
     }
     return false;
@@ -125,13 +133,13 @@ export const connectPostgres: Connect = (ip, options) => {
       TO ${escapeLiteral(file)} (FORMAT csv, DELIMITER E'\\x01', QUOTE E'\\x02')`;
 
   async function reloadAccess(settings: string): Promise<void> {
-    await ask(write(accessFile, accessRules(settings.includes(onlyTlsLine) ? 'hostssl' : 'host')));
+    await ask(write(hbaFile, hbaRules(settings.includes(onlyTlsLine) ? 'hostssl' : 'host')));
     await ask('SELECT pg_reload_conf()');
   }
 
   /** Returns whether the new `synchronous_standby_names` is fully in effect. */
-  async function tellConfirming(confirming: Confirming): Promise<boolean> {
-    const text = formatConfirming(confirming);
+  async function setSyncStandbys(confirming: SyncStandbys): Promise<boolean> {
+    const text = formatSyncStandbys(confirming);
     await set({ synchronous_standby_names: text });
     const list = confirming.names.map((name) => escapeLiteral(name)).join(', ') || 'NULL';
     // Every WAL sender must have reloaded, so that a removed standby no longer counts.
@@ -153,32 +161,35 @@ export const connectPostgres: Connect = (ip, options) => {
   }
 
   const confirmNothing = async (): Promise<string | undefined> =>
-    (await tellConfirming(nobodyEver)) && (await isCommitHeld())
-      ? askOne<string>('pg_current_wal_flush_lsn()')
+    (await setSyncStandbys(fencingStandbys)) && (await isCommitHeld())
+      ? queryValue<string>('pg_current_wal_flush_lsn()')
       : undefined;
 
   const server: PostgresServer = {
     async look() {
-      const said = factOf(await askOne<Said>(`(${question})`));
+      const said = factOf(await queryValue<MemberStatus>(`(${statusQuery})`));
       // A replica keeps running on a full volume. Only its WAL receiver fails, repeatedly.
       if (!said.isPrimary)
-        return said.follows && !said.isLinked && !(await hasRoom(ask, 2 * fileBytes))
+        return said.follows && !said.isLinked && !(await hasFreeSpace(ask, 2 * segmentBytes))
           ? { ...said, lacksRoom: true }
           : said;
       // These take one query per database, so they run only during an upgrade.
-      if (said.obstacles) return { ...said, obstacles: await obstaclesOf(ask) };
+      if (said.obstacles) return { ...said, obstacles: await upgradeBlockersOf(ask) };
       return said.uncopied === undefined ? said : { ...said, uncopied: await uncopiedOf(ask) };
     },
 
     async turnAway() {
-      if (await askOne<boolean>(isSettled)) return true;
+      if (await queryValue<boolean>(isDetached)) return true;
       await set({ primary_conninfo: '' });
       if (!(await awaitTrue(`current_setting('primary_conninfo') = ''`))) return false;
       // Once replay has paused, the startup process, which starts WAL receivers, has reloaded too.
       await ask('SELECT pg_wal_replay_pause()');
-      const hasPaused = await awaitTrue(`pg_get_wal_replay_pause_state() = 'paused'`, endReaders);
+      const hasPaused = await awaitTrue(
+        `pg_get_wal_replay_pause_state() = 'paused'`,
+        terminateBlockingQueries,
+      );
       await ask('SELECT pg_wal_replay_resume()');
-      return hasPaused && (await awaitTrue(isSettled, endReaders));
+      return hasPaused && (await awaitTrue(isDetached, terminateBlockingQueries));
     },
 
     reached: () => positionAt('greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())'),
@@ -189,14 +200,14 @@ export const connectPostgres: Connect = (ip, options) => {
       ),
 
     async lead(position, number, confirming) {
-      await set({ synchronous_standby_names: formatConfirming(confirming) });
+      await set({ synchronous_standby_names: formatSyncStandbys(confirming) });
       // PostgreSQL picks the timeline after the last one it knows. Skip those assigned to lost primaries.
       const passed = Array.from({ length: Math.max(0, number - position.timeline - 1) }, (_, index) =>
         timelineName(position.timeline + 1 + index),
       );
       for (const name of passed)
         await ask(write(`${databaseFolder}/pg_wal/${name}.history`, `1\t0/1\t${passedOver}`));
-      const isThere = `${isSettled} AND pg_last_wal_replay_lsn() = '${locationOf(position.bytes)}'`;
+      const isThere = `${isDetached} AND pg_last_wal_replay_lsn() = '${locationOf(position.bytes)}'`;
       const [promoted] = await ask<{ done: boolean }>(`SELECT pg_promote(true, 3) AS done WHERE ${isThere}`);
       return (
         promoted?.done === true || (promoted !== undefined && (await awaitTrue('NOT pg_is_in_recovery()')))
@@ -208,12 +219,12 @@ export const connectPostgres: Connect = (ip, options) => {
       const [own] = await ask<{ digits: string; has: boolean }>(
         `SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) AS digits,
           min(substr(name, 9)) <= substr(pg_walfile_name('${locationOf(bytes)}'::pg_lsn + 1), 9) AS has
-          FROM pg_ls_waldir() WHERE ${isLogFile}`,
+          FROM pg_ls_waldir() WHERE ${isWalSegment}`,
       );
       const current = Number.parseInt(own?.digits ?? '', 16);
       if (number !== current) {
         const file = `${databaseFolder}/pg_wal/${timelineName(current)}.history`;
-        const history = current === 1 ? '' : await askOne<string>(`pg_read_file(${escapeLiteral(file)})`);
+        const history = current === 1 ? '' : await queryValue<string>(`pg_read_file(${escapeLiteral(file)})`);
         // Each line has a timeline and its switch point.
         const left = history
           .split('\n')
@@ -229,7 +240,7 @@ export const connectPostgres: Connect = (ip, options) => {
         `host=${host} port=${clientPort} user=${ownRole} passfile=${passwordFile} application_name=${name} connect_timeout=5`,
         ...(isSecured ? [onlyTlsOptions] : []),
       ].join(' ');
-      const present = await askOne<string>(`current_setting('primary_conninfo')`);
+      const present = await queryValue<string>(`current_setting('primary_conninfo')`);
       if (present.replace(withDatabase, '') === conninfo) return false;
       // A new primary has no slot for this replica yet.
       await set({ primary_slot_name: '', primary_conninfo: conninfo });
@@ -238,32 +249,32 @@ export const connectPostgres: Connect = (ip, options) => {
 
     async restoreAccount() {
       // The replicas may need the role before they can acknowledge anything.
-      if (!(await askOne<boolean>('pg_is_in_recovery()')))
+      if (!(await queryValue<boolean>('pg_is_in_recovery()')))
         await ask(
           `SET synchronous_commit = local; ${restoreRole(escapeLiteral(verifierOf(options.password ?? '')))}`,
         );
-      await reloadAccess(await askOne<string>(`pg_read_file(${escapeLiteral(settingsFile)})`));
+      await reloadAccess(await queryValue<string>(`pg_read_file(${escapeLiteral(settingsFile)})`));
       // The server's environment has the password, so it is in no statement.
       await ask(`COPY (SELECT 1) TO PROGRAM 'echo "${forAnyRole}$MEMBERS_PASSWORD" >${passwordFile}'`);
     },
 
     async confirmBy(confirming) {
       const { count, names } = confirming;
-      if (!(await tellConfirming(confirming))) return false;
+      if (!(await setSyncStandbys(confirming))) return false;
       if (count === 0) return true;
       const list = names.map((name) => escapeLiteral(name)).join(', ') || 'NULL';
-      const reached = await askOne<string>('pg_current_wal_flush_lsn()');
+      const reached = await queryValue<string>('pg_current_wal_flush_lsn()');
       return awaitTrue(`(SELECT count(*) FROM pg_stat_replication WHERE application_name IN (${list})
         AND flush_lsn >= '${reached}') >= ${count}`);
     },
 
     async beginAnew(how, isRestarted) {
-      await ask(write(anewFile, how));
+      await ask(write(resyncFile, how));
       if (isRestarted) await server.restart();
     },
 
     async restart() {
-      await ask(write(againFile, 'now'));
+      await ask(write(restartFile, 'now'));
       // The server may exit before it responds.
       await ask(
         `COPY (SELECT 1) TO PROGRAM 'kill -INT "$(head -n 1 ${databaseFolder}/postmaster.pid)"'`,
@@ -273,7 +284,7 @@ export const connectPostgres: Connect = (ip, options) => {
     },
 
     async configure(text, clientPassword) {
-      const before = await askOne<string>(`pg_read_file(${escapeLiteral(settingsFile)})`);
+      const before = await queryValue<string>(`pg_read_file(${escapeLiteral(settingsFile)})`);
       await ask(write(settingsFile, text));
       const [refused] = await ask<{ name: string | null; error: string }>(refusedSettings);
       if (refused) {
@@ -282,13 +293,13 @@ export const connectPostgres: Connect = (ip, options) => {
         throw postgresError('POSTGRES_REFUSED', `${ip}: ${refused.name ?? 'settings'}: ${refused.error}`);
       }
       await reloadAccess(text);
-      if (clientPassword === undefined || (await askOne<boolean>('pg_is_in_recovery()'))) return;
+      if (clientPassword === undefined || (await queryValue<boolean>('pg_is_in_recovery()'))) return;
       await ask(`ALTER ROLE app PASSWORD ${escapeLiteral(verifierOf(clientPassword))}`);
     },
 
-    ...accessKeeper(ask, askOne<boolean>),
-    ...slotKeeper(ask, awaitTrue),
-    ...successorKeeper(ask, awaitTrue, confirmNothing),
+    ...userAdmin(ask, queryValue<boolean>),
+    ...slotAdmin(ask, awaitTrue),
+    ...upgradeAdmin(ask, awaitTrue, confirmNothing),
   };
   return server;
 };

@@ -67,11 +67,11 @@ function errorOf(host: string, error: unknown, isLogin: boolean): QuorateError {
 }
 
 /** Runs SQL and returns the rows. The default database is `postgres`. */
-export type Ask = <Row extends object>(text: string, database?: string) => Promise<Row[]>;
+export type RunSql = <Row extends object>(text: string, database?: string) => Promise<Row[]>;
 
 /** Opens a new connection per query, because an existing session sees a reload late. */
-export const askPostgres =
-  (host: string, { timeoutMs, signal, password, tls }: MemberOptions): Ask =>
+export const sqlRunner =
+  (host: string, { timeoutMs, signal, password, tls }: MemberOptions): RunSql =>
   async <Row extends object>(text: string, database = 'postgres'): Promise<Row[]> => {
     const limits = { connectionTimeoutMillis: timeoutMs, query_timeout: timeoutMs };
     const config = { host, database, password, application_name: 'quorate', options: ownSettings, ...limits };

@@ -1,12 +1,12 @@
 import { messageOf } from '../../../errors/catalogue.ts';
 import { dataFolder } from '../pod/files.ts';
-import type { Ask } from './connection.ts';
+import type { RunSql } from './connection.ts';
 import { escapeLiteral } from './driver.ts';
 
 const fullCode = 4;
 
 /** Whether the server's volume has this many bytes free. SQL has no function for it. */
-export async function hasRoom(ask: Ask, bytes: number | string): Promise<boolean> {
+export async function hasFreeSpace(ask: RunSql, bytes: number | string): Promise<boolean> {
   const check = `[ $(($(stat -f -c "%a * %S" ${dataFolder}))) -ge ${bytes} ] || exit ${fullCode}`;
   try {
     await ask(`COPY (SELECT 1 WHERE false) TO PROGRAM ${escapeLiteral(check)}`);

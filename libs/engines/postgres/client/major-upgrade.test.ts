@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { postgresError } from '../errors.ts';
-import type { Ask } from './connection.ts';
-import { obstaclesOf } from './major-upgrade.ts';
+import type { RunSql } from './connection.ts';
+import { upgradeBlockersOf } from './major-upgrade.ts';
 
 test('a failed disk space check blocks a major upgrade, but does not make the server unreachable', async () => {
   const without = (reason: string) => {
@@ -10,7 +10,7 @@ test('a failed disk space check blocks a major upgrade, but does not make the se
       if (text.startsWith('COPY')) throw postgresError('POSTGRES_REFUSED', reason);
       return text.includes('pg_database') ? [] : [{ most: '2560 MB', bytes: '1' }];
     };
-    return obstaclesOf(ask as Ask);
+    return upgradeBlockersOf(ask as RunSql);
   };
   assert.match(
     String(await without('exit code 4')),

@@ -2,21 +2,21 @@ import { messageOf } from '../../../errors/catalogue.ts';
 import { isPostgresError } from '../errors.ts';
 import { dataFolder, settingsFile } from '../pod/files.ts';
 import {
-  bringRest,
   changedCode,
-  mostDatabases,
+  finalSyncScript,
+  maxDatabases,
   obstaclesIn,
   uncopiedIn,
   upgradeLine,
   upgradeName,
 } from '../pod/major-upgrade.ts';
-import type { Ask } from './connection.ts';
-import { hasRoom } from './disk-space.ts';
+import type { RunSql } from './connection.ts';
+import { hasFreeSpace } from './disk-space.ts';
 import { escapeLiteral } from './driver.ts';
 
 /** Operations on the source and the target of a major upgrade. */
 
-export interface SuccessorKeeper {
+export interface UpgradeAdmin {
   /** Fences the primary. Returns its flush LSN, or `undefined` if it may still acknowledge writes. */
   confirmNothing(): Promise<string | undefined>;
   /** Whether the upgrade target has confirmed this LSN. */
@@ -29,9 +29,9 @@ export interface SuccessorKeeper {
   forgetSuccessor(): Promise<void>;
 }
 
-const endedWith = (error: unknown, code: number): boolean => messageOf(error).includes(`exit code ${code}`);
+const exitedWith = (error: unknown, code: number): boolean => messageOf(error).includes(`exit code ${code}`);
 
-const databasesOf = async (ask: Ask): Promise<string[]> =>
+const databasesOf = async (ask: RunSql): Promise<string[]> =>
   (
     await ask<{ name: string }>(
       `SELECT datname AS name FROM pg_database WHERE datallowconn AND datname <> 'template1' ORDER BY oid`,
@@ -42,7 +42,7 @@ const databasesOf = async (ask: Ask): Promise<string[]> =>
  * The primary retains WAL up to a limit during the copy, which must fit on its volume. Not checked once an upgrade slot
  * exists: the upgrade has started by then.
  */
-async function fullnessOf(ask: Ask): Promise<string | undefined> {
+async function diskSpaceProblem(ask: RunSql): Promise<string | undefined> {
   const most = `pg_size_bytes(substring(pg_read_file('${settingsFile}') FROM '${upgradeLine}: ([0-9]+MB)'))`;
   const [lacking] = await ask<{ most: string; bytes: string }>(
     `SELECT pg_size_pretty(${most}) AS most, (${most} - (SELECT sum(size) FROM pg_ls_waldir()))::bigint AS bytes
@@ -50,7 +50,7 @@ async function fullnessOf(ask: Ask): Promise<string | undefined> {
   );
   if (!lacking) return undefined;
   try {
-    if (await hasRoom(ask, lacking.bytes)) return undefined;
+    if (await hasFreeSpace(ask, lacking.bytes)) return undefined;
     return `the primary's volume has no space for the ${lacking.most} of WAL retained during the upgrade: increase spec.storage.size, or delete data`;
   } catch (error) {
     // The server itself is still healthy.
@@ -60,7 +60,7 @@ async function fullnessOf(ask: Ask): Promise<string | undefined> {
 }
 
 /** What blocks a major upgrade of this server. */
-export async function obstaclesOf(ask: Ask): Promise<string[]> {
+export async function upgradeBlockersOf(ask: RunSql): Promise<string[]> {
   const found: string[] = [];
   let filled = 0;
   for (const database of await databasesOf(ask)) {
@@ -68,24 +68,23 @@ export async function obstaclesOf(ask: Ask): Promise<string[]> {
     if (said?.hasTables) filled += 1;
     found.push(...(said?.obstacles ?? []).sort().map((obstacle) => `database ${database}: ${obstacle}`));
   }
-  if (filled > mostDatabases)
-    found.push(`${filled} databases have tables, and the limit is ${mostDatabases}`);
-  const full = await fullnessOf(ask);
+  if (filled > maxDatabases) found.push(`${filled} databases have tables, and the limit is ${maxDatabases}`);
+  const full = await diskSpaceProblem(ask);
   return full === undefined ? found : [full, ...found];
 }
 
-export async function uncopiedOf(ask: Ask): Promise<number> {
+export async function uncopiedOf(ask: RunSql): Promise<number> {
   let uncopied = 0;
   for (const database of await databasesOf(ask))
     uncopied += (await ask<{ left: number }>(uncopiedIn, database))[0]?.left ?? 0;
   return uncopied;
 }
 
-export const successorKeeper = (
-  ask: Ask,
+export const upgradeAdmin = (
+  ask: RunSql,
   isTrue: (expression: string) => Promise<boolean>,
-  confirmNothing: SuccessorKeeper['confirmNothing'],
-): SuccessorKeeper => ({
+  confirmNothing: UpgradeAdmin['confirmNothing'],
+): UpgradeAdmin => ({
   confirmNothing,
 
   hasPassedOn: (location) =>
@@ -95,10 +94,10 @@ export const successorKeeper = (
 
   async bringRest() {
     try {
-      await ask(`COPY (SELECT 1) TO PROGRAM ${escapeLiteral(bringRest)}`);
+      await ask(`COPY (SELECT 1) TO PROGRAM ${escapeLiteral(finalSyncScript)}`);
       return true;
     } catch (error) {
-      if (endedWith(error, changedCode)) return false;
+      if (exitedWith(error, changedCode)) return false;
       throw error;
     }
   },

@@ -1,17 +1,17 @@
 import { noAccess } from '../../../members/auth/users.ts';
 import { behindByName } from '../../../reconciler/lag.ts';
 import { forAnyRole, ownRole } from '../account.ts';
-import { logReader } from '../backup/wal-files.ts';
-import { bytesOf, nobody, type Position, readConfirming, type ServerFact } from '../facts.ts';
+import { archiverName } from '../backup/wal-files.ts';
+import { bytesOf, noStandbys, type Position, parseSyncStandbys, type ServerFact } from '../facts.ts';
 import { onlyTlsOptions, passwordFile, settingsFile } from '../pod/files.ts';
 import { upgradeLine, upgradeName } from '../pod/major-upgrade.ts';
-import { type SlotSync, slotSyncQuestion } from '../slots.ts';
-import { keptDatabases, keptUsers } from './users.ts';
+import { type SlotSync, slotSyncQuery } from '../slots.ts';
+import { managedDatabases, managedUsers } from './users.ts';
 
 /** The single status query of each reconcile, and its parsing. Pure. */
 
 /** A commit that waits longer counts as blocked. */
-const patienceSeconds = 2;
+const timeoutSeconds = 2;
 
 /**
  * How long a replica may receive nothing from its primary. It pings an idle primary after half of
@@ -21,45 +21,45 @@ const patienceSeconds = 2;
 const silentSeconds = 8;
 
 /** The replica is detached and has replayed all its WAL. */
-export const isSettled = `current_setting('primary_conninfo') = '' AND
+export const isDetached = `current_setting('primary_conninfo') = '' AND
   NOT EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'walreceiver') AND
   EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'startup'
     AND wait_event IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream'))`;
 
-export const isLogFile = `name ~ '^[0-9A-F]{24}$'`;
+export const isWalSegment = `name ~ '^[0-9A-F]{24}$'`;
 
 /** Read from the WAL file names, because the control file may be stale. */
-export const timeline = `(SELECT max(substr(name, 1, 8)) FROM pg_ls_waldir() WHERE ${isLogFile})`;
+export const timeline = `(SELECT max(substr(name, 1, 8)) FROM pg_ls_waldir() WHERE ${isWalSegment})`;
 
-export const question = `SELECT json_build_object(
+export const statusQuery = `SELECT json_build_object(
   'version', split_part(current_setting('server_version'), ' ', 1),
   'id', extract(epoch FROM pg_postmaster_start_time())::text,
   'isPrimary', NOT pg_is_in_recovery(),
   'conninfo', current_setting('primary_conninfo'),
   'isLinked', EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'
     AND last_msg_receipt_time > clock_timestamp() - interval '${silentSeconds} s'),
-  'position', CASE WHEN pg_is_in_recovery() AND ${isSettled}
+  'position', CASE WHEN pg_is_in_recovery() AND ${isDetached}
     THEN json_build_object('timeline', ${timeline}, 'location', pg_last_wal_replay_lsn()) END,
   'confirming', current_setting('synchronous_standby_names'),
   'copies', (SELECT json_agg(application_name) FROM pg_stat_replication
-    WHERE state = 'streaming' AND application_name <> '${logReader}'),
+    WHERE state = 'streaming' AND application_name <> '${archiverName}'),
   'lagSeconds', (SELECT json_object_agg(application_name, extract(epoch FROM replay_lag)) FROM pg_stat_replication
-    WHERE state = 'streaming' AND application_name <> '${logReader}' AND replay_lag IS NOT NULL),
+    WHERE state = 'streaming' AND application_name <> '${archiverName}' AND replay_lag IS NOT NULL),
   'isAwaited', EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep'
-    AND query_start < clock_timestamp() - interval '${patienceSeconds} s'),
-  'users', ${keptUsers},
-  'databases', ${keptDatabases},
+    AND query_start < clock_timestamp() - interval '${timeoutSeconds} s'),
+  'users', ${managedUsers},
+  'databases', ${managedDatabases},
   'isGiving', position('${upgradeLine}' IN pg_read_file('${settingsFile}')) > 0,
   'isGetting', EXISTS (SELECT FROM pg_subscription WHERE starts_with(subname, '${upgradeName}')),
   'lacksAccount', NOT starts_with(pg_read_file('${passwordFile}'), '${forAnyRole}')
     OR current_user <> '${ownRole}' AND NOT pg_is_in_recovery(),
   'slots', (SELECT json_agg(slot_name ORDER BY slot_name) FROM pg_replication_slots
     WHERE slot_type = 'logical' AND NOT temporary AND slot_name !~ '^(${upgradeName}|pg_[0-9]+_sync_)'),
-  'slotSync', ${slotSyncQuestion},
+  'slotSync', ${slotSyncQuery},
   'restartFor', (SELECT json_agg(name) FROM pg_settings WHERE pending_restart)
 ) AS said`;
 
-export interface Said
+export interface MemberStatus
   extends Omit<
     ServerFact,
     | 'follows'
@@ -91,7 +91,7 @@ export interface Said
   restartFor: string[] | null;
 }
 
-export function factOf(answer: Said): ServerFact {
+export function factOf(answer: MemberStatus): ServerFact {
   const { conninfo, position, confirming, copies, users, databases, restartFor, ...rest } = answer;
   const { isGiving, isGetting, lagSeconds, lacksAccount, slots, slotSync, ...said } = rest;
   const { isPrimary } = said;
@@ -101,7 +101,7 @@ export function factOf(answer: Said): ServerFact {
     follows: (!isPrimary && /(?:^| )host=([^. ]+)/.exec(conninfo)?.[1]) || null,
     isSecured: !isPrimary && conninfo.includes(onlyTlsOptions),
     position: position?.location ? positionOf(position.timeline, position.location) : null,
-    confirming: isPrimary ? readConfirming(confirming) : nobody,
+    confirming: isPrimary ? parseSyncStandbys(confirming) : noStandbys,
     copies: (copies ?? []).toSorted(),
     ...(behind && { behind }),
     access: isPrimary ? { users: users ?? {}, databases: databases ?? {} } : noAccess,

@@ -1,11 +1,11 @@
 import { memberSlotPrefix } from '../slots.ts';
-import type { Ask } from './connection.ts';
+import type { RunSql } from './connection.ts';
 import { escapeLiteral } from './driver.ts';
 
 /** The slot sync worker connects to a database. Physical replication ignores it. */
 export const withDatabase = ' dbname=postgres';
 
-export interface SlotKeeper {
+export interface SlotAdmin {
   /** Ensures exactly these physical member slots. Logical consumers wait for them. */
   keepMemberSlots(names: string[]): Promise<void>;
   /** Makes a replica stream from this slot and sync logical slots. An empty name disables both. */
@@ -17,7 +17,7 @@ export interface SlotKeeper {
 const listOf = (names: string[]): string =>
   `ARRAY[${names.map((name) => escapeLiteral(name)).join(', ')}]::text[]`;
 
-export function slotKeeper(ask: Ask, awaitTrue: (expression: string) => Promise<boolean>): SlotKeeper {
+export function slotAdmin(ask: RunSql, awaitTrue: (expression: string) => Promise<boolean>): SlotAdmin {
   async function set(settings: Record<string, string | undefined>): Promise<void> {
     for (const [name, value] of Object.entries(settings))
       await ask(value ? `ALTER SYSTEM SET ${name} = ${escapeLiteral(value)}` : `ALTER SYSTEM RESET ${name}`);

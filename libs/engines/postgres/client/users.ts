@@ -1,27 +1,27 @@
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
-import type { AccessKeeper } from '../../../members/steps/users.ts';
+import type { UserAdmin } from '../../../members/steps/users.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
 
 /** A custom setting that marks the roles and databases managed by Quorate. */
-const keptSetting = 'quorate.kept';
-const isKept = `line LIKE '${keptSetting}=%'`;
+const managedSetting = 'quorate.kept';
+const isKept = `line LIKE '${managedSetting}=%'`;
 
 /** The last applied version of each user, as JSON. */
-export const keptUsers = `(SELECT json_object_agg(rolname, split_part(line, '=', 2)) FROM pg_db_role_setting
+export const managedUsers = `(SELECT json_object_agg(rolname, split_part(line, '=', 2)) FROM pg_db_role_setting
   JOIN pg_roles ON oid = setrole, unnest(setconfig) AS line WHERE setdatabase = 0 AND ${isKept})`;
-export const keptDatabases = `(SELECT json_object_agg(datname, pg_get_userbyid(datdba)) FROM pg_db_role_setting
+export const managedDatabases = `(SELECT json_object_agg(datname, pg_get_userbyid(datdba)) FROM pg_db_role_setting
   JOIN pg_database ON pg_database.oid = setdatabase, unnest(setconfig) AS line WHERE setrole = 0 AND ${isKept})`;
 
-export const accessKeeper = (
+export const userAdmin = (
   run: (statement: string) => Promise<unknown>,
   isTrue: (expression: string) => Promise<boolean>,
-): AccessKeeper => ({
+): UserAdmin => ({
   async keepUser(name, password, version) {
     const role = escapeIdentifier(name);
     const isThere = await isTrue(`EXISTS (SELECT FROM pg_roles WHERE rolname = ${escapeLiteral(name)})`);
     const verifier = escapeLiteral(verifierOf(password));
     await run(`${isThere ? 'ALTER' : 'CREATE'} ROLE ${role} LOGIN PASSWORD ${verifier}`);
-    await run(`ALTER ROLE ${role} SET ${keptSetting} = ${escapeLiteral(version)}`);
+    await run(`ALTER ROLE ${role} SET ${managedSetting} = ${escapeLiteral(version)}`);
   },
 
   async keepDatabase(name, owner) {
@@ -30,7 +30,7 @@ export const accessKeeper = (
     await run(
       isThere ? `ALTER DATABASE ${database} OWNER TO ${role}` : `CREATE DATABASE ${database} OWNER ${role}`,
     );
-    await run(`ALTER DATABASE ${database} SET ${keptSetting} = 'yes'`);
+    await run(`ALTER DATABASE ${database} SET ${managedSetting} = 'yes'`);
   },
 
   async endUser(name) {
@@ -39,7 +39,7 @@ export const accessKeeper = (
     await run(
       `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = ${escapeLiteral(name)}`,
     );
-    await run(`ALTER ROLE ${role} RESET ${keptSetting}`);
+    await run(`ALTER ROLE ${role} RESET ${managedSetting}`);
   },
 });
 

@@ -15,10 +15,10 @@ export const databaseFolder = `${dataFolder}/db`;
 export const settingsFile = `${dataFolder}/settings.conf`;
 
 /** If present, the next start resyncs from the primary. Contains `rewind` or `copy`. */
-export const anewFile = `${dataFolder}/anew`;
+export const resyncFile = `${dataFolder}/anew`;
 
 /** If present when the server exits, it is restarted immediately. */
-export const againFile = `${dataFolder}/again`;
+export const restartFile = `${dataFolder}/again`;
 
 /** The reason in the history file of a timeline that is skipped because another primary may have used it. */
 export const passedOver = 'given up';
@@ -38,8 +38,8 @@ export const onlyTlsLine = '# nobody comes without TLS';
 /** `conninfo` options that verify the server against the cluster's CA. */
 export const onlyTlsOptions = `sslmode=verify-ca sslrootcert=${tlsFolder}/ca.crt`;
 
-export const accessFile = `${dataFolder}/pg_hba.conf`;
-export const accessRules = (host: 'host' | 'hostssl'): string =>
+export const hbaFile = `${dataFolder}/pg_hba.conf`;
+export const hbaRules = (host: 'host' | 'hostssl'): string =>
   [
     // Lets the readiness probe detect a changed password.
     `local postgres ${ownRole} scram-sha-256`,

@@ -16,7 +16,7 @@ export const upgradeLine = '# another major version is to come';
 export const logicalLine = `wal_level = 'logical'`;
 
 /** Each subscribed database takes a worker, and one more worker copies tables. */
-export const mostDatabases = 6;
+export const maxDatabases = 6;
 
 const isOwn = `nspname !~ '^pg_' AND nspname <> 'information_schema'
   AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = pg_class.oid AND deptype = 'e')`;
@@ -45,4 +45,4 @@ export const uncopiedIn = `SELECT count(*)::int AS left FROM pg_subscription_rel
 /** The exit code of upgrade-finish.sh if the schema has changed during the upgrade. */
 export const changedCode = 3;
 
-export const bringRest = script('libs/engines/postgres/pod/upgrade-finish.sh');
+export const finalSyncScript = script('libs/engines/postgres/pod/upgrade-finish.sh');

@@ -1,6 +1,6 @@
 import { readinessBy } from '../../../members/objects/probe.ts';
 import { script } from '../../../members/scripts/load.ts';
-import { anewFile, programs } from './files.ts';
+import { programs, resyncFile } from './files.ts';
 
 const readiness = script('libs/engines/postgres/pod/readiness.sh');
 
@@ -8,7 +8,7 @@ export const readinessProbe = readinessBy(readiness);
 
 /** No server listens during pg_basebackup or pg_rewind. pg_isready exits with 2 if there is no response. */
 export const livenessProbe = {
-  exec: { command: ['sh', '-c', `${programs}; [ -e ${anewFile} ] || pg_isready --quiet || [ $? != 2 ]`] },
+  exec: { command: ['sh', '-c', `${programs}; [ -e ${resyncFile} ] || pg_isready --quiet || [ $? != 2 ]`] },
   periodSeconds: 30,
   timeoutSeconds: 10,
   failureThreshold: 2,

@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { dataFolder } from './files.ts';
-import { begin, unpack } from './start.ts';
+import { startScript, unpack } from './start.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-postgres-'));
 after(() => rmSync(folder, { recursive: true }));
@@ -44,7 +44,7 @@ test('a member interrupted right after reaching its recovery target neither over
   const start = (timeline: number) => {
     const script = `postgres() { [ ! -e db/recovery.signal ] || mv db/recovery.signal told; exit 9; }
       pg_controldata() { echo "Latest checkpoint's TimeLineID:       ${timeline}"; }
-      ${begin.replaceAll(dataFolder, data)}`;
+      ${startScript.replaceAll(dataFolder, data)}`;
     const env = {
       PATH: process.env['PATH'],
       SETTINGS: '',

@@ -3,5 +3,5 @@ import { script } from '../../../members/scripts/load.ts';
 /** The start and restore scripts. They run in any PostgreSQL image. */
 
 export const asPostgres = script('libs/engines/postgres/pod/as-postgres.sh');
-export const begin = script('libs/engines/postgres/pod/start.sh');
+export const startScript = script('libs/engines/postgres/pod/start.sh');
 export const unpack = script('libs/engines/postgres/pod/restore.sh');

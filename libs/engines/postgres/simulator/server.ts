@@ -2,7 +2,7 @@ import type { KubeObject } from '../../../kube/object.ts';
 import type { AccessFact } from '../../../members/auth/users.ts';
 import { configAnnotation } from '../../../members/objects/pod.ts';
 import type { Disk, Process } from '../../../members/simulator/node.ts';
-import type { Confirming } from '../facts.ts';
+import type { SyncStandbys } from '../facts.ts';
 import { onlyTlsLine } from '../pod/files.ts';
 
 /** The state of one simulated PostgreSQL server. */
@@ -19,7 +19,7 @@ export interface Data {
   follows: string | null;
   /** Replication requires TLS. */
   isSecured: boolean;
-  confirming: Confirming;
+  confirming: SyncStandbys;
   access: AccessFact;
   /** Resyncs from the primary at the next start. */
   isAnew: boolean;
@@ -40,17 +40,20 @@ export interface Server {
   /** How long a commit has been blocked. */
   awaitedTicks: number;
   /** `undefined` if unknown. */
-  tls: Hearing | undefined;
+  tls: AcceptedConnections | undefined;
 }
 
 /** Which connections a server accepts. */
-export interface Hearing {
+export interface AcceptedConnections {
   withTls: boolean;
   without: boolean;
 }
 
 /** At process start. */
-export const hearingOf = ({ metadata, spec }: KubeObject & { spec?: { volumes?: object[] } }): Hearing => {
+export const acceptedConnectionsOf = ({
+  metadata,
+  spec,
+}: KubeObject & { spec?: { volumes?: object[] } }): AcceptedConnections => {
   const withTls = spec?.volumes?.some((volume) => 'secret' in volume) === true;
   return { withTls, without: !withTls || !isOnlyTls(metadata.annotations?.[configAnnotation] ?? '') };
 };

@@ -1,20 +1,20 @@
 import type { KubeObject } from '../../../kube/object.ts';
 import { type AccessFact, noAccess } from '../../../members/auth/users.ts';
 import { configAnnotation } from '../../../members/objects/pod.ts';
-import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
+import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
 import type { Disk } from '../../../members/simulator/node.ts';
 import type { Connect, PostgresServer } from '../client/client.ts';
 import { postgresError } from '../errors.ts';
-import { locationOf, nobody, nobodyEver, type PostgresSaid, type ServerFact } from '../facts.ts';
+import { fencingStandbys, locationOf, noStandbys, type PostgresStatus, type ServerFact } from '../facts.ts';
 import { upgradeLine } from '../pod/major-upgrade.ts';
-import { type Data, dataOf, hearingOf, isOnlyTls, type Server } from './server.ts';
+import { acceptedConnectionsOf, type Data, dataOf, isOnlyTls, type Server } from './server.ts';
 
 /**
  * Simulates PostgreSQL's roles, replication and commits. Clients write continuously to every server that accepts
  * writes, and track which were acknowledged.
  */
 
-export interface PostgresLikeness extends FamiliarLikeness<PostgresSaid> {
+export interface PostgresSimulator extends SeededSimulator<PostgresStatus> {
   connect: Connect;
   /** What blocks a major upgrade. */
   obstacles: string[];
@@ -26,7 +26,7 @@ export interface PostgresLikeness extends FamiliarLikeness<PostgresSaid> {
   hasAccess(is: (access: AccessFact) => boolean): boolean;
 }
 
-interface Surroundings {
+interface SimulatorOptions {
   /** The contents of the volumes that are not being deleted. */
   disks?(): Map<string, Disk>;
   /** Whether clients are writing. */
@@ -36,12 +36,12 @@ interface Surroundings {
   podOf?(name: string): KubeObject | undefined;
 }
 
-export function postgresLikeness({
+export function postgresSimulator({
   disks = () => new Map(),
   isOpen = () => false,
   found,
   podOf = () => undefined,
-}: Surroundings = {}): PostgresLikeness {
+}: SimulatorOptions = {}): PostgresSimulator {
   const servers = new Map<string, Server>();
   const confirmed = new Set<number>();
   const violations: string[] = [];
@@ -53,7 +53,7 @@ export function postgresLikeness({
   const isLeading = ({ data, isWaiting }: Server) => !data.isReplica && !isWaiting && !data.isGetting;
   const namedAs = (name: string | null | undefined) => all().find(({ process }) => process.name === name);
   const foundPrimary = () => (found ? namedAs(found()) : all().find((each) => isUp(each) && isLeading(each)));
-  const isBeginning = (one: number[], other: number[]) =>
+  const isPrefix = (one: number[], other: number[]) =>
     one.length <= other.length && one.every((write, index) => write === other[index]);
 
   function copyAll({ data }: Server, { data: from }: Server, behind = 0): void {
@@ -78,7 +78,7 @@ export function postgresLikeness({
         if (server.tls?.without === false && primary.tls?.withTls === false) continue;
         copyAll(server, primary);
         Object.assign(data, { isReplica: true, follows: null, isSecured: false });
-        Object.assign(data, { confirming: nobody, isAnew: false });
+        Object.assign(data, { confirming: noStandbys, isAnew: false });
         server.isWaiting = false;
         continue;
       }
@@ -86,7 +86,7 @@ export function postgresLikeness({
       const primary = namedAs(data.follows);
       const isHeard = !data.isSecured || primary?.tls?.withTls !== false;
       const isGone = !primary || !isUp(primary) || !isLeading(primary) || !isHeard;
-      server.isLinked = !isGone && isBeginning(data.writes, primary.data.writes);
+      server.isLinked = !isGone && isPrefix(data.writes, primary.data.writes);
       if (!primary || !server.isLinked) continue;
       // Occasionally a replica lags.
       const behind = (given + process.name.length + all().indexOf(server)) % 3 === 0 ? 1 : 0;
@@ -95,7 +95,7 @@ export function postgresLikeness({
     }
   }
 
-  const copiesOf = ({ process }: Server) =>
+  const replicasOf = ({ process }: Server) =>
     all().filter((each) => isUp(each) && each.isLinked && each.data.follows === process.name);
 
   function write(): void {
@@ -104,7 +104,7 @@ export function postgresLikeness({
       data.writes.push(++given);
       link();
       const { count, names } = data.confirming;
-      const copies = copiesOf(primary).filter(({ process: copy }) => names.includes(copy.name));
+      const copies = replicasOf(primary).filter(({ process: copy }) => names.includes(copy.name));
       const isConfirmed = (index: number) =>
         copies.filter((copy) => copy.data.writes.length > index).length >= count;
       const before = confirmed.size;
@@ -147,8 +147,8 @@ export function postgresLikeness({
       follows: isPrimary ? null : data.follows,
       isSecured: !isPrimary && data.isSecured,
       position: isPrimary || data.follows !== null ? null : positionOf(data),
-      confirming: isPrimary ? data.confirming : nobody,
-      copies: copiesOf(server)
+      confirming: isPrimary ? data.confirming : noStandbys,
+      copies: replicasOf(server)
         .map((copy) => copy.process.name)
         .sort(),
       isAwaited: isPrimary && awaitedTicks > 3,
@@ -207,7 +207,7 @@ export function postgresLikeness({
         const server = await at();
         server.data.confirming = confirming;
         const { length } = server.data.writes;
-        const whole = copiesOf(server).filter(
+        const whole = replicasOf(server).filter(
           ({ process, data }) => confirming.names.includes(process.name) && data.writes.length === length,
         );
         return whole.length >= confirming.count;
@@ -235,7 +235,7 @@ export function postgresLikeness({
       },
       async confirmNothing() {
         const { data } = await at();
-        data.confirming = nobodyEver;
+        data.confirming = fencingStandbys;
         return locationOf(positionOf(data).bytes);
       },
       hasPassedOn: async () => all().some((each) => isUp(each) && each.data.isGetting),
@@ -257,7 +257,7 @@ export function postgresLikeness({
     obstacles,
     hasAccess: (is) => all().some((each) => isLeading(each) && is(each.data.access)),
     violations: () => violations,
-    isWhole: (replicas) => all().some((each) => isLeading(each) && copiesOf(each).length === replicas),
+    isWhole: (replicas) => all().some((each) => isLeading(each) && replicasOf(each).length === replicas),
     start(process) {
       const { name, disk, command, image } = process;
       const pod = podOf(name);
@@ -272,7 +272,7 @@ export function postgresLikeness({
         isReplica: !isFirst,
         follows: null,
         isSecured: false,
-        confirming: nobody,
+        confirming: noStandbys,
         isAnew: !isFirst,
         access: structuredClone(noAccess),
         isGetting: isSuccessor,
@@ -289,7 +289,7 @@ export function postgresLikeness({
         isLinked,
         awaitedTicks: 0,
         isWaiting: data.isAnew || (isNew && !isFirst),
-        tls: pod && hearingOf(pod),
+        tls: pod && acceptedConnectionsOf(pod),
       });
       return undefined;
     },

@@ -1,40 +1,40 @@
-import { isKept, memberName, recordNotes, type Situation } from '../../../members/index.ts';
-import { mendServices, mendUnformed } from '../../../members/objects/ensure.ts';
-import { notBegunWith } from '../../../members/situations/bootstrap.ts';
-import { configTaken, hasEnded } from '../../../members/situations/config.ts';
+import { isKept, memberName, recordState, type Situation } from '../../../members/index.ts';
+import { ensureServices, ensureUnformed } from '../../../members/objects/ensure.ts';
+import { notBootstrappedWith } from '../../../members/situations/bootstrap.ts';
+import { configReloaded, hasExited } from '../../../members/situations/config.ts';
 import { seedNumbers } from '../../../members/state.ts';
-import type { TakeConfig } from '../../../members/steps/config.ts';
+import type { ApplyConfig } from '../../../members/steps/config.ts';
 import { createMember, recordNumber } from '../../../members/steps/plan.ts';
 import { highestNumber } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { leaderAt } from '../steps/plan.ts';
-import { isLeading, type World } from '../topology.ts';
+import { isRunningPrimary, type World } from '../topology.ts';
 
 /** Bootstrap, pod recreation and scale-out. */
 
 /** Only one member starts with an empty database. The others clone it. */
-export const notBegun = notBegunWith<World>(() => 1);
+export const notBootstrapped = notBootstrappedWith<World>(() => 1);
 
 /** Unresponsive members get the settings later. The same reload changes the TLS mode of members with a certificate. */
-export const settingsTaken: Situation<World> = {
-  reason: configTaken.reason,
+export const settingsReloaded: Situation<World> = {
+  reason: configReloaded.reason,
   decide(world) {
     const { pods, facts, template } = world;
-    const decided = configTaken.decide({
+    const decided = configReloaded.decide({
       ...world,
-      pods: pods.filter((pod) => hasEnded(pod) || facts.members[pod.name]?.ok),
+      pods: pods.filter((pod) => hasExited(pod) || facts.members[pod.name]?.ok),
     });
     const { tls } = template;
     const hasCertificate = ({ subject }: Step) => pods.some((pod) => pod.name === subject && pod.tls);
     if (!decided?.steps || !tls) return decided;
     const steps = decided.steps.map((step) =>
-      hasCertificate(step) ? { ...step, args: { ...(step.args as TakeConfig), tls } } : step,
+      hasCertificate(step) ? { ...step, args: { ...(step.args as ApplyConfig), tls } } : step,
     );
     return { ...decided, steps };
   },
 };
 
-export const forming: Situation<World> = {
+export const bootstrapping: Situation<World> = {
   reason: 'Forming',
   decide(world) {
     const { notes, servers, cluster } = world;
@@ -47,24 +47,24 @@ export const forming: Situation<World> = {
       const { binding } = world.facts;
       // An earlier pod may have left a binding Secret without the CA that this one needs.
       const steps = [
-        ...(binding?.ok && binding.value?.state === 'outdated' ? mendUnformed(world) : []),
+        ...(binding?.ok && binding.value?.state === 'outdated' ? ensureUnformed(world) : []),
         ...createMember(world, number, 'first', why),
       ];
       return { message: `starting ${name}: ${why}`, steps };
     }
-    if (!isLeading(first))
+    if (!isRunningPrimary(first))
       return {
         message: `waiting for ${name} to accept writes`,
         about: [name],
         // It may need corrected settings to start.
-        steps: [...mendUnformed(world), ...(settingsTaken.decide(world)?.steps ?? [])],
+        steps: [...ensureUnformed(world), ...(settingsReloaded.decide(world)?.steps ?? [])],
         requeueAfterMs: 500,
       };
     const why = `${name} accepts writes: the cluster is bootstrapped`;
     const formed = { ...notes, formed: true, leader: leaderAt(first, 1) };
     return {
       message: why,
-      steps: [recordNotes(world, formed, why), ...mendServices(world, true)],
+      steps: [recordState(world, formed, why), ...ensureServices(world, true)],
       requeueAfterMs: 100,
     };
   },
@@ -85,12 +85,12 @@ export const returning: Situation<World> = {
 };
 
 /** All at once: each replica clones the primary independently. */
-export const growing: Situation<World> = {
+export const scalingOut: Situation<World> = {
   reason: 'Growing',
   decide(world) {
     const { servers, template } = world;
     const missing = template.members - servers.length;
-    if (missing <= 0 || !isLeading(world.primary)) return undefined;
+    if (missing <= 0 || !isRunningPrimary(world.primary)) return undefined;
     const last = highestNumber(world);
     const numbers = Array.from({ length: missing }, (_, index) => last + 1 + index);
     const why = `${servers.length} members, ${template.members} wanted`;

@@ -1,15 +1,15 @@
-import { memberNumber, recordNotes, type Situation } from '../../../members/index.ts';
+import { memberNumber, recordState, type Situation } from '../../../members/index.ts';
 import { backToAnnotation } from '../../../members/state.ts';
 import { deletePod } from '../../../members/steps/plan.ts';
-import { keepClaim } from '../../../members/storage/keep-until.ts';
-import { takeClaim } from '../../../members/storage/pvc-retention.ts';
+import { keepPvc } from '../../../members/storage/keep-until.ts';
+import { takePvc } from '../../../members/storage/pvc-retention.ts';
 import type { World } from '../topology.ts';
 import { majorOf, refused } from './upgrade.ts';
 
 /** Manual rollback to the data from before a major upgrade. */
 
 /** The pre-upgrade PVCs, provided that the old primary's is among them. */
-function claimsBefore({ facts, notes, cluster }: World) {
+function pvcsBefore({ facts, notes, cluster }: World) {
   const before = notes?.before;
   if (!before || !facts.claims.ok) return [];
   const found = facts.claims.value.filter(
@@ -21,21 +21,21 @@ function claimsBefore({ facts, notes, cluster }: World) {
   return found.some(({ uid }) => uid === before.leader.claim) ? found : [];
 }
 
-const mayGoBack = (world: World): boolean =>
+const canRollBack = (world: World): boolean =>
   majorOf(world.askedVersion) === majorOf(world.notes?.before?.version ?? '') &&
   majorOf(world.askedVersion) < majorOf(world.template.version) &&
-  claimsBefore(world).length > 0;
+  pvcsBefore(world).length > 0;
 
 /** The user has agreed to abandon the writes since the upgrade. The PVCs that hold them are retained anyway. */
-export const goingBack: Situation<World> = {
+export const rollingBack: Situation<World> = {
   reason: 'GoingBack',
   decide(world) {
     const { notes, askedVersion, resource, pods, claims, former, cluster } = world;
     const before = notes?.before;
-    if (!before || resource.backTo !== askedVersion || !mayGoBack(world)) return undefined;
+    if (!before || resource.backTo !== askedVersion || !canRollBack(world)) return undefined;
     const why = `rolling back to version ${before.version} and its data`;
     const present = [...pods, ...former.pods];
-    const aside = claimsBefore(world).filter(({ ownerUid }) => ownerUid !== cluster.uid);
+    const aside = pvcsBefore(world).filter(({ ownerUid }) => ownerUid !== cluster.uid);
     const waits = { about: present.map(({ name }) => name), requeueAfterMs: 500 };
     if (present.length > 0)
       return {
@@ -49,10 +49,8 @@ export const goingBack: Situation<World> = {
       return {
         message: `${why}: swapping the PVCs`,
         steps: [
-          ...claims.map((claim) =>
-            keepClaim(claim, null, `it has the data of version ${notes.version}`, true),
-          ),
-          ...aside.map((claim) => takeClaim(world, claim, undefined, why)),
+          ...claims.map((claim) => keepPvc(claim, null, `it has the data of version ${notes.version}`, true)),
+          ...aside.map((claim) => takePvc(world, claim, undefined, why)),
         ],
         ...waits,
       };
@@ -68,7 +66,7 @@ export const goingBack: Situation<World> = {
         of: before.leader.claim,
       },
     };
-    const steps = [recordNotes(world, after, why, { [backToAnnotation]: null })];
+    const steps = [recordState(world, after, why, { [backToAnnotation]: null })];
     return { message: why, steps, requeueAfterMs: 100 };
   },
 };
@@ -81,7 +79,7 @@ export const versionRefused: Situation<World> = {
     const major = majorOf(template.version);
     if (majorOf(askedVersion) >= major) return undefined;
     const stays = `set spec.version to a ${major}.x version`;
-    if (mayGoBack(world) && notes?.before) {
+    if (canRollBack(world) && notes?.before) {
       const since = new Date(notes.before.atMs).toISOString();
       return refused(
         `the data of version ${askedVersion} is from ${since} and lacks all later writes`,

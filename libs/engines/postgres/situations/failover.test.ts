@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type KubeObject, labels } from '../../../kube/object.ts';
-import { storyOf } from '../testing/scenario.ts';
+import { scenarioOf } from '../testing/scenario.ts';
 
 const isPrimary = ({ metadata }: KubeObject) => metadata.labels?.[labels.role] === 'primary';
 
 test('failover does not wait for a terminating primary to finish its shutdown', async () => {
-  const story = await storyOf({ members: 3 });
+  const story = await scenarioOf({ members: 3 });
   const pod = story.pods().find(isPrimary);
   const process = story.node.running().find(({ name }) => name === pod?.metadata.name);
   assert.ok(pod && process);

@@ -5,14 +5,14 @@ import { whyLeaving } from '../../../members/nodes/state.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import { isAhead, type Position } from '../facts.ts';
 import { roles } from '../rules.ts';
-import { confirmationsFor, lead, leaderAt, noteLeader, turnAway } from '../steps/plan.ts';
+import { detach, leaderAt, promote, recordPrimary, requiredAcks } from '../steps/plan.ts';
 import {
   hasReturned,
-  isLeading,
-  isLiving,
+  isResponding,
+  isRunningPrimary,
   type Leader,
-  type Living,
   namesOf,
+  type Responding,
   type Server,
   type World,
 } from '../topology.ts';
@@ -24,86 +24,88 @@ import {
  */
 
 /** A detached replica that has replayed all its WAL. */
-type Settled = Living & { said: { position: Position } };
+type Detached = Responding & { said: { position: Position } };
 
-const isSettled = (server: Living): server is Settled => server.said.position !== null;
+const isDetached = (server: Responding): server is Detached => server.said.position !== null;
 
 /** The actual primary is not the recorded one: older state was restored, or a replica was promoted manually. */
 export const leaderOutdated: Situation<World> = {
   reason: 'PrimaryChanged',
   decide(world) {
     const { primary, replicas, notes } = world;
-    if (!notes?.formed || isLeading(primary)) return undefined;
+    if (!notes?.formed || isRunningPrimary(primary)) return undefined;
     const found = replicas
-      .filter(isLeading)
+      .filter(isRunningPrimary)
       .find(({ name, pod }) => pod.role === roles.primary || primary?.said?.follows === name);
     if (!found) return undefined;
     const why = `${found.name} is primary, but the stored state names another member`;
-    const steps = noteLeader(world, leaderAt(found, (notes.leader?.timeline ?? 0) + 1), why);
+    const steps = recordPrimary(world, leaderAt(found, (notes.leader?.timeline ?? 0) + 1), why);
     return { message: why, steps, requeueAfterMs: 100 };
   },
 };
 
 /** A terminating primary shuts down as soon as its replicas are detached, before one of them is promoted. */
 const isPlanned = ({ primary, notes }: World): boolean =>
-  isLeading(primary) ||
+  isRunningPrimary(primary) ||
   (notes?.leader?.heir !== undefined && primary?.pod?.deleting === true && primary.pod.hasPreStop === true);
 
 /** Failover from a lost primary, or switchover before a restart. */
-export const takingOver: Situation<World> = {
+export const failingOver: Situation<World> = {
   reason: 'PrimaryLost',
   decide(world) {
     const { primary, replicas, notes } = world;
     const leader = notes?.leader;
     if (!notes?.formed) return undefined;
     if (!leader)
-      return isLeading(primary) ? undefined : chosenByPerson(world, 'the stored state names no primary');
+      return isRunningPrimary(primary)
+        ? undefined
+        : chosenManually(world, 'the stored state names no primary');
     const { name, heir, ...rest } = leader;
-    const isHandingOver = isLeading(primary);
-    if (isHandingOver && heir === undefined) return undefined;
-    const heirs = heirsOf(replicas, leader);
-    const hearing = replicas.find(({ said }) => said?.isLinked && said.follows === name);
+    const isSwitchover = isRunningPrimary(primary);
+    if (isSwitchover && heir === undefined) return undefined;
+    const heirs = candidatesOf(replicas, leader);
+    const streaming = replicas.find(({ said }) => said?.isLinked && said.follows === name);
     // A terminating primary rejects clients, and its shutdown can take minutes.
     const isEnding = primary?.pod?.deleting === true && typeof heirs !== 'string';
     const alive = signOfLife(world, name);
     if (alive) return wait(alive, [name], 1000);
-    if (hearing && !isHandingOver && !isEnding)
+    if (streaming && !isSwitchover && !isEnding)
       return wait(
-        `primary ${name} is unreachable, but ${hearing.name} still streams from it; not failing over`,
+        `primary ${name} is unreachable, but ${streaming.name} still streams from it; not failing over`,
         [name],
         250,
       );
 
     if (typeof heirs === 'string') {
-      if (!isHandingOver) return withoutHeir(world, name, heirs);
+      if (!isSwitchover) return withoutCandidate(world, name, heirs);
       const why = `switchover cancelled, ${name} stays primary: ${heirs}`;
-      return { message: why, steps: noteLeader(world, { name, ...rest }, why), requeueAfterMs: 100 };
+      return { message: why, steps: recordPrimary(world, { name, ...rest }, why), requeueAfterMs: 100 };
     }
     const cause = isPlanned(world) ? 'switchover' : 'failover';
-    const attached = heirs.filter((server) => !isSettled(server));
+    const attached = heirs.filter((server) => !isDetached(server));
     if (attached.length > 0) {
       const why = `${cause}: detaching replicas to fence primary ${name}`;
       return {
         message: why,
         about: [name],
-        steps: attached.map((server) => turnAway(server, `detaching ${server.name} to fence ${name}`)),
+        steps: attached.map((server) => detach(server, `detaching ${server.name} to fence ${name}`)),
         requeueAfterMs: 100,
       };
     }
-    return promoted(world, heirs.filter(isSettled), `${cause} from ${name}`);
+    return promoted(world, heirs.filter(isDetached), `${cause} from ${name}`);
   },
 };
 
 /** A planned switchover has its own reason, so that alerts do not mistake it for a failover. */
-export const handingOver: Situation<World> = {
+export const switchingOver: Situation<World> = {
   reason: 'Switchover',
-  decide: (world) => (isPlanned(world) ? takingOver.decide(world) : undefined),
+  decide: (world) => (isPlanned(world) ? failingOver.decide(world) : undefined),
 };
 
 /** The replica with the highest LSN has every acknowledged write. */
-function promoted(world: World, heirs: Settled[], cause: string): Decided {
-  const isLeaving = ({ pod }: Settled) => Number(whyLeaving(world, pod) !== undefined);
-  const leadOf = (a: Settled, b: Settled) => Number(isAhead(a.said.position, b.said.position));
+function promoted(world: World, heirs: Detached[], cause: string): Decided {
+  const isLeaving = ({ pod }: Detached) => Number(whyLeaving(world, pod) !== undefined);
+  const leadOf = (a: Detached, b: Detached) => Number(isAhead(a.said.position, b.said.position));
   const [best, ...others] = heirs.toSorted(
     (a, b) => leadOf(b, a) - leadOf(a, b) || isLeaving(a) - isLeaving(b),
   );
@@ -113,24 +115,24 @@ function promoted(world: World, heirs: Settled[], cause: string): Decided {
     message: why,
     steps: [
       // A replica may have been reattaching just as it was observed.
-      ...others.map((server) => turnAway(server, `${server.name}: ensuring that it is still detached`)),
-      ...begin(world, best, others, why),
+      ...others.map((server) => detach(server, `${server.name}: ensuring that it is still detached`)),
+      ...promotionSteps(world, best, others, why),
     ],
     requeueAfterMs: 100,
   };
 }
 
 /** Unlabels the old primary, records the new one, then promotes it. Its commits wait for one of the other members. */
-function begin(world: World, server: Settled, others: Server[], why: string) {
+function promotionSteps(world: World, server: Detached, others: Server[], why: string) {
   const { notes, template } = world;
   const { position } = server.said;
   const timeline = Math.max(notes?.leader?.timeline ?? 1, position.timeline) + 1;
   const names = others.map(({ name }) => name).sort();
-  const confirming = { count: confirmationsFor(template.members, names), names };
+  const confirming = { count: requiredAcks(template.members, names), names };
   return [
     ...takeRole(world, roles.primary, [server.pod]),
-    ...noteLeader(world, leaderAt(server, timeline), why),
-    lead(server, position, timeline, confirming, why),
+    ...recordPrimary(world, leaderAt(server, timeline), why),
+    promote(server, position, timeline, confirming, why),
     ...giveRole(roles.primary, server.pod),
   ];
 }
@@ -142,11 +144,11 @@ const wait = (message: string, about: string[], requeueAfterMs: number) => ({
 });
 
 /** Enough synchronous standbys to cover every acknowledged write, or the reason why there are too few. */
-function heirsOf(replicas: Server[], { followers, copies }: Leader): Living[] | string {
+function candidatesOf(replicas: Server[], { followers, copies }: Leader): Responding[] | string {
   if (copies === undefined) return "no replica has all the primary's data";
   const names = Object.keys(followers).sort();
   const heirs = replicas
-    .filter(isLiving)
+    .filter(isResponding)
     .filter(({ name, said, pod }) => names.includes(name) && !said.isPrimary && !pod.deleting);
   if (heirs.length >= names.length - copies + 1) return heirs;
   const missing = names.filter((name) => !heirs.some((server) => server.name === name));
@@ -154,29 +156,29 @@ function heirsOf(replicas: Server[], { followers, copies }: Leader): Living[] | 
 }
 
 /** Without a candidate, only the recorded primary has all the data. */
-function withoutHeir(world: World, name: string, obstacle: string): Decided {
+function withoutCandidate(world: World, name: string, obstacle: string): Decided {
   const { primary } = world;
-  if (isLiving(primary)) {
+  if (isResponding(primary)) {
     const why = `promoting the recorded primary ${name}: it has its data, and ${obstacle}`;
-    const steps = isSettled(primary) ? begin(world, primary, [], why) : [turnAway(primary, why)];
+    const steps = isDetached(primary) ? promotionSteps(world, primary, [], why) : [detach(primary, why)];
     return { message: why, steps, requeueAfterMs: 100 };
   }
   if (primary && hasReturned(primary)) {
     const message = `waiting for primary ${name} to return: ${obstacle}`;
     // It may never return, so the user can choose a responding replica.
-    const chosen = world.replicas.some(isLiving) ? chosenByPerson(world, message) : { message };
+    const chosen = world.replicas.some(isResponding) ? chosenManually(world, message) : { message };
     return { ...chosen, about: [name], requeueAfterMs: 1000 };
   }
-  return chosenByPerson(world, `primary ${name} and its data are lost, and ${obstacle}`);
+  return chosenManually(world, `primary ${name} and its data are lost, and ${obstacle}`);
 }
 
 /** A manually set role label selects the primary. If the stored state was lost, the existing label does. */
-function chosenByPerson(world: World, evidence: string): Decided {
+function chosenManually(world: World, evidence: string): Decided {
   const { servers, notes } = world;
-  const [one, ...others] = servers.filter(isLiving).filter(({ pod }) => pod.role === roles.primary);
+  const [one, ...others] = servers.filter(isResponding).filter(({ pod }) => pod.role === roles.primary);
   if (one && others.length === 0 && one.claim?.uid !== notes?.leader?.claim) {
     const why = `${one.name} is selected as primary by its label ${labels.role}`;
-    const steps = noteLeader(world, leaderAt(one, (notes?.leader?.timeline ?? 0) + 1), why);
+    const steps = recordPrimary(world, leaderAt(one, (notes?.leader?.timeline ?? 0) + 1), why);
     return { message: why, steps, requeueAfterMs: 100 };
   }
   const blocked: Blocked = {

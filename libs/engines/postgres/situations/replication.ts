@@ -1,12 +1,19 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isEnding } from '../../../members/facts/facts.ts';
+import { isTerminating } from '../../../members/facts/facts.ts';
 import type { Situation } from '../../../members/index.ts';
-import { renew } from '../../../members/situations/rolling-update.ts';
+import { updatePod } from '../../../members/situations/rolling-update.ts';
 import { ownRole } from '../account.ts';
-import { nobodyEver, type ServerFact } from '../facts.ts';
-import { beginAnew, confirmationsFor, confirmBy, copiesSecured, follow, processOf } from '../steps/plan.ts';
-import { copying, isLeading, isLiving, namesOf, type World } from '../topology.ts';
-import { renewalIn } from './rolling-update.ts';
+import { fencingStandbys, type ServerFact } from '../facts.ts';
+import {
+  follow,
+  processOf,
+  replicationRequiresTls,
+  requiredAcks,
+  resync,
+  setSyncStandbys,
+} from '../steps/plan.ts';
+import { isResponding, isRunningPrimary, namesOf, streamingReplicas, type World } from '../topology.ts';
+import { updateIn } from './rolling-update.ts';
 
 /** Attaches replicas and maintains the synchronous standbys. */
 
@@ -15,13 +22,13 @@ export const deposed: Situation<World> = {
   reason: 'PrimaryDeposed',
   decide(world) {
     const { primary, replicas } = world;
-    const server = replicas.filter(isLeading).find(({ pod }) => !isEnding(pod));
-    if (!server || !isLeading(primary)) return undefined;
+    const server = replicas.filter(isRunningPrimary).find(({ pod }) => !isTerminating(pod));
+    if (!server || !isRunningPrimary(primary)) return undefined;
     const why = `${server.name}: rewinding the former primary to rejoin as a replica of ${primary.name}`;
-    const renewal = renewalIn(world, server);
+    const renewal = updateIn(world, server);
     const steps = [
-      beginAnew(server, primary, renewal === undefined, why),
-      ...(renewal ? [renew(world, server.pod, renewal, why)] : []),
+      resync(server, primary, renewal === undefined, why),
+      ...(renewal ? [updatePod(world, server.pod, renewal, why)] : []),
     ];
     return { message: why, steps, requeueAfterMs: 500 };
   },
@@ -31,8 +38,8 @@ export const deposed: Situation<World> = {
 export const accountMissing: Situation<World> = {
   reason: 'AccountRestored',
   decide({ primary, replicas }) {
-    if (!isLeading(primary)) return undefined;
-    const lacking = [primary, ...replicas.filter(isLiving)].filter(
+    if (!isRunningPrimary(primary)) return undefined;
+    const lacking = [primary, ...replicas.filter(isResponding)].filter(
       ({ said, pod }) => said.lacksAccount && !pod.deleting,
     );
     if (lacking.length === 0) return undefined;
@@ -51,11 +58,11 @@ export const joining: Situation<World> = {
   reason: 'ReplicaJoining',
   decide(world) {
     const { primary, replicas } = world;
-    if (!isLeading(primary)) return undefined;
+    if (!isRunningPrimary(primary)) return undefined;
     const isAsAsked = ({ follows, isSecured }: ServerFact) =>
-      follows === primary.name && isSecured === copiesSecured(world);
+      follows === primary.name && isSecured === replicationRequiresTls(world);
     const apart = replicas
-      .filter(isLiving)
+      .filter(isResponding)
       .filter(({ said, pod }) => !said.isPrimary && !isAsAsked(said) && !pod.deleting);
     if (apart.length === 0) return undefined;
     const why = `${namesOf(apart)}: configuring replication from ${primary.name}`;
@@ -72,20 +79,20 @@ export const joining: Situation<World> = {
  * Every streaming replica is a synchronous standby, and a commit waits for half of them. With fewer left, the count is
  * lowered, but only once a commit is blocked: a replica may be back in a moment.
  */
-export const confirming: Situation<World> = {
+export const syncStandbysChanged: Situation<World> = {
   reason: 'WritesConfirmed',
   decide(world) {
     const { primary, template, notes } = world;
-    if (!isLeading(primary) || !notes?.leader) return undefined;
-    const names = copying(world).map(({ name }) => name);
+    if (!isRunningPrimary(primary) || !notes?.leader) return undefined;
+    const names = streamingReplicas(world).map(({ name }) => name);
     const { confirming: present, isAwaited } = primary.said;
-    const count = confirmationsFor(template.members, names);
+    const count = requiredAcks(template.members, names);
     // A lone primary that is still fenced after an aborted upgrade would block its next client.
-    const isKept = !isDeepStrictEqual(present, nobodyEver) || notes.leader.copies !== undefined;
+    const isKept = !isDeepStrictEqual(present, fencingStandbys) || notes.leader.copies !== undefined;
     if (isKept && count < present.count && names.length < present.count && !isAwaited) return undefined;
     const who = names.length > 0 ? `${count} of ${names.join(', ')}` : 'no replica';
     const why = `synchronous replication: commits on ${primary.name} wait for ${who}`;
-    const steps = confirmBy(world, primary, names, why);
+    const steps = setSyncStandbys(world, primary, names, why);
     return steps.length === 0 ? undefined : { message: why, steps, requeueAfterMs: 300 };
   },
 };
@@ -95,10 +102,10 @@ export const unready: Situation<World> = {
   reason: 'MembersNotReady',
   decide(world) {
     const { primary, replicas, pods } = world;
-    const copies = copying(world);
+    const copies = streamingReplicas(world);
     const stuck = replicas.filter((server) => !copies.some((copy) => copy === server));
     const names = [...stuck, ...pods.filter((pod) => !pod.ready || pod.deleting)].map(({ name }) => name);
-    if (names.length === 0 && isLeading(primary)) return undefined;
+    if (names.length === 0 && isRunningPrimary(primary)) return undefined;
     const who = [...new Set(names)].sort();
     const trouble = pods.flatMap(({ name, trouble: said }) => (said ? [`${name}: ${said}`] : []));
     const why = `waiting for ${who.join(', ')}${trouble.length > 0 ? ` (${trouble.join('; ')})` : ''}`;
@@ -106,9 +113,9 @@ export const unready: Situation<World> = {
       message: why,
       about: who,
       // A replica may need WAL that the primary has removed, or may have diverged.
-      steps: isLeading(primary)
+      steps: isRunningPrimary(primary)
         ? stuck
-            .filter(isLiving)
+            .filter(isResponding)
             .filter(({ said, pod }) => !said.isLinked && !said.isPrimary && !pod.deleting)
             .map((server) => follow(world, server, primary))
         : [],

@@ -1,16 +1,21 @@
-import { isEnding } from '../../../members/facts/facts.ts';
+import { isTerminating } from '../../../members/facts/facts.ts';
 import type { Decided, Situation } from '../../../members/index.ts';
 import { staying } from '../../../members/nodes/state.ts';
-import { lossBy, type Renewal, renew, renewalOf } from '../../../members/situations/rolling-update.ts';
-import { deleteClaim, deletePod } from '../../../members/steps/plan.ts';
+import {
+  lossBy,
+  type PodUpdate,
+  pendingUpdateOf,
+  updatePod,
+} from '../../../members/situations/rolling-update.ts';
+import { deletePod, deletePvc } from '../../../members/steps/plan.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
-import { handOver, restart, without } from '../steps/plan.ts';
-import { copying, isLeading, isLiving, type Server, type World } from '../topology.ts';
+import { restart, startSwitchover, without } from '../steps/plan.ts';
+import { isResponding, isRunningPrimary, type Server, streamingReplicas, type World } from '../topology.ts';
 
 /** Rolling updates and scale-in. */
 
-export const renewalIn = (world: World, { pod }: Pick<Server, 'pod'>): Renewal | undefined =>
-  pod && renewalOf(world, pod);
+export const updateIn = (world: World, { pod }: Pick<Server, 'pod'>): PodUpdate | undefined =>
+  pod && pendingUpdateOf(world, pod);
 
 /** Settings that the server reports as pending a restart. */
 const settingsFor = ({ said }: Server): string[] => said?.restartFor ?? [];
@@ -21,20 +26,25 @@ export const rolling: Situation<World> = {
   decide(world) {
     const { primary, replicas, notes } = world;
     const server = [...replicas, ...(primary ? [primary] : [])].find(
-      (each) => renewalIn(world, each) !== undefined || settingsFor(each).length > 0,
+      (each) => updateIn(world, each) !== undefined || settingsFor(each).length > 0,
     );
-    if (!server || !isLiving(server) || !notes?.leader) return undefined;
-    const renewal = renewalIn(world, server);
+    if (!server || !isResponding(server) || !notes?.leader) return undefined;
+    const renewal = updateIn(world, server);
     const because = renewal?.because ?? `${settingsFor(server).join(', ')} changed`;
-    const heir = staying(world, copying(world)).at(-1) ?? copying(world).at(-1);
+    const heir = staying(world, streamingReplicas(world)).at(-1) ?? streamingReplicas(world).at(-1);
     if (server === primary && heir) {
       const why = `switchover from ${server.name}, because ${because}`;
-      return { message: why, about: [server.name], steps: handOver(world, heir, why), requeueAfterMs: 50 };
+      return {
+        message: why,
+        about: [server.name],
+        steps: startSwitchover(world, heir, why),
+        requeueAfterMs: 50,
+      };
     }
     const blocked = server === primary && renewal && lossBy(world, server.pod, renewal);
     if (blocked) return heldBack(world, server, blocked);
     const why = `${server.name}: updating, because ${because}`;
-    const step = renewal ? renew(world, server.pod, renewal, why) : restart(server, why);
+    const step = renewal ? updatePod(world, server.pod, renewal, why) : restart(server, why);
     return {
       message: why,
       steps: [...(server === primary ? [] : without(world, server)), step],
@@ -53,7 +63,7 @@ function heldBack({ template }: World, { name }: Server, blocked: Blocked): Deci
   };
 }
 
-export const leaving: Situation<World> = {
+export const scalingIn: Situation<World> = {
   reason: 'Leaving',
   decide(world) {
     const { servers, replicas, template, pods, primary } = world;
@@ -61,9 +71,9 @@ export const leaving: Situation<World> = {
     const server = replicas.toSorted(
       (a, b) => Number(isLinked(a)) - Number(isLinked(b)) || b.number - a.number,
     )[0];
-    if (!server || servers.length <= template.members || !isLeading(primary)) return undefined;
+    if (!server || servers.length <= template.members || !isRunningPrimary(primary)) return undefined;
     // One at a time.
-    if (pods.some((pod) => pod !== server.pod && isEnding(pod))) return undefined;
+    if (pods.some((pod) => pod !== server.pod && isTerminating(pod))) return undefined;
     const why = `${server.name}: ${servers.length} members, ${template.members} wanted`;
     const { pod, claim } = server;
     return {
@@ -71,7 +81,7 @@ export const leaving: Situation<World> = {
       steps: [
         ...without(world, server),
         ...(pod && !pod.deleting ? [{ ...deletePod(pod, why), disruptive: true as const }] : []),
-        ...(claim && !claim.deleting ? [deleteClaim(claim, why)] : []),
+        ...(claim && !claim.deleting ? [deletePvc(claim, why)] : []),
       ],
       requeueAfterMs: 500,
     };

@@ -3,16 +3,22 @@ import type { Decided } from '../../../members/index.ts';
 import type { Condition, Step } from '../../../reconciler/contract.ts';
 import { memberSlotName, noSlotSync, type SlotSync } from '../slots.ts';
 import { processOf } from '../steps/plan.ts';
-import { copying, isLeading, isLiving, type Living, type World } from '../topology.ts';
+import {
+  isResponding,
+  isRunningPrimary,
+  type Responding,
+  streamingReplicas,
+  type World,
+} from '../topology.ts';
 
 /**
  * Keeps logical slots with `failover` on the replicas. Only a streaming replica has a physical slot, so one that is away neither fills
  * the primary's volume with WAL nor holds up logical consumers. Pure.
  */
 
-const syncOf = ({ said }: Living): SlotSync => said.slotSync ?? noSlotSync;
+const syncOf = ({ said }: Responding): SlotSync => said.slotSync ?? noSlotSync;
 
-const stepOn = (server: Living, step: string, why: string, args: object): Step => ({
+const stepOn = (server: Responding, step: string, why: string, args: object): Step => ({
   step,
   subject: server.name,
   why: `${server.name}: ${why}`,
@@ -30,22 +36,22 @@ export function withSlots(world: World, decided: Decided): Decided {
 
 function slotSteps(world: World): Step[] {
   const { primary } = world;
-  if (!isLeading(primary)) return [];
+  if (!isRunningPrimary(primary)) return [];
   const { own, physical, awaited } = syncOf(primary);
-  const syncing = own.length > 0 ? copying(world) : [];
+  const syncing = own.length > 0 ? streamingReplicas(world) : [];
   const names = syncing.map(({ number }) => memberSlotName(number)).sort();
   const isKept = isDeepStrictEqual(physical, names) && isDeepStrictEqual(awaited, names);
   const ofPrimary = `ensuring physical slots for the ${names.length} replicas that sync its logical slots`;
   return [
     ...(isKept ? [] : [stepOn(primary, 'keepMemberSlots', ofPrimary, { names })]),
     ...world.replicas
-      .filter(isLiving)
+      .filter(isResponding)
       .filter(({ said }) => !said.isPrimary)
       .flatMap((replica) => replicaSteps(replica, syncing.includes(replica), own)),
   ];
 }
 
-function replicaSteps(replica: Living, isSyncing: boolean, ofPrimary: string[]): Step[] {
+function replicaSteps(replica: Responding, isSyncing: boolean, ofPrimary: string[]): Step[] {
   const { own, synced, physical, streamsFrom } = syncOf(replica);
   const slot = isSyncing ? memberSlotName(replica.number) : '';
   if (streamsFrom !== slot) {
@@ -67,7 +73,7 @@ export function slotsSurvive(world: World): Condition[] {
   const slots = primary?.said?.slots;
   if (!primary || !slots || template.members < 2) return [];
   const type = 'SlotsSurviveFailover';
-  const replicas = copying(world);
+  const replicas = streamingReplicas(world);
   const isSynced = (slot: string) =>
     replicas.length > 0 && replicas.every((each) => syncOf(each).synced.includes(slot));
   const alone = slots.filter((slot) => !isSynced(slot));

@@ -4,17 +4,17 @@ import { labels, resourceTypes } from '../../../kube/object.ts';
 import { configAnnotation } from '../../../members/objects/pod.ts';
 import { backToAnnotation } from '../../../members/state.ts';
 import { logicalLine } from '../pod/major-upgrade.ts';
-import { storyOf } from '../testing/scenario.ts';
+import { scenarioOf } from '../testing/scenario.ts';
 
 const before = { members: 2, version: '15.18' };
 const after = { members: 2, version: '17.12' };
 
-type Story = Awaited<ReturnType<typeof storyOf>>;
+type Scenario = Awaited<ReturnType<typeof scenarioOf>>;
 
-const imagesOf = ({ node }: Story) => node.running().map(({ image }) => image.split(':')[1]);
-const claimsOf = ({ node }: Story) => node.kube.kept(resourceTypes.claim).map(({ metadata }) => metadata);
+const imagesOf = ({ node }: Scenario) => node.running().map(({ image }) => image.split(':')[1]);
+const pvcsOf = ({ node }: Scenario) => node.kube.kept(resourceTypes.claim).map(({ metadata }) => metadata);
 
-async function untilSuccessorIsMade({ pods, node, pass }: Story): Promise<void> {
+async function untilSuccessorIsMade({ pods, node, pass }: Scenario): Promise<void> {
   for (let count = 0; pods().length < 3; count++) {
     assert.ok(count < 100, 'no upgrade target is created');
     node.tick();
@@ -23,12 +23,12 @@ async function untilSuccessorIsMade({ pods, node, pass }: Story): Promise<void> 
 }
 
 test('a major upgrade copies all data and retains the old PVCs for a manual rollback', async () => {
-  const story = await storyOf(before);
-  const old = claimsOf(story).map(({ uid }) => uid);
+  const story = await scenarioOf(before);
+  const old = pvcsOf(story).map(({ uid }) => uid);
   story.edit(after);
   await story.untilWell();
   assert.deepEqual(imagesOf(story), ['17.12', '17.12']);
-  const kept = claimsOf(story).filter((claim) => claim.labels?.[labels.keepUntil] === 'forever');
+  const kept = pvcsOf(story).filter((claim) => claim.labels?.[labels.keepUntil] === 'forever');
   assert.deepEqual(
     kept.map(({ uid }) => uid),
     old,
@@ -43,7 +43,7 @@ test('a major upgrade copies all data and retains the old PVCs for a manual roll
   story.edit(before, { [backToAnnotation]: '15.18' });
   await story.untilWell();
   assert.deepEqual(imagesOf(story), ['15.18', '15.18']);
-  const used = claimsOf(story).filter((claim) => claim.labels?.[labels.keepUntil] === undefined);
+  const used = pvcsOf(story).filter((claim) => claim.labels?.[labels.keepUntil] === undefined);
   assert.deepEqual(
     used.map(({ uid }) => uid),
     old,
@@ -51,21 +51,21 @@ test('a major upgrade copies all data and retains the old PVCs for a manual roll
 });
 
 test('an upgrade cancelled during the copy leaves the cluster unchanged', async () => {
-  const story = await storyOf(before);
-  const old = claimsOf(story).map(({ uid }) => uid);
+  const story = await scenarioOf(before);
+  const old = pvcsOf(story).map(({ uid }) => uid);
   story.edit(after);
   await untilSuccessorIsMade(story);
   story.edit(before);
   await story.untilWell();
   assert.deepEqual(
-    claimsOf(story).map(({ uid }) => uid),
+    pvcsOf(story).map(({ uid }) => uid),
     old,
   );
   assert.deepEqual(story.likeness.violations(), []);
 });
 
 test('a version without an image can be corrected, also within its major version', async () => {
-  const story = await storyOf(before);
+  const story = await scenarioOf(before);
   story.node.weather.missingImages.add('docker.io/library/postgres:17.99');
   story.edit({ ...before, version: '17.99' });
   await untilSuccessorIsMade(story);
@@ -76,20 +76,20 @@ test('a version without an image can be corrected, also within its major version
 });
 
 test('an upgrade target keeps its copied data when its pod is lost, even with a later patch version in the spec', async () => {
-  const story = await storyOf(before);
+  const story = await scenarioOf(before);
   story.edit(after);
   await untilSuccessorIsMade(story);
-  const uid = claimsOf(story).at(-1)?.uid;
+  const uid = pvcsOf(story).at(-1)?.uid;
   story.edit({ ...after, version: '17.13' });
   const pod = story.pods().at(-1);
   if (pod) story.node.kube.remove(resourceTypes.pod, pod);
   await story.untilWell();
   assert.deepEqual(imagesOf(story), ['17.13', '17.13']);
-  assert.equal(claimsOf(story).filter((claim) => claim.uid === uid).length, 1);
+  assert.equal(pvcsOf(story).filter((claim) => claim.uid === uid).length, 1);
 });
 
 test('a blocked upgrade changes no settings, and intermittent blockers cause no further restarts', async () => {
-  const story = await storyOf(before);
+  const story = await scenarioOf(before);
   const { likeness, node, pass, pods } = story;
   const having = (line: string) =>
     pods().filter(({ metadata }) => metadata.annotations?.[configAnnotation]?.includes(line)).length;

@@ -2,23 +2,23 @@ import {
   type Decided,
   giveRole,
   memberName,
-  recordNotes,
+  recordState,
   type Situation,
   takeRole,
 } from '../../../members/index.ts';
 import { partsOf } from '../../../members/spec/versions.ts';
 import { deletions } from '../../../members/steps/deletions.ts';
 import { createMember, deletePod } from '../../../members/steps/plan.ts';
-import { keepClaim } from '../../../members/storage/keep-until.ts';
+import { keepPvc } from '../../../members/storage/keep-until.ts';
 import { highestNumber } from '../../../members/world.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
-import { longestWait } from '../config.ts';
+import { maxSlotWalSize } from '../config.ts';
 import { formedLine } from '../pod/files.ts';
 import { logicalLine, upgradeLine } from '../pod/major-upgrade.ts';
 import { roles } from '../rules.ts';
-import type { BringRest } from '../steps/index.ts';
+import type { FinalSync } from '../steps/index.ts';
 import { leaderAt, processOf } from '../steps/plan.ts';
-import { isLeading, isLiving, type World } from '../topology.ts';
+import { isResponding, isRunningPrimary, type World } from '../topology.ts';
 
 /**
  * Major upgrade by logical replication. A member on the new version (the target) copies all data while the primary
@@ -27,7 +27,7 @@ import { isLeading, isLiving, type World } from '../topology.ts';
  */
 
 /** The longest time that writes are blocked during the switchover. */
-const takingMs = 60_000;
+const switchoverTimeoutMs = 60_000;
 
 /** Backoff after a switchover has timed out. */
 const pauseMs = 10 * 60_000;
@@ -35,12 +35,12 @@ const pauseMs = 10 * 60_000;
 export const majorOf = (version: string): number => partsOf(version).major;
 
 /** Config lines that prepare the old members for logical replication. */
-export function givingLines(
+export function upgradeSourceLines(
   { notes, pods, askedVersion, template, primary }: Omit<World, 'keptLimits'>,
   sizes: readonly string[],
 ): string[] {
   if (!notes?.formed || (!notes.successor && majorOf(askedVersion) <= majorOf(template.version))) return [];
-  const most = longestWait(sizes);
+  const most = maxSlotWalSize(sizes);
   // Setting `wal_level` takes a restart, so skip it while the upgrade is blocked. Once set, keep it: reverting takes
   // another restart, and blockers can be intermittent.
   const isLogical =
@@ -62,10 +62,10 @@ const withoutSuccessor = ({ notes }: World) => {
 };
 
 /** The new primary is still subscribed to the old one. Clients must not connect until that ends. */
-export const released: Situation<World> = {
+export const unsubscribing: Situation<World> = {
   reason: 'Upgrading',
   decide({ primary }) {
-    if (!isLeading(primary) || primary.said.uncopied === undefined) return undefined;
+    if (!isRunningPrimary(primary) || primary.said.uncopied === undefined) return undefined;
     if (primary.said.uncopied > 0)
       return { message: `${primary.name} is primary, but has not copied all tables`, requeueAfterMs: 1000 };
     const why = `${primary.name} is primary; dropping the upgrade subscription`;
@@ -75,24 +75,30 @@ export const released: Situation<World> = {
 };
 
 /** Fences the primary, runs the final sync and switches over. */
-export const succeeding: Situation<World> = {
+export const upgradeSwitchover: Situation<World> = {
   reason: 'Upgrading',
   decide(world) {
     const { notes, primary, successor, servers, template, askedVersion, nowMs } = world;
     const noted = notes?.successor;
     if (noted?.takingAtMs === undefined || !notes?.leader) return undefined;
-    const isLate = Math.abs(nowMs - noted.takingAtMs) > takingMs;
+    const isLate = Math.abs(nowMs - noted.takingAtMs) > switchoverTimeoutMs;
     const isAsked = majorOf(askedVersion) === majorOf(noted.version);
-    if (isLate || !isAsked || !isLeading(primary) || !isLiving(successor) || successor.said.uncopied !== 0) {
+    if (
+      isLate ||
+      !isAsked ||
+      !isRunningPrimary(primary) ||
+      !isResponding(successor) ||
+      successor.said.uncopied !== 0
+    ) {
       const { takingAtMs: _takingAtMs, ...waits } = noted;
       const why = `${notes.leader.name} stays primary: cannot switch over to the upgrade target now`;
       // A stalled reconcile that still tries to promote the target fails on the changed state.
       const successor = { ...waits, ...(isLate && { triedAtMs: nowMs }) };
-      const steps = [recordNotes(world, { ...notes, successor }, why)];
+      const steps = [recordState(world, { ...notes, successor }, why)];
       return { message: why, steps, requeueAfterMs: 100 };
     }
     const why = `switchover from ${primary.name} to ${successor.name} on version ${noted.version}`;
-    const args: BringRest = { ...processOf(successor), primary: processOf(primary) };
+    const args: FinalSync = { ...processOf(successor), primary: processOf(primary) };
     const { name, claim, timeline = 1 } = notes.leader;
     const { upgradingFrom: _from, ...rest } = withoutSuccessor(world);
     const after = {
@@ -110,7 +116,7 @@ export const succeeding: Situation<World> = {
       message: why,
       steps: [
         { step: 'bringRest', subject: successor.name, why, args, disruptive: true },
-        recordNotes(world, after, why),
+        recordState(world, after, why),
         // Until the switchover is recorded, the target finds the old primary through this label.
         ...takeRole(world, roles.primary),
         { step: 'release', subject: successor.name, why, args: processOf(successor) },
@@ -127,12 +133,12 @@ export const formerLeaving: Situation<World> = {
   decide({ former, notes, primary }) {
     const { pods, claims } = former;
     // They hold the only complete copy until the switchover is final.
-    if (!isLeading(primary) || primary.said.uncopied !== undefined) return undefined;
+    if (!isRunningPrimary(primary) || primary.said.uncopied !== undefined) return undefined;
     const why = `it has the data of version ${notes?.before?.version}`;
     const steps =
       pods.length > 0
         ? pods.filter(({ deleting }) => !deleting).map((pod) => deletePod(pod, `pod ${pod.name}: ${why}`))
-        : claims.filter(({ deleting }) => !deleting).map((claim) => keepClaim(claim, null, why, true));
+        : claims.filter(({ deleting }) => !deleting).map((claim) => keepPvc(claim, null, why, true));
     if (steps.length === 0) return undefined;
     return {
       message: "stopping the old version's members and retaining their PVCs",
@@ -155,13 +161,13 @@ function withOtherImage(world: World): Decided | undefined {
   const why = `${pod.name} cannot pull the image of version ${version}; using ${askedVersion}`;
   const steps = [
     ...(pod.deleting ? [] : [deletePod(pod, why)]),
-    recordNotes(world, { ...notes, successor: { ...notes.successor, version: askedVersion } }, why),
+    recordState(world, { ...notes, successor: { ...notes.successor, version: askedVersion } }, why),
   ];
   return { message: why, about: [pod.name], steps, requeueAfterMs: 300 };
 }
 
 /** The requested major version has changed, or there is a new primary that does not know the target. */
-export const successorOutdated: Situation<World> = {
+export const upgradeTargetOutdated: Situation<World> = {
   reason: 'Upgrading',
   decide(world) {
     const { notes, askedVersion, successor, primary } = world;
@@ -174,11 +180,11 @@ export const successorOutdated: Situation<World> = {
     const steps = [
       ...(pod && !pod.deleting ? deletions({ type: 'pod', objects: [pod] }, why) : []),
       ...(claim && !claim.deleting ? deletions({ type: 'claim', objects: [claim] }, why) : []),
-      ...(pod || claim || !isLeading(primary)
+      ...(pod || claim || !isRunningPrimary(primary)
         ? []
         : [
             { step: 'forgetSuccessor', subject: primary.name, why, args: processOf(primary) },
-            recordNotes(world, withoutSuccessor(world), why),
+            recordState(world, withoutSuccessor(world), why),
           ]),
     ];
     const name = memberName(world.cluster.name, noted.number);
@@ -205,7 +211,7 @@ export const upgrading: Situation<World> = {
   decide(world) {
     const { notes, primary, successor, askedVersion, template } = world;
     if (majorOf(askedVersion) <= majorOf(template.version) || !notes?.leader) return undefined;
-    if (!isLeading(primary)) return undefined;
+    if (!isRunningPrimary(primary)) return undefined;
     if (!template.claim)
       return refused('the members have no PVCs', 'revert spec.version, and restore a backup');
     if (template.backup?.continuous)
@@ -222,7 +228,7 @@ export const upgrading: Situation<World> = {
       const number = highestNumber(world) + 1;
       const why = `${memberName(world.cluster.name, number)} will copy all data and become primary on version ${askedVersion}`;
       const noted = { number, version: askedVersion, of: notes.leader.claim };
-      const steps = [recordNotes(world, { ...notes, lastNumber: number, successor: noted }, why)];
+      const steps = [recordState(world, { ...notes, lastNumber: number, successor: noted }, why)];
       return { message: why, steps, requeueAfterMs: 100 };
     }
     const { number, version } = notes.successor;
@@ -249,7 +255,7 @@ export const upgrading: Situation<World> = {
     }
     const waits = { about: [name], requeueAfterMs: 1000 };
     const { pod, said } = successor;
-    if (!isLiving(successor) || said?.uncopied === undefined) {
+    if (!isResponding(successor) || said?.uncopied === undefined) {
       if (pod.hindrance?.reason !== 'ContainerFailing')
         return {
           message: `${name} is copying the schema${pod.trouble ? ` (${pod.trouble})` : ''}`,
@@ -264,7 +270,7 @@ export const upgrading: Situation<World> = {
     const againMs = (notes.successor.triedAtMs ?? 0) + pauseMs - world.nowMs;
     if (againMs > 0)
       return {
-        message: `switchover to ${name} timed out after ${takingMs / 1000} s; retrying in ${Math.ceil(againMs / 60_000)} min`,
+        message: `switchover to ${name} timed out after ${switchoverTimeoutMs / 1000} s; retrying in ${Math.ceil(againMs / 60_000)} min`,
         ...waits,
         requeueAfterMs: againMs,
       };
@@ -274,7 +280,7 @@ export const upgrading: Situation<World> = {
       message: why,
       steps: [
         { step: 'awaitPassedOn', subject: primary.name, why, args: processOf(primary) },
-        recordNotes(world, taking, why),
+        recordState(world, taking, why),
       ],
       requeueAfterMs: 50,
     };

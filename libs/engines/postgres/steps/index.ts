@@ -5,7 +5,7 @@ import { takeConfig } from '../../../members/steps/config.ts';
 import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
 import type { Connect, PostgresServer } from '../client/client.ts';
-import { type Confirming, locationOf, nobodyEver, type Position, type ServerFact } from '../facts.ts';
+import { fencingStandbys, locationOf, type Position, type ServerFact, type SyncStandbys } from '../facts.ts';
 
 /** Steps that act on the servers. Each rechecks its preconditions first. */
 
@@ -22,27 +22,27 @@ export interface Follow extends Process {
   isSecured: boolean;
 }
 
-export interface BeginAnew extends Process {
+export interface Resync extends Process {
   primary: Process;
   /** Restart now. False if a restart is about to happen anyway. */
   isRestarted: boolean;
 }
 
-export interface Lead extends Process {
+export interface Promote extends Process {
   /** The candidate's LSN when it was chosen. */
   position: Position;
   /** The new timeline. No two promotions share one. */
   timeline: number;
-  confirming: Confirming;
+  confirming: SyncStandbys;
 }
 
-export interface Confirm extends Process {
-  confirming: Confirming;
+export interface SetSyncStandbys extends Process {
+  confirming: SyncStandbys;
   /** The observed value, so that a delayed step cannot undo a newer decision. */
-  seen: Confirming;
+  seen: SyncStandbys;
 }
 
-export interface BringRest extends Process {
+export interface FinalSync extends Process {
   /** The upgrade source. */
   primary: Process;
 }
@@ -90,7 +90,7 @@ export function postgresSteps(
         return (await server.turnAway()) ? done : moved('WAL replay has not finished');
       }),
 
-    lead: ({ position, timeline, confirming, ...args }: Lead, context) =>
+    lead: ({ position, timeline, confirming, ...args }: Promote, context) =>
       atSeen(args, context, async (server, { isPrimary }) => {
         if (isPrimary) return { outcome: 'nothing', detail: 'already primary' };
         return (await server.lead(position, timeline, confirming))
@@ -110,7 +110,7 @@ export function postgresSteps(
         }),
       ),
 
-    beginAnew: ({ primary, isRestarted, ...args }: BeginAnew, context) =>
+    beginAnew: ({ primary, isRestarted, ...args }: Resync, context) =>
       atPrimary(primary, context, () =>
         atSeen(args, context, async (server) => {
           await server.beginAnew('rewind', isRestarted);
@@ -118,7 +118,7 @@ export function postgresSteps(
         }),
       ),
 
-    confirm: ({ confirming, seen, ...args }: Confirm, context) =>
+    confirm: ({ confirming, seen, ...args }: SetSyncStandbys, context) =>
       atSeen(args, context, async (server, said) => {
         if (!said.isPrimary || !isDeepStrictEqual(said.confirming, seen))
           return moved('the synchronous standbys have changed');
@@ -132,7 +132,7 @@ export function postgresSteps(
           : moved('the upgrade target has not caught up'),
       ),
 
-    bringRest: ({ primary, ...args }: BringRest, context) =>
+    bringRest: ({ primary, ...args }: FinalSync, context) =>
       atPrimary(primary, context, async (leader) => {
         const location = await leader.confirmNothing();
         if (location === undefined) return moved(`${primary.name} may still acknowledge writes`);
@@ -142,7 +142,7 @@ export function postgresSteps(
           const successor = connect(args.ip, { timeoutMs: comparingMs, signal: context.signal });
           if (!(await successor.bringRest())) return moved('the schema has changed; the copy starts over');
           const { confirming } = await leader.look();
-          return isDeepStrictEqual(confirming, nobodyEver)
+          return isDeepStrictEqual(confirming, fencingStandbys)
             ? done
             : moved('the old primary is no longer fenced');
         });

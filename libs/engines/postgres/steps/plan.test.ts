@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import type { Confirming } from '../facts.ts';
-import type { Notes } from '../state.ts';
-import type { Living, World } from '../topology.ts';
-import { confirmBy, confirmingOf, leaderAt } from './plan.ts';
+import type { SyncStandbys } from '../facts.ts';
+import type { State } from '../state.ts';
+import type { Responding, World } from '../topology.ts';
+import { leaderAt, setSyncStandbys, syncStandbysOf } from './plan.ts';
 
 const names = ['shop-2', 'shop-3', 'shop-4', 'shop-5'];
 
@@ -12,7 +12,7 @@ const subsets = ([first, ...others]: string[]): string[][] =>
   first === undefined ? [[]] : subsets(others).flatMap((some) => [some, [first, ...some]]);
 
 /** Whether every set of standbys that the stored state allows for a failover includes one with the write. */
-function findsAll({ count, names: followers }: Confirming, write: Confirming): boolean {
+function findsAll({ count, names: followers }: SyncStandbys, write: SyncStandbys): boolean {
   if (count === 0) return true;
   if (write.count === 0) return false;
   const confirmers = subsets(write.names).filter(({ length }) => length === write.count);
@@ -25,20 +25,29 @@ test('a failover finds every acknowledged write, wherever a change of synchronou
     fc.property(
       fc.array(fc.record({ who: fc.subarray(names), steps: fc.nat(3) }), { maxLength: 12 }),
       (changes) => {
-        const primary = { name: 'shop-1', pod: { ip: '10.0.0.1' }, claim: { uid: '1' } } as unknown as Living;
+        const primary = {
+          name: 'shop-1',
+          pod: { ip: '10.0.0.1' },
+          claim: { uid: '1' },
+        } as unknown as Responding;
         let leader = leaderAt(primary, 1);
-        let confirming: Confirming = { count: 0, names: [] };
+        let confirming: SyncStandbys = { count: 0, names: [] };
         for (const { who, steps } of changes) {
-          const notes = { leader } as Notes;
+          const notes = { leader } as State;
           const resource = { uid: '', resourceVersion: '' };
           const cluster = { name: 'shop', namespace: 'default', uid: '' };
           const world = { notes, resource, cluster, claims: [], servers: [], template: { members: 5 } };
           const said = { id: '', confirming };
-          const planned = confirmBy(world as unknown as World, { ...primary, said } as Living, who, '');
+          const planned = setSyncStandbys(
+            world as unknown as World,
+            { ...primary, said } as Responding,
+            who,
+            '',
+          );
           for (const { step, args } of planned.slice(0, steps)) {
             if (step === 'recordNotes') leader = (args as { notes: { leader: typeof leader } }).notes.leader;
-            else confirming = (args as { confirming: Confirming }).confirming;
-            assert.ok(findsAll(confirmingOf(leader), confirming), JSON.stringify({ leader, confirming }));
+            else confirming = (args as { confirming: SyncStandbys }).confirming;
+            assert.ok(findsAll(syncStandbysOf(leader), confirming), JSON.stringify({ leader, confirming }));
           }
         }
       },

@@ -1,18 +1,29 @@
 import { isDeepStrictEqual } from 'node:util';
-import { memberHost, recordNotes } from '../../../members/index.ts';
+import { memberHost, recordState } from '../../../members/index.ts';
 import type { Step } from '../../../reconciler/contract.ts';
-import type { Confirming, Position } from '../facts.ts';
-import { copying, isLeading, type Leader, type Living, type Server, type World } from '../topology.ts';
-import type { BeginAnew, Confirm, Follow, Lead, Process } from './index.ts';
+import type { Position, SyncStandbys } from '../facts.ts';
+import {
+  isRunningPrimary,
+  type Leader,
+  type Responding,
+  type Server,
+  streamingReplicas,
+  type World,
+} from '../topology.ts';
+import type { Follow, Process, Promote, Resync, SetSyncStandbys } from './index.ts';
 
 /** Builds the plan steps for a primary and its replicas. Pure. */
 
-export const processOf = ({ name, pod, said }: Living): Process => ({ name, ip: pod.ip ?? '', id: said.id });
+export const processOf = ({ name, pod, said }: Responding): Process => ({
+  name,
+  ip: pod.ip ?? '',
+  id: said.id,
+});
 
-export function noteLeader(world: World, leader: Leader, why: string): Step[] {
+export function recordPrimary(world: World, leader: Leader, why: string): Step[] {
   const { notes } = world;
   if (!notes || isDeepStrictEqual(notes.leader, leader)) return [];
-  return [recordNotes(world, { ...notes, leader }, why)];
+  return [recordState(world, { ...notes, leader }, why)];
 }
 
 /** The stored state of a new primary: no replica is known to have its data yet. */
@@ -24,16 +35,16 @@ export const leaderAt = ({ name, claim }: Server, timeline: number): Leader => (
 });
 
 /** The recorded synchronous standbys. Empty if no replica may be promoted. */
-export const confirmingOf = ({ followers, copies = 0 }: Leader): Confirming => ({
+export const syncStandbysOf = ({ followers, copies = 0 }: Leader): SyncStandbys => ({
   count: copies,
   names: Object.keys(followers).sort(),
 });
 
 /** A commit waits for half of the replicas, so that as many can be lost. */
-export const confirmationsFor = (members: number, names: string[]): number =>
+export const requiredAcks = (members: number, names: string[]): number =>
   Math.min(Math.max(1, Math.floor(members / 2)), names.length);
 
-export const turnAway = (server: Living, why: string): Step => ({
+export const detach = (server: Responding, why: string): Step => ({
   step: 'turnAway',
   subject: server.name,
   why,
@@ -41,73 +52,73 @@ export const turnAway = (server: Living, why: string): Step => ({
 });
 
 /** Starts a switchover, which `takingOver` completes. The highest LSN wins, so the candidate is detached last. */
-export function handOver(world: World, heir: Living, why: string): Step[] {
+export function startSwitchover(world: World, heir: Responding, why: string): Step[] {
   const leader = world.notes?.leader;
   if (!leader) return [];
-  const replicas = [...copying(world).filter(({ name }) => name !== heir.name), heir];
+  const replicas = [...streamingReplicas(world).filter(({ name }) => name !== heir.name), heir];
   return [
-    ...noteLeader(world, { ...leader, heir: heir.name }, why),
-    ...replicas.map((each) => turnAway(each, why)),
+    ...recordPrimary(world, { ...leader, heir: heir.name }, why),
+    ...replicas.map((each) => detach(each, why)),
   ];
 }
 
 /** Whether replication requires TLS. By then every member accepts it. */
-export const copiesSecured = ({ template }: Pick<World, 'template'>): boolean =>
+export const replicationRequiresTls = ({ template }: Pick<World, 'template'>): boolean =>
   template.tls?.members?.isOnly === true;
 
-export function follow(world: World, server: Living, primary: Living): Step {
+export function follow(world: World, server: Responding, primary: Responding): Step {
   const why = `${server.name}: replicating from ${primary.name}`;
   const host = memberHost(world.cluster, primary.number);
   const args: Follow = {
     ...processOf(server),
     primary: { ...processOf(primary), host },
-    isSecured: copiesSecured(world),
+    isSecured: replicationRequiresTls(world),
   };
   return { step: 'follow', subject: server.name, why, args };
 }
 
-export function beginAnew(server: Living, primary: Living, isRestarted: boolean, why: string): Step {
-  const args: BeginAnew = { ...processOf(server), primary: processOf(primary), isRestarted };
+export function resync(server: Responding, primary: Responding, isRestarted: boolean, why: string): Step {
+  const args: Resync = { ...processOf(server), primary: processOf(primary), isRestarted };
   return { step: 'beginAnew', subject: server.name, why, args };
 }
 
-export function lead(
-  server: Living,
+export function promote(
+  server: Responding,
   position: Position,
   timeline: number,
-  confirming: Confirming,
+  confirming: SyncStandbys,
   why: string,
 ): Step {
-  const args: Lead = { ...processOf(server), position, timeline, confirming };
+  const args: Promote = { ...processOf(server), position, timeline, confirming };
   return { step: 'lead', subject: server.name, why, args };
 }
 
 /** Whether a failover based on `noted` finds every write acknowledged under this setting. */
-const covers = (noted: Confirming, { count, names }: Confirming): boolean =>
+const covers = (noted: SyncStandbys, { count, names }: SyncStandbys): boolean =>
   noted.count === 0 || (noted.count <= count && names.every((name) => noted.names.includes(name)));
 
 /**
  * Changes the synchronous standbys. First the stored state is widened to cover both the old and the new setting. Then
  * the primary is reconfigured, and the state is narrowed in this reconcile or the next.
  */
-export function confirmBy(world: World, primary: Living, names: string[], why: string): Step[] {
+export function setSyncStandbys(world: World, primary: Responding, names: string[], why: string): Step[] {
   const { notes, template } = world;
   const leader = notes?.leader;
   if (!leader) return [];
-  const wanted: Confirming = { count: confirmationsFor(template.members, names), names: names.toSorted() };
-  const [noted, present] = [confirmingOf(leader), primary.said.confirming];
+  const wanted: SyncStandbys = { count: requiredAcks(template.members, names), names: names.toSorted() };
+  const [noted, present] = [syncStandbysOf(leader), primary.said.confirming];
   if (isDeepStrictEqual(noted, wanted) && isDeepStrictEqual(present, wanted)) return [];
-  const note = ({ count, names: some }: Confirming): Step[] => {
+  const note = ({ count, names: some }: SyncStandbys): Step[] => {
     const { copies: _copies, ...rest } = leader;
     const uidOf = (name: string) => world.servers.find((server) => server.name === name)?.claim?.uid ?? '';
     const followers = Object.fromEntries(some.map((name) => [name, leader.followers[name] ?? uidOf(name)]));
-    return noteLeader(
+    return recordPrimary(
       world,
       count === 0 ? { ...rest, followers: {} } : { ...rest, followers, copies: count },
       why,
     );
   };
-  const args: Confirm = { ...processOf(primary), confirming: wanted, seen: present };
+  const args: SetSyncStandbys = { ...processOf(primary), confirming: wanted, seen: present };
   const confirm: Step = { step: 'confirm', subject: primary.name, why, args };
   if (covers(noted, present) && covers(noted, wanted)) return [confirm, ...note(wanted)];
   const count = Math.min(noted.count, present.count, wanted.count);
@@ -120,17 +131,22 @@ export function confirmBy(world: World, primary: Living, names: string[], why: s
 /** Steps before a replica is stopped, so that neither commits nor a failover depend on it. */
 export function without(world: World, server: Server): Step[] {
   const { primary } = world;
-  if (!isLeading(primary)) return [];
-  const names = copying(world)
+  if (!isRunningPrimary(primary)) return [];
+  const names = streamingReplicas(world)
     .filter((each) => each !== server)
     .map(({ name }) => name);
-  const steps = confirmBy(world, primary, names, `removing ${server.name} from the synchronous standbys`);
+  const steps = setSyncStandbys(
+    world,
+    primary,
+    names,
+    `removing ${server.name} from the synchronous standbys`,
+  );
   // The stored state may list the replica while it is down. Writing the state now would fail on any concurrent change
   // to the resource, and the replica would become a standby again.
   return steps.slice(0, steps.findIndex(({ step }) => step === 'confirm') + 1);
 }
 
-export const restart = (server: Living, why: string): Step => ({
+export const restart = (server: Responding, why: string): Step => ({
   step: 'restart',
   subject: server.name,
   why,

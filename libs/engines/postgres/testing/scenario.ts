@@ -8,17 +8,17 @@ import type { PostgresFacts } from '../facts.ts';
 import { engine as postgres } from '../index.ts';
 import { postgresSpec } from '../resource.ts';
 import { roles } from '../rules.ts';
-import { postgresLikeness } from '../simulator/simulator.ts';
+import { postgresSimulator } from '../simulator/simulator.ts';
 
 const key = { engine: 'postgres', namespace: 'default', name: 'example' };
 
 /** A simulated cluster, driven one reconcile at a time. It starts in the situation `begin`. */
-export async function storyOf(
+export async function scenarioOf(
   given: z.input<typeof postgresSpec>,
   { secrets = [], begin = 'Healthy' }: { secrets?: KubeObject[]; begin?: string } = {},
 ) {
   const pods = () => node.kube.kept(resourceTypes.pod);
-  const likeness = postgresLikeness({
+  const likeness = postgresSimulator({
     disks: () => node.disks(),
     isOpen: () => true,
     podOf: (wanted) => pods().find(({ metadata }) => metadata.name === wanted),

@@ -5,12 +5,12 @@ import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../errors/catalogue.ts';
 import { compareVersions } from '../../../members/spec/versions.ts';
-import type { Access, Copying } from '../../../reconciler/backup.ts';
+import type { BackupAccess, BackupDriver } from '../../../reconciler/backup.ts';
 import { connectRedis, type RedisNode } from '../client/client.ts';
 import { redisError } from '../errors.ts';
 import { countOf, type NodeFact, slotCount } from '../facts.ts';
 import type { Position } from '../primary/facts.ts';
-import { lastingKeys } from './rdb.ts';
+import { persistentKeys } from './rdb.ts';
 import { snapshotOf } from './snapshot.ts';
 
 const answerTimeoutMs = 5000;
@@ -20,7 +20,7 @@ const catchUpMs = 10_000;
 
 /** The AOF directory, and the manifest that lists its files in load order. */
 const dataFolder = 'appendonlydir';
-const listName = 'appendonly.aof.manifest';
+const manifestName = 'appendonly.aof.manifest';
 
 interface Server {
   host: string;
@@ -37,7 +37,7 @@ interface Shard {
  * Takes one RDB snapshot per shard. The snapshots are from different times, but none predates the start of the backup.
  * Slot migration fails the backup, because a key could end up in two snapshots or in none.
  */
-export const copying: Copying = {
+export const copying: BackupDriver = {
   // This one member holds the keys of all shards and must not evict any.
   smallest: { shards: 1, replicas: 0, config: { 'maxmemory-policy': 'noeviction' } },
 
@@ -48,7 +48,7 @@ export const copying: Copying = {
       .sort((a, b) => compareVersions(b, a));
     const counted = shards.map((): number | null => null);
     const partOf = (shard: Shard, index: number) =>
-      counting(copyOf(slotsOf(shard), hosts, access), (keys) => {
+      counting(shardSnapshot(slotsOf(shard), hosts, access), (keys) => {
         counted[index] = keys;
       });
     return {
@@ -83,7 +83,7 @@ export const copying: Copying = {
       `file ${first} seq 1 type b`,
       ...logs.map((name, index) => `file ${name} seq ${index + 1} type i`),
     ];
-    await writeFile(join(fetched, listName), `${lines.join('\n')}\n`, { flush: true });
+    await writeFile(join(fetched, manifestName), `${lines.join('\n')}\n`, { flush: true });
     await rename(fetched, data);
   },
 };
@@ -93,7 +93,7 @@ const forgetFunctions = '*2\r\n$8\r\nFUNCTION\r\n$5\r\nFLUSH\r\n';
 const slotsOf = ({ primary }: Shard): string => JSON.stringify(primary.said.slots);
 
 /** The shards in slot order. Rejects if a shard is missing or slots are migrating. */
-async function shardsAt(hosts: string[], access: Access): Promise<Shard[]> {
+async function shardsAt(hosts: string[], access: BackupAccess): Promise<Shard[]> {
   const asked = await Promise.allSettled(
     hosts.map((host) => at(host, access, (node) => serverAt(host, node))),
   );
@@ -120,7 +120,7 @@ const serverAt = async (host: string, node: RedisNode): Promise<Server> => {
 
 async function at<Result>(
   host: string,
-  { password, tls, signal }: Access,
+  { password, tls, signal }: BackupAccess,
   run: (node: RedisNode) => Promise<Result>,
 ): Promise<Result> {
   const node = connectRedis(host, {
@@ -137,13 +137,13 @@ async function at<Result>(
 }
 
 /** Streams a shard's snapshot, and checks before and after that the shard owns exactly these slots. */
-async function* copyOf(slots: string, hosts: string[], access: Access): AsyncGenerator<Buffer> {
+async function* shardSnapshot(slots: string, hosts: string[], access: BackupAccess): AsyncGenerator<Buffer> {
   const find = async () => {
     const shard = (await shardsAt(hosts, access)).find((each) => slotsOf(each) === slots);
     if (!shard) throw redisError('REDIS_NOT_COPIED', 'slots have migrated since the backup started');
     return shard;
   };
-  const source = await spareOf(await find(), access);
+  const source = await backupSourceOf(await find(), access);
   yield* snapshotOf(source.host, access);
   const { primary, replicas } = await find();
   if (![primary, ...replicas].some(({ host }) => host === source.host))
@@ -158,7 +158,7 @@ async function* counting(
   let head: Buffer | undefined = Buffer.alloc(0);
   for await (const block of blocks) {
     head &&= Buffer.concat([head, block]);
-    const keys: number | null | undefined = head && lastingKeys(head);
+    const keys: number | null | undefined = head && persistentKeys(head);
     if (keys !== undefined) {
       tell(keys);
       head = undefined;
@@ -168,7 +168,7 @@ async function* counting(
 }
 
 /** A replica that has caught up, or the primary if there is none. */
-async function spareOf({ primary, replicas }: Shard, access: Access): Promise<Server> {
+async function backupSourceOf({ primary, replicas }: Shard, access: BackupAccess): Promise<Server> {
   for (const replica of replicas) {
     const endMs = performance.now() + catchUpMs;
     while (performance.now() < endMs) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { lastingKeys } from './rdb.ts';
+import { persistentKeys } from './rdb.ts';
 
 /** Written by Redis 7.0.15: 102 keys, one of them with a TTL, and a function. */
 const head = Buffer.from(
@@ -17,12 +17,12 @@ const head = Buffer.from(
 );
 
 test('reads the number of keys without a TTL from the RDB header', () => {
-  assert.equal(lastingKeys(head), 101);
-  assert.equal(lastingKeys(head.subarray(0, 9)), undefined);
-  assert.equal(lastingKeys(head.subarray(0, -3)), undefined);
+  assert.equal(persistentKeys(head), 101);
+  assert.equal(persistentKeys(head.subarray(0, 9)), undefined);
+  assert.equal(persistentKeys(head.subarray(0, -3)), undefined);
 });
 
 test('an empty RDB has no keys, and an unknown format gives no count', () => {
-  assert.equal(lastingKeys(Buffer.from('REDIS0010\xff', 'latin1')), 0);
-  assert.equal(lastingKeys(Buffer.from('REDIS0010\xf7', 'latin1')), null);
+  assert.equal(persistentKeys(Buffer.from('REDIS0010\xff', 'latin1')), 0);
+  assert.equal(persistentKeys(Buffer.from('REDIS0010\xf7', 'latin1')), null);
 });

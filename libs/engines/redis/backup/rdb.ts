@@ -1,7 +1,7 @@
 /** Parses an RDB file up to its first key (see rdb.c in Redis). */
 
 /** In bytes. The header includes user functions, so it can be of any size. */
-const longestHead = 1 << 20;
+const maxHeaderBytes = 1 << 20;
 
 /** Operands by opcode: `t` is a string, `n` a number. */
 const fields = new Map([
@@ -19,12 +19,12 @@ const end = 0xff;
  * Counts the keys without a TTL in the first database. Other keys may expire before they are verified. Returns
  * `undefined` if more bytes are needed, and `null` if the header has no count.
  */
-export function lastingKeys(head: Buffer): number | null | undefined {
+export function persistentKeys(head: Buffer): number | null | undefined {
   try {
     return readHead(head);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    return head.length > longestHead ? null : undefined;
+    return head.length > maxHeaderBytes ? null : undefined;
   }
 }
 

@@ -2,7 +2,7 @@ import { connect, type Socket } from 'node:net';
 import { addAbortSignal } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
-import type { Access } from '../../../reconciler/backup.ts';
+import type { BackupAccess } from '../../../reconciler/backup.ts';
 import { redisError } from '../errors.ts';
 import { fieldOf } from '../facts.ts';
 import { portFor } from '../ports.ts';
@@ -17,7 +17,10 @@ const busyMs = 10 * 60_000;
  * Streams an RDB snapshot taken after this call. It uses the replication protocol, so it needs no access to the
  * server's files. Fails if the snapshot is truncated.
  */
-export async function* snapshotOf(host: string, { password, tls, signal }: Access): AsyncGenerator<Buffer> {
+export async function* snapshotOf(
+  host: string,
+  { password, tls, signal }: BackupAccess,
+): AsyncGenerator<Buffer> {
   const place = { host, port: portFor(tls !== undefined) };
   const connection = tls ? connectTls({ ...place, ca: tls.authority, servername: host }) : connect(place);
   const socket = addAbortSignal(signal, connection);

@@ -8,13 +8,20 @@ import { ownUser } from '../account.ts';
 import { errorOf, redisError } from '../errors.ts';
 import { isInCluster, type NodeFact, nodeFact, type Range } from '../facts.ts';
 import { busPort, clientPort, portFor, tlsPort } from '../ports.ts';
-import { isHandingOver, isLoading, nobody, type Position, positionOf, serverFact } from '../primary/facts.ts';
+import {
+  isLoading,
+  isSwitchingOver,
+  noPrimary,
+  type Position,
+  positionOf,
+  serverFact,
+} from '../primary/facts.ts';
 
 /**
  * One Redis server. Every call finishes within the client's timeout. A failed call throws an error from errors.ts, or
  * the signal's reason if aborted.
  */
-export interface RedisNode extends ClusterCommands, CopyCommands {
+export interface RedisNode extends ClusterCommands, ReplicationCommands {
   look(): Promise<NodeFact>;
   /** Applies the settings atomically. */
   configure(settings: Map<string, string>): Promise<void>;
@@ -26,7 +33,7 @@ export interface RedisNode extends ClusterCommands, CopyCommands {
 }
 
 /** Commands that Redis rejects in cluster mode. */
-export interface CopyCommands {
+export interface ReplicationCommands {
   /** Promotes the server. It then accepts writes even without replicas. */
   lead(): Promise<void>;
   /** Replicates from that address. With `null` it detaches: it keeps its data and rejects writes. */
@@ -74,7 +81,7 @@ export type Connect = (ip: string, options: MemberOptions & { username?: string 
 const moveTimeoutMs = 5000;
 
 /** How long a switchover may pause writes. A replica reports its offset once a second. */
-const handOverTimeoutMs = 2500;
+const switchoverTimeoutMs = 2500;
 
 /** Connects lazily, so it never throws. Close it, or the connection keeps the process alive. */
 export const connectRedis: Connect = (ip, { timeoutMs, signal, username, password, tls }) => {
@@ -115,10 +122,10 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
 
   const replication = () => call('INFO', () => redis.info('replication'));
   /** The start script reads the config file to see whether the server was a replica. */
-  const noteCopying = () => call('CONFIG REWRITE', () => redis.config('REWRITE'));
+  const rewriteConfig = () => call('CONFIG REWRITE', () => redis.config('REWRITE'));
   const needCopies = async (isNeeded: boolean) => {
     await call('CONFIG SET', () => redis.config('SET', 'min-replicas-to-write', isNeeded ? 1 : 0));
-    await noteCopying();
+    await rewriteConfig();
   };
 
   return {
@@ -146,21 +153,21 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
     async lead() {
       await needCopies(false);
       await call('REPLICAOF', () => redis.replicaof('NO', 'ONE'));
-      await noteCopying();
+      await rewriteConfig();
     },
     async copy(address) {
       await call('REPLICAOF', () =>
-        redis.replicaof(...(address === null ? nobody : ([address, port] as const))),
+        redis.replicaof(...(address === null ? noPrimary : ([address, port] as const))),
       );
-      await noteCopying();
+      await rewriteConfig();
     },
     needCopies,
     position: async () => positionOf(await replication()),
     async handOver(address) {
-      const words = ['TO', address, port, 'TIMEOUT', handOverTimeoutMs];
+      const words = ['TO', address, port, 'TIMEOUT', switchoverTimeoutMs];
       await call('FAILOVER', () => redis.call('FAILOVER', ...words));
-      const endMs = performance.now() + 2 * handOverTimeoutMs;
-      while (isHandingOver(await replication()) && performance.now() < endMs)
+      const endMs = performance.now() + 2 * switchoverTimeoutMs;
+      while (isSwitchingOver(await replication()) && performance.now() < endMs)
         await sleep(20, undefined, { signal });
     },
     async meet(address) {
@@ -250,9 +257,9 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
       await call('CONFIG SET', () => redis.call('CONFIG', 'SET', ...words));
       const info = await call('INFO', () => redis.info('everything'));
       const { of } = isInCluster(info) ? { of: null } : serverFact(info);
-      if (of === null || of === nobody[0]) return;
+      if (of === null || of === noPrimary[0]) return;
       await call('REPLICAOF', () => redis.replicaof(of, portFor(isSecure)));
-      await noteCopying();
+      await rewriteConfig();
     },
     close() {
       signal.removeEventListener('abort', abort);

@@ -1,9 +1,17 @@
-import { fieldOf, lateReplicas, type NodeFact, roomOf, shortId, slotCount, versionOf } from '../facts.ts';
+import {
+  diskStatusOf,
+  fieldOf,
+  laggingReplicas,
+  type NodeFact,
+  shortId,
+  slotCount,
+  versionOf,
+} from '../facts.ts';
 
 /** Parses the status of a server in single-primary mode into facts. */
 
 /** The REPLICAOF target of a detached replica. Nothing listens there. */
-export const nobody: [host: string, port: number] = ['127.0.0.1', 1];
+export const noPrimary: [host: string, port: number] = ['127.0.0.1', 1];
 
 export interface Position {
   /** The replication ID. A promoted server generates a new one. */
@@ -11,7 +19,7 @@ export interface Position {
   offset: number;
 }
 
-export interface Copy {
+export interface Replication {
   history: string;
   /** `null` while the offset can still advance. */
   offset: number | null;
@@ -52,8 +60,8 @@ export function serverFact(info: string): NodeFact {
     moving: [],
     reaches: [],
     lost: [],
-    ...lateReplicas(info),
-    ...roomOf(info),
+    ...laggingReplicas(info),
+    ...diskStatusOf(info),
     slots: isPrimary ? [[0, slotCount - 1]] : [],
     copy: {
       history,
@@ -72,5 +80,5 @@ export const positionOf = (info: string): Position => ({
 
 export const isLoading = (info: string): boolean => fieldOf(info, 'loading') === '1';
 
-export const isHandingOver = (info: string): boolean =>
+export const isSwitchingOver = (info: string): boolean =>
   (fieldOf(info, 'master_failover_state') ?? 'no-failover') !== 'no-failover';

@@ -3,19 +3,19 @@ import fc from 'fast-check';
 import { labels, resourceTypes } from '../../../kube/object.ts';
 import { simulatedNode } from '../../../members/simulator/node.ts';
 import { runsAsAsked } from '../../../members/testing/default-history.ts';
-import { type Stories, tellStories } from '../../../members/testing/random-histories.ts';
+import { type HistoryOptions, runHistories } from '../../../members/testing/random-histories.ts';
 import { restoredFrom } from '../../../members/testing/restored.ts';
 import { modeOf, onlyTls } from '../../../members/tls/modes.ts';
 import type { Engine } from '../../../reconciler/contract.ts';
 import { engine as redis } from '../index.ts';
 import { type RedisSpec, redisSpec } from '../resource.ts';
 import { redisRules } from '../rules.ts';
-import { announced } from '../tls.ts';
-import { groupLikeness } from './simulator.ts';
+import { awaitingClients } from '../tls.ts';
+import { groupSimulator } from './simulator.ts';
 
 const versions = ['7.0.15', '7.0.16', '8.0.2'];
 
-const storiesOf = (isRestored: boolean): Stories<RedisSpec> => ({
+const scenariosOf = (isRestored: boolean): HistoryOptions<RedisSpec> => ({
   file: 'libs/engines/redis/primary/histories.test.ts',
   hasSurprises: true,
   mayBeginEmpty: true,
@@ -31,7 +31,7 @@ const storiesOf = (isRestored: boolean): Stories<RedisSpec> => ({
   },
   begin(spec) {
     let hasOpened = false;
-    const likeness = groupLikeness({
+    const likeness = groupSimulator({
       isRestored,
       disks: () => node.disks(),
       // From then on, clients write to every server regardless of its role.
@@ -55,7 +55,7 @@ const storiesOf = (isRestored: boolean): Stories<RedisSpec> => ({
       ],
       isAtGoal: (wanted, { reason }) =>
         isRunning(wanted) &&
-        (reason === announced.reason ||
+        (reason === awaitingClients.reason ||
           node.running().every(({ tls }) => modeOf(tls) === (wanted.tls ? onlyTls : 0))) &&
         likeness.isWhole(wanted.replicas) &&
         found().length === 1,
@@ -64,7 +64,7 @@ const storiesOf = (isRestored: boolean): Stories<RedisSpec> => ({
 });
 
 test('under random faults, there is one primary and no write acknowledged by a replica is lost', () =>
-  tellStories(storiesOf(false), 60));
+  runHistories(scenariosOf(false), 60));
 
 test("a restored cluster never has a primary that lacks the backup's data", () =>
-  tellStories(storiesOf(true), 60));
+  runHistories(scenariosOf(true), 60));

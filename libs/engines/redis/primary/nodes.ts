@@ -1,18 +1,18 @@
 import type { Situation } from '../../../members/index.ts';
 import { staying } from '../../../members/nodes/state.ts';
 import type { Survives } from '../../../members/nodes/survival.ts';
-import { whyHandOver } from '../nodes.ts';
+import { whySwitchover } from '../nodes.ts';
 import { letLead } from './steps/plan.ts';
-import { copying, isLeading, type World } from './topology.ts';
+import { connectedReplicas, isActivePrimary, type World } from './topology.ts';
 
 /** Handles the loss or drain of a Kubernetes node in single-primary mode. */
 
 /** A failover needs every replica, because any of them may be the only one that has a write. */
 export const survives: Survives<World> = (world, lost) => {
   const { primary, notes } = world;
-  if (!isLeading(primary)) return false;
+  if (!isActivePrimary(primary)) return false;
   if (!lost.includes(primary.name)) return true;
-  const left = copying(world).filter(({ name }) => !lost.includes(name));
+  const left = connectedReplicas(world).filter(({ name }) => !lost.includes(name));
   const { followers = {}, history } = notes?.leader ?? {};
   return (
     history !== undefined && Object.keys(followers).every((name) => left.some((each) => each.name === name))
@@ -23,11 +23,11 @@ export const switchover: Situation<World> = {
   reason: 'Switchover',
   decide(world) {
     const { primary, notes, resource } = world;
-    if (!isLeading(primary) || !notes?.leader) return undefined;
+    if (!isActivePrimary(primary) || !notes?.leader) return undefined;
     // No failover is possible if the primary stops mid-switchover, and an eviction follows a cordon immediately.
     const isSafe = primary.pod.hasPreStop || resource.replace === primary.name;
-    const because = isSafe && whyHandOver(world, primary.pod);
-    const [heir] = staying(world, copying(world));
+    const because = isSafe && whySwitchover(world, primary.pod);
+    const [heir] = staying(world, connectedReplicas(world));
     if (!because || !heir) return undefined;
     const why = `switchover from ${primary.name} to ${heir.name}, because ${because}`;
     const steps = letLead(world, primary, heir, notes.leader, why);

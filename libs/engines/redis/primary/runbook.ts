@@ -1,45 +1,45 @@
 import {
-  claimMissing,
   giveRole,
   imageCorrected,
   opening,
   planBy,
   podFinished,
+  pvcMissing,
   type Situation,
   specCorrected,
   takeRole,
   versionCorrected,
 } from '../../../members/index.ts';
 import { certificateFirst } from '../../../members/situations/certificates.ts';
-import { configTaken } from '../../../members/situations/config.ts';
+import { configReloaded } from '../../../members/situations/config.ts';
 import { passwordChanging, passwordMissing } from '../../../members/situations/password.ts';
 import { meanwhile } from '../../../members/world.ts';
-import { kept } from '../ensure.ts';
-import type { RedisSaid } from '../facts.ts';
+import { withEnsured } from '../ensure.ts';
+import type { RedisMemberStatus } from '../facts.ts';
 import { whyIrreplaceable } from '../nodes.ts';
 import type { RedisSpec } from '../resource.ts';
 import { redisRules } from '../rules.ts';
 import { accountChanged } from '../situations/account.ts';
-import { notBegun, podsMissing } from '../situations/bootstrap.ts';
-import { inItsKind, kindKept, kindKeptUnformed } from '../situations/kind.ts';
+import { notBootstrapped, podsMissing } from '../situations/bootstrap.ts';
+import { modeChangeRefused, modeChangeRefusedAtBootstrap, withCurrentMode } from '../situations/kind.ts';
 import { allLost } from '../situations/recovery.ts';
 import { correcting, refused, stranded, unready, versionProven } from '../situations/rolling-update.ts';
-import { growing } from '../situations/shards.ts';
+import { scalingOut } from '../situations/shards.ts';
 import { statusOf } from '../status.ts';
-import { announced, turned, turning, withTls } from '../tls.ts';
+import { awaitingClients, tlsSwitchResumed, tlsSwitchStarted, withTls } from '../tls.ts';
 import { survives, switchover } from './nodes.ts';
-import { formed, forming, leaderOutdated, primaryLost } from './situations/failover.ts';
-import { accompanied, alone, joining, leaving } from './situations/replication.ts';
+import { bootstrapping, formed, leaderOutdated, primaryLost } from './situations/failover.ts';
+import { alone, joining, leaving, replicated } from './situations/replication.ts';
 import { rolling } from './situations/rolling-update.ts';
 import { primaryRole } from './steps/plan.ts';
-import { groupOf, isLeading, type World } from './topology.ts';
+import { groupOf, isActivePrimary, type World } from './topology.ts';
 
 /**
  * The runbook for single-primary mode. Redis holds no election here, so Quorate chooses the primary, attaches replicas
  * and fails over. A write acknowledged by a replica (`WAIT 1`) is never lost.
  */
 
-const well: Situation<World> = {
+const healthy: Situation<World> = {
   reason: 'Healthy',
   decide: ({ primary, replicas }) => ({
     message: `healthy: ${primary?.name} is primary, with ${replicas.length} replica(s)`,
@@ -48,13 +48,13 @@ const well: Situation<World> = {
 };
 
 /** Labels the primary as soon as it is promoted, so that clients find it. */
-const found = (situations: Situation<World>[]): Situation<World>[] =>
+const withPrimaryLabel = (situations: Situation<World>[]): Situation<World>[] =>
   situations.map(({ reason, decide }) => ({
     reason,
     decide(world) {
       const decided = decide(world);
       const { primary } = world;
-      if (!decided || !world.notes?.formed || !isLeading(primary)) return decided;
+      if (!decided || !world.notes?.formed || !isActivePrimary(primary)) return decided;
       const { pod } = primary;
       const steps = [...takeRole(world, primaryRole, [pod]), ...giveRole(primaryRole, pod)];
       return steps.length === 0 ? decided : { ...decided, steps: [...steps, ...(decided.steps ?? [])] };
@@ -65,49 +65,49 @@ const found = (situations: Situation<World>[]): Situation<World>[] =>
  * Failover comes before repairing members, because pod creation can be rejected for hours. Repairs still run while the
  * failover waits, because it may be waiting for one of those members.
  */
-const takingOver = meanwhile<World>(primaryLost, podsMissing, correcting);
+const failover = meanwhile<World>(primaryLost, podsMissing, correcting);
 
 const runbook: Situation<World>[] = [
-  ...opening({ after: { notesOutdated: kindKeptUnformed } }),
+  ...opening({ after: { notesOutdated: modeChangeRefusedAtBootstrap } }),
   certificateFirst,
-  notBegun,
+  notBootstrapped,
   passwordMissing,
   accountChanged,
   versionCorrected,
   imageCorrected,
   specCorrected,
-  claimMissing,
-  ...kept([turning, podFinished, allLost, leaderOutdated, takingOver]),
-  ...kept(
-    found([
+  pvcMissing,
+  ...withEnsured([tlsSwitchResumed, podFinished, allLost, leaderOutdated, failover]),
+  ...withEnsured(
+    withPrimaryLabel([
       joining,
       alone,
-      accompanied,
+      replicated,
       podsMissing,
       correcting,
-      forming,
+      bootstrapping,
       formed,
       switchover,
       versionProven,
-      growing,
+      scalingOut,
       leaving,
-      configTaken,
+      configReloaded,
       passwordChanging,
       stranded,
       unready,
-      turned,
+      tlsSwitchStarted,
       rolling,
       refused,
-      kindKept,
-      announced,
-      well,
+      modeChangeRefused,
+      awaitingClients,
+      healthy,
     ]),
   ),
 ];
 
-export const plan = planBy<RedisSpec, RedisSaid, World>({
+export const plan = planBy<RedisSpec, RedisMemberStatus, World>({
   rules: redisRules,
-  see: (world) => ({ ...withTls(inItsKind(world, 1)), ...groupOf(world) }),
+  see: (world) => ({ ...withTls(withCurrentMode(world, 1)), ...groupOf(world) }),
   runbook,
   status: statusOf,
   survives,

@@ -1,11 +1,11 @@
-import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
+import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
 import type { Disk, Process } from '../../../members/simulator/node.ts';
 import type { Connect, RedisNode } from '../client/client.ts';
 import { redisError } from '../errors.ts';
-import { type NodeFact, type RedisSaid, slotCount } from '../facts.ts';
+import { type NodeFact, type RedisMemberStatus, slotCount } from '../facts.ts';
 import { refusing } from '../simulator/refusals.ts';
 import { isSecure } from '../tls.ts';
-import { nobody } from './facts.ts';
+import { noPrimary } from './facts.ts';
 
 /**
  * Simulates a primary with replicas. A client writes continuously to every server that accepts writes, and tracks which
@@ -45,7 +45,7 @@ interface Server {
   copiedTick: number;
 }
 
-export interface GroupLikeness extends FamiliarLikeness<RedisSaid> {
+export interface GroupSimulator extends SeededSimulator<RedisMemberStatus> {
   connect: Connect;
   /** Reports split brain, and acknowledged writes that another member has but the primary lacks. */
   violations(): string[];
@@ -56,7 +56,7 @@ export interface GroupLikeness extends FamiliarLikeness<RedisSaid> {
 /** The write contained in the backup. */
 const keptWrite = 0;
 
-interface Surroundings {
+interface SimulatorOptions {
   isRestored?: boolean;
   /** The contents of the volumes that are not being deleted. */
   disks?(): Map<string, Disk>;
@@ -66,12 +66,12 @@ interface Surroundings {
   found?(): string | undefined;
 }
 
-export function groupLikeness({
+export function groupSimulator({
   isRestored = false,
   disks = () => new Map(),
   isOpen = () => false,
   found: foundPrimary = () => undefined,
-}: Surroundings = {}): GroupLikeness {
+}: SimulatorOptions = {}): GroupSimulator {
   const servers = new Map<string, Server>();
   const confirmed = new Set(isRestored ? [keptWrite] : []);
   const violations: string[] = [];
@@ -208,7 +208,7 @@ export function groupLikeness({
       },
       async copy(address) {
         const server = await found();
-        const follows = address ?? nobody[0];
+        const follows = address ?? noPrimary[0];
         if (server.follows !== follows) Object.assign(server, { follows, isLinked: false });
         server.disk.copiesAt = address === null ? undefined : ip;
       },
@@ -263,7 +263,7 @@ export function groupLikeness({
         disk: data,
         id: said?.id ?? `run-${++given}`,
         isSecure: isSecure(process.tls),
-        follows: said ? said.follows : nobody[0],
+        follows: said ? said.follows : noPrimary[0],
         needsCopies: said?.copy?.needsCopies ?? false,
         history: said?.copy?.history ?? `history-${++given}`,
         offset: said?.copy?.offset ?? 0,

@@ -1,19 +1,25 @@
 import { isBeforeChange } from '../../../members/facts/facts.ts';
-import { type World as AnyWorld, membersOf, type Notes } from '../../../members/index.ts';
-import type { RedisSaid } from '../facts.ts';
+import { type World as AnyWorld, membersOf, type StoredState } from '../../../members/index.ts';
+import type { RedisMemberStatus } from '../facts.ts';
 import type { RedisSpec } from '../resource.ts';
-import { isLiving, type LivingNode, type Node, type Ring, type World as RingWorld } from '../topology.ts';
-import { type Copy, nobody } from './facts.ts';
+import {
+  isReachable,
+  type Node,
+  type ReachableNode,
+  type Ring,
+  type World as RingWorld,
+} from '../topology.ts';
+import { noPrimary, type Replication } from './facts.ts';
 
 /**
  * The single-primary topology, built from member status and the stored primary. It is modelled as a one-shard ring to
  * share code with cluster mode.
  */
 
-export type Leader = NonNullable<Notes['leader']>;
+export type Leader = NonNullable<StoredState['leader']>;
 
 /** A reachable server. */
-export type Server = LivingNode & { said: { copy: Copy } };
+export type Server = ReachableNode & { said: { copy: Replication } };
 
 export interface World extends RingWorld {
   /** The stored primary. `undefined` if there is none, or its data is permanently lost. */
@@ -22,24 +28,25 @@ export interface World extends RingWorld {
 }
 
 export const isServer = (node: Node | undefined): node is Server =>
-  node !== undefined && isLiving(node) && node.said.copy !== undefined;
+  node !== undefined && isReachable(node) && node.said.copy !== undefined;
 
 /** The server reports itself as primary. */
-export const isLeading = (node: Node | undefined): node is Server => isServer(node) && node.said.of === null;
+export const isActivePrimary = (node: Node | undefined): node is Server =>
+  isServer(node) && node.said.of === null;
 
 /** The first node is configured to replicate from the second. */
 export const follows = ({ said }: Node, { pod }: Node): boolean =>
   said?.follows != null && said.follows === pod?.ip;
 
-export const followsNobody = ({ said }: Node): boolean => said?.follows === nobody[0];
+export const isDetached = ({ said }: Node): boolean => said?.follows === noPrimary[0];
 
 /** A replica that is still connected to a primary that Quorate cannot reach. */
-export const heardBy = (primary: Node | undefined, replicas: Node[]): Node | undefined =>
+export const stillConnectedTo = (primary: Node | undefined, replicas: Node[]): Node | undefined =>
   primary && !primary.said
     ? replicas.find((node) => node.said?.isLinked && follows(node, primary))
     : undefined;
 
-type Seen = Pick<AnyWorld<RedisSpec, RedisSaid>, 'facts' | 'cluster' | 'pods' | 'claims'>;
+type Seen = Pick<AnyWorld<RedisSpec, RedisMemberStatus>, 'facts' | 'cluster' | 'pods' | 'claims'>;
 
 export function groupOf(world: Seen): { ring: Ring; primary: Node | undefined; replicas: Node[] } {
   const noted = world.facts.resource?.notes;
@@ -67,13 +74,13 @@ export function groupOf(world: Seen): { ring: Ring; primary: Node | undefined; r
     hidden: 0,
     shards: primary ? [{ primary, replicas }] : [],
     // A primary that Quorate cannot reach may still be available.
-    isWhole: isLeading(primary) || heardBy(primary, replicas) !== undefined,
+    isWhole: isActivePrimary(primary) || stillConnectedTo(primary, replicas) !== undefined,
   };
   return { ring, primary, replicas };
 }
 
 /** Connected replicas that are not about to stop. */
-export const copying = ({ primary, replicas }: World): Server[] =>
+export const connectedReplicas = ({ primary, replicas }: World): Server[] =>
   replicas
     .filter(isServer)
     .filter(

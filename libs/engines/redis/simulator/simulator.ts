@@ -1,7 +1,7 @@
-import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
+import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
 import type { Connect, RedisNode } from '../client/client.ts';
 import { redisError } from '../errors.ts';
-import { type LostNode, type NodeFact, type Range, type RedisSaid, shortId } from '../facts.ts';
+import { type LostNode, type NodeFact, type Range, type RedisMemberStatus, shortId } from '../facts.ts';
 import { isSecure } from '../tls.ts';
 import { keysOf, type Node, newNode, type State, simulatedClient } from './keys.ts';
 import { refusing } from './refusals.ts';
@@ -19,7 +19,7 @@ const forgetTicks = 120;
 /** How long a disconnected replica stays eligible for failover: 60 s. */
 const electableTicks = 120;
 
-export interface RedisLikeness extends FamiliarLikeness<RedisSaid> {
+export interface RedisSimulator extends SeededSimulator<RedisMemberStatus> {
   connect: Connect;
   /** Reports lost writes, and slots assigned to a node that never claimed them. */
   violations(): string[];
@@ -29,7 +29,7 @@ export interface RedisLikeness extends FamiliarLikeness<RedisSaid> {
 }
 
 /** `backupShards`: the number of shards in the backup to restore from, if any. */
-export function redisLikeness(backupShards = 0): RedisLikeness {
+export function redisSimulator(backupShards = 0): RedisSimulator {
   const nodes = new Map<string, Node>();
   const slots = slotTable();
   const missedTicks = new Map<string, number>();

@@ -8,7 +8,7 @@ import type { slotTable } from './slots.ts';
 
 export const refuse = (why: string) => redisError('REDIS_REFUSED', why);
 
-interface Told {
+interface CommandContext {
   slots: ReturnType<typeof slotTable>;
   /** The node that receives the command. */
   found(): Promise<Node>;
@@ -23,7 +23,7 @@ type SlotCommands = Pick<
   'addSlots' | 'seizeSlots' | 'openSlot' | 'giveSlot' | 'countKeys' | 'moveKeys'
 >;
 
-export function slotCommands({ slots, found, known, up, violations }: Told): SlotCommands {
+export function slotCommands({ slots, found, known, up, violations }: CommandContext): SlotCommands {
   return {
     async addSlots(ranges) {
       const { state } = await found();

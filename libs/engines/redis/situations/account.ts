@@ -1,13 +1,13 @@
 import type { Situation, World } from '../../../members/index.ts';
 import type { Step } from '../../../reconciler/contract.ts';
-import type { RedisSaid } from '../facts.ts';
+import type { RedisMemberStatus } from '../facts.ts';
 import type { RedisSpec } from '../resource.ts';
 
 /**
  * The user `default` was changed manually. Clients, replicas and all other steps log in with it, so Quorate's own user
  * restores it.
  */
-export const accountChanged: Situation<World<RedisSpec, RedisSaid>> = {
+export const accountChanged: Situation<World<RedisSpec, RedisMemberStatus>> = {
   reason: 'AccountChanged',
   decide({ pods, facts }) {
     const steps = pods.flatMap(({ name, ip }): Step[] => {

@@ -1,11 +1,11 @@
-import { isKept, podOf, recordNotes } from '../../../members/index.ts';
-import { mendServices } from '../../../members/objects/ensure.ts';
-import { notBegunWith } from '../../../members/situations/bootstrap.ts';
+import { isKept, podOf, recordState } from '../../../members/index.ts';
+import { ensureServices } from '../../../members/objects/ensure.ts';
+import { notBootstrappedWith } from '../../../members/situations/bootstrap.ts';
 import { seedNumbers } from '../../../members/state.ts';
 import { createMember } from '../../../members/steps/plan.ts';
 import { countOf, slotCount } from '../facts.ts';
 import { assignSlots, fillSlots, meet, spreadSlots } from '../steps/plan.ts';
-import { isLiving, type LivingNode, namesOf, type RedisSituation, type World } from '../topology.ts';
+import { isReachable, namesOf, type ReachableNode, type RedisSituation, type World } from '../topology.ts';
 /** Bootstrap and node discovery. */
 
 /** Creates a pod for every member with a PVC and, during bootstrap, for every initial member. */
@@ -16,7 +16,7 @@ export const podsMissing: RedisSituation = {
     const begun = notes?.formed === false ? seedNumbers(notes) : [];
     const kept = claims.filter(isKept).flatMap(({ name }) => Number(name.slice(cluster.name.length + 1)));
     const missing = [...new Set([...begun, ...kept])]
-      .filter((number) => !podOf(world, number) && !isGoing(world, number))
+      .filter((number) => !podOf(world, number) && !isDeleting(world, number))
       .sort((a, b) => a - b);
     if (missing.length === 0) return undefined;
     const why = notes?.formed ? 'recreating on the existing PVC' : 'bootstrapping the cluster';
@@ -27,14 +27,14 @@ export const podsMissing: RedisSituation = {
   },
 };
 
-const isGoing = ({ claims, cluster }: World, number: number): boolean =>
+const isDeleting = ({ claims, cluster }: World, number: number): boolean =>
   claims.some(({ name, deleting }) => name === `${cluster.name}-${number}` && deleting);
 
 /**
  * A backup is restored onto one node per shard. These nodes load their keys before they meet, and claim the matching
  * slots. Replicas are added after bootstrap.
  */
-export const notBegun = notBegunWith<World>(({ spec, template, resource }) =>
+export const notBootstrapped = notBootstrappedWith<World>(({ spec, template, resource }) =>
   resource.origin ? spec.shards : template.members,
 );
 
@@ -44,7 +44,7 @@ export const notBegun = notBegunWith<World>(({ spec, template, resource }) =>
  */
 function isTooEarly({ resource, notes, ring }: World): boolean {
   if (!resource.origin || !notes || notes.formed) return false;
-  return ring.nodes.filter(isLiving).length < notes.seeds || ring.nodes.some((node) => !isLiving(node));
+  return ring.nodes.filter(isReachable).length < notes.seeds || ring.nodes.some((node) => !isReachable(node));
 }
 
 /** New nodes need CLUSTER MEET. So do nodes whose addresses have all changed at once. */
@@ -63,18 +63,18 @@ export const apart: RedisSituation = {
   },
 };
 
-export const forming: RedisSituation = {
+export const bootstrapping: RedisSituation = {
   reason: 'Forming',
   decide(world) {
     const { notes, ring, spec, resource } = world;
     if (!notes || notes.formed) return undefined;
     // Slots given to a terminating pod would be lost with it.
-    const living = ring.nodes.filter(isLiving).filter(({ pod }) => !pod.deleting);
+    const living = ring.nodes.filter(isReachable).filter(({ pod }) => !pod.deleting);
     const waits = { requeueAfterMs: 500 };
     if (living.length < notes.seeds)
       return {
         message: `${living.length} of ${notes.seeds} nodes respond`,
-        steps: mendServices(world, false),
+        steps: ensureServices(world, false),
         ...waits,
       };
     if (countOf(ring.free) === slotCount) {
@@ -85,23 +85,23 @@ export const forming: RedisSituation = {
       const why = 'assigning slots with no keys in the backup to the owners of adjacent slots';
       return { message: why, steps: [fillSlots(living, ring.free, why)], ...waits };
     }
-    const heir = ring.idle.filter(isLiving).find(({ of }) => of === null);
+    const heir = ring.idle.filter(isReachable).find(({ of }) => of === null);
     if (ring.free.length > 0 && heir) {
       const why = `${heir.name}: taking the slots of a node that was lost during bootstrap`;
       return { message: why, steps: [assignSlots([heir], [ring.free], why)], ...waits };
     }
     if (!ring.isWhole) return { message: 'waiting for all nodes to report cluster_state:ok', ...waits };
     const why = `bootstrap complete: ${ring.shards.length} shards serve all slots`;
-    const steps = [recordNotes(world, { ...notes, formed: true }, why), ...mendServices(world, true)];
+    const steps = [recordState(world, { ...notes, formed: true }, why), ...ensureServices(world, true)];
     return { message: why, steps, ...waits };
   },
 };
 
 /** Picks `count` nodes, spread over as many Kubernetes nodes as possible. */
-function apartFromEachOther(nodes: LivingNode[], count: number): LivingNode[] {
+function apartFromEachOther(nodes: ReachableNode[], count: number): ReachableNode[] {
   const used = new Map<string, number>();
-  const chosen: LivingNode[] = [];
-  const usesOf = ({ pod }: LivingNode) => used.get(pod.nodeName ?? '') ?? 0;
+  const chosen: ReachableNode[] = [];
+  const usesOf = ({ pod }: ReachableNode) => used.get(pod.nodeName ?? '') ?? 0;
   while (chosen.length < count) {
     const [next] = nodes.filter((node) => !chosen.includes(node)).sort((a, b) => usesOf(a) - usesOf(b));
     if (!next) break;

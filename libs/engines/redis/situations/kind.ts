@@ -1,18 +1,21 @@
 import type { World as AnyWorld, Facts, Situation } from '../../../members/index.ts';
-import { hasBegun } from '../../../members/state.ts';
+import { hasBootstrapped } from '../../../members/state.ts';
 import { forPrimary } from '../config.ts';
-import type { RedisSaid } from '../facts.ts';
+import type { RedisMemberStatus } from '../facts.ts';
 import type { RedisSpec } from '../resource.ts';
 import { redisRules } from '../rules.ts';
 import type { World } from '../topology.ts';
 
 /** The mode, Redis Cluster or single primary, is fixed at bootstrap. */
 
-export function hasOnePrimary(spec: RedisSpec | undefined, { resource, members }: Facts<RedisSaid>): boolean {
+export function hasOnePrimary(
+  spec: RedisSpec | undefined,
+  { resource, members }: Facts<RedisMemberStatus>,
+): boolean {
   const notes = resource?.notes.state === 'recorded' ? resource.notes.notes : undefined;
   if (notes?.leader) return true;
   // A restore is split over the number of shards originally requested.
-  if (resource?.origin && notes?.formed === false && hasBegun(notes)) return notes.seeds === 1;
+  if (resource?.origin && notes?.formed === false && hasBootstrapped(notes)) return notes.seeds === 1;
   // It bootstrapped without a stored primary, and the stored state has not been lost since.
   if (notes?.formed && notes.seeds > 0) return false;
   const answer = Object.values(members).find(({ ok }) => ok);
@@ -20,7 +23,7 @@ export function hasOnePrimary(spec: RedisSpec | undefined, { resource, members }
 }
 
 /** Overrides `spec.shards` with `present` if the spec would change the mode. */
-export function inItsKind<Where extends AnyWorld<RedisSpec, RedisSaid>>(
+export function withCurrentMode<Where extends AnyWorld<RedisSpec, RedisMemberStatus>>(
   world: Where,
   present: number,
 ): Where & Pick<World, 'askedShards'> {
@@ -42,7 +45,7 @@ export function inItsKind<Where extends AnyWorld<RedisSpec, RedisSaid>>(
 }
 
 /** Comes last, so that the cluster is still operated in its current mode. */
-export const kindKept: Situation<World> = {
+export const modeChangeRefused: Situation<World> = {
   reason: 'ShardsRefused',
   decide({ spec, askedShards }) {
     const isOne = spec.shards === 1;
@@ -61,7 +64,7 @@ export const kindKept: Situation<World> = {
 };
 
 /** During bootstrap no client depends on the cluster, so it can block early. */
-export const kindKeptUnformed: Situation<World> = {
-  reason: kindKept.reason,
-  decide: (world) => (world.notes?.formed ? undefined : kindKept.decide(world)),
+export const modeChangeRefusedAtBootstrap: Situation<World> = {
+  reason: modeChangeRefused.reason,
+  decide: (world) => (world.notes?.formed ? undefined : modeChangeRefused.decide(world)),
 };

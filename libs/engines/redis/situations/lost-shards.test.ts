@@ -4,12 +4,16 @@ import { resourceTypeOf } from '../../../kube/definition.ts';
 import { resourceTypes } from '../../../kube/object.ts';
 import { acceptLossAnnotation } from '../../../reconciler/blocked.ts';
 import { redisResource } from '../resource.ts';
-import { storyOf } from '../testing/scenario.ts';
+import { scenarioOf } from '../testing/scenario.ts';
 
-type Story = Awaited<ReturnType<typeof storyOf>>;
+type Scenario = Awaited<ReturnType<typeof scenarioOf>>;
 
 /** Deletes these object types for every node of the first `count` shards. */
-async function lose({ node, facts }: Story, count: number, types = [resourceTypes.pod, resourceTypes.claim]) {
+async function lose(
+  { node, facts }: Scenario,
+  count: number,
+  types = [resourceTypes.pod, resourceTypes.claim],
+) {
   const names = node.running().map(({ name }) => name);
   const said = await facts();
   const lost = said.filter(({ of }) => of === null).slice(0, count);
@@ -22,7 +26,7 @@ async function lose({ node, facts }: Story, count: number, types = [resourceType
   return names.filter(isLost);
 }
 
-const accept = ({ node }: Story, loss: string | undefined) =>
+const accept = ({ node }: Scenario, loss: string | undefined) =>
   node.kube.patch(resourceTypeOf(redisResource), 'default', 'example', {
     metadata: { annotations: { [acceptLossAnnotation]: loss } },
   });
@@ -32,7 +36,7 @@ for (const [count, replicas] of [
   [2, 1],
 ] as const)
   test(`${count} of 3 shards with ${replicas} replica(s) permanently lost: accepting the loss does not cover a later one`, async () => {
-    const story = await storyOf({ shards: 3, replicas });
+    const story = await scenarioOf({ shards: 3, replicas });
     for (let times = 0; times < 2; times++) {
       const names = await lose(story, count);
       const { blocked, steps } = await story.live(40);
@@ -52,7 +56,7 @@ for (const [count, replicas] of [
   });
 
 test('a node with a surviving PVC returns, and no loss has to be accepted', async () => {
-  const story = await storyOf({ shards: 3, replicas: 1 });
+  const story = await scenarioOf({ shards: 3, replicas: 1 });
   await lose(story, 1, [resourceTypes.pod]);
   for (let moments = 0; moments < 40; moments++) {
     const { blocked } = await story.live(1);

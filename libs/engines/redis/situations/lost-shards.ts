@@ -1,12 +1,12 @@
-import { recordNotes } from '../../../members/index.ts';
+import { recordState } from '../../../members/index.ts';
 import { acceptLossAnnotation, type Blocked } from '../../../reconciler/blocked.ts';
 import { countOf, shortId, slotCount } from '../facts.ts';
 import { inherit } from '../steps/plan.ts';
 import {
-  hasReturned,
-  isLiving,
-  type LivingNode,
+  canReturn,
+  isReachable,
   namesOf,
+  type ReachableNode,
   type RedisSituation,
   type Shard,
   shardsWithoutPrimary,
@@ -21,7 +21,7 @@ import {
 /** Shards with no pod and no PVC, not even a terminating one. */
 export const lostShards = ({ ring }: World): Shard[] =>
   shardsWithoutPrimary(ring).filter(({ primary, replicas }) =>
-    [primary, ...replicas].every((node) => !hasReturned(node) && !node.claim?.deleting),
+    [primary, ...replicas].every((node) => !canReturn(node) && !node.claim?.deleting),
   );
 
 /** Matches by node ID, which is never reused. A new member may have the same name. */
@@ -39,9 +39,9 @@ export const lossAccepted: RedisSituation = {
   decide(world) {
     const { ring, notes } = world;
     const lost = lostShards(world).find(isAccepted(world))?.primary;
-    const living = ring.nodes.filter(isLiving);
+    const living = ring.nodes.filter(isReachable);
     // A node that has just joined, or cannot reach all peers, may have a stale slot map.
-    const isInformed = ({ id: own, said }: LivingNode) =>
+    const isInformed = ({ id: own, said }: ReachableNode) =>
       said.lost.some(({ id, slots }) => id === lost?.id && slots.length > 0) &&
       living.every(({ id }) => id === own || said.reaches.includes(shortId(id)));
     const [heir] = living
@@ -61,7 +61,7 @@ export const lossSettled: RedisSituation = {
     const { notes, resource } = world;
     if (!notes?.formed || resource.acceptedLoss === undefined) return undefined;
     const why = `no slots are lost any more; removing the annotation ${acceptLossAnnotation}`;
-    const steps = [recordNotes(world, notes, why, { [acceptLossAnnotation]: null })];
+    const steps = [recordState(world, notes, why, { [acceptLossAnnotation]: null })];
     return { message: why, steps, requeueAfterMs: 100 };
   },
 };

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { storyOf } from '../testing/scenario.ts';
+import { scenarioOf } from '../testing/scenario.ts';
 
 /** Every way to put two of six members on each of three nodes, up to the names of the nodes. */
 const placements = [1, 2, 3, 4, 5].flatMap((second) => {
@@ -14,7 +14,7 @@ const placements = [1, 2, 3, 4, 5].flatMap((second) => {
 
 for (const placement of placements)
   test(`members on the nodes ${placement.join('')}: pairs and primaries are moved until any node may be lost`, async () => {
-    const story = await storyOf({ shards: 3, replicas: 1 });
+    const story = await scenarioOf({ shards: 3, replicas: 1 });
     for (const name of ['a', 'b', 'c']) story.node.machines.add(name);
     for (const [index, { spec }] of story.pods().entries())
       Object.assign(spec as object, { nodeName: placement[index] });

@@ -1,9 +1,9 @@
 import { hostOf, nodeOf, staying } from '../../../members/nodes/state.ts';
 import { follow, handOver } from '../steps/plan.ts';
 import {
-  isLiving,
-  type LivingNode,
+  isReachable,
   type Node,
+  type ReachableNode,
   type RedisSituation,
   type Shard,
   type World,
@@ -55,8 +55,8 @@ function betterSwap(
 export function nextPair(
   world: World,
   shards: Shard[],
-  free: LivingNode[],
-): { node: LivingNode; to: Shard } | undefined {
+  free: ReachableNode[],
+): { node: ReachableNode; to: Shard } | undefined {
   const planned = shards.map(({ primary, replicas }): Shard => ({ primary, replicas: [...replicas] }));
   for (const node of free) {
     const added = ({ primary, replicas }: Shard) =>
@@ -87,9 +87,9 @@ export const replicaMoved: RedisSituation = {
     const { ring, spec } = world;
     const from = ring.shards.find(({ replicas }) => replicas.length > spec.replicas);
     const to = ring.shards.find(
-      ({ primary, replicas }) => isLiving(primary) && replicas.length < spec.replicas,
+      ({ primary, replicas }) => isReachable(primary) && replicas.length < spec.replicas,
     );
-    const living = from?.replicas.filter(isLiving).filter(({ pod }) => !pod.deleting) ?? [];
+    const living = from?.replicas.filter(isReachable).filter(({ pod }) => !pod.deleting) ?? [];
     if (!from || !to || living.length === 0) return undefined;
     const exposure = (node: Node) =>
       exposureOf(world, [to.primary, ...to.replicas, node]) +
@@ -114,8 +114,8 @@ export const pairsRepaired: RedisSituation = {
     const needsReplicas = Object.keys(world.spec.config ?? {}).some((name) =>
       /^min-(replicas|slaves)-to-write$/.test(name),
     );
-    const [move] = (!needsReplicas && betterSwap(world, world.ring.shards, isLiving)) || [];
-    if (!move || !isLiving(move.node)) return undefined;
+    const [move] = (!needsReplicas && betterSwap(world, world.ring.shards, isReachable)) || [];
+    if (!move || !isReachable(move.node)) return undefined;
     const { node, to } = move;
     const why = `node ${node.name}: replicating from ${to.primary.name}, because it shares a Kubernetes node or zone with another member of its shard`;
     return {
@@ -146,7 +146,7 @@ export const primariesSpread: RedisSituation = {
     for (const { primary, replicas } of shards.filter((shard) => hasHalf(shard.primary))) {
       const isBetter = (node: Node) =>
         exposureOf(world, primaries.with(primaries.indexOf(primary), node)) < exposureOf(world, primaries);
-      const heir = staying(world, replicas.filter(isLiving)).find(isBetter);
+      const heir = staying(world, replicas.filter(isReachable)).find(isBetter);
       if (!heir) continue;
       const why = `switchover from ${primary.name} to ${heir.name}, because its Kubernetes node or zone has half of the primaries`;
       return { message: why, about: [primary.name], steps: [handOver(heir, why)], requeueAfterMs: 500 };

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Connect } from '../client/client.ts';
-import { storyOf } from '../testing/scenario.ts';
+import { scenarioOf } from '../testing/scenario.ts';
 
 test('if most primaries are lost, the status shows how to promote the most current replica of each', async () => {
   /** One of three replicas has a higher offset. */
@@ -14,7 +14,7 @@ test('if most primaries are lost, the status shows how to promote the most curre
         look: async () => ({ ...(await node.look()), offset: Number(ip.split('.').at(-1)) }),
       };
     };
-  const story = await storyOf({ shards: 3, replicas: 2 }, { speaking });
+  const story = await scenarioOf({ shards: 3, replicas: 2 }, { speaking });
   const facts = await story.facts();
   const running = story.node.running().map((process, index) => ({ process, fact: facts[index] }));
   const lost = running.filter(({ fact }) => fact?.of === null).slice(0, 2);
@@ -46,7 +46,7 @@ test('if no node responds, the status shows why', async () => {
         },
       };
     };
-  const story = await storyOf({ shards: 3, replicas: 0 }, { speaking });
+  const story = await scenarioOf({ shards: 3, replicas: 0 }, { speaking });
   refusal = 'WRONGPASS invalid username-password pair';
   const { message } = await story.live(2);
   assert.match(message, /waiting for a response from example-1, .*WRONGPASS/);

@@ -3,7 +3,7 @@ import type { Blocked } from '../../../reconciler/blocked.ts';
 import { countOf } from '../facts.ts';
 import { forget } from '../steps/plan.ts';
 import {
-  hasReturned,
+  canReturn,
   type Node,
   namesOf,
   type RedisSituation,
@@ -62,17 +62,17 @@ export const shardsDown: RedisSituation = {
     const blocked =
       (lost.length > 0 && lostRule(world, lost)) ||
       (down.length * 2 >= ring.shards.length && majorityRule(down)) ||
-      down.map(heirRule).find((rule) => rule !== undefined);
+      down.map(candidateRule).find((rule) => rule !== undefined);
     return { message, about: names, requeueAfterMs: 1000, ...(blocked && { blocked }) };
   },
 };
 
 /** The primary is permanently lost, and no replica is eligible for failover. */
-function heirRule({ primary, replicas }: Shard): Blocked | undefined {
+function candidateRule({ primary, replicas }: Shard): Blocked | undefined {
   const heir = newestOf(replicas);
   // Do not wait for replicas that are permanently lost too.
-  const left = replicas.filter((node) => node.said || hasReturned(node));
-  if (!heir || hasReturned(primary) || left.some(({ said }) => !said || said.isElectable)) return undefined;
+  const left = replicas.filter((node) => node.said || canReturn(node));
+  if (!heir || canReturn(primary) || left.some(({ said }) => !said || said.isElectable)) return undefined;
   return {
     rule: 'a replica that was disconnected before its primary failed is never promoted automatically',
     evidence: `${primary.name} is gone with its data, and ${namesOf(left)} may be stale or empty`,
@@ -122,7 +122,7 @@ export const gone: RedisSituation = {
     const isCopied = ({ id }: Node) => ring.nodes.some(({ of, said }) => said && of === id);
     const node = ring.nodes.find(
       (each) =>
-        !each.said && !hasReturned(each) && (!notes?.formed || countOf(each.slots) === 0) && !isCopied(each),
+        !each.said && !canReturn(each) && (!notes?.formed || countOf(each.slots) === 0) && !isCopied(each),
     );
     if (!node) return undefined;
     const why = `node ${node.name}: its pod and PVC are gone; removing it with CLUSTER FORGET`;

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type KubeObject, resourceTypes } from '../../../kube/object.ts';
-import { storyOf } from '../testing/scenario.ts';
+import { scenarioOf } from '../testing/scenario.ts';
 
 for (const shards of [1, 3])
   test(`${shards} shard(s): the pod of a terminating PVC is kept until a replica has the data`, async () => {
-    const story = await storyOf({ shards, replicas: 0 });
+    const story = await scenarioOf({ shards, replicas: 0 });
     const [claim] = story.node.kube.kept(resourceTypes.claim);
     assert.ok(claim);
     claim.metadata.deletionTimestamp = new Date(0).toISOString();
@@ -43,7 +43,7 @@ for (const [shards, replicas] of [
   test(`${title}: a memory increase reaches a node that cannot start without it`, async () => {
     let needed = 1;
     const memory = (amount: string) => ({ pod: { resources: { limits: { memory: amount } } } });
-    const story = await storyOf(
+    const story = await scenarioOf(
       { shards, replicas, ...memory('1Gi') },
       { lastWords: (_process, pod) => (hasMemory(pod, needed) ? undefined : 'OOMKilled') },
     );
@@ -56,7 +56,7 @@ for (const [shards, replicas] of [
   });
 
   test(`${title}: an upgrade to a nonexistent version can be reverted`, async () => {
-    const story = await storyOf({ shards, replicas });
+    const story = await scenarioOf({ shards, replicas });
     story.node.weather.missingImages.add('docker.io/library/redis:7.0.99');
     await story.edit({ version: '7.0.99' });
     await story.live(20);

@@ -1,12 +1,17 @@
-import { isEnding, isFinished } from '../../../members/facts/facts.ts';
-import { type Decided, isKept, type PodFact, recordNotes } from '../../../members/index.ts';
-import { configTaken, hasEnded } from '../../../members/situations/config.ts';
-import { lossBy, type Renewal, renew, renewalOf } from '../../../members/situations/rolling-update.ts';
+import { isFinished, isTerminating } from '../../../members/facts/facts.ts';
+import { type Decided, isKept, type PodFact, recordState } from '../../../members/index.ts';
+import { configReloaded, hasExited } from '../../../members/situations/config.ts';
+import {
+  lossBy,
+  type PodUpdate,
+  pendingUpdateOf,
+  updatePod,
+} from '../../../members/situations/rolling-update.ts';
 import { compareMinors, isSameVersion, minorOf } from '../../../members/spec/versions.ts';
 import { deleteUnused, setImage } from '../../../members/steps/plan.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import { handOver, spared } from '../steps/plan.ts';
-import { isLiving, type Node, namesOf, type RedisSituation, type Shard, type World } from '../topology.ts';
+import { isReachable, type Node, namesOf, type RedisSituation, type Shard, type World } from '../topology.ts';
 /** Rolling updates for version and spec changes. */
 
 /** Later situations wait until every node is available and every replica has synced. */
@@ -20,7 +25,7 @@ export const unready: RedisSituation = {
       ...ring.nodes
         .filter((node) => !node.said || (node.of !== null && !node.said.isLinked))
         .map(({ name }) => name),
-      ...pods.filter((pod) => !pod.ready || isEnding(pod) || !isKnown(pod)).map(({ name }) => name),
+      ...pods.filter((pod) => !pod.ready || isTerminating(pod) || !isKnown(pod)).map(({ name }) => name),
     ];
     if (names.length === 0 && ring.isWhole) return undefined;
     const who = [...new Set(names)].sort();
@@ -62,8 +67,8 @@ export const refused: RedisSituation = {
   },
 };
 
-export const renewalIn = (world: World, { pod }: Pick<Node, 'pod'>): Renewal | undefined =>
-  pod && renewalOf(world, pod, refusalIn(world) ? pod.version : world.wantedVersion);
+export const updateIn = (world: World, { pod }: Pick<Node, 'pod'>): PodUpdate | undefined =>
+  pod && pendingUpdateOf(world, pod, refusalIn(world) ? pod.version : world.wantedVersion);
 
 /**
  * Applies the current spec to a node that cannot start before waiting for it, because the change may be the fix. This
@@ -73,10 +78,10 @@ export const correcting: RedisSituation = {
   reason: 'Correcting',
   decide(world) {
     const stopped = world.pods.filter((pod) => !pod.deleting && !isFinished(pod) && isStopped(pod));
-    const taken = configTaken.decide({ ...world, pods: stopped });
+    const taken = configReloaded.decide({ ...world, pods: stopped });
     if (taken) return taken;
     for (const pod of stopped) {
-      const renewal = renewalIn(world, { pod });
+      const renewal = updateIn(world, { pod });
       if (!renewal || (renewal.by !== 'image' && !isKept(world.claims.find(({ name }) => name === pod.name))))
         continue;
       const why = `it is not running, and ${renewal.because}`;
@@ -90,7 +95,7 @@ export const correcting: RedisSituation = {
   },
 };
 
-const isStopped = (pod: PodFact): boolean => hasEnded(pod) || pod.hindrance?.reason === 'ImagePull';
+const isStopped = (pod: PodFact): boolean => hasExited(pod) || pod.hindrance?.reason === 'ImagePull';
 
 /**
  * Updates a disconnected, outdated replica first. It may never connect otherwise, because an older version cannot sync
@@ -100,15 +105,15 @@ export const stranded: RedisSituation = {
   reason: 'ReplicaStranded',
   decide(world) {
     const { ring, pods } = world;
-    if (!ring.isWhole || pods.some(isEnding)) return undefined;
+    if (!ring.isWhole || pods.some(isTerminating)) return undefined;
     const isStranded = ({ said, of }: Node) => said !== undefined && of !== null && !said.isLinked;
-    const node = ring.nodes.find((each) => isStranded(each) && renewalIn(world, each));
-    const renewal = node && renewalIn(world, node);
+    const node = ring.nodes.find((each) => isStranded(each) && updateIn(world, each));
+    const renewal = node && updateIn(world, node);
     if (!node?.pod || !renewal) return undefined;
     const why = `node ${node.name}: already disconnected from its primary; updating it now, because ${renewal.because}`;
     return {
       message: why,
-      steps: [renew(world, node.pod, renewal, why, spared(ring, node))],
+      steps: [updatePod(world, node.pod, renewal, why, spared(ring, node))],
       requeueAfterMs: 500,
     };
   },
@@ -122,25 +127,25 @@ export const rolling: RedisSituation = {
   reason: 'Rolling',
   decide(world) {
     const { ring } = world;
-    const isOlder = (node: Node) => renewalIn(world, node) !== undefined;
+    const isOlder = (node: Node) => updateIn(world, node) !== undefined;
     const begun = ({ primary, replicas }: Shard) => [primary, ...replicas].some((node) => !isOlder(node));
     const older = ring.shards.filter(({ primary, replicas }) => [primary, ...replicas].some(isOlder));
     const shard = older.find(begun) ?? older[0];
     if (!shard) return undefined;
     const { primary, replicas } = shard;
     const node = replicas.find(isOlder) ?? primary;
-    const heir = node === primary ? replicas.find(isLiving) : undefined;
+    const heir = node === primary ? replicas.find(isReachable) : undefined;
     if (heir) {
       const why = `switchover to in-sync replica ${heir.name}, because primary ${primary.name} must restart`;
       return { message: why, about: [primary.name], steps: [handOver(heir, why)], requeueAfterMs: 500 };
     }
-    const renewal = renewalIn(world, node);
+    const renewal = updateIn(world, node);
     if (!node.pod || !renewal) return undefined;
     const held = node === primary && heldBack(world, node.pod, renewal);
     if (held) return held;
     const why = `node ${node.name}: updating, because ${renewal.because}`;
     const evidence = replicas.length > 0 ? spared(ring, node) : {};
-    return { message: why, steps: [renew(world, node.pod, renewal, why, evidence)], requeueAfterMs: 500 };
+    return { message: why, steps: [updatePod(world, node.pod, renewal, why, evidence)], requeueAfterMs: 500 };
   },
 };
 
@@ -148,7 +153,7 @@ export const rolling: RedisSituation = {
  * Blocks the update of a primary without replicas whose PVC would be deleted with its pod. A replica needs no such
  * guard, because it is replaced.
  */
-export function heldBack(world: World, pod: PodFact, renewal: Renewal): Decided | undefined {
+export function heldBack(world: World, pod: PodFact, renewal: PodUpdate): Decided | undefined {
   const blocked = lossBy(world, pod, renewal);
   if (!blocked) return undefined;
   const action = `set spec.replicas to ${world.spec.replicas + 1}: a new replica syncs and is promoted. Set it back once the cluster is healthy`;
@@ -173,7 +178,7 @@ export const versionProven: RedisSituation = {
     return {
       message: why,
       about: [proof.name],
-      steps: [recordNotes(world, { ...notes, version: wantedVersion }, why)],
+      steps: [recordState(world, { ...notes, version: wantedVersion }, why)],
     };
   },
 };

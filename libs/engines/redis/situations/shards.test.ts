@@ -4,7 +4,7 @@ import { resourceTypes } from '../../../kube/object.ts';
 import type { Connect } from '../client/client.ts';
 import { redisError } from '../errors.ts';
 import type { NodeFact } from '../facts.ts';
-import { storyOf } from '../testing/scenario.ts';
+import { scenarioOf } from '../testing/scenario.ts';
 
 test('an OOM error on a migration target is reported, and a higher memory setting still reaches it', async () => {
   const roomy = new Set<string>();
@@ -25,7 +25,7 @@ test('an OOM error on a migration target is reported, and a higher memory settin
         },
       };
     };
-  const story = await storyOf({ shards: 4, replicas: 0, config: { maxmemory: '1gb' } }, { speaking });
+  const story = await scenarioOf({ shards: 4, replicas: 0, config: { maxmemory: '1gb' } }, { speaking });
   await story.edit({ shards: 3 });
   await story.live(10);
   assert.match((await story.pass()).errors.join(), /OOM command not allowed/);
@@ -36,7 +36,7 @@ test('an OOM error on a migration target is reported, and a higher memory settin
 
 for (const shards of [1, 3])
   test(`${shards} shard(s): scale-in removes the unreachable replica first`, async () => {
-    const story = await storyOf({ shards, replicas: 2 });
+    const story = await scenarioOf({ shards, replicas: 2 });
     const said = await Promise.all(
       story.node.running().map(async (process) => ({
         process,
@@ -55,7 +55,7 @@ for (const shards of [1, 3])
   });
 
 test('a lost node is replaced while a change to one shard is rejected', async () => {
-  const story = await storyOf({ shards: 3, replicas: 1 });
+  const story = await scenarioOf({ shards: 3, replicas: 1 });
   await story.edit({ shards: 1 });
   const lost = story.pods().at(-1)?.metadata.name ?? '';
   for (const object of [...story.pods(), ...story.node.kube.kept(resourceTypes.claim)])
@@ -70,7 +70,7 @@ test('a lost node is replaced while a change to one shard is rejected', async ()
 });
 
 test('keys never migrate to an older version: all nodes are updated first', async () => {
-  const story = await storyOf({ shards: 4, replicas: 1 });
+  const story = await scenarioOf({ shards: 4, replicas: 1 });
   const isUpdated = ({ of, version }: NodeFact) => of === null && version === '8.0.2';
   await story.edit({ version: '8.0.2' });
   // The updated primary then has the highest number, so its shard is the one removed.
@@ -82,7 +82,7 @@ test('keys never migrate to an older version: all nodes are updated first', asyn
 });
 
 test('a new shard has its replica before it gets slots', async () => {
-  const story = await storyOf({ shards: 3, replicas: 1 });
+  const story = await scenarioOf({ shards: 3, replicas: 1 });
   await story.edit({ shards: 4 });
   for (let count = 0; count < 200; count++) {
     story.node.tick();

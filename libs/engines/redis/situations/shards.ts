@@ -1,16 +1,16 @@
-import { isEnding } from '../../../members/facts/facts.ts';
-import { configTaken } from '../../../members/situations/config.ts';
+import { isTerminating } from '../../../members/facts/facts.ts';
+import { configReloaded } from '../../../members/situations/config.ts';
 import { compareMinors } from '../../../members/spec/versions.ts';
-import { createMember, deleteClaim, deletePod, recordNumber } from '../../../members/steps/plan.ts';
+import { createMember, deletePod, deletePvc, recordNumber } from '../../../members/steps/plan.ts';
 import { highestNumber } from '../../../members/world.ts';
 import { countOf, hasSlot, shortId, slotCount } from '../facts.ts';
 import { follow, forget, lastOf, moveSlots, spared } from '../steps/plan.ts';
 import {
-  hasReturned,
-  isLiving,
-  type LivingNode,
-  leastNeeded,
+  canReturn,
+  isReachable,
+  minNeeded,
   type Node,
+  type ReachableNode,
   type RedisSituation,
   type Ring,
   type Shard,
@@ -23,7 +23,7 @@ import { nextPair } from './pairing.ts';
 
 /** The first idle primaries that still have a pod or PVC become the missing shards. */
 function isNewShard({ ring, spec }: World, node: Node): boolean {
-  const place = ring.idle.filter(hasReturned).indexOf(node);
+  const place = ring.idle.filter(canReturn).indexOf(node);
   return node.of === null && place >= 0 && place < spec.shards - ring.shards.length;
 }
 
@@ -43,14 +43,14 @@ export const joining: RedisSituation = {
     const { ring, spec, notes } = world;
     if (!notes?.formed) return undefined;
     const fresh = newShards(world);
-    const isFree = (node: LivingNode) =>
+    const isFree = (node: ReachableNode) =>
       !isNewShard(world, node) &&
       !fresh.some(({ replicas }) => replicas.some((each) => each === node)) &&
       // An importing node holds keys of slots that it does not own yet.
       node.said.moving.length === 0;
     // Reassign the replicas of an idle primary before that primary.
-    const free = ring.idle.filter(isLiving).filter(isFree).toReversed();
-    const shards = [...ring.shards, ...fresh].filter(({ primary }) => isLiving(primary));
+    const free = ring.idle.filter(isReachable).filter(isFree).toReversed();
+    const shards = [...ring.shards, ...fresh].filter(({ primary }) => isReachable(primary));
     const { node, to: needy } = nextPair(world, shards, free) ?? {};
     if (!node || !needy) return undefined;
     const why = `node ${node.name}: replicating from ${needy.primary.name}, which has ${needy.replicas.length} of ${spec.replicas} replicas`;
@@ -64,13 +64,13 @@ export const joining: RedisSituation = {
 };
 
 /** A replica that learns its primary's new address only through gossip keeps connecting to the old one. */
-export const misled: RedisSituation = {
+export const stalePrimaryAddress: RedisSituation = {
   reason: 'ReplicaMisled',
   decide({ ring }) {
     for (const { primary, replicas } of ring.shards) {
       const ip = primary.said && primary.pod?.ip;
       const node = replicas
-        .filter(isLiving)
+        .filter(isReachable)
         .find(
           ({ said }) => !said.isLinked && said.follows !== ip && said.reaches.includes(shortId(primary.id)),
         );
@@ -86,7 +86,7 @@ export const misled: RedisSituation = {
  * An interrupted migration leaves keys on both nodes, and clients find them only while both keep the migration state.
  * So it is always finished before any membership change.
  */
-export const moveBegun: RedisSituation = {
+export const migrationInterrupted: RedisSituation = {
   reason: 'SlotsMoving',
   decide(world) {
     const { ring } = world;
@@ -96,10 +96,10 @@ export const moveBegun: RedisSituation = {
     if (to.some((taker) => !reads(taker, from))) return undefined;
     const why = `slot ${slot}: resuming the interrupted migration from ${from.name}`;
     const about = to.map(({ name }) => name);
-    const takers = to.filter(isLiving);
+    const takers = to.filter(isReachable);
     if (takers.length === 0) return { message: `${why} once ${about} responds`, about, requeueAfterMs: 1000 };
     // Pending settings may be what the target needs: more memory, or a password.
-    const settings = configTaken.decide(world)?.steps ?? [];
+    const settings = configReloaded.decide(world)?.steps ?? [];
     const steps = [
       ...settings.map((step) => ({ ...step, independent: true as const })),
       moveSlots(ring, from, takers, [[slot, slot]], why),
@@ -109,11 +109,11 @@ export const moveBegun: RedisSituation = {
 };
 
 /** An older version rejects keys from a newer one, so the rolling update must reach the target first. */
-const reads = (taker: Node, { said }: LivingNode): boolean =>
+const reads = (taker: Node, { said }: ReachableNode): boolean =>
   taker.said === undefined || compareMinors(taker.said.version, said.version) >= 0;
 
-function moveIn({ nodes }: Ring): { slot: number; from: LivingNode; to: Node[] } | undefined {
-  const primaries = nodes.filter(isLiving).filter(({ of }) => of === null);
+function moveIn({ nodes }: Ring): { slot: number; from: ReachableNode; to: Node[] } | undefined {
+  const primaries = nodes.filter(isReachable).filter(({ of }) => of === null);
   for (const node of primaries) {
     for (const { slot, to } of node.said.moving.toSorted((a, b) => a.slot - b.slot)) {
       const others = primaries.filter((each) => each !== node);
@@ -125,7 +125,7 @@ function moveIn({ nodes }: Ring): { slot: number; from: LivingNode; to: Node[] }
       const target = nodes.find(({ id }) => id === to);
       const heir = target?.of ? nodes.find(({ id }) => id === target.of) : target;
       // If the target is permanently lost, no node reports which one replaced it.
-      return { slot, from: node, to: heir && (heir.said || hasReturned(heir)) ? [heir] : others };
+      return { slot, from: node, to: heir && (heir.said || canReturn(heir)) ? [heir] : others };
     }
   }
   return undefined;
@@ -155,7 +155,9 @@ export const moving: RedisSituation = {
   },
 };
 
-function nextMove(world: World): { from: LivingNode; to: LivingNode; slots: [number, number][] } | undefined {
+function nextMove(
+  world: World,
+): { from: ReachableNode; to: ReachableNode; slots: [number, number][] } | undefined {
   const { ring, spec } = world;
   const fresh = ring.idle.filter((node) => isNewShard(world, node));
   const present = ring.shards.map(({ primary }) => primary);
@@ -163,11 +165,11 @@ function nextMove(world: World): { from: LivingNode; to: LivingNode; slots: [num
   const leaving = present
     .toSorted((a, b) => (b.number ?? 0) - (a.number ?? 0))
     .slice(0, Math.max(0, present.length - spec.shards));
-  const staying = [...present.filter((node) => !leaving.includes(node)), ...fresh].filter(isLiving);
+  const staying = [...present.filter((node) => !leaving.includes(node)), ...fresh].filter(isReachable);
   const bySlots = (a: Node, b: Node) =>
     countOf(a.slots) - countOf(b.slots) || (a.number ?? 0) - (b.number ?? 0);
   const [poorest] = staying.toSorted(bySlots);
-  const from = leaving.find(isLiving) ?? staying.toSorted(bySlots).at(-1);
+  const from = leaving.find(isReachable) ?? staying.toSorted(bySlots).at(-1);
   if (!from || !poorest || from === poorest) return undefined;
   const fair = Math.floor(slotCount / Math.max(spec.shards, 1));
   const surplus = leaving.includes(from) ? countOf(from.slots) : countOf(from.slots) - fair;
@@ -186,7 +188,7 @@ export const leaving: RedisSituation = {
   decide(world) {
     const { ring, spec } = world;
     const beyond = ring.shards.flatMap(({ replicas }) =>
-      replicas.length > spec.replicas ? [leastNeeded(replicas)] : [],
+      replicas.length > spec.replicas ? [minNeeded(replicas)] : [],
     );
     // A failed-over primary also looks idle, but becomes a replica when it returns.
     const isNeeded =
@@ -197,7 +199,7 @@ export const leaving: RedisSituation = {
     // A node with a migrating slot holds keys that no other node has.
     if (!node || moveIn(ring)) return undefined;
     // One at a time.
-    if (world.pods.some((pod) => pod !== node.pod && isEnding(pod))) return undefined;
+    if (world.pods.some((pod) => pod !== node.pod && isTerminating(pod))) return undefined;
     const why = `node ${node.name}: removing it to scale in from ${ring.nodes.length} to ${wantedNodes(spec)} nodes`;
     const { pod, claim } = node;
     return {
@@ -208,7 +210,7 @@ export const leaving: RedisSituation = {
           ? [deletePod(pod, `pod ${node.name}: its node was removed from the cluster`, spared(ring, node))]
           : []),
         ...(claim && !claim.deleting
-          ? [deleteClaim(claim, `PVC ${node.name}: its node was permanently removed`)]
+          ? [deletePvc(claim, `PVC ${node.name}: its node was permanently removed`)]
           : []),
       ],
       requeueAfterMs: 500,
@@ -216,7 +218,7 @@ export const leaving: RedisSituation = {
   },
 };
 
-export const growing: RedisSituation = {
+export const scalingOut: RedisSituation = {
   reason: 'Growing',
   decide(world) {
     const { ring, spec, pods } = world;

@@ -1,11 +1,11 @@
 import type { Step } from '../../../reconciler/contract.ts';
 import { hasSlot, type Range, slotCount } from '../facts.ts';
-import { isLiving, type LivingNode, type Node, type Ring } from '../topology.ts';
+import { isReachable, type Node, type ReachableNode, type Ring } from '../topology.ts';
 import type { AssignSlots, Follow, Forget, HandOver, Inherit, Meet, MoveSlots, Spared } from './index.ts';
 
 /** Builds plan steps for cluster mode. */
 
-const endOf = ({ id, pod }: LivingNode) => ({ id, ip: pod.ip ?? '' });
+const endOf = ({ id, pod }: ReachableNode) => ({ id, ip: pod.ip ?? '' });
 
 export function meet({ anchor, apart }: Ring, why: string): Step[] {
   if (!anchor?.pod.ip) return [];
@@ -14,20 +14,20 @@ export function meet({ anchor, apart }: Ring, why: string): Step[] {
 }
 
 /** Spreads all slots evenly over these nodes. */
-export function spreadSlots(primaries: LivingNode[], why: string): Step {
+export function spreadSlots(primaries: ReachableNode[], why: string): Step {
   const start = (index: number) => Math.round((index * slotCount) / primaries.length);
   const shares = primaries.map((_, index): Range[] => [[start(index), start(index + 1) - 1]]);
   return assignSlots(primaries, shares, why);
 }
 
 /** Gives each unassigned range to the owner of the preceding slot, to keep ranges contiguous. */
-export function fillSlots(primaries: LivingNode[], free: Range[], why: string): Step {
+export function fillSlots(primaries: ReachableNode[], free: Range[], why: string): Step {
   const beside = ([first, last]: Range) => (first > 0 ? first - 1 : last + 1);
   const shares = primaries.map(({ slots }) => free.filter((range) => hasSlot(slots, beside(range))));
   return assignSlots(primaries, shares, why);
 }
 
-export function assignSlots(primaries: LivingNode[], shares: Range[][], why: string): Step {
+export function assignSlots(primaries: ReachableNode[], shares: Range[][], why: string): Step {
   const args: AssignSlots = {
     primaries: primaries.map(({ name, id, pod }, index) => ({
       name,
@@ -40,17 +40,17 @@ export function assignSlots(primaries: LivingNode[], shares: Range[][], why: str
 }
 
 /** Reassigns the slots of a permanently lost shard. */
-export function inherit(heir: LivingNode, lost: Node, why: string): Step {
+export function inherit(heir: ReachableNode, lost: Node, why: string): Step {
   const args: Inherit = { ip: heir.pod.ip ?? '', id: heir.id, of: lost.id };
   return { step: 'inherit', subject: heir.name, why, args, disruptive: true };
 }
 
-export function follow(node: LivingNode, primary: Node, why: string): Step {
+export function follow(node: ReachableNode, primary: Node, why: string): Step {
   const args: Follow = { ip: node.pod.ip ?? '', id: node.id, of: primary.id };
   return { step: 'follow', subject: node.name, why, args, disruptive: true };
 }
 
-export function handOver(heir: LivingNode, why: string): Step {
+export function handOver(heir: ReachableNode, why: string): Step {
   const args: HandOver = { ip: heir.pod.ip ?? '', id: heir.id };
   return { step: 'handOver', subject: heir.name, why, args, disruptive: true };
 }
@@ -61,15 +61,15 @@ export function forget(
   why: string,
   evidence: Partial<Spared> = {},
 ): Step {
-  const ips = nodes.filter((node) => node.id !== id && isLiving(node)).flatMap(({ pod }) => pod?.ip ?? []);
+  const ips = nodes.filter((node) => node.id !== id && isReachable(node)).flatMap(({ pod }) => pod?.ip ?? []);
   const args: Forget & Partial<Spared> = { id, ips, ...evidence };
   return { step: 'forget', subject: name, why, args, disruptive: true };
 }
 
 export function moveSlots(
   { shards }: Ring,
-  from: LivingNode,
-  to: LivingNode[],
+  from: ReachableNode,
+  to: ReachableNode[],
   slots: Range[],
   why: string,
 ): Step {

@@ -7,15 +7,15 @@ import type { Engine, Plan, Step } from '../../../reconciler/contract.ts';
 import { decide } from '../../../reconciler/decide.ts';
 import type { Connect } from '../client/client.ts';
 import { engine as redis } from '../index.ts';
-import { groupLikeness } from '../primary/simulator.ts';
+import { groupSimulator } from '../primary/simulator.ts';
 import { primaryRole } from '../primary/steps/plan.ts';
 import { redisSpec } from '../resource.ts';
-import { redisLikeness } from '../simulator/simulator.ts';
+import { redisSimulator } from '../simulator/simulator.ts';
 
 type Given = z.input<typeof redisSpec>;
 
 /** Injected faults: a rejected step, a process that cannot start, or a server error. */
-interface Hindrances {
+interface Faults {
   refuses?(step: Step): string | undefined;
   lastWords?(process: Process, pod: KubeObject | undefined): string | undefined;
   speaking?(connect: Connect): Connect;
@@ -24,17 +24,17 @@ interface Hindrances {
 const key = { engine: 'redis', namespace: 'default', name: 'example' };
 
 /** A step-by-step scenario on a simulated cluster that starts healthy. */
-export async function storyOf(
+export async function scenarioOf(
   given: Given,
-  { refuses, lastWords, speaking = (connect) => connect }: Hindrances = {},
+  { refuses, lastWords, speaking = (connect) => connect }: Faults = {},
 ) {
   const isFound = ({ metadata }: KubeObject) => metadata.labels?.[labels.role] === primaryRole;
-  const group = groupLikeness({
+  const group = groupSimulator({
     disks: () => node.disks(),
     isOpen: () => true,
     found: () => node.kube.kept(resourceTypes.pod).find(isFound)?.metadata.name,
   });
-  const likeness = given.shards === 1 ? group : redisLikeness();
+  const likeness = given.shards === 1 ? group : redisSimulator();
   const { start } = likeness;
   likeness.start = (process) =>
     lastWords?.(

@@ -8,7 +8,7 @@ import { Readable } from 'node:stream';
 import { messageOf } from '../../../errors/catalogue.ts';
 import type { TrustedName } from '../../../members/auth/credentials.ts';
 import { compareVersions } from '../../../members/spec/versions.ts';
-import type { Access, Copying } from '../../../reconciler/backup.ts';
+import type { BackupAccess, BackupDriver } from '../../../reconciler/backup.ts';
 import { command, connectZookeeper } from '../client/client.ts';
 import { openSession, text, types } from '../client/session.ts';
 import { zookeeperError } from '../errors.ts';
@@ -21,7 +21,7 @@ const answerTimeoutMs = 5000;
 const firstVersion = '3.9.4';
 
 /** One native snapshot file, from a follower that has all committed writes. */
-export const copying: Copying = {
+export const copying: BackupDriver = {
   smallest: { members: 1 },
 
   async copy(hosts, access) {
@@ -107,14 +107,14 @@ function later(name: string, nowMs: number): string {
   return `${prefix}${((elections >= minutes ? elections + 1n : minutes) << 32n).toString(16)}`;
 }
 
-const soon = ({ signal }: Access): AbortSignal =>
+const soon = ({ signal }: BackupAccess): AbortSignal =>
   AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs)]);
 
-const trusted = (name: string, { tls }: Access): TrustedName | undefined =>
+const trusted = (name: string, { tls }: BackupAccess): TrustedName | undefined =>
   tls && { authority: tls.authority, name };
 
 /** Syncs the server with the leader, and returns its last zxid. */
-async function catchUp(host: string, access: Access): Promise<bigint> {
+async function catchUp(host: string, access: BackupAccess): Promise<bigint> {
   const session = await openSession(host, ports.client, soon(access), trusted(host, access));
   try {
     const { code } = await session.request(types.sync, text('/'));
@@ -136,7 +136,10 @@ async function* counted(blocks: AsyncIterable<Uint8Array>, counter: NodeCounter)
   }
 }
 
-async function* snapshotOf(host: string, { password = '', tls, signal }: Access): AsyncGenerator<Uint8Array> {
+async function* snapshotOf(
+  host: string,
+  { password = '', tls, signal }: BackupAccess,
+): AsyncGenerator<Uint8Array> {
   const options = {
     host,
     port: ports.admin,

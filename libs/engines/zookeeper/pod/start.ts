@@ -18,5 +18,5 @@ export interface Listening {
 
 const start = script('libs/engines/zookeeper/pod/start.sh');
 
-export const beginWith = ({ port, settings }: Listening): string =>
+export const startScript = ({ port, settings }: Listening): string =>
   [`port_setting=${port}`, printFunction('tls_settings', settings), start].join('\n');

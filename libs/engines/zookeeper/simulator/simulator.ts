@@ -1,9 +1,9 @@
 import type { Connect as ConnectTo } from '../../../members/client/member-client.ts';
-import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
+import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
 import type { Disk, Process } from '../../../members/simulator/node.ts';
 import type { ZookeeperServer } from '../client/client.ts';
 import { zookeeperError } from '../errors.ts';
-import type { ZookeeperSaid } from '../facts.ts';
+import type { ZookeeperMemberStatus } from '../facts.ts';
 
 /** Simulates ZooKeeper: voters, elections and writes. Clients write continuously, and track acknowledgements. */
 
@@ -24,7 +24,7 @@ interface Server {
   serves: boolean;
 }
 
-export interface ZookeeperLikeness extends FamiliarLikeness<ZookeeperSaid> {
+export interface ZookeeperSimulator extends SeededSimulator<ZookeeperMemberStatus> {
   connect: ConnectTo<ZookeeperServer>;
   /** Reports leaders that lack acknowledged writes, and duplicate server IDs. */
   violations(): string[];
@@ -37,14 +37,14 @@ const dataOf = (disk: Disk): Data | undefined => disk['data'] as Data | undefine
 const namesIn = (lines: string[]): string[] => lines.map((line) => /=([^.]+)/.exec(line)?.[1] ?? '').sort();
 
 /** Whether their TLS settings let the first server connect to the second. */
-function isHeard({ process: one }: Server, { process: other }: Server): boolean {
+function canConnect({ process: one }: Server, { process: other }: Server): boolean {
   const says = ({ command }: Process, line: string) => command[2]?.includes(`\n${line}\n`) === true;
   if (says(one, 'sslQuorum=true')) return says(other, 'sslQuorum=true') || says(other, 'sslQuorum=false');
   return !says(other, 'portUnification=false');
 }
 
 /** `disks`: the contents of the volumes that are not being deleted. */
-export function zookeeperLikeness(disks: () => Map<string, Disk> = () => new Map()): ZookeeperLikeness {
+export function zookeeperSimulator(disks: () => Map<string, Disk> = () => new Map()): ZookeeperSimulator {
   let servers: Server[] = [];
   let leader: Server | undefined;
   let given = 0;
@@ -150,7 +150,7 @@ export function zookeeperLikeness(disks: () => Map<string, Disk> = () => new Map
       const up = servers.filter(isUp);
       for (const one of up)
         for (const other of up)
-          if (!isHeard(one, other))
+          if (!canConnect(one, other))
             violations.push(`${other.process.name} rejects connections from ${one.process.name}`);
       elect();
       write();

@@ -1,11 +1,11 @@
 import { passwordLine } from '../../../members/auth/password.ts';
-import { claimOf, isKept, type PodFact, recordNotes, type Situation } from '../../../members/index.ts';
-import { votersNotedBy } from '../../../members/situations/state.ts';
-import { createMember, deleteClaim, deletePod, recordNumber } from '../../../members/steps/plan.ts';
+import { isKept, type PodFact, pvcOf, recordState, type Situation } from '../../../members/index.ts';
+import { votersRecordedBy } from '../../../members/situations/state.ts';
+import { createMember, deletePod, deletePvc, recordNumber } from '../../../members/steps/plan.ts';
 import { highestNumber } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { nextNumber, voterLine } from '../ids.ts';
-import type { Reconfigure, Voteless } from '../steps/index.ts';
+import type { NonVoterCheck, Reconfigure } from '../steps/index.ts';
 import { byNumber, numberIn, type Voting, type World } from '../topology.ts';
 
 /**
@@ -33,7 +33,7 @@ function reconfigure(
   return [
     ...(notes && notes.voters?.join() !== either.join()
       ? [
-          recordNotes(
+          recordState(
             world,
             { ...notes, voters: either },
             `recording the possible voters: ${either.join(', ')}`,
@@ -47,11 +47,11 @@ function reconfigure(
 /** Deletes the pod and PVC, unless the member has become a voter. */
 function dismiss(world: World, pod: PodFact, { ips }: Voting, why: string): Step[] {
   const { name } = pod;
-  const evidence: Voteless = { voteless: { name, ips } };
-  const claim = claimOf(world, numberIn(world, name));
+  const evidence: NonVoterCheck = { voteless: { name, ips } };
+  const claim = pvcOf(world, numberIn(world, name));
   return [
     { ...deletePod(pod, why, evidence), disruptive: true },
-    ...(isKept(claim) && claim ? [deleteClaim(claim, why, evidence)] : []),
+    ...(isKept(claim) && claim ? [deletePvc(claim, why, evidence)] : []),
   ];
 }
 
@@ -70,7 +70,7 @@ export const dismissing: Situation<World> = {
 };
 
 /** The voter set cannot be queried without a quorum, so it is stored in advance. */
-export const votersNoted = votersNotedBy<World>(({ voting }) => voting?.voters);
+export const votersNoted = votersRecordedBy<World>(({ voting }) => voting?.voters);
 
 /** All members are available at this point. */
 export const joining: Situation<World> = {
@@ -94,7 +94,7 @@ export const joining: Situation<World> = {
 };
 
 /** Adds one member at a time, pointing it at the existing voters. */
-export const growing: Situation<World> = {
+export const scalingOut: Situation<World> = {
   reason: 'Growing',
   decide(world) {
     const { pods, voting, template } = world;

@@ -5,7 +5,7 @@ import {
   majorityOf,
   memberName,
   type PodFact,
-  renewing,
+  rollingUpdate,
   type Situation,
 } from '../../../members/index.ts';
 import { seedNumbers } from '../../../members/state.ts';
@@ -55,7 +55,7 @@ export const correcting: Situation<World> = {
 
 /** Restarts only a member that the quorum does not need. */
 export const renewingSpared: Situation<World> = {
-  reason: renewing.reason,
+  reason: rollingUpdate.reason,
   decide(world) {
     const { voting, facts, pods } = world;
     if (!voting) return undefined;
@@ -63,7 +63,7 @@ export const renewingSpared: Situation<World> = {
     const isSpared = ({ name }: PodFact) =>
       voters.filter((other) => other !== name && facts.members[other]?.ok).length >=
       majorityOf(voters.length);
-    return renewing.decide({ ...world, pods: pods.filter(isSpared) });
+    return rollingUpdate.decide({ ...world, pods: pods.filter(isSpared) });
   },
 };
 

@@ -14,7 +14,7 @@ export interface Reconfigure {
 }
 
 /** Checked right before a pod or PVC is deleted: the member is not a voter. */
-export interface Voteless {
+export interface NonVoterCheck {
   voteless?: { name: string; ips: string[] };
 }
 
@@ -28,7 +28,7 @@ export function zookeeperSteps(connect: Connect): Record<string, StepAction> {
   const shared = sharedSteps(zookeeperRules);
   const ofVoteless =
     (action: StepAction | undefined): StepAction =>
-    async ({ voteless, ...args }: Voteless, context) => {
+    async ({ voteless, ...args }: NonVoterCheck, context) => {
       const obstacle = voteless && (await whyNotVoteless(connect, voteless, context));
       if (obstacle !== undefined) return moved(obstacle);
       return action?.(args, context) ?? moved('there is no such step');
@@ -48,7 +48,7 @@ export function zookeeperSteps(connect: Connect): Record<string, StepAction> {
 
 async function whyNotVoteless(
   connect: Connect,
-  { name, ips }: NonNullable<Voteless['voteless']>,
+  { name, ips }: NonNullable<NonVoterCheck['voteless']>,
   { signal }: ActContext,
 ): Promise<string | undefined> {
   const soon = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]);

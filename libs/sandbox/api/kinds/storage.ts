@@ -5,19 +5,19 @@ import { listOf, objectOf, valueAt, without } from '../json.ts';
 import { missing } from '../metadata.ts';
 import type { KindRules } from './rules.ts';
 
-export const claimProtection = 'kubernetes.io/pvc-protection';
+export const pvcProtection = 'kubernetes.io/pvc-protection';
 
 /** A PVC is protected while a pod uses it, and is immutable except that it may grow. */
-export const claimRules: KindRules = {
+export const pvcRules: KindRules = {
   prepare: (claim) => ({ ...claim, spec: { volumeMode: 'Filesystem', ...objectOf(claim['spec']) } }),
-  validate: validateClaim,
+  validate: validatePvc,
   onCreate: (claim) => {
-    const finalizers = [...new Set([...(claim.metadata.finalizers ?? []), claimProtection])];
+    const finalizers = [...new Set([...(claim.metadata.finalizers ?? []), pvcProtection])];
     return { ...claim, metadata: { ...claim.metadata, finalizers }, status: { phase: 'Pending' } };
   },
 };
 
-function validateClaim(claim: KubeObject, old: KubeObject | undefined): StatusCause[] {
+function validatePvc(claim: KubeObject, old: KubeObject | undefined): StatusCause[] {
   const spec = objectOf(claim['spec']);
   const found: StatusCause[] = [];
   if (listOf(spec['accessModes']).length === 0) {

@@ -1,11 +1,11 @@
 import { Alert, Divider, Group, Stack, Text } from '@mantine/core';
-import type { Foreseen } from '../../../../libs/inspect/forecast/forecast.ts';
-import { narrowestOf } from '../../../../libs/inspect/forecast/text.ts';
+import type { EditForecast } from '../../../../libs/inspect/forecast/forecast.ts';
+import { riskiestStep } from '../../../../libs/inspect/forecast/text.ts';
 import { shown } from '../../../../libs/inspect/timeline/text.ts';
 import { spareOf } from '../../../../libs/reconciler/forecast.ts';
 import { BlockedNote } from './conditions.tsx';
 import { Quiet } from './panel.tsx';
-import { MarginMeter, NeedBadge } from './tone.tsx';
+import { FaultToleranceMeter, NeedBadge } from './tone.tsx';
 
 const ends = {
   rests: { tone: 'good', word: 'At the end' },
@@ -14,9 +14,9 @@ const ends = {
 } as const;
 
 /** The output of `quorate plan`: the result, and the available members during each step. */
-export function Forecast({ foreseen: { changes, notes, forecast, blocked } }: { foreseen: Foreseen }) {
+export function Forecast({ foreseen: { changes, notes, forecast, blocked } }: { foreseen: EditForecast }) {
   const { steps, end, reason, message, marginAtEnd } = forecast;
-  const narrowest = narrowestOf(forecast);
+  const narrowest = riskiestStep(forecast);
   return (
     <Stack gap="sm">
       <Group gap={6}>
@@ -34,7 +34,7 @@ export function Forecast({ foreseen: { changes, notes, forecast, blocked } }: { 
       ))}
       <Group justify="space-between" gap="xs">
         <NeedBadge need={ends[end]} />
-        <MarginMeter margin={marginAtEnd} />
+        <FaultToleranceMeter margin={marginAtEnd} />
       </Group>
       <Text size="sm">
         <b>{reason}:</b> {message}
@@ -45,7 +45,7 @@ export function Forecast({ foreseen: { changes, notes, forecast, blocked } }: { 
           <NeedBadge
             need={{ tone: 'warning', word: `Lowest fault tolerance at step ${steps.indexOf(narrowest) + 1}` }}
           />
-          <MarginMeter margin={narrowest.margin} />
+          <FaultToleranceMeter margin={narrowest.margin} />
         </Group>
       )}
       <Divider />
@@ -59,7 +59,7 @@ export function Forecast({ foreseen: { changes, notes, forecast, blocked } }: { 
           >
             <Group justify="space-between" gap="0 8px">
               <b>{step}</b>
-              <MarginMeter margin={margin} />
+              <FaultToleranceMeter margin={margin} />
             </Group>
             <small>{why}</small>
           </li>

@@ -4,10 +4,10 @@ import { Maximize2, ZoomIn, ZoomOut } from 'lucide-react';
 import { type ReactNode, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import * as vis from 'vis-timeline/standalone';
 import { lanes, type Mark, marksIn, type Span, statusesIn, statusesOf } from '../../model/lanes.ts';
-import { momentAt, type Past } from '../../model/past.ts';
+import { momentAt, type RecordHistory } from '../../model/past.ts';
 
 interface TimelineProps {
-  past: Past;
+  past: RecordHistory;
   moment: number;
   /** The moment that it is compared with. */
   pinned: number | undefined;
@@ -45,7 +45,7 @@ const options: vis.TimelineOptions = {
   },
 };
 
-function wholeSpan({ timesMs }: Past): Span {
+function wholeSpan({ timesMs }: RecordHistory): Span {
   const [firstMs = 0, lastMs = 0] = [timesMs[0], timesMs.at(-1)];
   const lengthMs = Math.max(1000, lastMs - firstMs);
   return { fromMs: firstMs - lengthMs * 0.04, untilMs: firstMs + lengthMs * 1.14 };

@@ -1,6 +1,6 @@
 import { CircleCheck, CircleDashed, CirclePause, OctagonAlert, TriangleAlert } from 'lucide-react';
-import { marginText } from '../../../../libs/inspect/forecast/text.ts';
-import type { Margin } from '../../../../libs/reconciler/contract.ts';
+import { faultToleranceText } from '../../../../libs/inspect/forecast/text.ts';
+import type { FaultTolerance } from '../../../../libs/reconciler/contract.ts';
 import { spareOf } from '../../../../libs/reconciler/forecast.ts';
 import type { Member, Need, Tone } from '../../model/picture.ts';
 
@@ -27,32 +27,35 @@ export const NeedBadge = ({ need: { tone, word } }: { need: Pick<Need, 'tone' | 
 );
 
 /** More members than this are not drawn one by one. */
-const mostPips = 9;
+const maxPips = 9;
 
 /** A pip per counted member, filled if it is available, and how many more may be lost. */
-export function MarginMeter({
+export function FaultToleranceMeter({
   margin,
   members = [],
 }: {
-  margin: Margin | undefined;
+  margin: FaultTolerance | undefined;
   members?: readonly Member[];
 }) {
   if (!margin) return null;
   const spare = spareOf(margin);
   // If every group must be available, this is the weakest group.
   const isOfGroup = margin.of < members.length && members.some(({ group }) => group !== undefined);
-  const pips = Array.from({ length: margin.of > mostPips ? 0 : margin.of }, (_, number) => number);
+  const pips = Array.from({ length: margin.of > maxPips ? 0 : margin.of }, (_, number) => number);
   return (
     <span
       className={`margin ${spare < 0 ? 'bad' : spare === 0 ? 'warning' : 'good'}`}
-      title={marginText(margin)}
+      title={faultToleranceText(margin)}
     >
       <span className="pips" aria-hidden>
         {pips.map((number) => (
           <i key={number} data-away={number >= margin.serving || undefined} />
         ))}
       </span>
-      {marginText({ ...margin, away: [] }).replace(' available', isOfGroup ? ' available in a group' : ' available')}
+      {faultToleranceText({ ...margin, away: [] }).replace(
+        ' available',
+        isOfGroup ? ' available in a group' : ' available',
+      )}
     </span>
   );
 }

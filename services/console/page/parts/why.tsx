@@ -1,13 +1,13 @@
 import { ArrowRight } from 'lucide-react';
 import { useMemo } from 'react';
 import { type Branch, partBranch } from '../../../../libs/inspect/timeline/tree.ts';
-import type { Past } from '../../model/past.ts';
+import type { RecordHistory } from '../../model/past.ts';
 import { type About, momentOf, why } from '../../model/why.ts';
 import { Painted, paint } from './painted.tsx';
 import { Quiet } from './panel.tsx';
 
 interface WhyProps {
-  past: Past;
+  past: RecordHistory;
   moment: number;
   about: About | undefined;
   go(moment: number): void;

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { QuorateError } from '../../../../libs/errors/catalogue.ts';
 import type { RecordingEntry } from '../../../../libs/reconciler/recording.ts';
 import { type Address, type Cluster, nameOf } from '../../model/answers.ts';
-import { emptyPast, type Past, pastWith } from '../../model/past.ts';
+import { emptyPast, pastWith, type RecordHistory } from '../../model/past.ts';
 import type { Source } from './source.ts';
 
 /** React state that follows a source. */
@@ -19,9 +19,9 @@ function keepFollowing(
     if (stop.signal.aborted) return;
     follow(stop.signal).catch((error) => {
       if (stop.signal.aborted) return;
-      const mayPass = error instanceof QuorateError && error.retryable;
-      failed(error, !mayPass);
-      if (mayPass) setTimeout(attempt, retryMs);
+      const mayReconcile = error instanceof QuorateError && error.retryable;
+      failed(error, !mayReconcile);
+      if (mayReconcile) setTimeout(attempt, retryMs);
     });
   };
   attempt();
@@ -57,7 +57,7 @@ export function useClusters(source: Source): Clusters {
 
 export interface Records {
   /** `undefined` until all stored records have arrived. */
-  past?: Past;
+  past?: RecordHistory;
   /** The number received so far. */
   count: number;
   error?: unknown;
@@ -69,7 +69,7 @@ export function useRecords(source: Source, { kube, key }: Address): Records {
     () =>
       keepFollowing(
         async (signal) => {
-          let past: Past | undefined;
+          let past: RecordHistory | undefined;
           let waiting: RecordingEntry[][] = [];
           let count = 0;
           for await (const { entries, isWhole } of source.records({ kube, key }, signal)) {

@@ -8,7 +8,7 @@ import {
   type RecordingEntry,
 } from '../../../../libs/reconciler/recording.ts';
 import type { Address, Cluster } from '../../model/answers.ts';
-import { clusterAt, emptyPast, type Past, pastWith } from '../../model/past.ts';
+import { clusterAt, emptyPast, pastWith, type RecordHistory } from '../../model/past.ts';
 import { gonePicture, hasMembers, pictureOf } from '../../model/picture.ts';
 import type { Source } from './source.ts';
 
@@ -72,7 +72,10 @@ export function ownRecording(): File | undefined {
 }
 
 /** Downloads a cluster's records in the format of `quorate events --export`. */
-export async function saveRecording({ kube, key }: Address, { records, timesMs }: Past): Promise<void> {
+export async function saveRecording(
+  { kube, key }: Address,
+  { records, timesMs }: RecordHistory,
+): Promise<void> {
   const now = new Date().toISOString();
   const keptSince = timesMs[0] === undefined ? null : new Date(timesMs[0]).toISOString();
   const header = {

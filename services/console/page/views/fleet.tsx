@@ -4,7 +4,7 @@ import { Search } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
 import { type Cluster, nameOf } from '../../model/answers.ts';
 import { byNeed, type Tone, tones } from '../../model/picture.ts';
-import { MarginMeter, NeedBadge } from '../parts/tone.tsx';
+import { FaultToleranceMeter, NeedBadge } from '../parts/tone.tsx';
 import { linkTo } from '../route.ts';
 
 const pageSize = 50;
@@ -120,7 +120,7 @@ function ClusterRow({ cluster }: { cluster: Cluster }) {
       </span>
       <NeedBadge need={need} />
       <span className="what sentence">{need.message}</span>
-      <MarginMeter margin={margin} members={members} />
+      <FaultToleranceMeter margin={margin} members={members} />
     </a>
   );
 }

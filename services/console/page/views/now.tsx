@@ -2,26 +2,26 @@ import { Drawer, Stack, Table } from '@mantine/core';
 import { type ReactNode, useState } from 'react';
 import { placeOf } from '../../../../libs/inspect/fleet/cluster.ts';
 import type { KeptBackup } from '../../model/answers.ts';
-import type { Past } from '../../model/past.ts';
+import type { RecordHistory } from '../../model/past.ts';
 import { backupConditions, type Picture } from '../../model/picture.ts';
 import type { About } from '../../model/why.ts';
 import { BlockedNote, Conditions } from '../parts/conditions.tsx';
+import { EventList } from '../parts/event-list.tsx';
 import { Members } from '../parts/members.tsx';
 import { Panel, Quiet } from '../parts/panel.tsx';
-import { Story } from '../parts/story.tsx';
-import { MarginMeter } from '../parts/tone.tsx';
+import { FaultToleranceMeter } from '../parts/tone.tsx';
 import { Why } from '../parts/why.tsx';
 
 interface NowProps {
   picture: Picture;
   backups: readonly KeptBackup[];
-  past: Past | undefined;
+  past: RecordHistory | undefined;
   /** The placeholder while there are no records. */
   unread: ReactNode;
   lookBack(moment: number): void;
 }
 
-const mostBackups = 5;
+const maxBackups = 5;
 
 export function NowView({ picture, backups, past, unread, lookBack }: NowProps) {
   const [about, setAbout] = useState<About>();
@@ -40,13 +40,13 @@ export function NowView({ picture, backups, past, unread, lookBack }: NowProps) 
       {blocked && <BlockedNote blocked={blocked} />}
       <div className="columns">
         <div className="column">
-          <Panel title="Members" aside={<MarginMeter margin={margin} members={members} />}>
+          <Panel title="Members" aside={<FaultToleranceMeter margin={margin} members={members} />}>
             <Members members={members} ask={(object) => setAbout({ object })} />
             {places.length > 0 && <Quiet>{places.join(' · ')}</Quiet>}
           </Panel>
           <Panel title="Recent events" className="last">
             {past ? (
-              <Story past={past} moment={last} around={[6, 0]} isMarked={false} go={lookBack} />
+              <EventList past={past} moment={last} around={[6, 0]} isMarked={false} go={lookBack} />
             ) : (
               unread
             )}
@@ -78,15 +78,15 @@ export function NowView({ picture, backups, past, unread, lookBack }: NowProps) 
                 data={{
                   head: ['Backup', 'State', 'Size', 'Time (UTC)'],
                   body: backups
-                    .slice(0, mostBackups)
+                    .slice(0, maxBackups)
                     .map(({ name, state, size, time }) => [
                       name,
                       state,
                       size,
                       time.slice(0, 16).replace('T', ' '),
                     ]),
-                  ...(backups.length > mostBackups && {
-                    caption: `and ${backups.length - mostBackups} older ones`,
+                  ...(backups.length > maxBackups && {
+                    caption: `and ${backups.length - maxBackups} older ones`,
                   }),
                 }}
               />

@@ -5,15 +5,15 @@ import { useDeferredValue, useMemo, useState } from 'react';
 import { idOf } from '../../../../libs/inspect/records/entry.ts';
 import type { RecordingEntry } from '../../../../libs/reconciler/recording.ts';
 import { compare } from '../../model/compare.ts';
-import { clusterAt, momentAt, type Past } from '../../model/past.ts';
+import { clusterAt, momentAt, type RecordHistory } from '../../model/past.ts';
 import { gonePicture, pictureOf } from '../../model/picture.ts';
 import type { About } from '../../model/why.ts';
 import { BlockedNote, Conditions } from '../parts/conditions.tsx';
+import { EventList, notableMoments } from '../parts/event-list.tsx';
 import { Members } from '../parts/members.tsx';
 import { Panel, Quiet } from '../parts/panel.tsx';
-import { notableMoments, Story } from '../parts/story.tsx';
 import { Timeline } from '../parts/timeline.tsx';
-import { MarginMeter, NeedBadge } from '../parts/tone.tsx';
+import { FaultToleranceMeter, NeedBadge } from '../parts/tone.tsx';
 import { Why } from '../parts/why.tsx';
 
 /** The selected moment and item. It refers to the record, because late records shift the indexes. */
@@ -23,22 +23,22 @@ export interface Cursor {
   about?: About | undefined;
 }
 
-export const cursorAt = ({ records, timesMs }: Past, moment: number, about?: About): Cursor => ({
+export const cursorAt = ({ records, timesMs }: RecordHistory, moment: number, about?: About): Cursor => ({
   id: idOf(records[moment] as RecordingEntry),
   timeMs: timesMs[moment] ?? 0,
   about,
 });
 
-function momentOf(past: Past, { id, timeMs }: Cursor): number {
+function momentOf(past: RecordHistory, { id, timeMs }: Cursor): number {
   const found = past.records.findLastIndex((entry) => idOf(entry) === id);
   return found >= 0 ? found : Math.max(0, momentAt(past, timeMs));
 }
 
-const timeAt = ({ timesMs }: Past, moment: number): string =>
+const timeAt = ({ timesMs }: RecordHistory, moment: number): string =>
   new Date(timesMs[moment] ?? 0).toISOString().slice(0, 23).replace('T', ' ');
 
 interface ThenProps {
-  past: Past;
+  past: RecordHistory;
   /** `undefined` follows the newest record. */
   cursor: Cursor | undefined;
   setCursor(cursor: Cursor | undefined): void;
@@ -74,7 +74,7 @@ export function ThenView({ past, cursor, setCursor, isLive }: ThenProps) {
   );
   const story = (
     <Panel title="Around this moment" className="last">
-      <Story past={past} moment={moment} around={[4, 3]} isMarked go={go} />
+      <EventList past={past} moment={moment} around={[4, 3]} isMarked go={go} />
     </Panel>
   );
   return (
@@ -175,7 +175,7 @@ function Moment({
   ask,
 }: {
   title: string;
-  past: Past;
+  past: RecordHistory;
   moment: number;
   /** Omits the conditions, which are compared below. */
   isBrief?: true;
@@ -190,7 +190,7 @@ function Moment({
       title={title}
       aside={
         <Group gap="sm">
-          <MarginMeter margin={margin} members={members} />
+          <FaultToleranceMeter margin={margin} members={members} />
           <NeedBadge need={need} />
         </Group>
       }
@@ -204,7 +204,7 @@ function Moment({
   );
 }
 
-function Differences({ past, earlier, later }: { past: Past; earlier: number; later: number }) {
+function Differences({ past, earlier, later }: { past: RecordHistory; earlier: number; later: number }) {
   const contrasts = useMemo(
     () => compare(clusterAt(past, earlier), clusterAt(past, later)),
     [past, earlier, later],

@@ -179,7 +179,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: Complete (it was kept, and read back) or Failed (it will not be tried again).
+                        description: Complete (stored and verified) or Failed (not retried).
                       status:
                         type: string
                         enum:

@@ -140,7 +140,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "BackedUp: how the last Backup has ended."
+                        description: "BackedUp: the result of the last Backup."
                       status:
                         type: string
                         enum:

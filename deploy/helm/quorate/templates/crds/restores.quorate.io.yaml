@@ -220,8 +220,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: Complete (the cluster serves the data of the backup). It is False for good where the state is
-                          Failed.
+                        description: "Complete: the cluster serves the restored data. It stays False if the state is Failed."
                       status:
                         type: string
                         enum:

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { labels, resourceTypes } from '../../../../kube/object.ts';
-import { storyOf } from '../../testing/scenario.ts';
+import { scenarioOf } from '../../testing/scenario.ts';
 
 test("fails over and reattaches the other replica while the lost primary's pod cannot be created", async () => {
   let isFull = false;
-  const story = await storyOf(
+  const story = await scenarioOf(
     { shards: 1, replicas: 2 },
     { refuses: ({ step }) => (isFull && step === 'createPod' ? 'exceeded quota' : undefined) },
   );
@@ -21,7 +21,7 @@ test("fails over and reattaches the other replica while the lost primary's pod c
 });
 
 test("the user can choose a primary if the old primary's node never returns from a power failure", async () => {
-  const story = await storyOf({ shards: 1, replicas: 2 });
+  const story = await scenarioOf({ shards: 1, replicas: 2 });
   for (const process of story.node.running()) {
     if (process.name === 'example-1') process.frozenTicks = Number.POSITIVE_INFINITY;
     else story.node.kill(process.name);
@@ -37,7 +37,7 @@ test("the user can choose a primary if the old primary's node never returns from
 
 for (const replicas of [1, 2])
   test(`with ${replicas} replica(s): the primary accepts writes after its replicas restart, even while Quorate is down`, async () => {
-    const story = await storyOf({ shards: 1, replicas });
+    const story = await scenarioOf({ shards: 1, replicas });
     const others = story.node.running().filter(({ name }) => name !== 'example-1');
     for (const { name } of others) story.node.kill(name);
     for (let count = 0; count < 10; count++) story.node.tick();
@@ -47,7 +47,7 @@ for (const replicas of [1, 2])
   });
 
 test('fails over while a change of spec.shards is rejected', async () => {
-  const story = await storyOf({ shards: 1, replicas: 1 });
+  const story = await scenarioOf({ shards: 1, replicas: 1 });
   await story.edit({ shards: 3, config: { 'min-replicas-to-write': 2 } });
   story.node.kill('example-1');
   const { blocked } = await story.live(40);
@@ -62,7 +62,7 @@ test('fails over while a change of spec.shards is rejected', async () => {
 
 test("no split brain if the primary's pod is force-deleted and its process keeps running", async () => {
   let isFull = false;
-  const story = await storyOf(
+  const story = await scenarioOf(
     { shards: 1, replicas: 1 },
     { refuses: ({ step }) => (isFull && step === 'createPod' ? 'exceeded quota' : undefined) },
   );

@@ -1,36 +1,36 @@
 import { labels } from '../../../../kube/object.ts';
 import { signOfLife } from '../../../../members/auth/refusals.ts';
-import { type Decided, giveRole, recordNotes, type Situation, takeRole } from '../../../../members/index.ts';
-import { mendServices } from '../../../../members/objects/ensure.ts';
+import { type Decided, giveRole, recordState, type Situation, takeRole } from '../../../../members/index.ts';
+import { ensureServices } from '../../../../members/objects/ensure.ts';
 import type { Blocked } from '../../../../reconciler/blocked.ts';
-import { hasReturned, type Node, namesOf } from '../../topology.ts';
-import { lead, leaderAt, noteLeader, primaryRole, turnAway } from '../steps/plan.ts';
+import { canReturn, type Node, namesOf } from '../../topology.ts';
+import { lead, leaderAt, primaryRole, recordPrimary, turnAway } from '../steps/plan.ts';
 import {
-  copying,
+  connectedReplicas,
   follows,
-  followsNobody,
-  heardBy,
-  isLeading,
+  isActivePrimary,
+  isDetached,
   isServer,
   type Leader,
   type Server,
+  stillConnectedTo,
   type World,
 } from '../topology.ts';
 
 /** Chooses the primary. A server never promotes itself: the choice is stored first, then applied. */
 
 /** There is no data yet, so any server can be the primary. */
-export const forming: Situation<World> = {
+export const bootstrapping: Situation<World> = {
   reason: 'Forming',
   decide(world) {
     const { notes, ring, primary } = world;
-    if (!notes || notes.formed || isLeading(primary)) return undefined;
+    if (!notes || notes.formed || isActivePrimary(primary)) return undefined;
     const living = ring.nodes.filter(isServer).filter(({ pod }) => !pod.deleting);
-    const first = living.find(followsNobody);
+    const first = living.find(isDetached);
     if (living.length < notes.seeds || !first)
       return {
         message: `${living.length} of ${notes.seeds} servers respond`,
-        steps: mendServices(world, false),
+        steps: ensureServices(world, false),
         requeueAfterMs: 500,
       };
     const why = `all servers are up; promoting ${first.name} as the initial primary`;
@@ -44,7 +44,7 @@ export const formed: Situation<World> = {
   decide(world) {
     const { notes, primary, replicas } = world;
     if (!notes || notes.formed) return undefined;
-    const late = replicas.filter((node) => !copying(world).some((each) => each === node));
+    const late = replicas.filter((node) => !connectedReplicas(world).some((each) => each === node));
     if (late.length > 0)
       return wait(
         `waiting for ${namesOf(late)} to replicate from ${primary?.name}`,
@@ -52,7 +52,7 @@ export const formed: Situation<World> = {
         500,
       );
     const why = `${primary?.name} is primary, and all replicas are connected`;
-    const steps = [recordNotes(world, { ...notes, formed: true }, why), ...mendServices(world, true)];
+    const steps = [recordState(world, { ...notes, formed: true }, why), ...ensureServices(world, true)];
     return { message: why, steps, requeueAfterMs: 100 };
   },
 };
@@ -65,18 +65,18 @@ export const leaderOutdated: Situation<World> = {
   reason: 'PrimaryChanged',
   decide(world) {
     const { primary, replicas, notes } = world;
-    if (!notes?.formed || isLeading(primary)) return undefined;
+    if (!notes?.formed || isActivePrimary(primary)) return undefined;
     const heir = replicas.find(
       (node) =>
-        (isLeading(node) && (node.pod.role === primaryRole || node.name === notes.leader?.heir)) ||
+        (isActivePrimary(node) && (node.pod.role === primaryRole || node.name === notes.leader?.heir)) ||
         (primary !== undefined && follows(primary, node)),
     );
     if (!heir) return undefined;
     const why = `${heir.name} is now primary; updating the stored state`;
-    const found = isLeading(heir)
+    const found = isActivePrimary(heir)
       ? [...takeRole(world, primaryRole, [heir.pod]), ...giveRole(primaryRole, heir.pod)]
       : [];
-    const steps = [...noteLeader(world, leaderAt(heir), why), ...found];
+    const steps = [...recordPrimary(world, leaderAt(heir), why), ...found];
     return { message: why, steps, requeueAfterMs: 100 };
   },
 };
@@ -91,12 +91,12 @@ export const primaryLost: Situation<World> = {
   decide(world) {
     const { primary, replicas, notes } = world;
     const leader = notes?.leader;
-    if (!notes?.formed || isLeading(primary)) return undefined;
-    if (!leader) return chosenByPerson(world, 'the stored state names no primary');
+    if (!notes?.formed || isActivePrimary(primary)) return undefined;
+    if (!leader) return chosenManually(world, 'the stored state names no primary');
     const { name } = leader;
     const alive = signOfLife(world, name);
     if (alive) return wait(alive, [name], 1000);
-    const hearing = heardBy(primary, replicas);
+    const hearing = stillConnectedTo(primary, replicas);
     if (hearing)
       return wait(
         `primary ${name} is unreachable, but ${hearing.name} still replicates from it; not failing over`,
@@ -104,9 +104,9 @@ export const primaryLost: Situation<World> = {
         1000,
       );
 
-    const heirs = heirsOf(replicas, leader);
-    if (typeof heirs === 'string') return withoutHeir(world, name, heirs);
-    const attached = heirs.filter((node) => !followsNobody(node));
+    const heirs = candidatesOf(replicas, leader);
+    if (typeof heirs === 'string') return withoutCandidate(world, name, heirs);
+    const attached = heirs.filter((node) => !isDetached(node));
     if (attached.length > 0) {
       const why = `failover: detaching replicas to fence primary ${name}`;
       const steps = attached.map((node) => turnAway(node, why));
@@ -122,7 +122,7 @@ export const primaryLost: Situation<World> = {
     const [best] = heirs
       .filter(({ said }) => said.copy.history === leader.history)
       .sort((a, b) => (b.said.copy.offset ?? 0) - (a.said.copy.offset ?? 0));
-    if (!best) return withoutHeir(world, name, 'no replica has all of its data');
+    if (!best) return withoutCandidate(world, name, 'no replica has all of its data');
     const why = `failover from ${name}: promoting ${best.name}, which has every write acknowledged by a replica`;
     return { message: why, about: [name], steps: lead(world, best, why), requeueAfterMs: 100 };
   },
@@ -135,7 +135,7 @@ const wait = (message: string, about: string[], requeueAfterMs: number) => ({
 });
 
 /** All replicas that may have acknowledged writes, or the reason why failover is unsafe. */
-function heirsOf(replicas: Node[], { followers, history }: Leader): Server[] | string {
+function candidatesOf(replicas: Node[], { followers, history }: Leader): Server[] | string {
   if (history === undefined) return 'no replica has all of its data';
   const heirs = replicas
     .filter(isServer)
@@ -147,39 +147,43 @@ function heirsOf(replicas: Node[], { followers, history }: Leader): Server[] | s
 }
 
 /** Without a promotion candidate, only the old primary has all the data. */
-function withoutHeir(world: World, name: string, obstacle: string): Decided {
+function withoutCandidate(world: World, name: string, obstacle: string): Decided {
   const { primary, replicas, notes } = world;
   const heir = replicas.find((node) => node.name === notes?.leader?.heir);
-  if (heir && hasReturned(heir) && !heir.said)
+  if (heir && canReturn(heir) && !heir.said)
     return waitFor(world, heir, `waiting for ${heir.name}: it may have replaced ${name} as primary`);
-  if (heir && followsNobody(heir))
-    return chosenByPerson(world, `${name} and ${heir.name} were both lost during a switchover`);
-  if (isServer(primary) && followsNobody(primary)) {
+  if (heir && isDetached(heir))
+    return chosenManually(world, `${name} and ${heir.name} were both lost during a switchover`);
+  if (isServer(primary) && isDetached(primary)) {
     const why = `promoting ${name}: its data is intact, and ${obstacle}`;
     return { message: why, steps: lead(world, primary, why), requeueAfterMs: 100 };
   }
-  if (primary && hasReturned(primary) && !primary.said)
+  if (primary && canReturn(primary) && !primary.said)
     return waitFor(world, primary, `waiting for primary ${name} to return: ${obstacle}`);
   const fate = primary?.said ? 'was made a replica of a server that is gone' : 'is gone with its data';
-  return chosenByPerson(world, `${name} ${fate}, and ${obstacle}`);
+  return chosenManually(world, `${name} ${fate}, and ${obstacle}`);
 }
 
 /** The member may never return, so the user can choose another running server. */
 const waitFor = (world: World, { name }: Node, message: string): Decided => ({
-  ...(world.ring.nodes.some(isServer) ? chosenByPerson(world, message) : { message }),
+  ...(world.ring.nodes.some(isServer) ? chosenManually(world, message) : { message }),
   about: [name],
   requeueAfterMs: 1000,
 });
 
 /** At this point the role label was either set by the user, or predates the loss of the stored state. */
-function chosenByPerson(world: World, evidence: string): Decided {
+function chosenManually(world: World, evidence: string): Decided {
   const { ring } = world;
   const chosen = ring.nodes.filter(isServer).filter(({ pod }) => pod.role === primaryRole);
   const [one] = chosen;
   if (one && chosen.length === 1) {
     const why = `${one.name} is selected as primary by its ${labels.role} label`;
-    const apart = isLeading(one) || followsNobody(one) ? [] : [turnAway(one, why)];
-    return { message: why, steps: [...apart, ...noteLeader(world, leaderAt(one), why)], requeueAfterMs: 100 };
+    const apart = isActivePrimary(one) || isDetached(one) ? [] : [turnAway(one, why)];
+    return {
+      message: why,
+      steps: [...apart, ...recordPrimary(world, leaderAt(one), why)],
+      requeueAfterMs: 100,
+    };
   }
   const blocked: Blocked = {
     rule: 'a server that may lack acknowledged writes is never promoted automatically',

@@ -1,11 +1,18 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isEnding } from '../../../../members/facts/facts.ts';
+import { isTerminating } from '../../../../members/facts/facts.ts';
 import type { Situation } from '../../../../members/index.ts';
-import { deleteClaim, deletePod } from '../../../../members/steps/plan.ts';
+import { deletePod, deletePvc } from '../../../../members/steps/plan.ts';
 import { spared } from '../../steps/plan.ts';
-import { leastNeeded, type Node, wantedNodes } from '../../topology.ts';
-import { aloneAs, copyPrimary, goOnAlone, needCopies, noteLeader } from '../steps/plan.ts';
-import { copying, follows, isLeading, isServer, type Leader, type World } from '../topology.ts';
+import { minNeeded, type Node, wantedNodes } from '../../topology.ts';
+import { allowUnreplicatedWrites, aloneAs, copyPrimary, needCopies, recordPrimary } from '../steps/plan.ts';
+import {
+  connectedReplicas,
+  follows,
+  isActivePrimary,
+  isServer,
+  type Leader,
+  type World,
+} from '../topology.ts';
 
 /** Attaches and removes replicas, and manages `min-replicas-to-write`. */
 
@@ -18,12 +25,12 @@ export const joining: Situation<World> = {
   decide(world) {
     const { primary, replicas, notes } = world;
     const leader = notes?.leader;
-    if (!leader || !isLeading(primary)) return undefined;
+    if (!leader || !isActivePrimary(primary)) return undefined;
     const node = replicas
       .filter(isServer)
       .find((each) => !follows(each, primary) || leader.followers[each.name] !== each.said.id);
     const followers = Object.fromEntries([
-      ...Object.entries(leader.followers).filter(([name, id]) => !hasEnded(replicas, name, id)),
+      ...Object.entries(leader.followers).filter(([name, id]) => !hasExited(replicas, name, id)),
       ...(node ? [[node.name, node.said.id]] : []),
     ]);
     const isSame = isDeepStrictEqual(followers, leader.followers);
@@ -33,7 +40,7 @@ export const joining: Situation<World> = {
       message: why,
       about: [primary.name],
       steps: [
-        ...(isSame ? [] : noteLeader(world, { ...aloneAs(leader), followers }, why)),
+        ...(isSame ? [] : recordPrimary(world, { ...aloneAs(leader), followers }, why)),
         ...(node && !follows(node, primary) ? [copyPrimary(node, primary, why)] : []),
       ],
       requeueAfterMs: 200,
@@ -42,7 +49,7 @@ export const joining: Situation<World> = {
 };
 
 /** That process can no longer acknowledge writes. */
-function hasEnded(replicas: Node[], name: string, id: string): boolean {
+function hasExited(replicas: Node[], name: string, id: string): boolean {
   const node = replicas.find((each) => each.name === name);
   return !node?.pod || (node.said !== undefined && node.said.id !== id);
 }
@@ -53,19 +60,19 @@ export const alone: Situation<World> = {
   decide(world) {
     const { primary, notes } = world;
     const leader = notes?.leader;
-    if (!leader || !isLeading(primary) || copying(world).length > 0) return undefined;
+    if (!leader || !isActivePrimary(primary) || connectedReplicas(world).length > 0) return undefined;
     const why = `${primary.name} accepts unreplicated writes: no replica is connected`;
-    const steps = goOnAlone(world, primary, leader, why);
+    const steps = allowUnreplicatedWrites(world, primary, leader, why);
     return steps.length === 0 ? undefined : { message: why, steps, requeueAfterMs: 500 };
   },
 };
 
-export const accompanied: Situation<World> = {
+export const replicated: Situation<World> = {
   reason: 'PrimaryCopied',
   decide(world) {
     const { primary, notes } = world;
     const leader = notes?.leader;
-    if (!leader || !isLeading(primary) || copying(world).length === 0) return undefined;
+    if (!leader || !isActivePrimary(primary) || connectedReplicas(world).length === 0) return undefined;
     const { needsCopies, history } = primary.said.copy;
     if (needsCopies && history === leader.history) return undefined;
     const why = `${primary.name} now requires a replica for writes: a replica has caught up, so failover is possible`;
@@ -76,8 +83,9 @@ export const accompanied: Situation<World> = {
 /** Allows unreplicated writes before the last connected replica is stopped. */
 export function without(world: World, node: Node, leader: Leader | undefined) {
   const { primary } = world;
-  if (!leader || !isLeading(primary) || copying(world).some((each) => each !== node)) return [];
-  return goOnAlone(
+  if (!leader || !isActivePrimary(primary) || connectedReplicas(world).some((each) => each !== node))
+    return [];
+  return allowUnreplicatedWrites(
     world,
     primary,
     leader,
@@ -89,10 +97,10 @@ export const leaving: Situation<World> = {
   reason: 'ReplicaLeaving',
   decide(world) {
     const { replicas, ring, spec, notes, pods } = world;
-    const node = leastNeeded(replicas);
+    const node = minNeeded(replicas);
     if (!node || ring.nodes.length <= wantedNodes(spec)) return undefined;
     // One at a time.
-    if (pods.some((pod) => pod !== node.pod && isEnding(pod))) return undefined;
+    if (pods.some((pod) => pod !== node.pod && isTerminating(pod))) return undefined;
     const why = `${node.name}: removing it to scale in from ${ring.nodes.length} to ${wantedNodes(spec)} servers`;
     const { pod, claim } = node;
     return {
@@ -102,7 +110,7 @@ export const leaving: Situation<World> = {
         ...(pod && !pod.deleting
           ? [{ ...deletePod(pod, why, spared(ring, node)), disruptive: true as const }]
           : []),
-        ...(claim && !claim.deleting ? [deleteClaim(claim, why)] : []),
+        ...(claim && !claim.deleting ? [deletePvc(claim, why)] : []),
       ],
       requeueAfterMs: 500,
     };

@@ -1,9 +1,9 @@
 import type { Situation } from '../../../../members/index.ts';
-import { renew } from '../../../../members/situations/rolling-update.ts';
-import { heldBack, renewalIn } from '../../situations/rolling-update.ts';
+import { updatePod } from '../../../../members/situations/rolling-update.ts';
+import { heldBack, updateIn } from '../../situations/rolling-update.ts';
 import { spared } from '../../steps/plan.ts';
 import { letLead } from '../steps/plan.ts';
-import { copying, isLeading, type World } from '../topology.ts';
+import { connectedReplicas, isActivePrimary, type World } from '../topology.ts';
 import { without } from './replication.ts';
 
 /** Updates the replicas one at a time, switches over, then updates the old primary as a replica. */
@@ -12,11 +12,11 @@ export const rolling: Situation<World> = {
   decide(world) {
     const { ring, primary, replicas, notes } = world;
     const leader = notes?.leader;
-    const node = [...replicas, ...(primary ? [primary] : [])].find((each) => renewalIn(world, each));
-    const renewal = node && renewalIn(world, node);
+    const node = [...replicas, ...(primary ? [primary] : [])].find((each) => updateIn(world, each));
+    const renewal = node && updateIn(world, node);
     if (!leader || !node?.pod || !renewal) return undefined;
-    const [heir] = copying(world);
-    if (node === primary && isLeading(primary) && heir) {
+    const [heir] = connectedReplicas(world);
+    if (node === primary && isActivePrimary(primary) && heir) {
       const why = `switchover to ${heir.name} once it has caught up, because primary ${primary.name} must restart`;
       const steps = letLead(world, primary, heir, leader, why);
       return { message: why, about: [primary.name], steps, requeueAfterMs: 200 };
@@ -25,7 +25,7 @@ export const rolling: Situation<World> = {
     if (held) return held;
     const why = `${node.name}: updating, because ${renewal.because}`;
     const evidence = node === primary ? {} : spared(ring, node);
-    const steps = [...without(world, node, leader), renew(world, node.pod, renewal, why, evidence)];
+    const steps = [...without(world, node, leader), updatePod(world, node.pod, renewal, why, evidence)];
     return { message: why, steps, requeueAfterMs: 500 };
   },
 };

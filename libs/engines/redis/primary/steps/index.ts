@@ -2,7 +2,7 @@ import type { ActContext, StepAction, StepOutcome } from '../../../../reconciler
 import type { RedisNode } from '../../client/client.ts';
 import { isRedisError } from '../../errors.ts';
 import type { NodeFact } from '../../facts.ts';
-import { nobody } from '../facts.ts';
+import { noPrimary } from '../facts.ts';
 
 /** Steps for single-primary mode. Each rechecks its preconditions before acting. */
 
@@ -55,7 +55,7 @@ export function primarySteps(at: At): Record<string, StepAction> {
     lead: (args: Lead, context) =>
       atSeen(args, context, async (node, { of, follows, copy }) => {
         if (of === null) return { outcome: 'nothing', detail: 'already primary' };
-        if (follows !== nobody[0] || copy?.offset !== args.offset)
+        if (follows !== noPrimary[0] || copy?.offset !== args.offset)
           return moved('the server has resumed replication');
         await node.lead();
         return done;

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
-import { giveRole, recordNotes, takeRole } from '../../../../members/index.ts';
+import { giveRole, recordState, takeRole } from '../../../../members/index.ts';
 import type { Step } from '../../../../reconciler/contract.ts';
 import type { Node } from '../../topology.ts';
-import { copying, type Leader, type Server, type World } from '../topology.ts';
+import { connectedReplicas, type Leader, type Server, type World } from '../topology.ts';
 import type { CopyPrimary, Lead, LetLead, NeedCopies, Process } from './index.ts';
 
 /** Builds plan steps for single-primary mode. */
@@ -12,10 +12,10 @@ export const primaryRole = 'primary';
 
 const processOf = ({ pod, said }: Server): Process => ({ ip: pod.ip ?? '', id: said.id });
 
-export function noteLeader(world: World, leader: Leader, why: string): Step[] {
+export function recordPrimary(world: World, leader: Leader, why: string): Step[] {
   const { notes } = world;
   if (!notes || isDeepStrictEqual(notes.leader, leader)) return [];
-  return [recordNotes(world, { ...notes, leader }, why)];
+  return [recordState(world, { ...notes, leader }, why)];
 }
 
 /** The stored state of a newly promoted primary. */
@@ -32,7 +32,7 @@ export function lead(world: World, node: Server, why: string): Step[] {
   const args: Lead = { ...processOf(node), offset: node.said.copy.offset };
   return [
     ...takeRole(world, primaryRole, [node.pod]),
-    ...noteLeader(world, leaderAt(node), why),
+    ...recordPrimary(world, leaderAt(node), why),
     { step: 'lead', subject: node.name, why, args },
     ...(world.notes?.formed ? giveRole(primaryRole, node.pod) : []),
   ];
@@ -52,18 +52,18 @@ export function copyPrimary(node: Server, primary: Server, why: string): Step {
 
 /** Requires a replica for writes, then enables failover. */
 export function needCopies(world: World, primary: Server, leader: Leader, why: string): Step[] {
-  const args: NeedCopies = { ...processOf(primary), copies: copying(world).map(processOf) };
+  const args: NeedCopies = { ...processOf(primary), copies: connectedReplicas(world).map(processOf) };
   return [
     { step: 'needCopies', subject: primary.name, why, args },
-    ...noteLeader(world, { ...aloneAs(leader), history: primary.said.copy.history }, why),
+    ...recordPrimary(world, { ...aloneAs(leader), history: primary.said.copy.history }, why),
   ];
 }
 
 /** The reverse order: disables failover, then allows unreplicated writes. */
-export function goOnAlone(world: World, primary: Server, leader: Leader, why: string): Step[] {
+export function allowUnreplicatedWrites(world: World, primary: Server, leader: Leader, why: string): Step[] {
   const args: NeedCopies = { ...processOf(primary), copies: [] };
   return [
-    ...noteLeader(world, aloneAs(leader), why),
+    ...recordPrimary(world, aloneAs(leader), why),
     ...(primary.said.copy.needsCopies || leader.history !== undefined
       ? [{ step: 'needCopies', subject: primary.name, why, args }]
       : []),
@@ -75,7 +75,7 @@ export function letLead(world: World, primary: Server, heir: Server, leader: Lea
   const args: LetLead = { ...processOf(primary), to: processOf(heir) };
   return [
     ...takeRole(world, primaryRole),
-    ...noteLeader(world, { ...aloneAs(leader), heir: heir.name }, why),
+    ...recordPrimary(world, { ...aloneAs(leader), heir: heir.name }, why),
     { step: 'letLead', subject: heir.name, why, args, disruptive: true },
   ];
 }

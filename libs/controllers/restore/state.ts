@@ -1,0 +1,54 @@
+import { z } from 'zod';
+import type { ObjectMeta } from '../../kube/object.ts';
+import { readAs } from '../../members/backup/state.ts';
+import { timeOf } from '../../members/facts/objects.ts';
+import { stateAnnotation } from '../../members/state.ts';
+import type { RecordState } from '../../members/steps/state.ts';
+import type { Step } from '../../reconciler/contract.ts';
+
+/** The persisted result of a finished restore. The backup itself may be deleted later. */
+const restoreState = z.object({
+  isDone: z.literal(true),
+  /** An earlier Restore of the same name already did the work. */
+  wasBefore: z.literal(true).optional(),
+  /** Additional status fields. */
+  said: z.looseObject({}).optional(),
+  /** Why the restore failed. It is not retried until the spec changes from this generation. */
+  failed: z.object({ reason: z.string(), message: z.string(), generation: z.number().optional() }).optional(),
+});
+
+export type RestoreNotes = z.infer<typeof restoreState>;
+
+/** `undefined` if the restore is unfinished, or its rejected spec has since been corrected. */
+export function restoreStateOf({ annotations, generation = 0 }: ObjectMeta): RestoreNotes | undefined {
+  const notes = readAs(restoreState, annotations?.[stateAnnotation] ?? '');
+  return (notes?.failed?.generation ?? generation) === generation ? (notes ?? undefined) : undefined;
+}
+
+export function ownFacts(metadata: ObjectMeta) {
+  const { name, uid = '', resourceVersion = '', generation = 0, creationTimestamp } = metadata;
+  const { isDone = false, failed, wasBefore, said } = restoreStateOf(metadata) ?? {};
+  const known = { name, uid, resourceVersion, generation, createdAtMs: timeOf(creationTimestamp) };
+  return {
+    ...known,
+    isDone,
+    ...(failed && { failed }),
+    ...(wasBefore && { wasBefore }),
+    ...(said && { said }),
+  };
+}
+
+export function recordResult(
+  { uid, resourceVersion, generation }: { uid: string; resourceVersion: string; generation: number },
+  message: string,
+  { failed, wasBefore, said }: Omit<RestoreNotes, 'isDone'> = {},
+): Step {
+  const notes: RestoreNotes = {
+    isDone: true,
+    ...(wasBefore && { wasBefore }),
+    ...(said && { said }),
+    ...(failed && { failed: { ...failed, generation } }),
+  };
+  const args: RecordState<RestoreNotes> = { uid, resourceVersion, notes };
+  return { step: 'recordNotes', why: `${message}: recorded`, args };
+}

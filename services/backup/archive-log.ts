@@ -1,0 +1,132 @@
+import { createHash } from 'node:crypto';
+import { Readable } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isError, messageOf } from '../../libs/errors/catalogue.ts';
+import {
+  type ArchiveSegment,
+  logFolder,
+  segmentName,
+  segmentsIn,
+} from '../../libs/members/backup/archive-segments.ts';
+import { clusterFolder, type LogJob, type LogProgress } from '../../libs/members/backup/job.ts';
+import { timeInName, timeName } from '../../libs/members/backup/time-name.ts';
+import type { BackupAccess, LogArchiving, LogBlock } from '../../libs/reconciler/backup.ts';
+import type { Store } from '../../libs/store/store.ts';
+import type { Cipher } from './read.ts';
+
+/** The size limit of a segment, which is buffered in memory. */
+const maxBytes = 16 << 20;
+
+/** The retry delay. */
+const pauseMs = 1000;
+
+interface ArchiveContext {
+  job: LogJob;
+  log: LogArchiving;
+  store: Store;
+  cipher: Cipher | undefined;
+  /** A function, because credentials rotate. */
+  access(): BackupAccess;
+  signal: AbortSignal;
+  /** The progress that the pod reports. */
+  told: LogProgress;
+}
+
+/**
+ * Archives the WAL or binlog continuously. After a failure, any pod resumes at the last stored segment, so there are no
+ * gaps. If that position no longer exists, a new stretch starts.
+ */
+export async function archiveLog(keeping: ArchiveContext): Promise<never> {
+  const { job, log, access, told, signal } = keeping;
+  const home = `${clusterFolder(job.cluster)}/${logFolder}`;
+  let last: ArchiveSegment | undefined;
+  for (let isKnown = false; ; ) {
+    try {
+      if (!isKnown) last = await lastOf(keeping, home);
+      isKnown = true;
+      // A stretch without segments starts now.
+      if (!last?.number) last = firstOf(`${home}/${timeName(Date.now())}-${job.life}`);
+      const place = last.number > 0 ? { file: last.file, offset: last.offset + last.sizeBytes } : undefined;
+      Object.assign(told, { sinceMs: timeInName(last.stretch), untilMs: place && last.untilMs });
+      for await (const piece of segmentsOf(log.follow(job.host, place, access()), last)) {
+        await write(piece, keeping);
+        last = piece;
+        told.untilMs = piece.untilMs;
+        delete told.trouble;
+      }
+    } catch (error) {
+      signal.throwIfAborted();
+      const trouble = messageOf(error);
+      if (trouble !== told.trouble) console.error(trouble);
+      told.trouble = trouble;
+      if (isError(error, 'LOG_INTERRUPTED')) last = undefined;
+      await sleep(pauseMs, undefined, { signal });
+    }
+  }
+}
+
+/** The archive counts as behind after this long without a segment. */
+const lateMs = 60_000;
+
+/** The reported progress stays constant while archiving is healthy. */
+export const reportedProgress = ({ sinceMs, untilMs, trouble }: LogProgress, nowMs: number): LogProgress =>
+  untilMs !== undefined && nowMs - untilMs < lateMs
+    ? { sinceMs }
+    : { ...(untilMs !== undefined && { sinceMs, untilMs }), trouble };
+
+/** An empty segment that precedes the first of a stretch. */
+const firstOf = (stretch: string): ArchiveSegment => ({
+  stretch,
+  number: 0,
+  untilMs: timeInName(stretch),
+  file: '',
+  offset: 0,
+  sizeBytes: 0,
+  sha256: '',
+});
+
+/**
+ * Two pods may briefly archive the same range, so resume after the shorter segment. If another incarnation of the
+ * cluster wrote last, start a new stretch: later backups belong to that incarnation.
+ */
+async function lastOf({ job, store, signal }: ArchiveContext, home: string) {
+  const pieces = segmentsIn((await store.list(home, signal)).map(({ name }) => name));
+  const { stretch, number } = pieces.at(-1) ?? {};
+  if (!stretch?.endsWith(`-${job.life}`)) return undefined;
+  return pieces
+    .filter((piece) => piece.stretch === stretch && piece.number === number)
+    .sort((a, b) => a.offset + a.sizeBytes - (b.offset + b.sizeBytes))[0];
+}
+
+type Piece = ArchiveSegment & { blocks: Buffer[] };
+
+/** A segment ends at a block with a commit time, at the size limit, or at the next file. */
+async function* segmentsOf(blocks: AsyncIterable<LogBlock>, before: ArchiveSegment): AsyncGenerator<Piece> {
+  let piece: Piece | undefined;
+  let { number, untilMs } = before;
+  const { stretch } = before;
+  const whole = ({ blocks: own, ...rest }: Piece): Piece => {
+    const hash = createHash('sha256');
+    for (const block of own) hash.update(block);
+    return { ...rest, blocks: own, untilMs, sha256: hash.digest('hex') };
+  };
+  for await (const { file, offset, data, untilMs: until } of blocks) {
+    if (piece && (piece.file !== file || piece.sizeBytes + data.length > maxBytes)) {
+      yield whole(piece);
+      piece = undefined;
+    }
+    piece ??= { stretch, number: ++number, untilMs, file, offset, sizeBytes: 0, sha256: '', blocks: [] };
+    piece.blocks.push(data);
+    piece.sizeBytes += data.length;
+    if (until === undefined) continue;
+    untilMs = Math.max(untilMs, until);
+    yield whole(piece);
+    piece = undefined;
+  }
+  if (piece) yield whole(piece);
+}
+
+async function write({ blocks, ...piece }: Piece, { store, cipher, signal }: ArchiveContext) {
+  const source = Readable.from(blocks, { objectMode: false });
+  await store.write(segmentName(piece), cipher ? source.pipe(cipher.encrypt()) : source, signal);
+}

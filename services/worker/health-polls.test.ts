@@ -1,0 +1,106 @@
+import assert from 'node:assert/strict';
+import { beforeEach, describe, test } from 'node:test';
+import type { Ending } from '../../libs/queue/run.ts';
+import { calm, engine, reconcile, says } from '../../libs/reconciler/testing/polled.ts';
+import { createPolls } from './health-polls.ts';
+
+const periodMs = 3_600_000;
+const { signal } = new AbortController();
+const state = { nowMs: 0, counted: [] as string[] };
+const looks = createPolls({
+  periodMs,
+  count: (name, outcome) => state.counted.push(`${name} ${outcome}`),
+  now: () => state.nowMs,
+  random: () => 0,
+});
+
+/** The next poll, with the baseline as Redis stores it. */
+const later = ({ look }: Ending, by = engine) => {
+  state.nowMs += look?.everyMs ?? 0;
+  return looks.look(by, JSON.parse(JSON.stringify(look?.note)), signal);
+};
+
+const resting = () => looks.after(engine, reconcile({ members: calm }));
+
+beforeEach(() => {
+  state.nowMs = 0;
+  state.counted = [];
+  for (const [name, said] of Object.entries(calm)) says.set(`at ${name}`, said);
+});
+
+describe('looks', () => {
+  test('follow a reconcile in steady state, until the next reconcile is due', async () => {
+    const ending = resting();
+    assert.equal(ending.requeueAfterMs, 0.75 * periodMs);
+    let count = 0;
+    while ((await later(ending)) === 'same') count++;
+    assert.equal(state.nowMs, 0.75 * periodMs);
+    assert.equal(count, state.nowMs / 10_000 - 1);
+    assert.deepEqual([...new Set(state.counted)], ['test same']);
+  });
+
+  test('yield to a reconcile within a minute if the cluster depends on unwatched objects', () => {
+    const reading = {
+      ...engine,
+      look: { ...(engine.look as NonNullable<typeof engine.look>), isUnwatched: () => true },
+    };
+    assert.equal(looks.after(reading, reconcile({ members: calm })).requeueAfterMs, 45_000);
+  });
+
+  test('begin within two seconds of a change where a primary is watched', () => {
+    const watching = { ...engine, look: { ...engine.look, critical: () => ['a'] } } as typeof engine;
+    const woken = { ...reconcile({ members: calm }), wokenBy: ['an event'] };
+    assert.deepEqual(looks.after(watching, woken), { requeueAfterMs: 2000 });
+    assert.deepEqual(looks.after(engine, woken), { requeueAfterMs: 10_000 });
+  });
+
+  test('query an idle cluster even if its plan has no requeue', () => {
+    const plan = { reason: 'Healthy', message: '', steps: [], status: undefined };
+    const patient = { ...engine, plan: () => plan };
+    const decision = reconcile({ members: calm }, { plan });
+    assert.equal(looks.after(patient, decision).look?.everyMs, 10_000);
+    assert.deepEqual(looks.after(patient, { ...decision, wokenBy: ['an event'] }), {
+      requeueAfterMs: 10_000,
+    });
+  });
+
+  test('name the changed members in the trigger', async () => {
+    says.set('at b', 'leads');
+    assert.deepEqual(await later(resting()), { eventId: 'look/b' });
+    assert.deepEqual(state.counted, ['test changed']);
+  });
+
+  test('yield to a reconcile if the baseline is malformed or from another version', async () => {
+    const ending = resting();
+    const newer = { ...engine, version: engine.version + 1 };
+    assert.equal(await later(ending, newer), 'unknown');
+    for (const note of ['anything', null]) assert.equal(await looks.look(engine, note, signal), 'unknown');
+  });
+
+  test('yield to a reconcile if the next one is scheduled too late', async () => {
+    const ending = resting();
+    assert.equal(await later(ending), 'same');
+    state.nowMs = -periodMs;
+    assert.equal(await later(ending), 'unknown');
+  });
+
+  test('do not follow a reconcile that leaves work to do', () => {
+    const decision = reconcile({ members: calm, dueAtMs: 60_000 });
+    assert.deepEqual(looks.after(engine, decision), { requeueAfterMs: 10_000 });
+  });
+
+  test('schedule a reconcile for the next due action', () => {
+    const decision = reconcile({ members: calm, hidden: true });
+    const after = (dueAtMs?: number) => {
+      const { requeueAfterMs, ...plan } = { ...decision.plan, ...(dueAtMs !== undefined && { dueAtMs }) };
+      return looks.after(engine, { ...decision, plan: plan as NonNullable<typeof decision.plan> });
+    };
+    assert.deepEqual([after(), after(60_000)], [{}, { requeueAfterMs: 60_000 }]);
+  });
+
+  test("use the plan's requeue interval if that is shorter", () => {
+    const after = (everyMs: number) =>
+      looks.after(engine, reconcile({ members: calm, everyMs })).look?.everyMs;
+    assert.deepEqual([after(30_000), after(2000)], [10_000, 2000]);
+  });
+});

@@ -1,0 +1,90 @@
+import { z } from 'zod';
+import type { PollResult } from '../../libs/queue/health-polls.ts';
+import type { Ending } from '../../libs/queue/run.ts';
+import type { Engine } from '../../libs/reconciler/contract.ts';
+import type { Decision } from '../../libs/reconciler/decision.ts';
+import { baselineOf, changedSince, type PollBaseline } from '../../libs/reconciler/poll.ts';
+import { version } from '../../libs/service/version.ts';
+
+/** The baseline that a reconcile leaves for health polls. */
+const noteSchema = z.object({
+  /** The Quorate version. Another version may decide differently, so it reconciles first. */
+  by: z.string(),
+  sight: z.object({
+    members: z.record(z.string(), z.object({ address: z.string(), said: z.string() })),
+    critical: z.array(z.string()).optional(),
+  }) satisfies z.ZodType<PollBaseline>,
+  /** When the next full reconcile is due. */
+  passAtMs: z.number(),
+});
+
+const byline = ({ name, version: engineVersion }: Engine): string => `${version} ${name} ${engineVersion}`;
+
+/** The longest polling interval. */
+const longestMs = 10_000;
+
+/** The polling interval of critical members. */
+const criticalMs = 2000;
+
+/** Polls are stateless, so the clock selects those that query all members. The window allows for a late one. */
+function dueIn({ members, critical }: PollBaseline, nowMs: number): PollBaseline {
+  if (!critical || nowMs % longestMs < 1.25 * criticalMs) return { members };
+  return { members: Object.fromEntries(Object.entries(members).filter(([name]) => critical.includes(name))) };
+}
+
+/** Polls start only after an untriggered reconcile. A member may fail before that, with no event for a minute. */
+function untilAskedAgainMs({ look }: Engine, { facts, wokenBy }: Decision): number {
+  if (!look || !facts) return Number.POSITIVE_INFINITY;
+  if (wokenBy.length > 0 && look.critical?.(facts).length) return criticalMs;
+  return Object.keys(look.answers(facts) ?? {}).length > 0 ? longestMs : Number.POSITIVE_INFINITY;
+}
+
+/** The reconcile interval of a cluster that depends on unwatched objects. It matches the kubelet's Secret refresh. */
+const unwatchedMs = 60_000;
+
+/** Health polls replace the reconciles of idle clusters, and make no Kubernetes API requests. */
+export interface Polls {
+  /** Compares the members with the baseline. The trigger names those that changed. */
+  look(engine: Engine, note: unknown, signal: AbortSignal): Promise<PollResult>;
+  /** The requeue and polls that follow a reconcile. */
+  after(engine: Engine, decision: Decision): Ending;
+}
+
+/** `periodMs` is the longest time between two reconciles of an idle cluster. */
+export function createPolls(options: {
+  periodMs: number;
+  count: (engine: string, outcome: 'same' | 'changed') => void;
+  now?: () => number;
+  random?: () => number;
+}): Polls {
+  const { periodMs, count, now = Date.now, random = Math.random } = options;
+  return {
+    async look(engine, given, signal) {
+      const { data: note } = noteSchema.safeParse(given);
+      if (note?.by !== byline(engine)) return 'unknown';
+      const leftMs = note.passAtMs - now();
+      // More than a period remains if a clock was set back, or the period was shortened.
+      if (leftMs <= 0 || leftMs > periodMs) return 'unknown';
+      const changed = await changedSince(engine, dueIn(note.sight, now()), signal);
+      count(engine.name, changed.length === 0 ? 'same' : 'changed');
+      return changed.length === 0 ? 'same' : { eventId: `look/${changed.join(',')}` };
+    },
+    after(engine, decision) {
+      // A held plan needs no requeue, because its approval is an event.
+      const isHeld = decision.approval?.state === 'held' && decision.steps.length === 0;
+      if (isHeld && decision.plan?.steps.length) return { requeueAfterMs: longestMs };
+      const { dueAtMs = Number.POSITIVE_INFINITY } = decision.plan ?? {};
+      const { requeueAfterMs: plannedMs = Math.max(0, dueAtMs - now()) } = decision.plan ?? {};
+      const requeueAfterMs = Math.min(plannedMs, untilAskedAgainMs(engine, decision));
+      if (requeueAfterMs === Number.POSITIVE_INFINITY) return {};
+      const sight = baselineOf(engine, decision);
+      if (sight === undefined) return { requeueAfterMs };
+      const restMs = engine.look?.isUnwatched?.(decision.facts) ? Math.min(periodMs, unwatchedMs) : periodMs;
+      // Jitter, for clusters that were triggered together.
+      const passAtMs = Math.min(dueAtMs, Math.round(now() + restMs * (0.75 + random() / 4)));
+      const note: z.infer<typeof noteSchema> = { by: byline(engine), sight, passAtMs };
+      const look = { everyMs: Math.min(requeueAfterMs, sight.critical ? criticalMs : longestMs), note };
+      return { requeueAfterMs: Math.max(0, passAtMs - now()), look };
+    },
+  };
+}

@@ -1,0 +1,168 @@
+import assert from 'node:assert/strict';
+import { engineOf } from '../../../libs/engines/index.ts';
+import { labels } from '../../../libs/kube/object.ts';
+import { conditionOf } from '../stage.ts';
+import { isReady } from '../watched.ts';
+import { addressesOf, type RunningCluster, uidsOf } from './running-cluster.ts';
+
+/** The names of the Backup and its Restore, the restored cluster, and the backup's PVC. */
+export const backupNames = (name: string) => ({
+  backup: `${name}-kept`,
+  again: `${name}-again`,
+  claim: `${name}-backups`,
+});
+
+/** A cluster that was restored from a backup. */
+interface RestoredCluster {
+  name: string;
+  /** Waits until it is healthy, and reads every write that was acknowledged before the backup. */
+  verify(): Promise<void>;
+}
+
+/** A completed backup. */
+export interface CompletedBackup {
+  /** Restores it into a new cluster. */
+  restore(): Promise<RestoredCluster>;
+}
+
+export const createBackupPvc = ({ seen, name }: RunningCluster): Promise<string> =>
+  seen.stage.apply({
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: backupNames(name).claim },
+    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+  });
+
+/**
+ * Backs the cluster up while clients write. With `isContinuous`, uses the continuous backup from the spec and restores
+ * to the current time (PITR).
+ */
+export async function backUp(living: RunningCluster, isContinuous = false): Promise<CompletedBackup> {
+  const { life, seen, name, writers, until } = living;
+  const { backup, again, claim } = backupNames(name);
+  const complete = async (kind: string, spec: object) => {
+    await seen.stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name: backup }, spec });
+    await untilComplete({ seen, until }, kind, backup);
+  };
+  const isArchived = () => conditionOf(living.resource(), 'BackedUpContinuously')?.reason === 'Complete';
+  if (isContinuous) await until('it has a backup, and archives since', isArchived).then(living.servesAll);
+  else await createBackupPvc(living);
+  const promised = [...writers].map(([member, writer]) => ({ member, verify: writer.remember() }));
+  const cluster = { kind: engineOf(life.engine)?.resource.kind, name };
+  // Binlog timestamps have a resolution of one second.
+  const source = isContinuous ? { of: cluster, at: new Date(Date.now() + 2000).toISOString() } : { backup };
+  if (!isContinuous) await complete('Backup', { cluster, to: { claim: { name: claim } } });
+  return {
+    async restore() {
+      await complete('Restore', { ...source, cluster: { name: again, spec: life.copy.spec } });
+      return copyOf(living, promised);
+    },
+  };
+}
+
+/** Backs the cluster up while clients write, and restores that into a new cluster. */
+export const restoreCopy = async (living: RunningCluster): Promise<RestoredCluster> =>
+  (await backUp(living)).restore();
+
+function copyOf(
+  { life: { copy, port }, seen, name, until }: RunningCluster,
+  promised: { member: string; verify(endpoints: string[]): Promise<unknown> }[],
+): RestoredCluster {
+  const { again } = backupNames(name);
+  const pods = () => seen.watched.pods(again);
+  // While slots move between shards, a client that lists the keys of all of them may miss one.
+  const isHealthy = () => seen.watched.decisions(again).at(-1)?.plan?.reason === 'Healthy';
+  const isWhole = () => pods().length === copy.members && pods().every(isReady) && isHealthy();
+  async function verify(): Promise<void> {
+    await until(`${again} has all its members, and is healthy`, isWhole);
+    assert.doesNotMatch(JSON.stringify(pods()), RegExp(`"claimName":"${backupNames(name).claim}"`));
+    for (const { member, verify: verifyAt } of promised) {
+      const holders = pods().filter(
+        ({ metadata }) => member === '' || metadata.name === member.replace(name, again),
+      );
+      await verifyAt(addressesOf(holders, port));
+    }
+  }
+  return { name: again, verify };
+}
+
+/** Restores a backup into a new cluster, and over a running one. */
+export async function restoresBackup(living: RunningCluster): Promise<void> {
+  const { name: again, verify } = await restoreCopy(living);
+  const { backup } = backupNames(living.name);
+  await verify();
+  if (living.life.isEachAlone) await isNotReplaced(living, { backup, again });
+  else {
+    await isReplaced(living, { backup, again });
+    await verify();
+  }
+  await living.seen.stage.kubectl('delete', living.kind, again, '--wait=false');
+}
+
+/** Waits for a Backup or Restore with `kubectl wait`, because polling would take CPU from the databases. */
+async function untilComplete(
+  { seen: { stage }, until }: Pick<RunningCluster, 'seen' | 'until'>,
+  kind: string,
+  name: string,
+): Promise<void> {
+  const object = `${kind.toLowerCase()}s.quorate.io/${name}`;
+  const wait = () =>
+    stage.kubectl('wait', '--for=condition=Complete', object, '--timeout=60s').catch(() => '');
+  await until(`${object} is complete`, wait).catch(async (cause: unknown) => {
+    throw new Error(await stage.kubectl('describe', object), { cause });
+  });
+}
+
+/** A drill reads the restored data and reports the amount. */
+export async function isDrilled({ seen: { stage, watched }, name, until }: RunningCluster): Promise<void> {
+  const { backup, claim } = backupNames(name);
+  const drill = `${name}-drill`;
+  await stage.apply({
+    apiVersion: 'quorate.io/v1alpha1',
+    kind: 'Restore',
+    metadata: { name: drill },
+    spec: { backup, cluster: { name: drill }, drill: true },
+  });
+  const proof = () => conditionOf(watched.resource(name), 'RestoreProven');
+  await until('its backup is tried out', () => proof() !== undefined);
+  assert.match(proof()?.message ?? '', /was read: [1-9]/);
+  await stage.kubectl('delete', 'backups.quorate.io,restores.quorate.io', backup);
+  await stage.kubectl('delete', 'pvc', claim, '--wait=false');
+}
+
+/** Members with fixed names cannot get new PVCs next to the old ones. */
+async function isNotReplaced(
+  { seen: { stage }, until }: RunningCluster,
+  { backup, again }: { backup: string; again: string },
+): Promise<void> {
+  const name = `${again}-replaced`;
+  await stage.apply({
+    apiVersion: 'quorate.io/v1alpha1',
+    kind: 'Restore',
+    metadata: { name },
+    spec: { backup, cluster: { name: again, replace: true } },
+  });
+  const reason = async () => conditionOf(await stage.get('restores.quorate.io', name), 'Complete')?.reason;
+  await until('that is refused', async () => (await reason()) === 'NotInPlace');
+  await stage.kubectl('delete', 'restores.quorate.io', name);
+}
+
+/** An in-place restore: new members get the backup, and the old data is set aside. */
+async function isReplaced(
+  { seen, until }: RunningCluster,
+  { backup, again }: { backup: string; again: string },
+): Promise<void> {
+  const { stage, watched } = seen;
+  const claims = uidsOf(watched.claims(again));
+  const name = `${again}-replaced`;
+  await stage.apply({
+    apiVersion: 'quorate.io/v1alpha1',
+    kind: 'Restore',
+    metadata: { name },
+    spec: { backup, cluster: { name: again, replace: true } },
+  });
+  await untilComplete({ seen, until }, 'Restore', name);
+  const aside = watched.claims(again).filter(({ metadata }) => metadata.labels?.[labels.keepUntil]);
+  assert.deepEqual(uidsOf(aside), claims, 'what it had is kept for a while');
+  await stage.kubectl('delete', 'restores.quorate.io', name);
+}

@@ -1,0 +1,62 @@
+import { engines } from '../../../libs/engines/index.ts';
+import type { DormantPermission } from './compare.ts';
+
+const worker = { account: 'quorate-worker' };
+const observer = { account: 'quorate-observer' };
+const ofTeams = 'Only where there is such a resource, as in test/integration/teams.test.ts, in the sandbox.';
+const collected = 'The garbage collector of Kubernetes is often faster where a cluster is deleted.';
+
+/** Permissions in the chart that no end-to-end test is sure to use on every Kubernetes. */
+export const dormantPermissions: readonly DormantPermission[] = [
+  ...engines.map(({ resource: { group, plural } }) => ({
+    ...worker,
+    apiGroup: group,
+    resource: `${plural}/finalizers`,
+    verb: 'update',
+    reason:
+      'Asked for only where the admission plugin OwnerReferencesPermissionEnforcement is on, as on OpenShift.',
+  })),
+  {
+    ...worker,
+    apiGroup: 'quorate.io',
+    resource: 'apps',
+    verb: 'patch',
+    reason: 'Only for an App with backups, a preset or a version from a wave.',
+  },
+  {
+    ...worker,
+    apiGroup: '',
+    resource: 'pods/resize',
+    verb: 'patch',
+    reason: 'Only where a running member is given other resources, and possible from Kubernetes 1.33 on.',
+  },
+  {
+    ...worker,
+    apiGroup: '',
+    resource: 'persistentvolumeclaims',
+    verb: 'get',
+    reason: 'Only where a claim that is to be made turns out to be there, after a pass that was cut off.',
+  },
+  ...[
+    { resource: 'events', verb: 'list', reason: 'Only where a pod or a PVC has been waiting for 20 s.' },
+    { resource: 'persistentvolumes', verb: 'get', reason: 'Only where a pod with a PVC is unschedulable.' },
+    { resource: 'nodes', verb: 'list', reason: 'Only where a pod with a local volume is unschedulable.' },
+  ].map((right) => ({ ...worker, apiGroup: '', ...right })),
+  ...['create', 'patch'].map((verb) => ({
+    ...worker,
+    apiGroup: '',
+    resource: 'secrets',
+    verb,
+    reason: 'Only where a cluster asks for a password, or for another one.',
+  })),
+  ...['presets', 'upgrades'].flatMap((resource) =>
+    [
+      { ...worker, resource, verb: 'get' },
+      { ...observer, resource, verb: 'get' },
+      { ...observer, resource: `${resource}/status`, verb: 'patch' },
+    ].map((right) => ({ ...right, apiGroup: 'quorate.io', reason: ofTeams })),
+  ),
+  { ...worker, apiGroup: 'quorate.io', resource: 'upgrades', verb: 'patch', reason: ofTeams },
+  { ...worker, apiGroup: '', resource: 'services', verb: 'delete', reason: collected },
+  { ...worker, apiGroup: 'policy', resource: 'poddisruptionbudgets', verb: 'delete', reason: collected },
+];
