@@ -5,7 +5,7 @@ import { engineNames } from './names.ts';
 /** Loads only one engine's backup code, which cuts a backup pod's startup time to a third. */
 export async function backupDriverOf(name: string): Promise<BackupDriver> {
   if (engineNames.some((known) => known === name))
-    return ((await import(`./${name}/backup/index.ts`)) as { copying: BackupDriver }).copying;
+    return ((await import(`./${name}/backup/index.ts`)) as { backupDriver: BackupDriver }).backupDriver;
   // The pod's spec does not set the variable: the image that has the package does.
   const { outsideEngines } = await import('./outside.ts');
   const outside = await outsideEngines(process.env['QUORATE_ENGINES']);

@@ -5,7 +5,15 @@ import { resourceTypes } from '../kube/object.ts';
 import { formatOrigin, originAnnotation } from '../members/backup/origin.ts';
 import { restores } from '../members/backup/pod.ts';
 import { origin } from '../members/testing/restored.ts';
+import { backupDriverOf } from './backups.ts';
+import { engineOf } from './index.ts';
+import { engineNames } from './names.ts';
 import { type Simulated, simulated } from './testing/simulated.ts';
+
+test('a backup pod loads the backup driver of every engine', async () => {
+  for (const name of engineNames)
+    assert.equal(await backupDriverOf(name), engineOf(name)?.copying ?? assert.fail(name));
+});
 
 const sizes = (field: string, counts = [1, 2, 3]) => counts.map((count) => ({ [field]: count }));
 

@@ -72,7 +72,7 @@ for (const [name, code] of Object.entries({
   });
 
 test('a backup pod finds the `copying` of an engine in QUORATE_ENGINES', async () => {
-  await assert.rejects(backupDriverOf('idler'), /no way to copy a cluster of idler/);
+  await assert.rejects(backupDriverOf('idler'), /the engine idler does not support backups/);
   const code = documented.replace('defineEngine({', '$& copying: { smallest: { members: 1 } },');
   process.env['QUORATE_ENGINES'] = written('copying', code);
   assert.deepEqual((await backupDriverOf('idler')).smallest, { members: 1 });

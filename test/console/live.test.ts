@@ -121,7 +121,7 @@ const untilLed = (page: Page, followers: number, within = 'Members') =>
       const members = await membersIn(part(page, within));
       const leader = members.find((member) => member.endsWith(': ready, leader'))?.split(':')[0];
       const following = members.filter((member) =>
-        member.endsWith(`: ready, follower, follows ${leader}, in step`),
+        member.endsWith(`: ready, follower, replicates from ${leader}, in step`),
       );
       return members.length === followers + 1 && following.length === followers;
     },
@@ -139,7 +139,7 @@ test('Now: all clusters, with the one that needs attention first', async (t) => 
   for (const name of ['orders', 'sessions', 'ledger', 'carts'])
     await row(page, name).getByText('Healthy').waitFor();
   await row(page, 'tokens').getByText('Blocked').waitFor();
-  await row(page, 'orders').getByText('3 of 3 serve, 1 can be lost').waitFor();
+  await row(page, 'orders').getByText('3 of 3 available, 1 can be lost').waitFor();
   await untilTexts(page.locator('.which b'), ['tokens', 'ledger', 'orders', 'carts', 'sessions']);
   await picture(page, 'clusters');
   await row(page, 'tokens').click();
@@ -155,18 +155,18 @@ test('Now: all clusters, with the one that needs attention first', async (t) => 
 
 test('Now: members by group, with roles and replication sources, also on a phone in dark mode', async (t) => {
   const page = await openCluster(t, 'sessions');
-  await page.getByText('2 of 2 in a group serve, 1 can be lost').waitFor();
+  await page.getByText('2 of 2 available in a group, 1 can be lost').waitFor();
   await page.locator('.fact').first().waitFor();
   await untilTexts(page.locator('.frame'), ['shard 1', 'shard 2', 'shard 3']);
   await until(
     'there are three arrows',
-    async () => (await page.getByLabel(/^sessions-\d follows sessions-\d$/).count()) === 3,
+    async () => (await page.getByLabel(/^sessions-\d replicates from sessions-\d$/).count()) === 3,
   );
   await picture(page, 'now');
 
   const phone = await openCluster(t, 'orders', { size: 'phone', scheme: 'dark' });
   await untilLed(phone, 2);
-  await button(phone, /^Clients are served/).waitFor();
+  await button(phone, /^Available to clients/).waitFor();
   assert.equal(await phone.evaluate('getComputedStyle(document.body).backgroundColor'), 'rgb(18, 20, 27)');
   await picture(phone, 'phone');
   await button(phone, 'Turn light').tap();
@@ -175,10 +175,10 @@ test('Now: members by group, with roles and replication sources, also on a phone
 
 test('Now: a delayed replica shows its lag until it has caught up', async (t) => {
   const page = await openCluster(t, 'carts', { scheme: 'dark' });
-  const inStep = button(page, /: ready, replica, follows carts-\d, in step$/);
+  const inStep = button(page, /: ready, replica, replicates from carts-\d, in step$/);
   const untilInStep = () => until('two are in step', async () => (await inStep.count()) === 2, limitMs);
   await untilInStep();
-  await page.getByText('3 of 3 serve, 1 can be lost').waitFor();
+  await page.getByText('3 of 3 available, 1 can be lost').waitFor();
   const connectTo = async (role: string) => {
     const words = await button(page, RegExp(`: ready, ${role}`))
       .first()
@@ -214,7 +214,7 @@ test('Now: a delayed replica shows its lag until it has caught up', async (t) =>
   // For the last test: a forecast makes the console read the password, which it needs to query members.
   await page.getByRole('tab', { name: 'Next' }).click();
   await edit(page, 'paused: false', 'paused: true');
-  await part(page, 'What it would do').getByText('3 of 3 serve').first().waitFor();
+  await part(page, 'What it would do').getByText('3 of 3 available').first().waitFor();
 });
 
 test('it updates live, also after a server outage; a click shows the same as "quorate why"', async (t) => {
@@ -249,7 +249,7 @@ test('it updates live, also after a server outage; a click shows the same as "qu
   await picture(page, 'why');
   await chain.getByRole('button').first().click();
   await part(page, 'Why')
-    .getByText(/^pass \w+ ran/)
+    .getByText(/^reconcile \w+ ran/)
     .waitFor();
   assert.equal(await page.evaluate('window.isSamePage'), true);
 });
@@ -279,10 +279,10 @@ test('Then: an export shows the same without a server, and two points in time ca
   await button(page, 'Compare').click();
   await button(page, 'To the end').click();
   await part(page, 'What differs')
-    .getByRole('row', { name: /^orders-2 .* not there$/ })
+    .getByRole('row', { name: /^orders-2 .* absent$/ })
     .waitFor();
   await part(page, 'What differs')
-    .getByRole('row', { name: /^orders-4 not there ready, follower/ })
+    .getByRole('row', { name: /^orders-4 absent ready, follower/ })
     .waitFor();
   await picture(page, 'compare');
   await button(page, 'Compare').click();
@@ -293,7 +293,7 @@ test('Then: an export shows the same without a server, and two points in time ca
     .last()
     .click();
   await part(page, 'Why')
-    .getByText(/^pass \w+ ran/)
+    .getByText(/^reconcile \w+ ran/)
     .waitFor();
   await button(page, 'Zoom in').click();
   await picture(page, 'then');
@@ -305,7 +305,7 @@ test('Now: backups, and the last successful drill', async (t) => {
   await part(page, 'Backups')
     .getByRole('row', { name: /^ledger-monday Complete \d/ })
     .waitFor();
-  await button(page, /^A restore was proven .*was read: \d+ keys/).waitFor();
+  await button(page, /^The last restore drill passed .*was read: \d+ keys/).waitFor();
   await picture(page, 'backups');
 });
 
@@ -345,7 +345,7 @@ test('an installed Quorate is reached with only a kubeconfig, read-only without 
   await page.getByRole('tab', { name: 'Next' }).click();
   const planning = page.waitForResponse('**/api/plan');
   await edit(page, 'size: 3', 'size: 4');
-  await page.getByText('started without the right to apply').waitFor();
+  await page.getByText('started read-only').waitFor();
   assert.ok(await button(page, 'Apply…').isDisabled());
   const planned = await planning;
   assert.match(await readFile(calls, 'utf8'), /--container operator .* -- quorate plan --json/);
@@ -401,7 +401,7 @@ test('Next: the schema helps, the steps are those of "quorate plan", and what is
   await edit(page, 'name: OTHER', '- name: CANARY');
   const token = /\(secret \S+\)/.exec(await page.locator('.cm-content').innerText())?.[0] ?? assert.fail();
   await edit(page, 'repository:', `repository: ${token}`);
-  await outlook.getByText('stands for no secret in that place').waitFor();
+  await outlook.getByText('a secret placeholder is unknown or was moved').waitFor();
   await edit(page, 'repository:', 'repository: quay.io/coreos/etcd');
 
   // The editor does not trap Tab, and the dialog restores the focus.
@@ -430,7 +430,7 @@ test('a cluster of an outside engine has Now, Then and Next', async (t) => {
     apiVersion: 'acme.example/v1alpha1',
   });
   const page = await openCluster(t, 'naps');
-  await part(page, 'Members').getByText('1 of 1 serve').waitFor();
+  await part(page, 'Members').getByText('1 of 1 available').waitFor();
   await page.getByRole('tab', { name: 'Then' }).click();
   await page.locator('.vis-range', { hasText: 'Healthy' }).first().waitFor({ state: 'attached' });
   await button(part(page, 'At this moment'), /^naps-0: ready/).click();
@@ -440,7 +440,7 @@ test('a cluster of an outside engine has Now, Then and Next', async (t) => {
   await edit(page, 'members: 1', 'menbers: 1');
   await outlook.getByText('spec.menbers: there is no such field').waitFor();
   await edit(page, 'menbers: 1', 'members: 2');
-  await outlook.getByText('2 of 2 serve').first().waitFor();
+  await outlook.getByText('2 of 2 available').first().waitFor();
 });
 
 test('the planted variable and the password have not reached the page', () => {

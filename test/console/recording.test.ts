@@ -41,7 +41,7 @@ test('a dropped recording has zoomable lanes; the diagram follows, and each mark
   await picture(page, 'drop');
   await drop(page, recording);
   await untilMembers(page, 'db-1,db-3,db-4');
-  await untilTexts(page.locator('.vis-labelset .vis-label'), ['Status', 'Kubernetes', 'Passes', 'Steps']);
+  await untilTexts(page.locator('.vis-labelset .vis-label'), ['Status', 'Kubernetes', 'Reconciles', 'Steps']);
 
   const cursor = page.locator('.vis-custom-time.cursor');
   // Hovering waits until the element is stable.
@@ -56,7 +56,7 @@ test('a dropped recording has zoomable lanes; the diagram follows, and each mark
   await part(page, 'Around this moment')
     .getByRole('button', { name: /pod\/db-2 is gone/ })
     .click();
-  await why.getByText('by no step of Quorate').waitFor();
+  await why.getByText('by a user or another controller').waitFor();
   assert.equal(await mark(page, 'removeMember db-2').count(), 0, 'it is too close to others');
   for (const _ of [1, 2, 3]) await button(page, 'Zoom in').click();
   await mark(page, 'removeMember db-2').click();
@@ -85,7 +85,7 @@ test('page and recording are one file, which can be used by the keyboard alone',
   await tabTo(page, /pod\/db-2 was deleted at/);
   await page.keyboard.press('Enter');
   await moment(page).getByText('07:15:20.740').waitFor();
-  await part(page, 'What differs').getByRole('row', { name: 'db-4 not there ready' }).waitFor();
+  await part(page, 'What differs').getByRole('row', { name: 'db-4 absent ready' }).waitFor();
   await page.getByRole('tab', { name: 'Then' }).press('ArrowLeft');
   await part(page, 'Members').waitFor();
 });
@@ -96,7 +96,7 @@ test('a modified or truncated file is rejected, and recorded text is never treat
   const bad = {
     'the checksum differs': gzipSync(gunzipSync(whole).toString().replace('MemberLost', 'MemberLose')),
     'cut off': whole.subarray(0, 2000),
-    'no gzip file': 'hello',
+    'not a gzip file': 'hello',
   };
   for (const [words, content] of Object.entries(bad)) {
     await writeFile(join(folder, words), content);
@@ -147,7 +147,7 @@ test(`${records} records of one cluster: the page renders only what is visible, 
   assert.ok((await page.locator('.vis-point, .vis-range').count()) < 700);
   const whyMs = await costMs(page, async () => {
     await page.locator('.member[aria-label^="db-4"]').click();
-    await page.locator('.answer', { hasText: `pod/db-4 was made at ${lastDay}` }).waitFor();
+    await page.locator('.answer', { hasText: `pod/db-4 was created at ${lastDay}` }).waitFor();
   });
   const keyMs = await costMs(page, async () => {
     await page.keyboard.press('j');

@@ -142,7 +142,7 @@ test('1,000 clusters of two kubes: the unavailable one is first, and any can be 
   await signIn(page, 'admin');
   await page.getByRole('heading', { name: '1,000 clusters' }).waitFor();
   const rows = page.locator('.clusters a');
-  assert.match(await rows.first().innerText(), /^db777\s.*team-17 · far\s+Not serving/);
+  assert.match(await rows.first().innerText(), /^db777\s.*team-17 · far\s+Unavailable/);
   assert.equal(await rows.count(), 50);
   await picture(page, 'thousand');
   const showMs = await costMs(page, async () => {
@@ -171,7 +171,7 @@ test('each user sees what RBAC allows, and loses access when a permission is rev
   await page.getByRole('heading', { name: 'Sign in' }).waitFor();
   await picture(page, 'sign-in');
   await signIn(page, 'forged');
-  await page.getByText('Kubernetes does not take the token').waitFor();
+  await page.getByText('Kubernetes rejects the token').waitFor();
   await signIn(page, 'shopkeeper');
   await page.getByRole('heading', { name: '1 cluster' }).waitFor();
   await untilTexts(page.locator('.which b'), ['carts']);

@@ -78,7 +78,7 @@ describe('the work queue under faults', { concurrency: 3 }, () => {
         await idle(tasks);
         child.kill('SIGCONT');
         await until('it was aborted', () => output().includes('aborted'));
-        await until('its end was refused', () => output().includes('a run was cut off'));
+        await until('its end was refused', () => output().includes('a run was aborted'));
         child.kill('SIGTERM');
         await until('it has closed', () => child.exitCode === 0);
         await idle(tasks);

@@ -70,7 +70,7 @@ describe('backups', () => {
     await own('Restore', 'in-vain', { backup: last, cluster: { name: 'in-vain' }, drill: true });
     const isRefuted = () =>
       condition('RestoreProven')?.status === 'False' &&
-      /has at least 1000000 keys, and what was restored has \d+ keys/.test(
+      /has at least 1000000 keys, but the restored cluster has \d+ keys/.test(
         condition('RestoreProven')?.message ?? '',
       );
     await cluster.until('one that has less than it had is no proof', isRefuted, limitMs);
@@ -128,7 +128,8 @@ describe('backups', () => {
     await stage.kubectl('delete', 'etcd', 'never', '--wait=false');
     await own('Restore', 'refused', { backup: 'damaged', cluster: { name: 'kept', replace: true } });
     const refused = async () => conditionOf(await stage.get('restores.quorate.io', 'refused'), 'Complete');
-    const isTold = async () => /kept is as it was: .*not what/.test((await refused())?.message ?? '');
+    const isTold = async () =>
+      /kept is unchanged: .*failed its integrity check/.test((await refused())?.message ?? '');
     await until('it is refused', isTold, limitMs);
   });
 });

@@ -117,7 +117,7 @@ describe('a backup of all kinds of data', () => {
     await stage.kubectl('delete', 'pod', name);
     await again.patch({ paused: false });
     const said = () => conditionOf(again.resource(), 'Available')?.message ?? '';
-    await again.until('it tells how far it is', () => /: [1-9]\d?% of [\d.]+ .iB are sent$/.test(said()));
+    await again.until('it tells how far it is', () => /: [1-9]\d?% of [\d.]+ .iB sent$/.test(said()));
     await goesOnWithoutWorkers(loader);
   }
   const tell = sequentialPhases();

@@ -100,13 +100,20 @@ describe('a ring scales from three members to five, and back', () => {
     // The first of them is in its rack.
     await limitStreams('ring-1', 1);
     await patch({ members: 5 });
-    t.diagnostic(await isInterrupted('Scaling', /^ring-4: gets its part of the data: [1-9]\d*% of \d+ MiB/));
+    t.diagnostic(
+      await isInterrupted('Scaling', /^ring-4: streaming data to join the ring: [1-9]\d*% of \d+ MiB/),
+    );
     assert.equal(pods().length, 4, namesOf(pods()));
     await nodetool('ring-1', 'setcompactionthroughput', '1');
     await limitStreams('ring-1', 0);
     await until('the fifth has a pod', () => pods().length === 5);
     assert.ok(watched.hasServed(cluster.pod('ring-4')), 'the fourth has joined by then');
-    t.diagnostic(await isInterrupted('Scaling', /^ring-1: drops .* 1 of 4; \d+% of a file of bulk\.rows/));
+    t.diagnostic(
+      await isInterrupted(
+        'Scaling',
+        /^ring-1: running nodetool cleanup, .*1 of 4; \d+% of an SSTable of bulk\.rows/,
+      ),
+    );
     await nodetool('ring-1', 'setcompactionthroughput', '0');
     await rests(5);
     assert.deepEqual(commands(from), inTurn('cleanup', [1, 2, 3, 4]));
@@ -120,7 +127,12 @@ describe('a ring scales from three members to five, and back', () => {
     assert.equal(tokens.length, 16);
     await limitStreams('ring-1', 1);
     await cluster.loses('pvc/ring-3', 'pod/ring-3');
-    t.diagnostic(await isInterrupted('Scaling', /^ring-6: gets the data of .*: [1-9]\d*% of \d+ MiB/));
+    t.diagnostic(
+      await isInterrupted(
+        'Scaling',
+        /^ring-6: streaming data to replace a lost member: [1-9]\d*% of \d+ MiB/,
+      ),
+    );
     await limitStreams('ring-1', 0);
     await rests(5);
     assert.deepEqual(await tokensOf('ring-6'), tokens);
@@ -131,7 +143,7 @@ describe('a ring scales from three members to five, and back', () => {
     const from = passes();
     await limitStreams('ring-5', 1);
     await patch({ members: 3 });
-    t.diagnostic(await isInterrupted('Scaling', /^ring-5: the others get .*: [1-9]\d*% of \d+ MiB/));
+    t.diagnostic(await isInterrupted('Scaling', /^ring-5: decommissioning: [1-9]\d*% of \d+ MiB/));
     assert.deepEqual([pods().length, commands(from)], [5, ['ring-5 decommission']]);
     await limitStreams('ring-5', 0);
     await rests(3);

@@ -171,7 +171,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       await cluster.says(
         'Blocked',
         'Upgrading',
-        /3\.4\.99 and does not start.*3\.4\.23 brings the member back/,
+        /3\.4\.99 and does not start.*3\.4\.23 rolls the member back/,
       );
       await cluster.until('all others are ready', () => cluster.pods().filter(isReady).length === 4);
       await patch(cluster, { version: olderVersion });
@@ -187,7 +187,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       // The command fails if a replayed reconcile differs.
       assert.match(
         await quorate(undefined, 'replay', '--from', file),
-        /^\d{2,} passes replayed: \d+ equal$/m,
+        /^\d{2,} reconciles replayed: \d+ equal$/m,
       );
       assert.ok(!gunzipSync(await readFile(file)).includes(canary));
     });
@@ -274,7 +274,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
         const before = await cluster.remembered();
         const { leader, followers } = await cluster.roles();
         await loseAtOnce(stage, 'light', 'pod', leader, followers[0]);
-        await cluster.says('Blocked', 'QuorumLost', RegExp(`${leader} has no pod and no claim`));
+        await cluster.says('Blocked', 'QuorumLost', RegExp(`${leader} has no pod and no PVC`));
         assert.equal(statusOf(watched.resource('light')).phase, 'Failed');
         assert.deepEqual(stepsDone(await moreReconciles(stage, watched, 'light', 2)), []);
         assert.deepEqual(await cluster.remembered(), before);
@@ -285,7 +285,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       'the last member is lost too: the cluster never bootstraps again, and can be deleted',
       async () => {
         await stage.kubectl('delete', 'pod', '-l', 'etcd_cluster=light', ...byForce);
-        await cluster.says('Blocked', 'QuorumLost', /every pod and every claim of its members is gone/);
+        await cluster.says('Blocked', 'QuorumLost', /all member pods and PVCs are gone/);
         await scale(cluster, 5);
         assert.deepEqual(stepsDone(await moreReconciles(stage, watched, 'light', 2)), []);
         assert.deepEqual(cluster.pods(), []);

@@ -96,16 +96,16 @@ test('kubectl explain describes every field of the pod policy', async () => {
 
 test('kubectl describe shows events that read like a log of what was done and why', async () => {
   const wanted = [
-    'RecordNotes a new cluster of 3: recorded before the first member is made, so that it is never bootstrapped twice',
-    `ApplyService service ${name}: it gives the members their names, and says which numbers were given`,
-    `ApplyService service ${name}-client: clients reach the ready members through it once the cluster has formed`,
-    `ApplyBinding secret ${name}-app: applications find in it how to connect`,
+    'RecordNotes recording a new cluster of 3 before creating members, so that it is never bootstrapped twice',
+    `ApplyService Service ${name}: gives the members their DNS names, and records the last member number`,
+    `ApplyService Service ${name}-client: routes clients to the ready members after the bootstrap`,
+    `ApplyBinding Secret ${name}-app: holds the connection details for applications`,
     `CreatePod pod ${name}-1: seed 1 of 3`,
     `CreatePod pod ${name}-2: seed 2 of 3`,
     `CreatePod pod ${name}-3: seed 3 of 3`,
-    'RecordNotes the cluster has formed: its seeds reach quorum, so from now on members are only added to it',
-    `ApplyService service ${name}-client: clients reach the ready members through it`,
-    `ApplyBudget disruption budget ${name}: 2 pods must stay ready when nodes are drained`,
+    'RecordNotes the cluster is bootstrapped: its seeds have quorum, so any new member must join it',
+    `ApplyService Service ${name}-client: routes clients to the ready members`,
+    `ApplyBudget PDB ${name}: 2 pods must stay ready during a drain`,
   ];
   // Several observers write the events of different reconciles, so events may arrive out of order.
   const log = await until('the events are written', async () => {

@@ -326,7 +326,7 @@ describe('a worker, the pod and the store are killed in the middle', {
       await own('Restore', `${name}-refused`, { backup, cluster: { name, replace: true } });
       const refusal = async () => conditionOf(await requestOf('restores', `${name}-refused`), 'Complete');
       await cluster.until('it is refused', async () => (await refusal())?.reason === 'BackupUnfit');
-      assert.match((await refusal())?.message ?? '', /is as it was: .*not what was kept/);
+      assert.match((await refusal())?.message ?? '', /is unchanged: .*failed its integrity check/);
       await own('Restore', `${name}-failing`, {
         backup,
         cluster: { name: `${name}-failing` },
@@ -334,7 +334,7 @@ describe('a worker, the pod and the store are killed in the middle', {
       });
       const proof = () => conditionOf(cluster.resource(), 'RestoreProven');
       await cluster.until('its drill has failed', () => proof()?.status === 'False');
-      assert.match(proof()?.message ?? '', /cannot be restored: .*not what was kept/);
+      assert.match(proof()?.message ?? '', /cannot be restored: .*failed its integrity check/);
       await cluster.servesAll();
       assert.deepEqual(uidsOf(cluster.pods()), pods);
     });
@@ -353,7 +353,7 @@ describe('a worker, the pod and the store are killed in the middle', {
       await cluster.patch({ paused: false });
       const isStuck = () =>
         conditionOf(cluster.resource(), 'Blocked')?.status === 'True' &&
-        /no pod and no claim/.test(statusOf(cluster.resource()).blocked?.evidence ?? '') &&
+        /no pod and no PVC/.test(statusOf(cluster.resource()).blocked?.evidence ?? '') &&
         conditionOf(cluster.resource(), 'Available')?.status === 'False';
       await cluster.until('it cannot go on', isStuck);
       const way = `It loses all since .* ago.\n +quorate recover ${keyOf(side)} --with ${without(side, 'worker')}\n`;
@@ -367,7 +367,10 @@ describe('a worker, the pod and the store are killed in the middle', {
     };
     const recover = async (side: Side) => {
       const chosen = ['--with', without(side, 'worker'), '--confirm', side.name];
-      assert.match(await quorate(stage, 'recover', keyOf(side), ...chosen), /has begun with the backup\n$/);
+      assert.match(
+        await quorate(stage, 'recover', keyOf(side), ...chosen),
+        /was restored from the backup\n$/,
+      );
     };
     await Promise.all([interrupt(), each(recover)]);
     await each(async (side) => {

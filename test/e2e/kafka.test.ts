@@ -113,7 +113,7 @@ describe('dedicated controllers and partition reassignment', () => {
     const progress = () => conditionOf(resource(), 'Scaling')?.message ?? '';
     await cluster.until(
       'they are on their way',
-      () => /^\d+ partitions are on their way/.test(progress()) && told()?.rate === 10_240,
+      () => /^\d+ partitions are being reassigned/.test(progress()) && told()?.rate === 10_240,
     );
     await patch({ moveRate: '0' });
     await cluster.until(

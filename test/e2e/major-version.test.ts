@@ -99,7 +99,7 @@ test('upgrades to another major version while clients write, and rolls back on r
   assert.equal(await sql(`INSERT INTO orders (text) VALUES ('after') RETURNING id > 1000`), 't');
 
   await ask(older);
-  await isBlocked(/nothing that was written since/);
+  await isBlocked(/lacks all later writes/);
   await stage.kubectl('annotate', 'postgres', 'shop', `quorate.io/back-to=${older}`);
   await runs(older, 1);
   assert.match(await sql('SHOW server_version'), /^15\./);
@@ -118,5 +118,5 @@ test('the upgrade does not start if the volume lacks space for concurrent writes
   await stage.apply(large(older));
   await until('it serves', () => statusOf(watched.resource('large')).readyMembers === 1, limitMs);
   await stage.apply(large(newer));
-  await isBlocked(/no room for 225 TB of its log/, 'large');
+  await isBlocked(/no space for the 225 TB of WAL/, 'large');
 });

@@ -94,7 +94,7 @@ describe('the kinds of Oracle’s operator', { skip }, () => {
     );
     await apply('Restore', 'of-half', { backup: { name: 'earlier' } });
     const { how, message } = await ended('mysqlrestore', 'of-half');
-    assert.deepEqual([how, /is not what was kept/.test(message)], ['Failed', true], message);
+    assert.deepEqual([how, /failed its integrity check/.test(message)], ['Failed', true], message);
     assert.equal(await sql('SELECT text FROM app.state'), 'after');
   });
 

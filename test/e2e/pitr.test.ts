@@ -151,7 +151,10 @@ describe('point-in-time recovery', { concurrency: true }, () => {
       await restore(never, { of, at: '2100-01-01T00:00:00Z', cluster: { name, replace: true } });
       // Wait first, or the next Restore could supersede it.
       await until('it is refused', async () => (await endOf(never))?.reason === 'BackupUnfit', limitMs);
-      assert.match((await endOf(never))?.message ?? '', RegExp(`${name} is as it was: .*all is kept until`));
+      assert.match(
+        (await endOf(never))?.message ?? '',
+        RegExp(`${name} is unchanged: .*the archive ends at`),
+      );
       await restore(back, { of, at: moment, cluster: { name, replace: true } });
       await until('it is as it was', async () => (await endOf(back))?.status === 'True', limitMs);
       // The primary gets its label one reconcile later.

@@ -41,7 +41,7 @@ const simulateEdit = (manifest: object): Promise<EditForecast> =>
     'members answer the command',
     async () => {
       const { code, out, said } = await quorate(['plan', '--json', '-f', '-'], manifest);
-      if (said.includes('members do not answer here')) return undefined;
+      if (said.includes('members are unreachable from here')) return undefined;
       assert.equal(code, 0, said);
       const [foreseen] = JSON.parse(out) as EditForecast[];
       return foreseen ?? assert.fail('nothing was planned');
@@ -135,7 +135,7 @@ async function forecastThenApply(
   const known = watched.decisions(cluster.name).length;
   const passes = () => watched.decisions(cluster.name).slice(known);
   const applied = await quorate(['apply', '--yes', '-f', '-'], manifest);
-  if (/plan has changed since it was shown|do not answer here/.test(applied.said)) return undefined;
+  if (/plan has changed since it was shown|unreachable from here/.test(applied.said)) return undefined;
   const { size, currentVersion } = statusOf(await stage.get('etcd', cluster.name));
   await cluster.until('a pass finds all well', () => {
     const last = passes().at(-1);
@@ -278,7 +278,7 @@ test('an edit that kubectl or the operator would reject is rejected, with a sugg
   const refusals: [object, RegExp][] = [
     [postgres({ pasword: {}, TLS: {} }), /unknown field "spec\.TLS", unknown field "spec\.pasword"/],
     [postgres({}, { metdata: {} }), /unknown field "metdata"/],
-    [postgres({ version: 17.1 }), /spec\.version: must be a whole version in quotes/],
+    [postgres({ version: 17.1 }), /spec\.version: must be a full version in quotes/],
     [
       postgres({ backup: { to: { claim: { name: 'b' } }, keep: '1m' } }),
       /spec\.backup\.keep: must be a number of backups/,

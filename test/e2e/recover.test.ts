@@ -16,18 +16,14 @@ const { stage } = seen;
 test('a majority is permanently lost: on request, the cluster recovers from the last member', async (t) => {
   const cluster = await createCluster(seen, t, 'lost', { size: 3, claims: true });
   const key = `etcd/${stage.namespace}/lost`;
-  assert.match(await quorate(stage, 'recover', key), /serves: there is nothing to recover from/);
+  assert.match(await quorate(stage, 'recover', key), /is available: there is nothing to recover from/);
   await cluster.finish();
   const { leader, followers } = await cluster.roles();
   const [gone, left = ''] = followers;
   await loseAtOnce(stage, 'lost', 'pod,pvc', leader, gone);
-  await cluster.says(
-    'Blocked',
-    'QuorumLost',
-    RegExp(`${left} answers, without quorum, and has \\d+ changes`),
-  );
+  await cluster.says('Blocked', 'QuorumLost', RegExp(`${left} responds without quorum, at Raft index \\d+`));
   // The condition may predate the PVC deletion, so wait for a later reconcile.
-  await cluster.says('Blocked', 'QuorumLost', RegExp(`${leader} has no pod and no claim`));
+  await cluster.says('Blocked', 'QuorumLost', RegExp(`${leader} has no pod and no PVC`));
   await stage.apply({
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
@@ -35,11 +31,11 @@ test('a majority is permanently lost: on request, the cluster recovers from the 
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
   });
   const shown = await quorate(stage, 'recover', key);
-  assert.match(shown, RegExp(`does not serve: .*${leader} has no pod and no claim`));
+  assert.match(shown, RegExp(`is unavailable: .*${leader} has no pod and no PVC`));
   assert.match(shown, RegExp(`quorate recover ${key} --with ${left}`));
   const chosen = ['recover', key, '--with', left, '--claim', 'rescue', '--confirm'];
   await assert.rejects(quorate(stage, ...chosen, 'other'), { stdout: /Nothing was changed/ });
-  assert.match(await quorate(stage, ...chosen, 'lost'), /lost has begun with the backup\n$/);
+  assert.match(await quorate(stage, ...chosen, 'lost'), /lost was restored from the backup\n$/);
   // The old data is retained for a while, so the usual check for a settled cluster does not apply.
   const isWhole = () => cluster.pods().length === 3 && cluster.pods().every(isReady);
   await cluster.until('it has all its members again', isWhole);
@@ -69,7 +65,7 @@ test('part of the data is permanently lost: the user accepts the loss, and the c
   await says('Blocked', 'True', /errors for all keys/);
   const key = `redis/${stage.namespace}/cache`;
   const shown = await quorate(stage, 'recover', key);
-  assert.match(shown, /no pod and no claim is left of 1 of 3 shards \(cache-1\)/);
+  assert.match(shown, /1 of 3 shards \(cache-1\) have no pod or PVC left/);
   const [, loss = ''] = RegExp(`quorate recover ${key} --with (\\S+)`).exec(shown) ?? [];
   const chosen = ['recover', key, '--with', loss, '--confirm'];
   await assert.rejects(quorate(stage, ...chosen, 'other'), { stdout: /Nothing was changed/ });

@@ -111,7 +111,11 @@ describe("etcd's own backup kinds", { skip }, () => {
     await store.write('damaged', Readable.from([Buffer.alloc(4096 + 32)]), AbortSignal.timeout(10_000));
     await restore('damaged');
     const reason = async () => String(statusOf(await stage.get('etcdrestore', name))['reason'] ?? '');
-    await until('it says why', async () => /damaged is not what was kept/.test(await reason()), limitMs);
+    await until(
+      'it says why',
+      async () => /damaged failed its integrity check/.test(await reason()),
+      limitMs,
+    );
     assert.match(await etcdctl('get', 'state'), /after/);
     await stage.kubectl('delete', 'etcdrestore', name);
   });

@@ -156,7 +156,7 @@ describe('etcd certificates', { concurrency: 2 }, () => {
       const page = await readFile('docs/operations/tls.md', 'utf8');
       const [, example = ''] = /^```yaml\n([\s\S]*?)^```$/m.exec(page) ?? [];
       await stage.apply(parse(example));
-      await cluster.says('Blocked', 'CertificateMissing', /this Kubernetes has no cert-manager/);
+      await cluster.says('Blocked', 'CertificateMissing', /cert-manager is not installed/);
       await certManager.install();
       await certManager.fail('accounts-tls', 'Referenced "ClusterIssuer" not found');
       await cluster.says(
@@ -197,7 +197,7 @@ describe('etcd certificates', { concurrency: 2 }, () => {
       await createExample(stage, 'tls-cluster');
       // The example names no version, and no image of the default is available.
       await patch('example', { version: olderVersion });
-      await cluster.says('Blocked', 'CertificateMissing', /etcd-client-tls.*no such Secret/);
+      await cluster.says('Blocked', 'CertificateMissing', /etcd-client-tls.*the Secret is missing/);
       const { namespace } = stage;
       const authority = await theirs;
       // etcd does a reverse DNS lookup for a peer with a wildcard certificate. A small test cluster may not support
@@ -268,7 +268,7 @@ describe('etcd certificates', { concurrency: 2 }, () => {
         await stage.kubectl('annotate', 'etcd', 'example', `example.com/look=${days}`, '--overwrite');
       };
       await endsIn(13);
-      await cluster.says('Degraded', 'CertificateExpiring', /etcd-client-tls: its certificate ends on/);
+      await cluster.says('Degraded', 'CertificateExpiring', /etcd-client-tls: its certificate expires on/);
       await endsIn(15);
       await cluster.healed(3);
     });

@@ -20,7 +20,7 @@ test('two clusters are upgraded one after the other, and lose no write', { timeo
   const upgrade = ['upgrade', 'etcd', '--namespace', stage.namespace, '--yes'];
   await assert.rejects(quorate(stage, ...upgrade, '--to', '3.7.0'), {
     code: 1,
-    stdout: /Blocked[\s\S]*Nothing was begun/,
+    stdout: /Blocked[\s\S]*No upgrade was started/,
   });
 
   const options = ['--to', '3.5', '--wave', '1,10%,50%', '--well-for', '2s', '--name', 'spring'];

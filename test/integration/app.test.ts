@@ -90,7 +90,7 @@ test('App members report their role, and are removed only when they allow it', a
 
   await kube.patch(type, namespace, 'db', { spec: { members: 1 } });
   const { plan, steps } = await reconcile();
-  assert.match(plan?.message ?? '', /it may not leave yet \(still copying\)/);
+  assert.match(plan?.message ?? '', /does not allow it to stop yet \(still copying\)/);
   assert.ok(steps.every(({ step }) => step !== 'deletePod'));
 
   const member = { namespace, name: 'db-1', container: 'app' };

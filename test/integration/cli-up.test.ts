@@ -53,7 +53,7 @@ test('up brings the example to Available, refuses a second run, restarts dead pr
   const nats =
     started.find(({ command }) => /nats-server --addr/.test(command)) ?? assert.fail('no nats-server');
   process.kill(nats.pid, 'SIGKILL');
-  await said(run, /nats-server ended \(SIGKILL\); starting it again in [\d.]+ s/);
+  await said(run, /nats-server exited \(SIGKILL\); restarting it in [\d.]+ s/);
   await until('nats-server runs again', () =>
     descendantsOf(pidOf(run.child)).some(({ command }) => /nats-server --addr/.test(command)),
   );
@@ -62,7 +62,7 @@ test('up brings the example to Available, refuses a second run, restarts dead pr
   run.child.kill('SIGINT');
   assert.equal(await run.exited, 0);
   assert.deepEqual(stillRunning(running), []);
-  assert.match(run.output, /Everything that was started here is stopped\.\n$/);
+  assert.match(run.output, /All processes are stopped\.\n$/);
   assert.equal(await quorate(t, ['status', '--dir', dir]).exited, 1);
 });
 
@@ -129,7 +129,7 @@ test("exits with kubectl's error if the API rejects a file, and leaves nothing r
 test('wrong usage exits with 2 and says what is wrong', async (t) => {
   for (const [parameters, answer] of [
     [['up', '--workers', 'none'], /--workers <n>.*Use a number/],
-    [['status', 'etcd//no-key'], /"etcd\/\/no-key" is no key/],
+    [['status', 'etcd//no-key'], /"etcd\/\/no-key" is not a cluster key/],
     [['destroy'], /unknown command 'destroy'/],
   ] as const) {
     const run = quorate(t, [...parameters]);

@@ -9,7 +9,7 @@ import { buffer } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
 import { AckPolicy, jetstream, jetstreamManager, StorageType } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
-import { copying } from '../../libs/engines/nats/backup/index.ts';
+import { backupDriver } from '../../libs/engines/nats/backup/index.ts';
 import { ports } from '../../libs/engines/nats/rules.ts';
 import type { StoredFile } from '../../libs/reconciler/backup.ts';
 import { bound, endChild } from '../support/child.ts';
@@ -94,7 +94,7 @@ test('streams and consumers are restored into a smaller cluster, also a second t
     (await manager.consumers.info('orders', 'billing')).ack_floor.stream_seq;
   await until('the first order is billed', async () => (await floorIn(old)) === 1);
 
-  const copy = await copying.copy(old.hosts, { signal: t.signal });
+  const copy = await backupDriver.copy(old.hosts, { signal: t.signal });
   const parts: StoredFile[] = [];
   for (const { name, open } of copy.parts) {
     const content = await buffer(open());
@@ -103,7 +103,7 @@ test('streams and consumers are restored into a smaller cluster, also a second t
   assert.deepEqual(await copy.counts?.(), { streams: 4, consumers: 2 });
 
   for (const _attempt of ['first', 'after one that nobody heard of'])
-    await untilTaken(async () => copying.fill?.(fresh.hosts, parts, { signal: t.signal }));
+    await untilTaken(async () => backupDriver.fill?.(fresh.hosts, parts, { signal: t.signal }));
   const { config, state } = await fresh.manager.streams.info('orders');
   assert.deepEqual([config.num_replicas, state.messages], [3, orders.length]);
   for (const [index, order] of orders.entries())
@@ -116,6 +116,6 @@ test('streams and consumers are restored into a smaller cluster, also a second t
   assert.equal(next?.seq, 2, 'the consumer goes on where it was');
   assert.equal((await fresh.manager.streams.info('passing')).state.messages, 0);
   assert.equal((await fresh.streams.publish('drained', 'next')).seq, 2);
-  const again = await copying.copy(fresh.hosts, { signal: t.signal });
+  const again = await backupDriver.copy(fresh.hosts, { signal: t.signal });
   assert.deepEqual(await again.counts?.(), { streams: 4, consumers: 2 });
 });

@@ -292,7 +292,7 @@ async function createClusters(t: TestContext, ...names: string[]) {
     /** How often the observer logged that records are waiting, and that the wait is over. */
     told() {
       const count = (text: RegExp) => service.log().filter(({ msg }) => text.test(msg)).length;
-      return [count(/waits for another try/), count(/are handled again/)];
+      return [count(/failed and will be retried/), count(/are handled again/)];
     },
   };
 }

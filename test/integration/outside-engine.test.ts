@@ -59,7 +59,7 @@ test('quorate up runs a cluster of it, whose reconciles can be replayed', async 
   for (const stream of [up.stdout, up.stderr]) stream.on('data', (part) => (printed += part));
   await until('it runs', () => hasExited(up) || printed.includes('Running until Ctrl-C'), 200_000);
   assert.match(printed, /idler\/default\/example.*2 of 2/);
-  assert.match(await quorate(['replay', 'example']), /^\d+ passes replayed: \d+ equal/);
+  assert.match(await quorate(['replay', 'example']), /^\d+ reconciles replayed: \d+ equal/);
 });
 
 test('the chart loads it in every service, with RBAC permissions for its kind', async () => {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { after, test } from 'node:test';
 import { Cluster, Redis } from 'ioredis';
-import { copying } from '../../libs/engines/redis/backup/index.ts';
+import { backupDriver } from '../../libs/engines/redis/backup/index.ts';
 import { shareOf } from '../../libs/members/backup/job.ts';
 import type { Restore } from '../support/redis.ts';
 import { isHealthy, openRedisStand, type RedisStand } from '../support/redis-stand.ts';
@@ -19,10 +19,10 @@ after(() => rm(kept, { recursive: true, force: true }));
 const parts: string[] = [];
 
 const restore: Restore = async (folder, share) => {
-  if (copying.hasBegun?.(folder)) return;
+  if (backupDriver.hasBegun?.(folder)) return;
   await mkdir(join(folder, 'backup'), { recursive: true });
   for (const name of shareOf(parts, share)) await copyFile(join(kept, name), join(folder, 'backup', name));
-  await copying.settle?.(folder);
+  await backupDriver.settle?.(folder);
 };
 
 const keys = Array.from({ length: 3000 }, (_, index) => `key-${index}`);
@@ -61,7 +61,7 @@ test('each shard is backed up from a replica while clients write', async () => {
   await Promise.all(keys.map((key) => client.set(key, key, 'EX', 10_000)));
   for (const primary of primaries) await primary.call('FUNCTION', 'LOAD', library);
   const hosts = (await stand.look()).map(({ ip }) => ip);
-  const copy = await copying.copy(hosts, { password: stand.password(), signal });
+  const copy = await backupDriver.copy(hosts, { password: stand.password(), signal });
   for (const { name, open } of copy.parts) {
     await pipeline(open(), createWriteStream(join(kept, name)));
     parts.push(name);
@@ -72,7 +72,7 @@ test('each shard is backed up from a replica while clients write', async () => {
   );
   assert.deepEqual(synced, ['1', '1', '1'], 'the primaries have copied to their replicas alone');
 
-  const without = copying.copy(hosts.slice(0, 1), { password: stand.password(), signal });
+  const without = backupDriver.copy(hosts.slice(0, 1), { password: stand.password(), signal });
   await assert.rejects(without, /slots/, 'what is not whole is not copied');
   await stand.servers.stop();
 });

@@ -195,7 +195,7 @@ test('a password is generated and rotated while clients connect', async () => {
     .find(({ metadata: { name } }) => name === 'example-password');
   assert.ok(secret);
   kube.remove(resourceTypes.secret, secret);
-  assert.match((await pass()).blocked?.action ?? '', /create it again/);
+  assert.match((await pass()).blocked?.action ?? '', /recreate it/);
   const again = { namespace: 'default', name: 'example-password' };
   kube.put(resourceTypes.secret, { ...secret, metadata: again });
   await passUntil(isHealthy);

@@ -95,7 +95,7 @@ async function runsTheExample(t: TestContext, { folder, sh }: Awaited<ReturnType
     await typed(
       "kubectl get etcd example-etcd-cluster -o yaml | sed 's/size: 3/size: 5/' | npx quorate plan -f -",
     ),
-    /5 of 5 serve/,
+    /5 of 5 available/,
   );
   const [, address = ''] = await start(t, folder, 'ui', '--no-open')(/is at (\S+)/);
   assert.match(await (await fetch(address)).text(), /<title>Quorate</);

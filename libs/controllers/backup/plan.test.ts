@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { backupSpec } from '../../members/backup/backup-resource.ts';
 import type { BackupFacts, BackupPodFact } from '../../members/backup/facts.ts';
-import type { BackupNotes } from '../../members/backup/state.ts';
+import type { StoredBackup } from '../../members/backup/state.ts';
 import { plan } from './plan.ts';
 
 const nowMs = Date.parse('2026-12-17T03:00:00Z');
 const to = { claim: { name: 'backups' } };
 const spec = backupSpec.parse({ cluster: { kind: 'Shop', name: 'orders' }, to });
 const cluster = { engine: 'shop', kind: 'Shop', name: 'orders', uid: 'c', place: null, hosts: ['orders-1'] };
-const begun: BackupNotes = {
+const begun: StoredBackup = {
   to,
   folder: 'shop/ns/orders/c/20261217T030000-b-1',
   isEncrypted: false,
@@ -30,7 +30,7 @@ const ownPod: BackupPodFact = {
 };
 const taken = { sizeBytes: 2048, version: '1.0.0', from: 'orders-1', deleted: [] };
 
-function planFor(more: Partial<BackupFacts> & { notes?: BackupNotes }, given = spec) {
+function planFor(more: Partial<BackupFacts> & { notes?: StoredBackup }, given = spec) {
   const { notes = null, ...facts } = more;
   return plan(
     given,
@@ -53,9 +53,9 @@ const pods = (pod: Partial<BackupPodFact> = {}): BackupFacts['pods'] => ({
   ok: true,
   value: [{ ...ownPod, ...pod }],
 });
-const notedBy = ({ steps }: ReturnType<typeof plan>): BackupNotes => {
+const notedBy = ({ steps }: ReturnType<typeof plan>): StoredBackup => {
   const step = steps.find(({ step: name }) => name === 'recordNotes');
-  return (step as { args: { notes: BackupNotes } }).args.notes;
+  return (step as { args: { notes: StoredBackup } }).args.notes;
 };
 const stepsOf = ({ steps }: ReturnType<typeof plan>) => steps.map(({ step }) => step);
 

@@ -5,7 +5,7 @@ import { type BackupJob, clusterFolder, type Failed, type Taken } from '../../me
 import type { Outcome } from '../../members/backup/last-outcome.ts';
 import { deletePods, jobPod } from '../../members/backup/pod.ts';
 import { sizeText } from '../../members/backup/size.ts';
-import type { BackupNotes } from '../../members/backup/state.ts';
+import type { StoredBackup } from '../../members/backup/state.ts';
 import { isoSeconds, timeName } from '../../members/backup/time-name.ts';
 import type { CreateObject } from '../../members/steps/objects.ts';
 import type { RecordState } from '../../members/steps/state.ts';
@@ -33,7 +33,7 @@ export interface Asking {
   /** Overrides for the pod's job. */
   job?: Partial<BackupJob>;
   /** Extra state to record with each attempt. */
-  notes?: Partial<BackupNotes>;
+  notes?: Partial<StoredBackup>;
 }
 
 const own: Asking = { engine: engineName, resource: backupResource };
@@ -111,7 +111,7 @@ function begin(spec: BackupSpec, facts: BackupFacts, nowMs: number, asking: Aski
   // Another backup of the same cluster may start in the same second.
   const folder = `${clusterFolder(about)}/${timeName(nowMs)}-${resource.uid.slice(0, 4)}-${attempt}`;
   const source = { to, folder, isEncrypted: encryption !== undefined };
-  const notes: BackupNotes = { ...source, attempt, ...(encryption && { encryption }), ...asking.notes };
+  const notes: StoredBackup = { ...source, attempt, ...(encryption && { encryption }), ...asking.notes };
   const { needed } = facts;
   const job = {
     ...backupJob(spec, cluster, source, about),
@@ -171,7 +171,7 @@ function ownerOf({ resource: { group, version, kind } }: Asking, name: string, u
   return { apiVersion: `${group}/${version}`, kind, name, uid, controller: true, blockOwnerDeletion: true };
 }
 
-function running(notes: BackupNotes, { name, trouble }: BackupPodFact, { progress }: BackupFacts): Plan {
+function running(notes: StoredBackup, { name, trouble }: BackupPodFact, { progress }: BackupFacts): Plan {
   const size = progress && sizeText(progress.doneBytes);
   const of = progress?.expectedBytes === undefined ? '' : ` of about ${sizeText(progress.expectedBytes)}`;
   const message = trouble ?? (size === null ? `pod ${name} is starting` : `${size}${of} copied`);
@@ -191,7 +191,7 @@ function running(notes: BackupNotes, { name, trouble }: BackupPodFact, { progres
 /** Records the result before deleting the pod that reports it. */
 function completed(
   facts: BackupFacts,
-  notes: BackupNotes,
+  notes: StoredBackup,
   { name }: BackupPodFact,
   complete: Taken,
   nowMs: number,
@@ -203,7 +203,7 @@ function completed(
 /** After a failed attempt, gives up or backs off. `undefined` once the next attempt is due. */
 function afterFailure(
   facts: BackupFacts,
-  notes: BackupNotes,
+  notes: StoredBackup,
   pod: BackupPodFact | undefined,
   nowMs: number,
 ): Plan | undefined {
@@ -235,7 +235,7 @@ export interface ForgetBackups {
 }
 
 /** Reports the result to the cluster before recording it, because recorded work is never repeated. */
-function closing(facts: BackupFacts, notes: BackupNotes, why: string): Plan {
+function closing(facts: BackupFacts, notes: StoredBackup, why: string): Plan {
   const { resource, name } = facts;
   const cluster = facts.cluster.ok ? facts.cluster.value : null;
   if (!resource) throw new Error('its Backup was deleted');
@@ -263,12 +263,12 @@ function closing(facts: BackupFacts, notes: BackupNotes, why: string): Plan {
   return { ...end, steps: [...steps, note(resource, notes, why)], requeueAfterMs: 100 };
 }
 
-function ended(notes: BackupNotes, pods: BackupPodFact[]): Plan {
+function ended(notes: StoredBackup, pods: BackupPodFact[]): Plan {
   return { ...outcome(notes), steps: deletePods(pods, 'it has finished') };
 }
 
 /** The status of a finished backup. */
-function outcome({ ended: end, folder }: BackupNotes): Omit<Plan, 'steps'> {
+function outcome({ ended: end, folder }: StoredBackup): Omit<Plan, 'steps'> {
   const { complete, failed, at = '' } = end ?? {};
   const reason = complete ? 'Complete' : 'Failed';
   const tidied = complete?.trouble ? `; expired backups could not be deleted: ${complete.trouble}` : '';
@@ -317,9 +317,9 @@ const waiting = (
 
 function note(
   { uid, resourceVersion }: { uid: string; resourceVersion: string },
-  notes: BackupNotes,
+  notes: StoredBackup,
   why: string,
 ): Step {
-  const args: RecordState<BackupNotes> = { uid, resourceVersion, notes };
+  const args: RecordState<StoredBackup> = { uid, resourceVersion, notes };
   return { step: 'recordNotes', why, args };
 }

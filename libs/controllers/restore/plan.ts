@@ -13,7 +13,7 @@ import type { Counts } from '../../reconciler/backup.ts';
 import type { Answer, Plan, Step } from '../../reconciler/contract.ts';
 import { drilled } from './drill.ts';
 import { replaced } from './replace.ts';
-import { type RestoreNotes, recordResult } from './state.ts';
+import { recordResult, type StoredRestore } from './state.ts';
 import { blocked, failed, served, waiting } from './status.ts';
 import { type Asked, verified } from './verify.ts';
 
@@ -28,9 +28,9 @@ export interface RestoreFacts {
     createdAtMs: number;
     /** Final, whatever happens to the backup or the cluster later. */
     isDone: boolean;
-    failed?: RestoreNotes['failed'];
+    failed?: StoredRestore['failed'];
     wasBefore?: true;
-    said?: RestoreNotes['said'];
+    said?: StoredRestore['said'];
   } | null;
   source: Answer<Source>;
   /** `null` if the target cluster does not exist. */

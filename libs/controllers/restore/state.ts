@@ -17,10 +17,10 @@ const restoreState = z.object({
   failed: z.object({ reason: z.string(), message: z.string(), generation: z.number().optional() }).optional(),
 });
 
-export type RestoreNotes = z.infer<typeof restoreState>;
+export type StoredRestore = z.infer<typeof restoreState>;
 
 /** `undefined` if the restore is unfinished, or its rejected spec has since been corrected. */
-export function restoreStateOf({ annotations, generation = 0 }: ObjectMeta): RestoreNotes | undefined {
+export function restoreStateOf({ annotations, generation = 0 }: ObjectMeta): StoredRestore | undefined {
   const notes = readAs(restoreState, annotations?.[stateAnnotation] ?? '');
   return (notes?.failed?.generation ?? generation) === generation ? (notes ?? undefined) : undefined;
 }
@@ -41,14 +41,14 @@ export function ownFacts(metadata: ObjectMeta) {
 export function recordResult(
   { uid, resourceVersion, generation }: { uid: string; resourceVersion: string; generation: number },
   message: string,
-  { failed, wasBefore, said }: Omit<RestoreNotes, 'isDone'> = {},
+  { failed, wasBefore, said }: Omit<StoredRestore, 'isDone'> = {},
 ): Step {
-  const notes: RestoreNotes = {
+  const notes: StoredRestore = {
     isDone: true,
     ...(wasBefore && { wasBefore }),
     ...(said && { said }),
     ...(failed && { failed: { ...failed, generation } }),
   };
-  const args: RecordState<RestoreNotes> = { uid, resourceVersion, notes };
+  const args: RecordState<StoredRestore> = { uid, resourceVersion, notes };
   return { step: 'recordNotes', why: `${message}: recorded`, args };
 }

@@ -1,6 +1,6 @@
 import type { RestoreState } from '../../members/backup/restore-resource.ts';
 import type { Plan } from '../../reconciler/contract.ts';
-import type { RestoreNotes } from './state.ts';
+import type { StoredRestore } from './state.ts';
 
 const lookAgainMs = 2000;
 
@@ -29,7 +29,7 @@ export const served = (message: string): Plan => ({
   status: status('Complete', true, 'Complete', message),
 });
 
-export const failed = ({ reason, message }: NonNullable<RestoreNotes['failed']>): Plan => ({
+export const failed = ({ reason, message }: NonNullable<StoredRestore['failed']>): Plan => ({
   reason,
   message,
   steps: [],

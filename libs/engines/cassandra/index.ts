@@ -1,6 +1,6 @@
 import { observeLoaders, pollLoader } from '../../members/backup/observe.ts';
 import { defineEngine, memberClient } from '../../members/runtime.ts';
-import { copying } from './backup/index.ts';
+import { backupDriver } from './backup/index.ts';
 import { connectCassandra } from './client/client.ts';
 import { example } from './example.ts';
 import { planner } from './planner.ts';
@@ -19,6 +19,6 @@ export const engine = defineEngine({
   },
   steps: cassandraSteps,
   simulator: () => cassandraSimulator(),
-  copying,
+  copying: backupDriver,
   example,
 });

@@ -1,7 +1,7 @@
 import { observeLoaders, type PollLoader, pollLoader } from '../../members/backup/observe.ts';
 import { answer, defineEngine, memberClient } from '../../members/runtime.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
-import { copying } from './backup/index.ts';
+import { backupDriver } from './backup/index.ts';
 import { type Connect, connectKafka } from './client/client.ts';
 import { example } from './example.ts';
 import type { KafkaFacts } from './facts.ts';
@@ -55,6 +55,6 @@ export const engine = defineEngine({
       topics: topics?.ok ? topics.value : {},
       ...(access?.ok && { users: access.value }),
     }),
-  copying,
+  copying: backupDriver,
   example,
 });

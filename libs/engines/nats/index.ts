@@ -1,6 +1,6 @@
 import { observeLoaders } from '../../members/backup/observe.ts';
 import { anyProgram, defineEngine, memberClient } from '../../members/runtime.ts';
-import { copying } from './backup/index.ts';
+import { backupDriver } from './backup/index.ts';
 import { connectMember, type Member } from './client/client.ts';
 import { example } from './example.ts';
 import { planner } from './planner.ts';
@@ -23,6 +23,6 @@ export const engine = defineEngine({
   },
   steps: natsSteps,
   simulator: () => anyProgram<NatsMemberStatus, Member>(natsSimulator),
-  copying,
+  copying: backupDriver,
   example,
 });

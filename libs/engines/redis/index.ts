@@ -1,7 +1,7 @@
 import { answerTimeoutMs, queryOnce } from '../../members/client/member-client.ts';
 import { defineEngine, pollMembers, timedClient } from '../../members/runtime.ts';
 import { ownUser } from './account.ts';
-import { copying } from './backup/index.ts';
+import { backupDriver } from './backup/index.ts';
 import { type Connect, connectRedis } from './client/client.ts';
 import { example } from './example.ts';
 import type { RedisMemberStatus } from './facts.ts';
@@ -40,6 +40,6 @@ export const engine = defineEngine({
     }),
   steps: (connect, passwordsOf, now) => redisSteps(connect, now, passwordsOf),
   simulator: ({ spec, facts }) => (hasOnePrimary(spec, facts) ? groupSimulator() : redisSimulator()),
-  copying,
+  copying: backupDriver,
   example,
 });

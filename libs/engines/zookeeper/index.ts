@@ -1,5 +1,5 @@
 import { defineEngine, memberClient } from '../../members/runtime.ts';
-import { copying } from './backup/index.ts';
+import { backupDriver } from './backup/index.ts';
 import { connectZookeeper } from './client/client.ts';
 import { example } from './example.ts';
 import { planner } from './planner.ts';
@@ -14,6 +14,6 @@ export const engine = defineEngine({
   credentials: 'password',
   steps: zookeeperSteps,
   simulator: () => zookeeperSimulator(),
-  copying,
+  copying: backupDriver,
   example,
 });

@@ -3,13 +3,13 @@ import type { Answer } from '../../reconciler/contract.ts';
 import type { CertificateFiles } from '../tls/certificates.ts';
 import type { Failed, FillProgress, LogProgress, Progress, Taken } from './job.ts';
 import type { BackupDestination } from './spec.ts';
-import type { BackupNotes } from './state.ts';
+import type { StoredBackup } from './state.ts';
 
 export interface BackupFacts {
   namespace: string;
   name: string;
   /** `null` if the resource no longer exists. */
-  resource: { uid: string; resourceVersion: string; notes: BackupNotes | null } | null;
+  resource: { uid: string; resourceVersion: string; notes: StoredBackup | null } | null;
   /** The cluster kinds that support backups. */
   kinds: string[];
   /** `null` if the cluster does not exist. */

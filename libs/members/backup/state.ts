@@ -18,10 +18,10 @@ const backupState = backupSource.extend({
   ended: z.object({ at: z.string(), complete: taken.optional(), failed: failed.optional() }).optional(),
 });
 
-export type BackupNotes = z.infer<typeof backupState>;
+export type StoredBackup = z.infer<typeof backupState>;
 
 /** Unreadable state was not written by Quorate, so the backup starts over. */
-export function backupStateOf(resource: KubeObject | undefined): BackupNotes | null {
+export function backupStateOf(resource: KubeObject | undefined): StoredBackup | null {
   const text = resource?.metadata.annotations?.[stateAnnotation];
   return (text !== undefined && readAs(backupState, text)) || null;
 }

@@ -100,3 +100,6 @@ export const forming = bootstrapping;
 
 /** @deprecated Use `scalingOut`. */
 export const growing = scalingOut;
+
+/** @deprecated Use `bootstrappingWith`. */
+export const formingWith = bootstrappingWith;

@@ -2,7 +2,7 @@ import { type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
 import type { Answer, Engine } from '../../reconciler/contract.ts';
 import type { Connect, Connection } from '../client/member-client.ts';
 import type { DefinedEngine } from '../define-engine.ts';
-import { type Reach, engineFor } from '../engine-for.ts';
+import { engineFor, type Reach } from '../engine-for.ts';
 import { pvcFact } from '../facts/objects.ts';
 import { pvcSizeOf } from '../objects/made-with.ts';
 import type { MembersPlanner } from '../planner.ts';

@@ -147,7 +147,7 @@ async function isRepaired({ patch, until, resource, pods, rests }: RunningCluste
 async function keepsReplicas({ patch, until, resource, rests }: RunningCluster): Promise<void> {
   await patch({ members: 2 });
   const told = () => conditionOf(resource(), 'Blocked')?.message ?? '';
-  await until('it says why', () => told().includes('keyspace life has 3 copies'));
+  await until('it says why', () => told().includes('keyspace life has replication factor 3'));
   await patch({ members: 3 });
   await rests(3);
 }

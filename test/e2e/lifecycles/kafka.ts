@@ -170,7 +170,7 @@ async function hasFeaturesLast(living: RunningCluster): Promise<void> {
   await rests(3);
   await patch({ version: older });
   await until('there is no way back', () =>
-    conditionOf(resource(), 'Blocked')?.message.includes('does not know them'),
+    conditionOf(resource(), 'Blocked')?.message.includes('does not support them'),
   );
   await patch({ version: newer });
   await rests(3);

@@ -67,8 +67,7 @@ export const redisLifecycle: Lifecycle = {
  */
 export function sparesClients(step: string, primaries: number): NonNullable<Lifecycle['also']> {
   return {
-    'spec.config changes: every member applies it': (_living, did) =>
-      assert.deepEqual(did('deletePod'), []),
+    'spec.config changes: every member applies it': (_living, did) => assert.deepEqual(did('deletePod'), []),
     'it is upgraded, one member after another': (_living, did) =>
       assert.equal(new Set(did(step)).size, primaries, `handed over to: ${did(step).join(', ')}`),
   };

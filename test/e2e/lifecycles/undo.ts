@@ -28,5 +28,5 @@ export async function survivesDeletion(living: RunningCluster): Promise<void> {
   await readBinding();
   assert.equal(namesOf(pods()), namesOf(before));
   assert.deepEqual([uidsOf(claims()), claims().some(isKept)], [uids, false]);
-  assert.match(conditionOf(resource(), 'Returned')?.message ?? '', /To begin empty, delete it/);
+  assert.match(conditionOf(resource(), 'Returned')?.message ?? '', /To start empty, delete it/);
 }

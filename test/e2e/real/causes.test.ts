@@ -24,7 +24,7 @@ const causes = {
     name: 'place',
     wrong: { pod: { ...pod, nodeSelector: { 'example.com/nonesuch': 'true' } } },
     reason: 'Unschedulable',
-    words: /place-1: no node takes its pod: 0\/\d+ nodes are available.*spec\.pod/,
+    words: /place-1: its pod cannot be scheduled: 0\/\d+ nodes are available.*spec\.pod/,
     right: { pod: { nodeSelector: null } },
   },
   'a PVC that stays pending': {
@@ -32,7 +32,7 @@ const causes = {
     claims: true,
     wrong: { pod: { ...pod, ...pvcOf('nonesuch') } },
     reason: 'ClaimPending',
-    words: /claim is Pending \(storage class: "nonesuch"\)/,
+    words: /PVC is Pending \(StorageClass: "nonesuch"\)/,
     right: { pod: pvcOf(null) },
   },
 } as const;

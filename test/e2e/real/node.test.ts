@@ -28,7 +28,7 @@ test('all nodes are drained: one member is evicted and reported unschedulable, a
   try {
     // The drain blocks on the PDB, because no node is left for the first member.
     await assert.rejects(stage.kubectl('drain', nodes, ...drain), /disruption budget|timeout/i);
-    await cluster.says('Degraded', 'Unschedulable', /unschedulable.*uncordon one/);
+    await cluster.says('Degraded', 'Unschedulable', /unschedulable.*uncordon a node/);
     await writesGoOn();
     const kept = cluster.pods().filter(({ metadata }) => before.includes(metadata.uid));
     assert.equal(kept.length, 2, 'two of three members stay');
@@ -106,7 +106,7 @@ test('a permanently lost node: its pods are reported, and recreated elsewhere wh
   const lost = new RegExp(`moved-1: its node ${name} is not ready `);
   await moved.says('Degraded', 'NodeNotReady', lost);
   await stage.kubectl('delete', 'pod', 'moved-1', '--wait=false', '--grace-period=1');
-  const stuck = new RegExp(`should have ended by .* its node ${name} does not confirm it.*--force`);
+  const stuck = new RegExp(`should have terminated by .* its node ${name} has not confirmed that.*--force`);
   await moved.says('Degraded', 'NodeNotReady', stuck);
   await stage.apply(etcdCluster('moved', { size: 1, version: '3.4.23' }));
   await stage.kubectl('delete', 'node', name);

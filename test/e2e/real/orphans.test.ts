@@ -11,7 +11,11 @@ test('with --cascade=orphan the members keep running, and a new resource of that
   const before = await fingerprint(stage, 'orphan');
   await stage.kubectl('delete', 'etcd', 'orphan', '--cascade=orphan');
   await stage.apply(etcdCluster('orphan', specOf({})));
-  await cluster.says('Blocked', 'PredecessorLeft', /does not own is neither used nor deleted.*orphan-1/);
+  await cluster.says(
+    'Blocked',
+    'PredecessorLeft',
+    /neither uses nor deletes objects that this resource does not own.*orphan-1/,
+  );
   await assertUntouched(stage, 'orphan', before);
   const written = cluster.writer.acknowledged();
   await cluster.until('writes go on', () => cluster.writer.acknowledged() > written);

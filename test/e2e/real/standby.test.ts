@@ -79,6 +79,6 @@ describe("Quorate's own node", { concurrency: 1 }, async () => {
       .decisions('postgres')
       .filter(({ steps, worker }) => worker.includes('standby') && steps.some(({ step }) => step === 'lead'));
     assert.ok(failovers.length > 0, "the main NATS has the standby's records");
-    assert.match(await quorate('events', 'postgres/postgres'), /takes over from .*, which is lost/);
+    assert.match(await quorate('events', 'postgres/postgres'), /failover from .*: promoting/);
   });
 });

@@ -117,25 +117,25 @@ export function nextVersion({ dir, environment, kube, quorate, decisions }: Flee
 
   test('that version replays all reconciles, and shows those it would decide differently', async () => {
     const all = ['replay', '--all', '--since', '7d'];
-    assert.match(await quorate(...all), /^\d{3,} passes of 3\d resources replayed: \d+ equal/m);
+    assert.match(await quorate(...all), /^\d{3,} reconciles of 3\d resources replayed: \d+ equal/m);
 
     const run = promisify(execFile)(process.execPath, [join(next, 'services/cli/main.ts'), ...all], {
       env: environment,
     });
     await assert.rejects(run, ({ code, stdout }: { code: number; stdout: string }) => {
-      const versions = `app ${planner.version} decided, this is app ${planner.version + 1}`;
+      const versions = `recorded by app ${planner.version}, replayed by app ${planner.version + 1}`;
       assert.match(
         stdout,
         RegExp(
-          `^\\d+ passes of 30 resources, first of app/.*:\\n.*${versions}\\n.*\\n.*Healthy.*\\n.*Thriving`,
+          `^\\d+ reconciles of 30 resources, first of app/.*:\\n.*${versions}\\n.*\\n.*Healthy.*\\n.*Thriving`,
           'm',
         ),
       );
-      assert.match(stdout, /^\d{3,} passes of 3\d resources replayed: \d+ equal, \d+ different/m);
+      assert.match(stdout, /^\d{3,} reconciles of 3\d resources replayed: \d+ equal, \d+ different/m);
       // Each kind of difference is shown with its first reconcile.
       const differing = [...stdout.matchAll(/(\w+) +different: app/g)].map(([, situation]) => situation);
       assert.deepEqual(new Set(differing), new Set(['Healthy']));
-      assert.match(stdout, /What is kept begins at/);
+      assert.match(stdout, /The retained history starts at/);
       return code === 1;
     });
   });

@@ -77,8 +77,8 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
     );
     // Seven amounts, of which the three for actual use are empty, and three gaps.
     assert.match(stdout, /^\S+ +shop( +\d+\.\d\d){7}$/m);
-    assert.match(stderr, /used processor and memory were not measured \(metrics-server does not answer/);
-    assert.match(stderr, /used storage was not measured \(.*worker\.exec/);
+    assert.match(stderr, /CPU and memory usage was not measured \(metrics-server does not respond/);
+    assert.match(stderr, /storage usage was not measured \(.*worker\.exec/);
   });
 
   test('with metrics-server and exec permission', async (t) => {
@@ -114,7 +114,7 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
         'all claims are measured',
         async () => {
           const told = await report(new Date().toISOString(), ...args);
-          return !/no samples|used storage/.test(told.gaps) && told;
+          return !/no samples|storage usage/.test(told.gaps) && told;
         },
         limitMs,
       );
@@ -155,7 +155,7 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
         new Set(unmeasured.filter((key) => key?.startsWith('app/'))),
         new Set(['app/mail/app39']),
       );
-      assert.match(gaps, /processor and memory were not measured for all of app\/mail\/app39,/);
+      assert.match(gaps, /CPU and memory usage was not measured for all of app\/mail\/app39,/);
 
       // There are two rows if the hour has changed since the clusters were created.
       const hours = (await report('3h', '--hourly', '--namespace', 'mail')).rows;

@@ -18,7 +18,7 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
   for (const [what, to, selector, said] of [
     ['cannot be pulled', '3', { [upgradesByLabel]: 'shop' }, /Degraded: app30-0: its image cannot be pulled/],
     // Without a probe it is briefly ready, so the failure can be detected in several ways.
-    ['crashes', '4', {}, /Degraded: app30-0.*exit code 1|not well for a moment|Recovering|does not serve/],
+    ['crashes', '4', {}, /Degraded: app30-0.*exit code 1|briefly unhealthy|Recovering|is unavailable/],
   ] as const) {
     test(`a version that ${what} reaches one cluster`, async () => {
       for (const { namespace, name } of clusters.filter((cluster) => cluster.namespace !== 'shop'))
@@ -30,7 +30,7 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
         { kind: 'App', to, selector, allowMajor: true, wellFor: '2s' },
       );
       const told = await holds(upgradeType, 'shop', name, 'Blocked');
-      assert.match(told, /one failure stops .* mail\/app30: /);
+      assert.match(told, /stops permanently at its first failure.* mail\/app30: /);
       assert.match(told, said);
       assert.equal((await running(`script:${to}`)).length, 1);
 
@@ -85,7 +85,7 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
     ];
     await assert.rejects(quorate('upgrade', 'app', '--to', '2', ...options), {
       code: 1,
-      stdout: /--allow-major[\s\S]*Nothing was begun/,
+      stdout: /--allow-major[\s\S]*No upgrade was started/,
     });
     const foreseen = await quorate('upgrade', 'app', '--to', '2', '--allow-major', ...options);
     const sizes = [1, 2, 3, 4].map(

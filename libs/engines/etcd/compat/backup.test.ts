@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { BackupPodFact } from '../../../members/backup/facts.ts';
 import { type BackupJob, jobVariable } from '../../../members/backup/job.ts';
-import type { BackupNotes } from '../../../members/backup/state.ts';
+import type { StoredBackup } from '../../../members/backup/state.ts';
 import type { Plan } from '../../../reconciler/contract.ts';
 import { decide } from '../../../reconciler/decide.ts';
 import { type EtcdBackupFacts, planner } from './backup.ts';
@@ -31,7 +31,7 @@ const pod: BackupPodFact = {
 };
 
 interface Seen {
-  notes?: BackupNotes | null;
+  notes?: StoredBackup | null;
   pods?: BackupPodFact[];
   isOver?: boolean;
   finalizers?: string[];
@@ -56,8 +56,8 @@ function planFor(spec: object, afterSeconds: number, seen: Seen = {}) {
 }
 
 const stepsOf = ({ steps }: Plan) => steps.map(({ step }) => step);
-const notedBy = ({ steps }: Plan): BackupNotes =>
-  (steps.find(({ step }) => step === 'recordNotes') as { args: { notes: BackupNotes } }).args.notes;
+const notedBy = ({ steps }: Plan): StoredBackup =>
+  (steps.find(({ step }) => step === 'recordNotes') as { args: { notes: StoredBackup } }).args.notes;
 function jobOf({ steps }: Plan): BackupJob {
   const { args } = steps.find(({ step }) => step === 'createPod') as {
     args: { object: { spec: { containers: { env: { name: string; value: string }[] }[] } } };

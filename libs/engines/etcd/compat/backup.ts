@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { plan as planBackup } from '../../../controllers/backup/plan.ts';
 import type { BackupFacts } from '../../../members/backup/facts.ts';
 import type { BackupJob } from '../../../members/backup/job.ts';
-import type { BackupNotes } from '../../../members/backup/state.ts';
+import type { StoredBackup } from '../../../members/backup/state.ts';
 import type { Plan, ResourceDefinition } from '../../../reconciler/contract.ts';
 import { observedStatus } from '../../../reconciler/status.ts';
 import { coreosApi } from '../resource.ts';
@@ -163,7 +163,7 @@ function plan(spec: EtcdBackupSpec | undefined, facts: EtcdBackupFacts, nowMs: n
 }
 
 /** Status fields for the last finished and the last successful backup. */
-function legacyStatusOf(notes: BackupNotes | null): LegacyStatus {
+function legacyStatusOf(notes: StoredBackup | null): LegacyStatus {
   const { ended, said = {} } = notes ?? {};
   if (!ended) return said;
   const { at, complete, failed } = ended;

@@ -37,7 +37,7 @@ type Position = SavedPosition & { offset: bigint };
 /**
  * Backs up topics through the consumer API, with group positions. A restore rebuilds the internal topics from these.
  */
-export const copying: BackupDriver = {
+export const backupDriver: BackupDriver = {
   smallest: {
     members: 1,
     config: replicationDefaults(1),

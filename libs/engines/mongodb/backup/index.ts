@@ -19,7 +19,7 @@ interface Server {
 }
 
 /** Dumps a secondary that has all acknowledged writes, plus the oplog written during the dump. */
-export const copying: BackupDriver = {
+export const backupDriver: BackupDriver = {
   smallest: { members: 1 },
   isUnpacked: true,
 

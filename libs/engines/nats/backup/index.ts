@@ -32,7 +32,7 @@ const consumersMs = 10_000;
 const stalledMs = 120_000;
 
 /** Takes a native snapshot of each stream in turn. Only a stream's leader can take one. */
-export const copying: BackupDriver = {
+export const backupDriver: BackupDriver = {
   smallest: { members: 3 },
 
   async copy(hosts, { signal }) {

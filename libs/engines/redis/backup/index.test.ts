@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { copying } from './index.ts';
+import { backupDriver } from './index.ts';
 
 const home = await mkdtemp(join(tmpdir(), 'quorate-redis-settled-'));
 after(() => rm(home, { recursive: true, force: true }));
@@ -21,26 +21,26 @@ const listIn = (folder: string) => readFile(join(folder, 'appendonlydir/appendon
 
 test('a restore loads the first shard last to keep its functions, and appends to a new AOF', async () => {
   const folder = await fetched('new', 'shard-002.rdb', 'shard-001.rdb');
-  assert.equal(copying.hasBegun?.(folder), false);
-  await copying.settle?.(folder);
+  assert.equal(backupDriver.hasBegun?.(folder), false);
+  await backupDriver.settle?.(folder);
   assert.deepEqual((await listIn(folder)).match(/\S+\.(rdb|aof)(?= )/g), [
     ...['shard-002.rdb', 'before-shard-001.rdb.aof', 'shard-001.rdb', 'written.aof'],
   ]);
-  assert.equal(copying.hasBegun?.(folder), true);
+  assert.equal(backupDriver.hasBegun?.(folder), true);
 });
 
 test('a restore leaves existing data untouched', async () => {
   const folder = await fetched('begun', 'shard-001.rdb');
-  await copying.settle?.(folder);
+  await backupDriver.settle?.(folder);
   const before = await listIn(folder);
   await fetched('begun', 'shard-002.rdb');
-  await copying.settle?.(folder);
+  await backupDriver.settle?.(folder);
   assert.equal(await listIn(folder), before);
   assert.equal(existsSync(join(folder, 'backup')), false);
 });
 
 test('a member with no share of the backup starts empty', async () => {
   const folder = await fetched('empty');
-  await copying.settle?.(folder);
-  assert.equal(copying.hasBegun?.(folder), false);
+  await backupDriver.settle?.(folder);
+  assert.equal(backupDriver.hasBegun?.(folder), false);
 });

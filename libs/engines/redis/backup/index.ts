@@ -37,7 +37,7 @@ interface Shard {
  * Takes one RDB snapshot per shard. The snapshots are from different times, but none predates the start of the backup.
  * Slot migration fails the backup, because a key could end up in two snapshots or in none.
  */
-export const copying: BackupDriver = {
+export const backupDriver: BackupDriver = {
   // This one member holds the keys of all shards and must not evict any.
   smallest: { shards: 1, replicas: 0, config: { 'maxmemory-policy': 'noeviction' } },
 

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'node:test';
-import { copying } from './index.ts';
+import { backupDriver } from './index.ts';
 
 test('a backup is restored once, with a zxid above any that clients have seen', async (context) => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-zookeeper-'));
@@ -13,17 +13,17 @@ test('a backup is restored once, with a zxid above any that clients have seen', 
     await writeFile(join(folder, 'backup/snapshot.20000013f'), content);
   };
   await fetch('ZKSN: the data');
-  await copying.settle?.(folder);
+  await backupDriver.settle?.(folder);
   const [name = ''] = await readdir(join(folder, 'version-2'));
   assert.match(name, /^snapshot\.[0-9a-f]+00000000$/);
   assert.ok(BigInt(`0x${name.slice('snapshot.'.length)}`) > 0x20000013fn);
 
   await fetch('the same again, after it has run');
-  await copying.settle?.(folder);
+  await backupDriver.settle?.(folder);
   assert.deepEqual(await readdir(folder), ['version-2']);
   assert.equal(await readFile(join(folder, 'version-2', name), 'utf8'), 'ZKSN: the data');
 
   await rm(join(folder, 'version-2'), { recursive: true });
   await fetch('nothing of the kind');
-  await assert.rejects(async () => copying.settle?.(folder), /not a ZooKeeper snapshot/);
+  await assert.rejects(async () => backupDriver.settle?.(folder), /not a ZooKeeper snapshot/);
 });

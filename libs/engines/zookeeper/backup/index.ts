@@ -21,7 +21,7 @@ const answerTimeoutMs = 5000;
 const firstVersion = '3.9.4';
 
 /** One native snapshot file, from a follower that has all committed writes. */
-export const copying: BackupDriver = {
+export const backupDriver: BackupDriver = {
   smallest: { members: 1 },
 
   async copy(hosts, access) {
