@@ -353,7 +353,7 @@ describe('a worker, the pod and the store are killed in the middle', {
       await cluster.patch({ paused: false });
       const isStuck = () =>
         conditionOf(cluster.resource(), 'Blocked')?.status === 'True' &&
-        /no pod and no PVC/.test(statusOf(cluster.resource()).blocked?.evidence ?? '') &&
+        /no pod (and no|or) PVC/.test(statusOf(cluster.resource()).blocked?.evidence ?? '') &&
         conditionOf(cluster.resource(), 'Available')?.status === 'False';
       await cluster.until('it cannot go on', isStuck);
       const way = `It loses all since .* ago.\n +quorate recover ${keyOf(side)} --with ${without(side, 'worker')}\n`;

@@ -51,7 +51,7 @@ import { namesIn, see, type World } from './topology.ts';
 const healthy: Situation<World> = {
   reason: 'Healthy',
   decide: ({ primary, members }) => ({
-    message: `healthy: ${primary?.name} is the primary of ${members.length} members`,
+    message: `${primary?.name} is the primary of ${members.length} members`,
     requeueAfterMs: 10_000,
   }),
 };

@@ -44,7 +44,7 @@ import { versionToRun } from './upgrade-path.ts';
 const healthy: Situation<World> = {
   reason: 'Healthy',
   decide: ({ primary, group }) => ({
-    message: `healthy: ${primary?.name} is primary, and ${group.length} members are in the group`,
+    message: `${primary?.name} is primary, and ${group.length} members are in the group`,
   }),
 };
 

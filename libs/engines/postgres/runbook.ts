@@ -57,7 +57,7 @@ import { isRunningPrimary, serversOf, streamingReplicas, type World } from './to
 const healthy: Situation<World> = {
   reason: 'Healthy',
   decide: ({ primary, replicas }) => ({
-    message: `healthy: ${primary?.name} is primary, with ${replicas.length} streaming replicas`,
+    message: `${primary?.name} is primary, with ${replicas.length} streaming replicas`,
     requeueAfterMs: 10_000,
   }),
 };

@@ -49,7 +49,7 @@ import { type RedisSituation, ringOf, type World } from './topology.ts';
 const healthy: RedisSituation = {
   reason: 'Healthy',
   decide: ({ ring }) => ({
-    message: `healthy: ${ring.shards.length} shards serve all slots, ${ring.nodes.length} nodes`,
+    message: `${ring.shards.length} shards serve all slots, ${ring.nodes.length} nodes`,
     requeueAfterMs: 10_000,
   }),
 };

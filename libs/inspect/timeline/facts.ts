@@ -12,7 +12,7 @@ export const factLines = (entry: TimelineEntry, paint: Paint): string[] =>
   factsIn(entry, paint).map((fact) => `${paint('dim', clock(entry.time))}  ${fact}`);
 
 export const factsIn = (entry: TimelineEntry, paint: Paint): string[] =>
-  entry.type === 'change' ? changeFacts(entry, paint) : reconcileFacts(entry, paint);
+  entry.type === 'change' ? changeFacts(entry, paint) : [...new Set(reconcileFacts(entry, paint))];
 
 function changeFacts(change: Change, paint: Paint): string[] {
   const { object, differences, by, redeliveryOf } = change;

@@ -9,7 +9,7 @@ import type { World } from '../world.ts';
  * and a pod may read no nodes. So its member waits for a file that Quorate fills.
  */
 
-/** What the file says where the node is in no zone, or nobody may read nodes. */
+/** The zone if the node has no zone label, or RBAC forbids reading nodes. */
 export const noZone = 'none';
 
 /**

@@ -128,7 +128,7 @@ export const rollingUpdate: Situation = { reason: 'Renewing', decide: (world) =>
 
 export const healthy: Situation = {
   reason: 'Healthy',
-  decide: ({ pods }) => ({ message: `healthy: ${pods.length} members are ready` }),
+  decide: ({ pods }) => ({ message: `${pods.length} members are ready` }),
 };
 
 /** @deprecated Use `rollingUpdate`. */

@@ -96,6 +96,21 @@ test('repeated reconciles are one line, and lost records are reported', () => {
   assert.match(passes.flatMap((entry) => entryLines(entry, plain)).join('\n'), /missing +2 of the records/);
 });
 
+test('a step that keeps failing in the same way is printed once', async () => {
+  const last =
+    entries.flatMap((entry) => ('decision' in entry ? [entry.decision] : [])).at(-1) ?? assert.fail();
+  const steps = [
+    { step: 'createPod', why: 'pod db-5', outcome: 'failed' as const, detail: 'quota', durationMs: 1 },
+  ];
+  const attempts = [1, 2, 3, 4].map((size) => ({
+    decision: { ...last, id: `id-${size}`, time: `2026-11-21T1${size}:00:00.000Z`, spec: { size }, steps },
+  }));
+  const file = join(empty, 'failing.quorate');
+  await writeRecording(file, header, [...entries, ...attempts]);
+  const { stdout } = await promisify(execFile)(process.execPath, [cli, 'events', '--from', file], nowhere);
+  assert.equal(stdout.match(/pod db-5; failed: quota/g)?.length, 1);
+});
+
 test('with --json every line is an entry', async () => {
   const lines = (await printed('events', '--json')).trimEnd().split('\n');
   assert.deepEqual(

@@ -5,7 +5,7 @@ import { firstArgs, flagsOf, healthy, planFor, stepsOf, worldOf } from '../testi
 test('a cluster of the right size and version whose members all respond is healthy', () => {
   const plan = planFor({ members: healthy(1, 2, 3) });
   assert.deepEqual([plan.reason, plan.steps, plan.blocked], ['Healthy', [], undefined]);
-  assert.equal(plan.message, 'healthy: 3 of 3 voting members reach quorum');
+  assert.equal(plan.message, '3 of 3 voting members reach quorum');
 });
 
 test('members are added one at a time, as learners, with the full initial cluster', () => {

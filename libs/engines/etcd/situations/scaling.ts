@@ -76,7 +76,7 @@ const unhealthy: SizeSituation = {
 
 const healthy: SizeSituation = {
   reason: 'Healthy',
-  decide: ({ membership }) => ({ message: `healthy: ${health(membership)}`, requeueAfterMs: 10_000 }),
+  decide: ({ membership }) => ({ message: `${health(membership)}`, requeueAfterMs: 10_000 }),
 };
 
 export const size: SizeSituation[] = [

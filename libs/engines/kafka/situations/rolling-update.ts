@@ -143,7 +143,7 @@ export const copiesBehind: Situation<World> = {
 export const healthy: Situation<World> = {
   reason: 'Healthy',
   decide(world) {
-    const message = `healthy: ${world.pods.length} members are ready`;
+    const message = `${world.pods.length} members are ready`;
     if (!haveNewFeatures(world)) return { message };
     return { message: `${message}; ${featuresLater(world)}`, requeueAfterMs: featuresInMs(world) };
   },

@@ -42,7 +42,7 @@ import { groupOf, isActivePrimary, type World } from './topology.ts';
 const healthy: Situation<World> = {
   reason: 'Healthy',
   decide: ({ primary, replicas }) => ({
-    message: `healthy: ${primary?.name} is primary, with ${replicas.length} replica(s)`,
+    message: `${primary?.name} is primary, with ${replicas.length} replica(s)`,
     requeueAfterMs: 10_000,
   }),
 };
