@@ -3,6 +3,7 @@ import { readFile, rename } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
+import { messageOf, QuorateError } from '../../errors/catalogue.ts';
 import {
   decodeRecording,
   encodeRecording,
@@ -25,11 +26,14 @@ export async function writeRecording(
   await rename(unfinished, path);
 }
 
-/** Throws RECORDING_REFUSED if the file is corrupt or not a recording. */
+/** Throws RECORDING_REFUSED if the file is unreadable, corrupt or not a recording. */
 export async function readRecording(
   path: string,
 ): Promise<{ header: RecordingHeader; entries: RecordingEntry[] }> {
-  const { header, decisions, events } = decodeRecording(await readFile(path));
+  const bytes = await readFile(path).catch((error: unknown) => {
+    throw new QuorateError('RECORDING_REFUSED', messageOf(error));
+  });
+  const { header, decisions, events } = decodeRecording(bytes);
   const entries: RecordingEntry[] = [
     ...events.map((event) => ({ event })),
     ...decisions.map((decision) => ({ decision })),

@@ -111,6 +111,12 @@ test('a step that keeps failing in the same way is printed once', async () => {
   assert.equal(stdout.match(/pod db-5; failed: quota/g)?.length, 1);
 });
 
+test('a missing recording is an error that names the file', () =>
+  assert.rejects(readRecording(join(empty, 'absent')), {
+    code: 'RECORDING_REFUSED',
+    message: /ENOENT.*absent/,
+  }));
+
 test('with --json every line is an entry', async () => {
   const lines = (await printed('events', '--json')).trimEnd().split('\n');
   assert.deepEqual(
