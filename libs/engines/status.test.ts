@@ -123,7 +123,7 @@ test("an engine's error comes with its remedy", async () => {
 });
 
 test('a restore of an etcd that cannot raise its revision has a warning', () => {
-  assert.match(etcdCopying.warning?.({ version: '3.4.23' }) ?? '', /watches that resume miss events/);
+  assert.match(etcdCopying.warning?.({ version: '3.4.23' }) ?? '', /resumed watches miss events/);
   assert.equal(etcdCopying.warning?.({}), undefined);
 });
 

@@ -175,7 +175,7 @@ const failures: [what: string, happens: (upgrade: Upgrade) => unknown, told: Reg
     ({ named }) => Object.assign(named('c0'), { spec: { version: '1' } }),
     /version was changed to 1/,
   ],
-  ['is deleted', ({ kube, named }) => kube.remove(type, named('c0')), /it is gone/],
+  ['is deleted', ({ kube, named }) => kube.remove(type, named('c0')), /it was deleted/],
 ];
 for (const [what, happens, told] of failures) {
   test(`it stops permanently when the first cluster ${what}`, async () => {

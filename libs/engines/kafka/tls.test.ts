@@ -55,7 +55,10 @@ test('reports members that still use an old certificate, and a certificate that 
     /^example-1, example-2, example-3: it still uses a certificate that expires on .* spec.paused to false/;
   assert.match(`${messageOf(await pass())}`, told);
   skip(65 * dayMs);
-  assert.match(`${messageOf(await pass())}`, /example-tls: its certificate ends on .* spec.paused to false/);
+  assert.match(
+    `${messageOf(await pass())}`,
+    /example-tls: its certificate expires on .* spec.paused to false/,
+  );
 });
 
 for (const [what, holds] of Object.entries(renewals))

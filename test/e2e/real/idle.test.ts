@@ -47,7 +47,7 @@ test('idle members', { timeout: 1_800_000 }, async (context) => {
     });
     const mean = rates.reduce((sum, rate) => sum + rate) / rates.length;
     console.log(
-      `idle ${cluster.name}: ${mean.toFixed(1)} ms of CPU a second for each of ${rates.length} members`,
+      `idle ${cluster.name}: ${mean.toFixed(1)} ms of CPU a second for each of ${rates.length} members (${rates.map((rate) => rate.toFixed(1)).join(', ')})`,
     );
   }
 });

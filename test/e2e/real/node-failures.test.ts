@@ -103,6 +103,11 @@ const namesOf = (objects: KubeObject[]) => objects.map(({ metadata }) => metadat
 const keptPvcs = ({ claims }: RunningCluster) =>
   namesOf(claims().filter(({ metadata }) => metadata.labels?.[labels.keepUntil]));
 
+const failovers = () =>
+  seen.watched
+    .decisions('postgres')
+    .flatMap(({ time, plan }) => (plan?.reason === 'PrimaryLost' ? `${time} ${plan.message}` : []));
+
 type NodeAction = (node: string) => Promise<unknown>;
 const outOfService = 'node.kubernetes.io/out-of-service';
 
@@ -151,6 +156,7 @@ const faults: Record<string, () => Promise<void>> = {
     for (const node of (await stage.list('nodes')).map(({ metadata }) => metadata.name)) {
       const forecast = await fromLaptop(stage, 'plan', '--drain', node);
       assert.doesNotMatch(forecast, /Stopped|Waits|Unknown/);
+      const [hasQuorate, before] = [node === (await quorateNode()), failovers()];
       try {
         await stage.kubectl(
           'drain',
@@ -164,6 +170,8 @@ const faults: Record<string, () => Promise<void>> = {
       } finally {
         await stage.kubectl('uncordon', node);
       }
+      // An evicted primary does not wait until an evicted Quorate is back.
+      if (!hasQuorate) assert.deepEqual(failovers(), before, `the drain of ${node} is a switchover`);
       await allIsHealthy();
     }
     printPauses('drain of each node', clusters);
