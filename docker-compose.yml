@@ -1,15 +1,14 @@
-# Quorate and a Kubernetes of its own (k3s) on one machine with Docker:
+# Runs Quorate and Kubernetes (k3s) on one machine with Docker:
 #
 #   docker compose up --build --wait
 #   docker compose cp k3s:/kubeconfig/kubeconfig.yaml . && export KUBECONFIG=$PWD/kubeconfig.yaml
 #   kubectl apply -f FILE        # one of deploy/examples, but not the CoreOS operator's
 #   docker compose exec worker quorate status
 #
-# "docker compose down" stops it all, and with "--volumes" takes away all data.
+# "docker compose down" stops everything. Add "--volumes" to delete all data.
 
-# The services share the network of k3s: that is where the addresses of pods can be reached, and where the kubeconfig's
-# https://127.0.0.1:6443 is the API server. So their ports for health and metrics must differ, and when k3s is started
-# anew, they must be, too.
+# The services share the k3s network namespace, to reach pod IPs and the kubeconfig's API server at https://127.0.0.1:6443.
+# So their health and metrics ports must differ, and they must be restarted whenever k3s restarts.
 x-service: &service
   image: quorate:0.2.0
   build:
@@ -28,7 +27,7 @@ x-service: &service
   restart: unless-stopped
 
 x-healthcheck: &healthcheck
-  # The image has no shell, but Node.
+  # The image has no shell, so the check uses Node.
   test:
     - CMD
     - node
@@ -49,11 +48,11 @@ services:
   k3s:
     image: docker.io/rancher/k3s:v1.34.1-k3s1
     command: server --disable traefik --disable servicelb --disable metrics-server
-    # The kubelet mounts file systems and makes network interfaces.
+    # The kubelet mounts file systems and creates network interfaces.
     privileged: true
     environment:
       K3S_KUBECONFIG_OUTPUT: /kubeconfig/kubeconfig.yaml
-      # Quorate's user, who is not root, reads it from the volume.
+      # Quorate reads the kubeconfig as a non-root user.
       K3S_KUBECONFIG_MODE: "644"
     tmpfs: [/run, /var/run]
     ulimits:
@@ -65,7 +64,7 @@ services:
     ports:
       - "127.0.0.1:6443:6443"
     healthcheck:
-      # Ready for pods, too: the account that each of them needs is made last.
+      # Pods need the default ServiceAccount, which is created last.
       test: kubectl --kubeconfig /kubeconfig/kubeconfig.yaml get serviceaccount default
       interval: 5s
       timeout: 10s

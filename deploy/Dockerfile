@@ -1,5 +1,5 @@
 # One image for all services: docker build -f deploy/Dockerfile -t quorate .
-# deploy/image/rootfs.ts makes its content, as it does without Docker (npm run image).
+# deploy/image/rootfs.ts builds the root filesystem, here and without Docker (npm run image).
 FROM docker.io/library/node:24.21.0-bookworm-slim AS build
 WORKDIR /quorate
 COPY . .
@@ -9,9 +9,9 @@ FROM scratch
 COPY --from=build /rootfs /
 WORKDIR /app
 USER 65532:65532
-# Code compiled for this very Node and kind of CPU; anywhere else Node does without.
+# The compile cache is specific to this Node version and CPU type. Node ignores it elsewhere.
 ENV PATH=/usr/local/bin NODE_COMPILE_CACHE=/app/compiled NODE_COMPILE_CACHE_PORTABLE=1
-# The argument is services/NAME/main.ts: of the watcher, the worker, the observer, or the operator, which is all three.
-# libs/service/runtime.ts says why Node is started so.
+# The argument is services/NAME/main.ts. NAME is watcher, worker, observer, or operator (all three in one).
+# libs/service/runtime.ts explains these settings.
 ENV MALLOC_ARENA_MAX=1
 ENTRYPOINT ["node", "--max-semi-space-size=16"]

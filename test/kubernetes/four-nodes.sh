@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs end-to-end tests on a Kubernetes of four nodes that it starts on this machine, and stops it again:
+# Starts a local four-node Kubernetes cluster, runs end-to-end tests on it, and stops it:
 #   four-nodes.sh FOLDER --gate                    the smoke test and the loss of Quorate's node, with the chart's defaults
 #   four-nodes.sh FOLDER --current                 the same on today's versions of the databases
 #   four-nodes.sh FOLDER --from-release COMMIT     the upgrade from that release of Quorate

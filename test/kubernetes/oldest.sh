@@ -7,7 +7,7 @@ shift
 "$kube/build.sh" || exit
 . "$(dirname "$0")/run.sh"
 
-# up.sh takes no flags for the API server, so it gets a cache in which that program is a wrapper.
+# up.sh takes no API server flags, so it gets a cache in which kube-apiserver is a wrapper.
 mkdir -p "$work/cache/bin" "$KUBE_CACHE/containerd" "$KUBE_CACHE/rootfs"
 ln -s "$KUBE_CACHE/containerd" "$KUBE_CACHE/rootfs" "$work/cache/"
 ln -s "$KUBE_BIN"/* "$work/cache/bin/"

@@ -1,5 +1,5 @@
 name: api-busy
-about: The API is too busy (429) for all that makes and changes objects, and says when to come back.
+about: The API server throttles requests with 429 and Retry-After.
 steps:
   - create: { size: 1 }
   - settle: { withinMs: 150000 }

@@ -1,5 +1,5 @@
 name: api-conflicts
-about: Every write that has a precondition is told for a while that somebody else was first.
+about: Every write with a precondition fails with 409 Conflict for a while.
 steps:
   - create: { size: 1 }
   - settle: { withinMs: 150000 }

@@ -1,5 +1,5 @@
 name: api-errors
-about: The API answers writes and lists with 500, 503 and 504, then goes on.
+about: The API server fails writes and lists with 500, 503 and 504, then recovers.
 steps:
   - create: { size: 1, claims: true }
   - settle: { withinMs: 150000 }

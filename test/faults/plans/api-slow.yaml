@@ -1,5 +1,5 @@
 name: api-slow
-about: Each answer of the API takes its time.
+about: The API server responds slowly.
 steps:
   - create: { size: 1, claims: true }
   - settle

@@ -1,5 +1,5 @@
 name: cut-from-api
-about: A worker is cut off from the Kubernetes API in the middle of a pass. Another goes on, and the write that was on its way arrives late.
+about: A worker is partitioned from the API server during a reconcile. Another worker continues, and the in-flight write arrives late.
 steps:
   - create: { size: 2, claims: true }
   - settle

@@ -1,5 +1,5 @@
 name: cut-from-members
-about: A worker is cut off from all members in the middle of a pass. What it cannot see it does not harm.
+about: A worker is partitioned from all members during a reconcile. It does not harm the unreachable members.
 steps:
   - create: { size: 2, claims: true }
   - settle

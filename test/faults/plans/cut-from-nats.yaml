@@ -1,5 +1,5 @@
 name: cut-from-nats
-about: A worker is cut off from NATS in the middle of a pass. It goes on, and its records follow later.
+about: A worker is partitioned from NATS during a reconcile. It continues and publishes its records later.
 steps:
   - create: { size: 2, claims: true }
   - settle

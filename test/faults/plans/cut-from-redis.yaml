@@ -1,5 +1,5 @@
 name: cut-from-redis
-about: A worker is cut off from Redis in the middle of a pass; its lock runs out, and another worker goes on.
+about: A worker is partitioned from Redis during a reconcile. Its lock expires, and another worker continues.
 steps:
   - create: { size: 2, claims: true }
   - settle

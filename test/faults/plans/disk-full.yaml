@@ -1,5 +1,5 @@
 name: disk-full
-about: A member's disk is full, and it cannot start. The others serve on, and it comes back when there is room again.
+about: A member cannot start because its disk is full. The cluster stays available, and the member rejoins once space is freed.
 steps:
   - create: { size: 3, claims: true }
   - settle

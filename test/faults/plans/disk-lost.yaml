@@ -1,5 +1,5 @@
 name: disk-lost
-about: What a member's claim held is gone. It is replaced, under a number that was never used, and nothing is lost.
+about: A member's PVC is wiped. The member is replaced under a new number, and no data is lost.
 steps:
   - create: { size: 3, claims: true }
   - settle

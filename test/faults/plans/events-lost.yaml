@@ -1,5 +1,5 @@
 name: events-lost
-about: The API tells the watcher of no change at all, though its watches live. The resync is the net under that.
+about: Watches stay open but deliver no events. The resync picks up the changes.
 steps:
   - create: { size: 2, claims: true }
   - settle

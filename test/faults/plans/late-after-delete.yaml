@@ -1,5 +1,5 @@
 name: late-after-delete
-about: A worker wakes up in front of making a pod when the cluster it was for has been deleted. What it makes goes, too.
+about: A worker freezes before creating a pod and resumes after the cluster is deleted. The late pod is deleted too.
 quick: true
 steps:
   - create: { size: 1, claims: true }

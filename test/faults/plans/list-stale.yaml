@@ -1,5 +1,5 @@
 name: list-stale
-about: Lists come from the past, in the middle of losing and adding members. Nothing is done that only the past would ask for.
+about: Lists are stale while members are lost and added. Stale data causes no wrong action.
 steps:
   - create: { size: 3 }
   - settle

@@ -1,5 +1,5 @@
 name: member-clocks-differ
-about: The leader's clock is an hour ahead and a follower's an hour behind. They are left alone, and all goes on.
+about: The leader's clock is an hour ahead and a follower's an hour behind. Both are left alone, and the cluster keeps working.
 steps:
   - create: { size: 3, claims: true }
   - settle

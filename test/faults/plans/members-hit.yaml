@@ -1,5 +1,5 @@
 name: members-hit
-about: Members are killed and frozen, one at a time, and never miss a quorum.
+about: Members are killed and frozen one at a time. Quorum is never lost.
 steps:
   - create: { size: 3 }
   - settle

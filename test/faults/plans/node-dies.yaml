@@ -1,5 +1,5 @@
 name: node-dies
-about: The node dies with all members and comes back. With their claims they have all their data.
+about: The node with all members fails and recovers. The members keep all data on their PVCs.
 steps:
   - create: { size: 3, claims: true }
   - settle

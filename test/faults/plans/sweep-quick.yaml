@@ -1,5 +1,5 @@
 name: sweep-quick
-about: A few cases of the sweep, of each way to strike one.
+about: A few cases of the sweep, one per fault type.
 quick: true
 steps:
   - create: { size: 1 }

@@ -1,5 +1,5 @@
 name: sweep
-about: A worker that dies right before or after any of its writes, or wakes up late in front of it, changes nothing about how it ends.
+about: A worker crashes just before or after any write, or freezes before it and resumes late. The final state is the same.
 steps:
   - create: { size: 1, claims: true }
   - settle

@@ -1,5 +1,5 @@
 name: two-members-hit
-about: Two of three members are killed, frozen and deleted at once; with their claims they come back with all their data.
+about: Two of three members are killed, frozen and deleted together. They recover all data from their PVCs.
 steps:
   - create: { size: 3, claims: true }
   - settle

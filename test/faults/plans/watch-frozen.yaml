@@ -1,5 +1,5 @@
 name: watch-frozen
-about: The watches of the watcher fall silent without ending. They are given up, and what they did not tell is listed.
+about: Watches stall without closing. The watcher drops them and relists to find the missed changes.
 steps:
   - create: { size: 2, claims: true }
   - settle

@@ -1,5 +1,5 @@
 name: webhook-refuses
-about: An admission webhook refuses pods, and another cannot be asked. The cluster goes on as it is, and grows when they give way.
+about: An admission webhook denies pods, then times out. The cluster stays available, and regains its size once pods are admitted.
 steps:
   - create: { size: 3 }
   - settle

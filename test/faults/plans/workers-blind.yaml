@@ -1,5 +1,5 @@
 name: workers-blind
-about: While no worker can reach any member, nothing is done to the members; afterwards all goes on.
+about: While no worker can reach any member, the members are left alone. Reconciliation resumes afterwards.
 quick: true
 steps:
   - create: { size: 3 }

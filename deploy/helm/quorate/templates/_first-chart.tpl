@@ -1,9 +1,9 @@
 {{/*
-What the first version of this chart has left in the cluster. Both templates take (list $ "nats"), and are empty in `helm template`,
-which looks nothing up.
+Objects left by the first version of this chart. Both templates take (list $ "nats"). They are empty in `helm template`,
+which does no lookups.
 */}}
 
-{{/* The fields of a server's StatefulSet that Kubernetes lets no upgrade change, as YAML. Empty unless the first chart has made it. */}}
+{{/* The immutable fields of a server's StatefulSet, as YAML. Empty unless the first chart created the StatefulSet. */}}
 {{- define "quorate.firstStatefulSet" -}}
 {{- $spec := (lookup "apps/v1" "StatefulSet" (index . 0).Release.Namespace (include "quorate.name" .)).spec | default dict }}
 {{- if eq (toString $spec.podManagementPolicy) "OrderedReady" -}}
@@ -20,7 +20,7 @@ volumeClaimTemplates:
 {{- end }}
 {{- end }}
 
-{{/* The name of the PVC that its StatefulSet has made, unless the server has moved to one of this chart since. */}}
+{{/* The name of the PVC that the old StatefulSet created. Empty once the server has moved to this chart's PVC. */}}
 {{- define "quorate.firstClaim" -}}
 {{- $namespace := (index . 0).Release.Namespace }}
 {{- $name := include "quorate.name" . }}

@@ -1,14 +1,14 @@
-{{/* The name of a part of this release, e.g. quorate-watcher. Takes (list $ "watcher"). */}}
+{{/* The name of a component, e.g. quorate-watcher. Takes (list $ "watcher"). */}}
 {{- define "quorate.name" -}}
 {{ (index . 0).Release.Name }}-{{ index . 1 }}
 {{- end }}
 
-{{/* The name of what has no namespace, so that it must tell releases of several namespaces apart. */}}
+{{/* The name of a cluster-scoped object. It includes the namespace, so that releases do not collide. */}}
 {{- define "quorate.clusterName" -}}
 {{ (index . 0).Release.Namespace }}-{{ include "quorate.name" . }}
 {{- end }}
 
-{{/* Not empty where all is in one pod. A release from before there were sizes, whose values are reused, stays as it is. */}}
+{{/* Non-empty if everything runs in one pod. A release whose reused values predate `size` keeps its layout. */}}
 {{- define "quorate.isSmall" -}}
 {{- $size := toString .Values.size }}
 {{- if eq $size "small" }}true
@@ -16,7 +16,7 @@
 {{- end }}
 {{- end }}
 
-{{/* Not empty where a value is set that only the size "replicated" has a use for. */}}
+{{/* Non-empty if a value is set that applies only to size "replicated". */}}
 {{- define "quorate.wantsReplicas" -}}
 {{- if .Values.worker.autoscaling.enabled }}true{{ end }}
 {{- range $service, $defaults := include "quorate.replicatedDefaults" . | fromYaml }}
@@ -24,13 +24,13 @@
 {{- end }}
 {{- end }}
 
-{{/* Not empty where a standby is installed. Replicated services with a NATS and a Redis of the user's need none. */}}
+{{/* Non-empty if a standby is installed. Replicated services with external NATS and Redis need none. */}}
 {{- define "quorate.hasStandby" -}}
 {{- $isEnabled := dig "standby" "enabled" true (.Values | toJson | fromJson) }}
 {{- if and $isEnabled (or (include "quorate.isSmall" .) (not .Values.nats.url) (not .Values.redis.url)) }}true{{ end }}
 {{- end }}
 
-{{/* The part whose pods run a service or a bundled server: itself, or the operator. Takes (list $ "nats"). */}}
+{{/* The component whose pods run a service or bundled server: "operator" in size small. Takes (list $ "nats"). */}}
 {{- define "quorate.host" -}}
 {{- if include "quorate.isSmall" (index . 0) }}operator{{ else }}{{ index . 1 }}{{ end }}
 {{- end }}
@@ -41,15 +41,15 @@
 {{- end }}
 
 {{/*
-The name of the account that has the rights of a service: (list $ "watcher"). The operator takes that of the worker, so that
-a pass keeps its rights while the size changes.
+The ServiceAccount name of a service: (list $ "watcher"). The operator uses the worker's, so that a running reconcile
+keeps its permissions while `size` changes.
 */}}
 {{- define "quorate.account" -}}
 {{- $isShared := and (include "quorate.isSmall" (index . 0)) (has (index . 1) (list "watcher" "observer")) }}
 {{- include "quorate.name" (list (index . 0) (ternary (index . 1) "worker" (empty $isShared))) }}
 {{- end }}
 
-{{/* The labels by which a part's pods are selected. They can never change, so the version is not among them. */}}
+{{/* The selector labels of a component. Selectors are immutable, so the version is left out. */}}
 {{- define "quorate.selector" -}}
 app.kubernetes.io/name: quorate
 app.kubernetes.io/instance: {{ (index . 0).Release.Name }}
@@ -61,19 +61,19 @@ app.kubernetes.io/component: {{ index . 1 }}
 app.kubernetes.io/version: {{ (index . 0).Chart.AppVersion | quote }}
 {{- end }}
 
-{{/* What the pods that run services have in common, and those of NATS or Redis alone have not. */}}
+{{/* Selects the pods that run Quorate services, but not standalone NATS or Redis pods. */}}
 {{- define "quorate.servicesSelector" -}}
 app.kubernetes.io/name: quorate
 app.kubernetes.io/instance: {{ .Release.Name }}
 app.kubernetes.io/part-of: quorate-services
 {{- end }}
 
-{{/* The version of the API by which budgets go: Kubernetes 1.21 brought the new one, 1.25 took the old one away. */}}
+{{/* The PDB API version. Kubernetes 1.21 added policy/v1, and 1.25 removed policy/v1beta1. */}}
 {{- define "quorate.budgetVersion" -}}
 {{ ternary "policy/v1" "policy/v1beta1" (semverCompare ">=1.21-0" .Capabilities.KubeVersion.Version) }}
 {{- end }}
 
-{{/* What scales the workers: keda, hpa, or nothing. */}}
+{{/* The worker autoscaler: keda, hpa, or empty. */}}
 {{- define "quorate.autoscaler" -}}
 {{- with .Values.worker.autoscaling }}
 {{- if .enabled }}

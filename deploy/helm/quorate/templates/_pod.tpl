@@ -1,4 +1,4 @@
-{{/* What all pods of a release have in common, in their spec. */}}
+{{/* Spec fields shared by all pods. */}}
 {{- define "quorate.pod" -}}
 securityContext:
   runAsNonRoot: true
@@ -27,7 +27,7 @@ tolerations:
 enableServiceLinks: false
 {{- end }}
 
-{{/* What all containers have in common. */}}
+{{/* Fields shared by all containers. */}}
 {{- define "quorate.container" -}}
 securityContext:
   allowPrivilegeEscalation: false
@@ -37,7 +37,7 @@ securityContext:
 terminationMessagePolicy: FallbackToLogsOnError
 {{- end }}
 
-{{/* How often a container is probed. Traffic waits for no small pod, and probes are much of what it does at rest. */}}
+{{/* The probe period. It is longer in size small: no traffic waits for that pod, and probes are much of its idle load. */}}
 {{- define "quorate.probeSeconds" -}}
 {{ if include "quorate.isSmall" . }}10{{ else }}5{{ end }}
 {{- end }}

@@ -1,6 +1,6 @@
 {{/*
-The account of a service and its rights: (list $ "watcher"). The service defines them in two templates:
-quorate.SERVICE.rules on objects in namespaces, and quorate.SERVICE.clusterRules on those that have none.
+The ServiceAccount and RBAC of a service: (list $ "watcher"). The service defines its rules in two templates:
+quorate.SERVICE.rules for namespaced objects, and quorate.SERVICE.clusterRules for cluster-scoped ones.
 */}}
 {{- define "quorate.rights" -}}
 {{- $root := index . 0 }}
@@ -31,7 +31,7 @@ automountServiceAccountToken: false
 {{- end }}
 {{- end }}
 
-{{/* A role and its binding to the service's account, and to the standby's, which stands in for all services. */}}
+{{/* A role, bound to the service's ServiceAccount. Also bound to the standby's, because the standby runs all services. */}}
 {{- define "quorate.role" -}}
 {{- $root := index .name 0 }}
 {{- range list .kind (print .kind "Binding") }}

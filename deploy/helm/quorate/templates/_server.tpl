@@ -1,11 +1,10 @@
 {{/*
-A bundled server, NATS or Redis. Quorate needs nothing of what it stores, and fills an empty one again from the Kubernetes
-API. All templates here take a map: root, server, port, healthPort (where it has one), command (as YAML), probe (as YAML),
-config (what is in the ConfigMap of its name, where it has one), persistence (the values of the claim of its name, where it may
-have one), isPrivate (where no other pod may reach it).
+A bundled NATS or Redis server. Its data is disposable: Quorate refills an empty server from the Kubernetes API.
+All templates here take a map: root, server, port, command (YAML) and probe (YAML). Optional keys: healthPort,
+config (the content of its ConfigMap), persistence (the values for its PVC), isPrivate (no other pod may connect).
 */}}
 
-{{/* Its service and its claim, which are the same in both sizes, and its pod where it has one of its own. */}}
+{{/* The server's Service and PVC, which are the same in both sizes, and its StatefulSet in size replicated. */}}
 {{- define "quorate.server" -}}
 {{- $name := list .root .server }}
 {{- $values := index .root.Values .server }}
@@ -23,7 +22,7 @@ metadata:
     {{- include "quorate.labels" $name | nindent 4 }}
 spec:
   {{- if include "quorate.isSmall" .root }}
-  # The server answers also while the operator beside it waits for something else.
+  # Keeps the server reachable while the operator container in its pod is not ready.
   publishNotReadyAddresses: true
   {{- end }}
   selector:
@@ -36,7 +35,7 @@ spec:
 {{- end }}
 {{- if and $persistence.enabled (not (include "quorate.existingClaim" .)) }}
 ---
-# Not of the StatefulSet's own, whose templates for claims can never change.
+# A separate PVC, because a StatefulSet's volumeClaimTemplates are immutable.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -68,7 +67,7 @@ spec:
   {{- with include "quorate.firstStatefulSet" $name }}
   {{- . | nindent 2 }}
   {{- else }}
-  # So that a pod that never became ready is replaced, too, when a value is corrected.
+  # Lets a corrected value replace a pod that never became ready.
   podManagementPolicy: Parallel
   {{- end }}
   selector:
@@ -77,11 +76,11 @@ spec:
   template:
     metadata:
       labels:
-        # Not the version of Quorate, which has nothing to do with these pods.
+        # No version label: these pods do not depend on the Quorate version.
         {{- include "quorate.selector" $name | nindent 8 }}
       {{- with .config }}
       annotations:
-        # So that another configuration restarts it.
+        # Restarts the pod when the config changes.
         checksum/config: {{ sha256sum . }}
       {{- end }}
     spec:
@@ -98,31 +97,31 @@ spec:
 {{- end }}
 {{- end }}
 
-{{/* The name of a PVC that it takes in place of one of this chart. */}}
+{{/* The name of an existing PVC to use instead of this chart's. */}}
 {{- define "quorate.existingClaim" -}}
 {{ (.persistence).existingClaim | default (include "quorate.firstClaim" (list .root .server)) }}
 {{- end }}
 
-{{/* Not empty where its volume is the one that a StatefulSet of the first chart adds to the pod by itself. */}}
+{{/* Non-empty if the volume comes from the volumeClaimTemplates of the first chart's StatefulSet. */}}
 {{- define "quorate.hasClaimTemplate" -}}
 {{- $name := list .root .server }}
 {{- $hasTemplate := and (not (include "quorate.isSmall" .root)) (contains "volumeClaimTemplates" (include "quorate.firstStatefulSet" $name)) }}
 {{- if and $hasTemplate (.persistence).enabled (eq (include "quorate.existingClaim" .) (printf "data-%s-0" (include "quorate.name" $name))) }}true{{ end }}
 {{- end }}
 
-{{/* The name of its volume. Two names: an API server may merge an old and a new volume of one name to one that is both. */}}
+{{/* The volume name differs by type: the API server may merge an old and a new volume of one name into one with both types. */}}
 {{- define "quorate.serverVolume" -}}
 {{ if include "quorate.hasClaimTemplate" . }}data{{ else }}{{ .server }}-{{ if (.persistence).enabled }}claim{{ else }}scratch{{ end }}{{ end }}
 {{- end }}
 
-{{/* The container that makes its volume its own, as an item of a list; empty where none is wanted. */}}
+{{/* The init container that chowns the volume, as a list item. Empty if not wanted. */}}
 {{- define "quorate.serverOwnsVolume" -}}
 {{- $values := index .root.Values .server }}
 {{- if and (.persistence).enabled (.persistence).chown .root.Values.runAsUser }}
-# Some volumes ignore fsGroup, and belong to root.
+# Some volumes ignore fsGroup and are owned by root.
 - name: chown
   {{- include "quorate.image" $values.image | nindent 2 }}
-  # A server of NFS may refuse it; what is writable for all does without.
+  # An NFS server may refuse chown. A world-writable volume works without it.
   command: [sh, -c, "chown {{ .root.Values.runAsUser }}:{{ .root.Values.runAsUser }} /data || true"]
   securityContext:
     runAsNonRoot: false
@@ -141,7 +140,7 @@ spec:
 {{- end }}
 {{- end }}
 
-{{/* Beside the operator, a server must not have its rights. Kubernetes gives no token to a container that has a volume in its place. */}}
+{{/* A server in the operator's pod must not get its token. Kubernetes mounts no token if a volume already uses that path. */}}
 {{- define "quorate.withoutToken" -}}
 {{- if include "quorate.isSmall" .root -}}
 - name: {{ .server }}-no-token
@@ -150,7 +149,7 @@ spec:
 {{- end }}
 {{- end }}
 
-{{/* Its container, as an item of a list. */}}
+{{/* The server's container, as a list item. */}}
 {{- define "quorate.serverContainer" -}}
 {{- $values := index .root.Values .server -}}
 - name: {{ .server }}
@@ -166,7 +165,7 @@ spec:
       containerPort: {{ . }}
       protocol: TCP
     {{- end }}
-  # What it has stored may take long to read. To end it meanwhile would begin that anew.
+  # Loading stored data can be slow, and a restart would start it over.
   startupProbe:
     {{- .probe | nindent 4 }}
     periodSeconds: 2
@@ -184,7 +183,7 @@ spec:
     failureThreshold: 3
   {{- if include "quorate.isSmall" .root }}
   lifecycle:
-    # All containers are asked to end at once. The last passes of the operator still have to be recorded.
+    # All containers get SIGTERM at once, but the operator still has to record its last reconciles.
     preStop:
       exec:
         command: [sleep, "3"]
@@ -203,7 +202,7 @@ spec:
     {{- with include "quorate.withoutToken" . }}{{ nindent 4 . }}{{ end }}
 {{- end }}
 
-{{/* Its volumes, as items of a list. */}}
+{{/* The server's volumes, as list items. */}}
 {{- define "quorate.serverVolumes" -}}
 {{- $name := list .root .server -}}
 - name: {{ include "quorate.serverVolume" . }}

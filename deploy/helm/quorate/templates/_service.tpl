@@ -1,6 +1,6 @@
 {{/*
-The Deployment of a service. Takes a map: root, service, replicas (none where something else sets their number),
-environment (more of it, as YAML).
+The Deployment of a service. Takes a map: root, service, replicas (omit if autoscaled),
+environment (extra variables, as YAML).
 */}}
 {{- define "quorate.deployment" -}}
 {{- $name := list .root .service }}
@@ -47,16 +47,16 @@ spec:
       {{- end }}
 {{- end }}
 
-{{/* The container of a service, as an item of a list. Takes what quorate.deployment takes. */}}
+{{/* The container of a service, as a list item. Takes the same map as quorate.deployment. */}}
 {{- define "quorate.serviceContainer" -}}
 {{- $secrets := include "quorate.mountedSecrets" (list .root .service) | fromYaml -}}
 - name: {{ .service }}
   {{- $image := .root.Values.image }}
   {{- include "quorate.image" (merge (dict "tag" ($image.tag | default .root.Chart.AppVersion)) $image) | nindent 2 }}
-  {{- /* libs/service/runtime.ts says why. */}}
+  {{- /* libs/service/runtime.ts explains the flag. */}}
   command: [node, --max-semi-space-size={{ if eq .service "operator" }}4{{ else }}16{{ end }}, /app/services/{{ .service }}/main.ts]
   env:
-    {{- /* As in the Dockerfile. An image that was made of `npm run image` without Docker has no environment. */}}
+    {{- /* Repeats the Dockerfile's ENV, which an image built by `npm run image` without Docker lacks. */}}
     - { name: NODE_COMPILE_CACHE, value: /app/compiled }
     - { name: NODE_COMPILE_CACHE_PORTABLE, value: "1" }
     - { name: MALLOC_ARENA_MAX, value: "1" }
@@ -68,7 +68,7 @@ spec:
     - name: http
       containerPort: 8080
       protocol: TCP
-  # On a busy node a service may take a minute to begin; to end it before would begin that anew.
+  # Startup can take a minute on a busy node, and a restart would start it over.
   startupProbe:
     httpGet:
       path: /livez
@@ -102,7 +102,7 @@ spec:
   {{- end }}
 {{- end }}
 
-{{/* The volumes of the Secrets that a service mounts, as items of a list: (list $ "watcher"). */}}
+{{/* The Secret volumes of a service, as list items: (list $ "watcher"). */}}
 {{- define "quorate.secretVolumes" -}}
 {{- range $volume, $secret := include "quorate.mountedSecrets" . | fromYaml }}
 - name: {{ $volume }}
@@ -111,7 +111,7 @@ spec:
 {{- end }}
 {{- end }}
 
-{{/* The budget of a service of several pods: (list $ "watcher"). */}}
+{{/* The PDB of a replicated service: (list $ "watcher"). */}}
 {{- define "quorate.budget" -}}
 {{- $root := index . 0 }}
 {{- if $root.Values.podDisruptionBudgets.enabled }}
@@ -125,7 +125,7 @@ metadata:
 spec:
   maxUnavailable: 1
   {{- if semverCompare ">=1.27-0" $root.Capabilities.KubeVersion.Version }}
-  # While NATS or Redis is away no pod is ready, and that must not hold up the draining of nodes.
+  # No pod is ready while NATS or Redis is down. That must not block node drains.
   unhealthyPodEvictionPolicy: AlwaysAllow
   {{- end }}
   selector:

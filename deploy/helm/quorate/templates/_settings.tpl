@@ -1,4 +1,4 @@
-{{/* Where a bundled server is, for a pod beside it or for any other: (list $ "nats" 4222). */}}
+{{/* The URL of a bundled server, from its own pod or from another: (list $ "nats" 4222). */}}
 {{- define "quorate.bundledUrl" -}}
 {{ index . 1 }}://{{ if (index . 0).isBesideServers }}127.0.0.1{{ else }}{{ include "quorate.name" . }}{{ end }}:{{ index . 2 }}
 {{- end }}
@@ -77,7 +77,7 @@
 {{- end }}
 {{- end }}
 
-{{/* A setting from a key of a Secret: (list SETTING SECRET KEY). None where either is not given. */}}
+{{/* An environment variable from a Secret key: (list SETTING SECRET KEY). Empty if SECRET or KEY is unset. */}}
 {{- define "quorate.secretSetting" -}}
 {{- if and (index . 1) (index . 2) }}
 - name: {{ index . 0 }}
@@ -88,7 +88,7 @@
 {{- end }}
 {{- end }}
 
-{{/* A setting that is the path of a key of a mounted Secret: (list SETTING VOLUME SECRET KEY). */}}
+{{/* An environment variable with the path of a mounted Secret key: (list SETTING VOLUME SECRET KEY). */}}
 {{- define "quorate.fileSetting" -}}
 {{- if and (index . 2) (index . 3) }}
 - name: {{ index . 0 }}
@@ -96,7 +96,7 @@
 {{- end }}
 {{- end }}
 
-{{/* The Secrets that a service mounts, as YAML of a map from volume to Secret. */}}
+{{/* The Secrets that a service mounts, as a YAML map from volume to Secret. */}}
 {{- define "quorate.mountedSecrets" -}}
 {{- $root := index . 0 }}
 {{- if and $root.Values.nats.auth.existingSecret $root.Values.nats.auth.credsKey }}

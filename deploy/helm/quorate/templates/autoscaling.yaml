@@ -19,7 +19,7 @@ spec:
   targetCPUUtilizationPercentage: {{ .cpuPercent }}
 {{- else if eq $autoscaler "keda" }}
 {{- $redis := $.Values.redis }}
-{{- /* KEDA asks from another namespace, so the bundled Redis is named with its own. */}}
+{{- /* KEDA connects from another namespace, so the bundled Redis needs a qualified host name. */}}
 {{- $url := urlParse ($redis.url | default (printf "redis://%s.%s.svc:6379" (include "quorate.name" (list $ "redis")) $.Release.Namespace)) }}
 {{- $parameters := dict "username" (list $redis.auth.existingSecret $redis.auth.usernameKey) "password" (list $redis.auth.existingSecret $redis.auth.passwordKey) "ca" (list $redis.tls.existingSecret $redis.tls.caKey) "cert" (list $redis.tls.existingSecret $redis.tls.certKey) "key" (list $redis.tls.existingSecret $redis.tls.keyKey) }}
 {{- $needsAuthentication := or $redis.auth.existingSecret $redis.tls.existingSecret }}
@@ -39,7 +39,7 @@ spec:
     - type: redis
       metadata:
         address: {{ regexMatch ":[0-9]+$" $url.host | ternary $url.host (printf "%s:6379" $url.host) }}
-        # Where BullMQ keeps the tasks that wait for a worker.
+        # BullMQ's list of waiting tasks.
         listName: quorate:reconcile-{{ $.Values.kubeId }}:wait
         listLength: {{ .waitingTasksPerWorker | quote }}
         enableTLS: {{ eq $url.scheme "rediss" | quote }}

@@ -1,4 +1,4 @@
-{{- /* The console follows clusters with rights of its own. All else it asks with the token of who looks. */}}
+{{- /* The console watches clusters with its own ServiceAccount. All other requests use the user's token. */}}
 {{- define "quorate.console.rules" }}
 {{- include "quorate.console.engineRules" . }}
 {{- end }}
@@ -75,7 +75,7 @@ subjects:
         - port: 8081
   {{- end }}
   egress:
-    # To foresee an edit, it asks the members as a worker does.
+    # For a dry run of an edit, the console queries the members as a worker does.
     - to:
         - namespaceSelector: {}
           podSelector:

@@ -1,4 +1,4 @@
-{{- /* The rights to read the Secrets that register more Kubernetes clusters, and to tell on them what is wrong. */}}
+{{- /* RBAC to read the Secrets that register more Kubernetes clusters, and to report problems as Events on them. */}}
 {{- if .Values.kubes.enabled }}
 {{- $secrets := dict "apiGroups" (list "") "resources" (list "secrets") "verbs" (list "list" "watch") }}
 {{- $events := dict "apiGroups" (list "") "resources" (list "events") "verbs" (list "create") }}

@@ -8,7 +8,7 @@ jetstream {
   max_file_store: 2560MB
 }
 {{- end }}
-{{/* The bundled NATS, as the templates of a server take it but for the root. */}}
+{{/* The bundled NATS: the map for the templates in _server.tpl, without root. */}}
 {{- define "quorate.nats" -}}
 {{ toYaml (dict
   "server" "nats"

@@ -12,7 +12,7 @@
 {{- include "quorate.networkPolicy" (list $ "services" $services) }}
   policyTypes: [Ingress, Egress]
   ingress:
-    # Metrics, and the kubelet's probes where the network plugin counts them.
+    # Metrics, and kubelet probes if the network plugin filters them.
     - ports:
         - port: 8080
   egress:
@@ -24,7 +24,7 @@
           protocol: {{ $protocol }}
         {{- end }}
         {{- end }}
-    # The API server has no labels to know it by.
+    # The API server cannot be selected by labels.
     - ports:
         {{- range $policies.apiServerPorts }}
         - port: {{ . }}
@@ -45,14 +45,14 @@
     {{- if or $.Values.redis.url (and (eq $part "worker") (not $isRedisBeside)) }}
     {{- include "quorate.serverEgress" (list $.Values.redis.url $redis 6379) | nindent 4 }}
     {{- end }}
-    # The members of the database clusters. Each database has ports of its own.
+    # Database members, on any port, because ports differ by database.
     - to:
         - namespaceSelector: {}
           podSelector:
             matchLabels:
               app.kubernetes.io/managed-by: quorate
     {{- if $.Values.kubes.enabled }}
-    # Those of other Kubernetes clusters have no labels here, so everything is open.
+    # Members in other Kubernetes clusters cannot be selected by labels, so all egress is allowed.
     - {}
     {{- end }}
 {{- end }}
@@ -88,7 +88,7 @@
 {{- end }}
 {{- end }}
 
-{{/* How a policy begins: (list $ NAME LABELS), LABELS of the pods that it is about. */}}
+{{/* The start of a NetworkPolicy: (list $ NAME LABELS). LABELS selects its pods. */}}
 {{- define "quorate.networkPolicy" }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -104,8 +104,8 @@ spec:
 {{- end }}
 
 {{/*
-The way to a server: (list URLS LABELS PORT). Without a URL, to the pod of ours; with URLs separated by commas, to
-anywhere on the ports that they name, or the usual one.
+The egress rule for a server: (list URLS LABELS PORT). Without URLS, it allows the bundled server's pod. With
+comma-separated URLS, it allows any destination on their ports, which default to PORT.
 */}}
 {{- define "quorate.serverEgress" -}}
 {{- $port := index . 2 }}

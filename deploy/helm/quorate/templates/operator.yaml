@@ -1,4 +1,4 @@
-{{- /* The size "small": one pod with the operator and the bundled servers. Its rights are those of the three services. */}}
+{{- /* Size "small": one pod with the operator and the bundled servers. It has the permissions of all three services. */}}
 {{- if include "quorate.isSmall" . }}
 {{- $name := list $ "operator" }}
 {{- $beside := dict "Values" .Values "Release" .Release "Chart" .Chart "isBesideServers" true }}
@@ -14,7 +14,7 @@
 {{- $first = print $first (include "quorate.serverOwnsVolume" .) }}
 {{- $volumes = print $volumes "\n" (include "quorate.serverVolumes" .) }}
 {{- end }}
-# Not a Deployment, which may begin a pod before the last has ended: two servers must never write to one claim.
+# A Deployment may start a new pod before the old one terminates, and two servers must never write to one PVC.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -25,7 +25,7 @@ metadata:
 spec:
   replicas: 1
   serviceName: {{ include "quorate.name" $name }}
-  # So that a pod that never became ready is replaced, too, when a value is corrected.
+  # Lets a corrected value replace a pod that never became ready.
   podManagementPolicy: Parallel
   selector:
     matchLabels:
@@ -37,7 +37,7 @@ spec:
         app.kubernetes.io/part-of: quorate-services
       annotations:
         kubectl.kubernetes.io/default-container: operator
-        # So that another configuration restarts it.
+        # Restarts the pod when the config changes.
         checksum/config: {{ include "quorate.natsConfig" . | sha256sum }}
     spec:
       {{- include "quorate.pod" . | nindent 6 }}
@@ -45,8 +45,8 @@ spec:
       automountServiceAccountToken: true
       {{- if $servers }}
       affinity:
-        # While the size changes, in either direction, the new pods wait until these or this one have ended. So there are never
-        # two servers on the claim, nor two queues that give out one cluster. All nodes have the same value of this key.
+        # When `size` changes in either direction, the new pods wait for the old ones to terminate. So two servers never share
+        # the PVC, and two queues never dispatch the same cluster. The topology key has the same value on all nodes.
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: kubernetes.io/os

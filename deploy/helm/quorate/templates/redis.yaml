@@ -1,7 +1,7 @@
-{{/* The bundled Redis, as the templates of a server take it but for the root. */}}
+{{/* The bundled Redis: the map for the templates in _server.tpl, without root. */}}
 {{- define "quorate.redis" -}}
-{{- /* Without a password, protected mode refuses all but the pod itself. Workers of their own are admitted by NetworkPolicies. */}}
-{{- /* Its ten rounds of chores a second ("hz") would be most of what it costs at rest. */}}
+{{- /* Without a password, protected mode accepts only local clients. With separate worker pods, NetworkPolicies control access. */}}
+{{- /* Background tasks at the default "hz" of 10 would be most of its idle load. */}}
 {{- $isPrivate := not (empty (include "quorate.isSmall" .)) }}
 {{- toYaml (dict
   "server" "redis"

@@ -9,7 +9,7 @@ metadata:
     {{- include "quorate.labels" $name | nindent 4 }}
 spec:
   clusterIP: None
-  # What is not ready has metrics that say why.
+  # The metrics of an unready pod show why it is not ready.
   publishNotReadyAddresses: true
   selector:
     {{- include "quorate.servicesSelector" . | nindent 4 }}

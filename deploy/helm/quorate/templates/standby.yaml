@@ -1,4 +1,4 @@
-{{- /* A second operator on another node, with a NATS and a Redis of its own. It works only while it holds the Lease. */}}
+{{- /* A second operator on another node, with its own NATS and Redis. It is active only while it holds the Lease. */}}
 {{- if include "quorate.hasStandby" . }}
 {{- $name := list $ "standby" }}
 {{- $values := deepCopy .Values }}
@@ -104,13 +104,13 @@ spec:
   resources: [leases]
   resourceNames: [{{ include "quorate.name" (list . "leader") }}]
   verbs: [get, patch]
-# In case somebody deletes it.
+# To recreate a deleted Lease.
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [create]
 {{- end }}
 
-{{/* The environment of a worker or an operator, for the Lease. */}}
+{{/* The Lease settings of a worker or operator. */}}
 {{- define "quorate.leaseSettings" -}}
 {{- if or .isStandby (include "quorate.hasStandby" .) }}
 {{- $needs := list }}

@@ -1,18 +1,18 @@
 {{- define "quorate.worker.rules" }}
 {{- include "quorate.worker.engineRules" . }}
-# To say why a pod does not start, or a volume does not grow.
+# To report why a pod does not start or a volume does not expand.
 - apiGroups: [""]
   resources: [events]
   verbs: [list]
 {{- if and .Values.usage.everyMinutes (eq .Values.channel "main") }}
-# To note what members use.
+# To record the resource usage of members.
 - apiGroups: [metrics.k8s.io]
   resources: [pods]
   verbs: [list]
 {{- end }}
 {{- if .Values.worker.exec }}
-# To ask the members of a resource with its own commands, and members how full their claims are.
-# Servers up to 1.34 ask for "get", later ones for "create" as well.
+# To run a resource's custom commands in its members, and to measure PVC usage.
+# Kubernetes up to 1.34 requires "get". Later versions also require "create".
 - apiGroups: [""]
   resources: [pods/exec]
   verbs: [create, get]
@@ -46,7 +46,7 @@
   value: {{ .Values.clusterWide }}
 {{- if ne .Values.channel "main" }}
 {{- if and (or .Values.nats.url .Values.redis.url) (eq .Values.kubeId "local") }}
-{{- fail "kubeId: a second release needs one of its own where it may share NATS or Redis with the first" }}
+{{- fail "kubeId: a second release needs its own ID, because it may share NATS or Redis with the first" }}
 {{- end }}
 - name: QUORATE_CHANNEL
   value: {{ .Values.channel | quote }}
