@@ -10,6 +10,10 @@ export async function backupDriverOf(name: string): Promise<BackupDriver> {
   const { outsideEngines } = await import('./outside.ts');
   const outside = await outsideEngines(process.env['QUORATE_ENGINES']);
   const copying = outside.find((engine) => engine.name === name)?.copying;
-  if (!copying) throw new QuorateError('CONFIG_INVALID', `the engine ${name} does not support backups`);
+  if (!copying)
+    throw new QuorateError(
+      'CONFIG_INVALID',
+      `the engine ${name} does not support backups, or the image does not name it in QUORATE_ENGINES`,
+    );
   return copying;
 }

@@ -56,7 +56,9 @@ function ownModule(specifier: string): string {
 }
 
 async function load(name: string): Promise<Engine> {
-  const module = await import(name).catch((error: unknown) => {
+  // In the npm package, the compiler turns a relative import of `.ts` into one of `.js`.
+  const specifier = name.startsWith('.') ? pathToFileURL(name).href : name;
+  const module = await import(specifier).catch((error: unknown) => {
     throw refusal(`${name} cannot be loaded: ${messageOf(error)}`, error);
   });
   const problems = exported.safeParse(module).error?.issues ?? [];

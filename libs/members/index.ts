@@ -1,6 +1,7 @@
 /** The pure part of what engines share, so a planner may import it. runtime.ts has the part that does I/O. Both are public API. */
 
 export { clusterBackup } from './backup/spec.ts';
+export type { PvcFact } from './facts/facts.ts';
 export { type Facts, isKept, type PodFact } from './facts/facts.ts';
 export { majorityOf } from './facts/serving.ts';
 export { memberHost, memberName, memberNumber } from './names.ts';
@@ -8,7 +9,7 @@ export { ensuringObjects } from './objects/ensure.ts';
 export { giveRole, takeRole } from './objects/role-labels.ts';
 export { planBy } from './plan.ts';
 export { plannerFor } from './planner.ts';
-export type { Rules, Template } from './rules.ts';
+export type { MemberProcess, NewMember, Rules, Template } from './rules.ts';
 export {
   badName,
   dataFound,
@@ -17,9 +18,11 @@ export {
   paused,
   predecessorLeft,
 } from './situations/bootstrap.ts';
+export { configReloaded } from './situations/config.ts';
 export { opening } from './situations/opening.ts';
 export { recordingState } from './situations/ordered-restore.ts';
 export { correcting, healthy, rollingUpdate, starting, stopping, waiting } from './situations/ordered-set.ts';
+export { passwordMissing } from './situations/password.ts';
 export {
   imageCorrected,
   podFinished,
@@ -28,6 +31,7 @@ export {
   versionCorrected,
 } from './situations/pod-repair.ts';
 export { bootstrapping, correctingDown, returning, scalingOut, versionProven } from './situations/quorum.ts';
+export { loaderLeft, loadingInto } from './situations/restore.ts';
 export { ownPaths, paused as pausedField, preset, pvcFor, storage } from './spec/fields.ts';
 export { podSpec } from './spec/pod.ts';
 export { ownKind } from './spec/resource.ts';

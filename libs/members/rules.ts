@@ -14,14 +14,14 @@ import type { MemberTls } from './tls/certificates.ts';
  * The member definition: how to build and read the Kubernetes objects of a database's members. Operational logic
  * belongs in the runbook. Every field is public API, also those that only one built-in engine uses.
  */
-// What is shared looks into no spec and no answer, so it takes the rules of every database; `unknown` would take none.
+// Shared code accepts the rules of every engine, which `unknown` would not allow.
 // biome-ignore lint/suspicious/noExplicitAny: see above
 export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   /** The first part of every key, and the name of the database container. */
   name: string;
   resource: ResourceDefinition & { spec: z.ZodType<Spec> };
   /**
-   * The engine's own fields in the annotation `quorate.io/notes`, all optional. `recordNotes` writes them and `world.notes` has
+   * The engine's own fields in the annotation `quorate.io/notes`, all optional. `recordState` writes them and `world.notes` has
    * them. A field that is not declared here is dropped on reading. Refer to a PVC as `{ name, claim: uid }`: the uid is then
    * updated after a restore of the namespace.
    */
@@ -46,7 +46,7 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
    * reused: use situations/quorum.ts.
    */
   isGapless?: true;
-  /** Members start empty even in a restore. The runbook then loads the backup through `copying.fill`. */
+  /** Members start empty even in a restore. The situations `loaderLeft` and `loadingInto` then run `copying.fill`. */
   isLoaded?: true;
   /** The member names in this member's membership list. `undefined` if it reports none. */
   listed?(said: MemberStatus): string[] | undefined;

@@ -2,11 +2,21 @@
 
 export * from '../members/index.ts';
 export * from '../members/runtime.ts';
-export type { BackupAccess, BackupDriver, OpenBackup } from '../reconciler/backup.ts';
+export type {
+  BackupAccess,
+  BackupDriver,
+  BackupFile,
+  Counts,
+  LogArchiving,
+  OpenBackup,
+  StoredFile,
+} from '../reconciler/backup.ts';
 export type {
   ActContext,
   Answer,
+  Blocked,
   ObserveContext,
+  Observed,
   Step,
   StepAction,
   StepOutcome,

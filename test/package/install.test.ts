@@ -145,8 +145,8 @@ describe('an installation', { concurrency: 2 }, () => {
       /```js\n([^`]*(?:`[^`]+`[^`]*)*?)```/.exec(
         readFileSync('docs/development/outside-engines.md', 'utf8'),
       ) ?? [];
-    writeFileSync(join(user.folder, 'idler.mjs'), engine);
-    assert.match(await typed('QUORATE_ENGINES=./idler.mjs quorate new idler'), /^kind: Idler$/m);
+    writeFileSync(join(user.folder, 'idler.mts'), engine);
+    assert.match(await typed('QUORATE_ENGINES=./idler.mts quorate new idler'), /^kind: Idler$/m);
     const program = `import { version } from 'quorate';
       import { ownPaths } from 'quorate/libs/members/spec.ts';
       import { ownPaths as fromSdk } from 'quorate/sdk';

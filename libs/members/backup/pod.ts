@@ -22,7 +22,7 @@ import {
 import type { Origin } from './origin.ts';
 import type { BackupDestination } from './spec.ts';
 
-/** The pods that speak to the place where backups are kept. Pure. */
+/** The pods that access the backup storage. Pure. */
 
 /** The user of Quorate's image. */
 const userId = 65_532;
@@ -43,7 +43,10 @@ export interface JobPod {
   imagePullSecrets?: object[] | undefined;
 }
 
-/** A pod that does one job, and ends; but for `log`, which never does. It has no rights at the Kubernetes API: what it has to say are its last words. */
+/**
+ * A pod that runs one job and exits, except for `log`. It has no Kubernetes API access, and reports through its
+ * termination message.
+ */
 export function jobPod(asked: JobPod): KubeObject {
   const { metadata, image, command, job, place, clusterName, program, imagePullSecrets } = asked;
   const folder = { name: 'program', mountPath: folders.program };
@@ -60,7 +63,7 @@ export function jobPod(asked: JobPod): KubeObject {
       enableServiceLinks: false,
       securityContext: {
         ...(isMounted(place)
-          ? // Many volumes belong to root and take no group (hostPath, NFS). It has none of its capabilities.
+          ? // Many volumes are owned by root and ignore `fsGroup` (hostPath, NFS). All capabilities are dropped.
             { runAsUser: 0, fsGroup: userId }
           : { runAsNonRoot: true, runAsUser: userId, runAsGroup: userId }),
         seccompProfile: { type: 'RuntimeDefault' },
@@ -77,10 +80,10 @@ export function jobPod(asked: JobPod): KubeObject {
   };
 }
 
-/** A log that falls behind, and catches up: by that an event tells of it. */
+/** Readiness turns an archiving delay into a watch event. */
 const readinessProbe = { httpGet: { path: '/', port: progressPort }, periodSeconds: 5, timeoutSeconds: 5 };
 
-/** It is copied with all that it is linked to, so that it runs in any image, see program.ts. */
+/** It is copied with its shared libraries, so that it runs in any image. See program.ts. */
 const bringing = (
   { name, image }: CopiedProgram,
   folder: { name: string; mountPath: string },
@@ -88,7 +91,7 @@ const bringing = (
 ) => ({
   name: 'bring',
   image,
-  ...lastLogLine,
+  ...terminationMessage,
   securityContext,
   resources,
   volumeMounts: [folder],
@@ -115,17 +118,17 @@ export const restores = ({ spec }: KubeObject): boolean =>
   ) === true;
 
 /**
- * What runs before a member that begins with a backup: it is fetched and checked, its files become a data folder, and only a
- * whole one gets its name. Each may run again at any time, and none touches the data of a member that has begun.
+ * The init containers of a restore: download and verify the backup, build a data directory, and rename it once
+ * complete. Each is idempotent, and none touches the data of a member that has started.
  */
 export function restoringContainers(options: {
   engine: string;
   origin: Origin;
   share: Share;
-  /** The database's own, and its command where one of its programs has to read the backup. */
+  /** The database's image, and its restore command, if any. */
   image: string;
   restore: string[] | undefined;
-  /** The variables of the member, which that may need, and what it may take. */
+  /** The member's variables and resources, which the restore command gets too. */
   env: object[];
   resources: object | undefined;
   data: { name: string; mountPath: string };
@@ -137,7 +140,7 @@ export function restoringContainers(options: {
     const { volumeMounts, securityContext } = container;
     return {
       ...container,
-      // The files are to be those of the member, which runs as its image says.
+      // The files must be usable by the member, which runs as its image's user.
       securityContext: { ...securityContext, runAsUser: 0 },
       volumeMounts: [...volumeMounts, data],
     };
@@ -151,7 +154,7 @@ export function restoringContainers(options: {
             image,
             command: restore,
             env,
-            ...lastLogLine,
+            ...terminationMessage,
             volumeMounts: [data],
             ...(resources && { resources }),
           },
@@ -161,14 +164,14 @@ export function restoringContainers(options: {
   ];
 }
 
-/** A Secret may have the files of Amazon's own tools instead of entries for each key. Its client finds them by this. */
+/** A Secret may hold the AWS CLI's files instead of single keys. These variables point the SDK to them. */
 const awsFiles = [
   { name: 'AWS_SHARED_CREDENTIALS_FILE', value: `${folders.credentials}/credentials` },
   { name: 'AWS_CONFIG_FILE', value: `${folders.credentials}/config` },
 ];
 
 /** What a container says at its end is read as why it failed. */
-const lastLogLine = { terminationMessagePolicy: 'FallbackToLogsOnError' };
+const terminationMessage = { terminationMessagePolicy: 'FallbackToLogsOnError' };
 
 const isMounted = ({ to }: BackupDestination): boolean => to.claim !== undefined;
 
@@ -186,11 +189,11 @@ export function jobContainer({ name, image, command, job, place }: JobContainer)
     image,
     command: [
       'node',
-      // It passes on blocks that are soon needed no more. The more room there is for new objects, the later these go.
+      // Buffers are short-lived, and a small young generation frees them sooner.
       '--max-semi-space-size=1',
       '/app/services/backup/main.ts',
       command,
-      // The address is there for the sandbox, which puts that of the pod in its place.
+      // The sandbox replaces this address with the pod's IP.
       `0.0.0.0:${progressPort}`,
     ],
     // Kubernetes would expand `$$` and `$(NAME)`.
@@ -198,7 +201,7 @@ export function jobContainer({ name, image, command, job, place }: JobContainer)
       { name: jobVariable, value: JSON.stringify(job).replaceAll('$', '\\u0024') },
       ...(place.to.s3?.secret ? awsFiles : []),
     ],
-    ...lastLogLine,
+    ...terminationMessage,
     securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
     resources: { requests: { cpu: '100m', memory: '128Mi' }, limits: { memory: '512Mi' } },
     volumeMounts: [
@@ -236,7 +239,7 @@ export function deletePod({ name, uid }: BackupPodFact, why: string): Step {
 /** How long to wait after a failure, in milliseconds. */
 const pauseMs = 10_000;
 
-/** The pod has failed. It goes after a pause, and a later pass makes another one. */
+/** Deletes a failed pod after a delay, so that a later reconcile recreates it. */
 export const tryAgain = (pod: BackupPodFact, why: string, nowMs: number): Step[] =>
   (pod.endedAtMs ?? 0) + pauseMs <= nowMs ? deletePods([pod], why) : [];
 

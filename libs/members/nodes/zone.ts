@@ -5,16 +5,16 @@ import type { SetZone } from '../steps/objects.ts';
 import type { World } from '../world.ts';
 
 /**
- * A database that keeps copies in different zones has to know where each member is. Kubernetes says it of the node, once the pod is there,
- * and a pod may read no nodes. So its member waits for a file that Quorate fills.
+ * A zone-aware database needs each member's zone. That is a node label, which a pod cannot read. So the member waits
+ * for a file that Quorate fills.
  */
 
 /** The zone if the node has no zone label, or RBAC forbids reading nodes. */
 export const noZone = 'none';
 
 /**
- * Steps for pods that are on a node. A member that went on without its zone learns it when it starts again; where Quorate may read no nodes,
- * with its next pod.
+ * Annotates scheduled pods. A member that started without its zone gets it at its next restart, or with its next pod if
+ * Quorate may not read nodes.
  */
 export const annotateZones = ({ pods, facts }: World): Step[] =>
   pods.flatMap(({ name, uid, nodeName, awaitsZone, deleting }): Step[] => {

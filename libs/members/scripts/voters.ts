@@ -1,8 +1,8 @@
 import type { World } from '../world.ts';
 
 /**
- * Members that vote find in their settings who does. One that finds itself there does not begin with an empty volume: it has voted, and
- * has forgotten for what.
+ * The config lists the voters. A listed member refuses to start on an empty volume, because it has lost its voting
+ * history.
  */
 
 /** How the line begins. A running member need not know it. */

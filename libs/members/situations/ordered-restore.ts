@@ -5,14 +5,14 @@ import { stateOn } from '../storage/pvc-retention.ts';
 import { podOf, type Situation, wantedNumbers } from '../world.ts';
 
 /**
- * An ordered set has persisted state only for backups: when they were due, and whether new members are still restored from one.
- * They are until all wanted members are ready.
+ * An ordered set has persisted state only if its engine declares some, or for backups: when they were due, and whether
+ * new members are still restored from one. They are until all wanted members are ready.
  */
 export const recordingState: Situation = {
   reason: 'Noting',
   decide(world) {
     const { resource, notes, template, cluster, claims, pods } = world;
-    if (notes ? notes.formed : !resource.origin && !template.backup) return undefined;
+    if (notes ? notes.formed : !resource.origin && !template.backup && !world.rules.state) return undefined;
     const { members: seeds, version } = template;
     // Lost state must never cause a member to restore the backup again.
     const hasFormed = !notes && (stateOn(cluster.name, claims)?.formed ?? claims.length + pods.length > 0);

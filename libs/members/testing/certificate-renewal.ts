@@ -6,7 +6,7 @@ type Scenario = ReturnType<typeof scenarioWith>;
 
 const dayMs = 24 * 3_600_000;
 
-/** From when on the certificates are valid that members have read, each once. */
+/** The distinct start dates of the certificates that members have loaded. */
 const read = ({ tls }: Scenario): Set<number | undefined> => new Set(tls().map((has) => has?.fromMs));
 
 /** Time passes, and the container of this member is never started, however often its pod is made again. */

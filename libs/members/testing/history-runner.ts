@@ -29,7 +29,7 @@ export const replaced = 'replacementRequested';
 
 /** This many reconciles are enough to reach any goal. */
 const reconcilesToGoal = 200;
-/** What is lost for good, and blocked for longer than any plan waits, stays so. */
+/** A permanent loss that stays Blocked for longer than any timeout is final. */
 const reconcilesToGiveUp = 50;
 
 /** Only one in this many reconciles gets the expensive checks. */
@@ -151,7 +151,7 @@ export class HistoryRunner<Spec, Told extends Scenario<Spec>> {
       await this.pass(pick % 2 ? { steps: count } : { writes: count });
     } else if (what === 'surprised pass') {
       const others = Object.keys({ ...disturbances, ...this.stories.edits, ...this.stories.disturbances });
-      // What steps must notice before all else is that a member has stopped that was there for the plan.
+      // Above all, steps must notice that a member has stopped since the plan was made.
       const surprise = pick % 2 ? 'processFrozen' : chosen(others, pick / 2);
       await this.pass({ meanwhile: () => this.happen({ ...moment, what: surprise ?? '' }) });
     } else {

@@ -21,7 +21,7 @@ export async function issuedFor(certificate: KubeObject, authority: Ca): Promise
 const degradedIn = ({ status }: Plan): string =>
   status?.conditions.find(({ type, status: is }) => type === 'Degraded' && is === 'True')?.message ?? '';
 
-/** A running cluster gets its certificate from an issuer, then wants one of Quorate's own, and gets it by way of no TLS. */
+/** A running cluster uses an issuer, then switches to Quorate's own CA by disabling TLS in between. */
 export async function assertIssuedByAnother(story: ReturnType<typeof scenarioWith>): Promise<void> {
   const { kube } = story.node;
   const asked = () => kube.kept(resourceTypes.certificate)[0];

@@ -17,9 +17,9 @@ export interface Scenario<Spec> {
   spec: Spec;
   /** What its resource has from the beginning. */
   annotations?: Record<string, string>;
-  /** What may never be, in the words of the database: e.g. that data was lost. Asked after each moment. */
+  /** The database's violated invariants, e.g. lost data. Checked after each event. */
   violations(): string[];
-  /** Whether the cluster is as its spec asks for it, in the words of the database; or as near as this plan lets it come. */
+  /** Whether the database matches its spec, as far as this plan allows. */
   isAtGoal(spec: Spec, plan: Plan): boolean;
   /**
    * Whether the database still has all that it needs to serve, in which case it must not be Blocked. If absent, that is

@@ -10,7 +10,7 @@ const spec = z.object({
   claim: z.looseObject({}).optional(),
 });
 
-/** The rules of a database that there is not, for tests of what is true of all. */
+/** The rules of an imaginary database, for tests of the shared code. */
 export const rules: Rules<z.infer<typeof spec>> = {
   name: 'db',
   resource: {

@@ -26,8 +26,8 @@ export async function assertInTime(story: ReturnType<typeof scenarioWith>): Prom
 }
 
 /**
- * A cluster that takes nothing but TLS loses all pods while its Secret is still new. Then it is deleted and applied again. No member may
- * take anything else meanwhile.
+ * A TLS-only cluster loses all pods while its Secret is new, and is then deleted and applied again. No member may
+ * accept plaintext meanwhile.
  */
 export async function assertReturnsWithTls(story: ReturnType<typeof scenarioWith>): Promise<void> {
   const { length: members } = story.pods();

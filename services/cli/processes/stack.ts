@@ -133,7 +133,7 @@ export async function startStack(options: StackOptions): Promise<Stack> {
       dir: folder.sandbox,
       logPath: logPath('sandbox'),
       environment: base,
-      images: { ...options.images, ...ownImage() },
+      images: { ...ownImage(), ...options.images },
       onReady: (path: string) => {
         kubeconfigPath = resolve(path);
       },
