@@ -45,7 +45,7 @@ spec:
       app.kubernetes.io/part-of: quorate-services
   policyTypes: [Ingress, Egress]
   ingress:
-    # Metrics, and the kubelet's probes where the network plugin counts them.
+    # Metrics, and kubelet probes if the network plugin filters them.
     - ports:
         - port: 8080
   egress:
@@ -59,7 +59,7 @@ spec:
           protocol: UDP
         - port: 5353
           protocol: TCP
-    # The API server has no labels to know it by.
+    # The API server cannot be selected by labels.
     - ports:
         - port: 443
         - port: 6443
@@ -91,7 +91,7 @@ spec:
       app.kubernetes.io/name: quorate
   policyTypes: [Egress]
   egress:
-    # The members of the database clusters. Each database has ports of its own.
+    # Database members, on any port, because ports differ by database.
     - to:
         - namespaceSelector: {}
           podSelector:
@@ -117,7 +117,7 @@ spec:
       app.kubernetes.io/name: quorate
   policyTypes: [Egress]
   egress:
-    # The members of the database clusters. Each database has ports of its own.
+    # Database members, on any port, because ports differ by database.
     - to:
         - namespaceSelector: {}
           podSelector:
@@ -201,7 +201,7 @@ data:
     }
 ---
 # Source: quorate/templates/nats.yaml
-# Not of the StatefulSet's own, whose templates for claims can never change.
+# A separate PVC, because a StatefulSet's volumeClaimTemplates are immutable.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -8336,11 +8336,11 @@ rules:
   - apiGroups: [cert-manager.io]
     resources: [certificaterequests]
     verbs: [get]
-  # To say why a pod does not start, or a volume does not grow.
+  # To report why a pod does not start or a volume does not expand.
   - apiGroups: [""]
     resources: [events]
     verbs: [list]
-  # To note what members use.
+  # To record the resource usage of members.
   - apiGroups: [metrics.k8s.io]
     resources: [pods]
     verbs: [list]
@@ -8435,7 +8435,7 @@ rules:
     resources: [leases]
     resourceNames: [quorate-leader]
     verbs: [get, patch]
-  # In case somebody deletes it.
+  # To recreate a deleted Lease.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [create]
@@ -8475,7 +8475,7 @@ metadata:
     app.kubernetes.io/component: nats
     app.kubernetes.io/version: "0.2.0"
 spec:
-  # The server answers also while the operator beside it waits for something else.
+  # Keeps the server reachable while the operator container in its pod is not ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: quorate
@@ -8598,7 +8598,7 @@ spec:
             - name: http
               containerPort: 8080
               protocol: TCP
-          # On a busy node a service may take a minute to begin; to end it before would begin that anew.
+          # Startup can take a minute on a busy node, and a restart would start it over.
           startupProbe:
             httpGet:
               path: /livez
@@ -8646,7 +8646,7 @@ spec:
             - name: health
               containerPort: 8222
               protocol: TCP
-          # What it has stored may take long to read. To end it meanwhile would begin that anew.
+          # Loading stored data can be slow, and a restart would start it over.
           startupProbe:
             httpGet:
               path: /healthz
@@ -8669,7 +8669,7 @@ spec:
             timeoutSeconds: 3
             failureThreshold: 3
           lifecycle:
-            # All containers are asked to end at once. The last passes of the operator still have to be recorded.
+            # All containers get SIGTERM at once, but the operator still has to record its last reconciles.
             preStop:
               exec:
                 command: [sleep, "3"]
@@ -8716,7 +8716,7 @@ spec:
             - name: redis
               containerPort: 6379
               protocol: TCP
-          # What it has stored may take long to read. To end it meanwhile would begin that anew.
+          # Loading stored data can be slow, and a restart would start it over.
           startupProbe:
             tcpSocket:
               port: redis
@@ -8736,7 +8736,7 @@ spec:
             timeoutSeconds: 3
             failureThreshold: 3
           lifecycle:
-            # All containers are asked to end at once. The last passes of the operator still have to be recorded.
+            # All containers get SIGTERM at once, but the operator still has to record its last reconciles.
             preStop:
               exec:
                 command: [sleep, "3"]
@@ -8773,7 +8773,7 @@ spec:
           emptyDir: {}
 ---
 # Source: quorate/templates/operator.yaml
-# Not a Deployment, which may begin a pod before the last has ended: two servers must never write to one claim.
+# A Deployment may start a new pod before the old one terminates, and two servers must never write to one PVC.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -8787,7 +8787,7 @@ metadata:
 spec:
   replicas: 1
   serviceName: quorate-operator
-  # So that a pod that never became ready is replaced, too, when a value is corrected.
+  # Lets a corrected value replace a pod that never became ready.
   podManagementPolicy: Parallel
   selector:
     matchLabels:
@@ -8804,7 +8804,7 @@ spec:
         app.kubernetes.io/part-of: quorate-services
       annotations:
         kubectl.kubernetes.io/default-container: operator
-        # So that another configuration restarts it.
+        # Restarts the pod when the config changes.
         checksum/config: 0ca614ba0efa308302b14f85b8082fe846b494ae3ad4df5ccb5b78272688b070
     spec:
       securityContext:
@@ -8818,8 +8818,8 @@ spec:
       serviceAccountName: quorate-worker
       automountServiceAccountToken: true
       affinity:
-        # While the size changes, in either direction, the new pods wait until these or this one have ended. So there are never
-        # two servers on the claim, nor two queues that give out one cluster. All nodes have the same value of this key.
+        # When `size` changes in either direction, the new pods wait for the old ones to terminate. So two servers never share
+        # the PVC, and two queues never dispatch the same cluster. The topology key has the same value on all nodes.
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: kubernetes.io/os
@@ -8832,11 +8832,11 @@ spec:
                     operator: In
                     values: [nats, redis, worker]
       initContainers:
-        # Some volumes ignore fsGroup, and belong to root.
+        # Some volumes ignore fsGroup and are owned by root.
         - name: chown
           image: "docker.io/library/nats:2.14.5-alpine"
           imagePullPolicy: IfNotPresent
-          # A server of NFS may refuse it; what is writable for all does without.
+          # An NFS server may refuse chown. A world-writable volume works without it.
           command: [sh, -c, "chown 65532:65532 /data || true"]
           securityContext:
             runAsNonRoot: false
@@ -8900,7 +8900,7 @@ spec:
             - name: http
               containerPort: 8080
               protocol: TCP
-          # On a busy node a service may take a minute to begin; to end it before would begin that anew.
+          # Startup can take a minute on a busy node, and a restart would start it over.
           startupProbe:
             httpGet:
               path: /livez
@@ -8948,7 +8948,7 @@ spec:
             - name: health
               containerPort: 8222
               protocol: TCP
-          # What it has stored may take long to read. To end it meanwhile would begin that anew.
+          # Loading stored data can be slow, and a restart would start it over.
           startupProbe:
             httpGet:
               path: /healthz
@@ -8971,7 +8971,7 @@ spec:
             timeoutSeconds: 3
             failureThreshold: 3
           lifecycle:
-            # All containers are asked to end at once. The last passes of the operator still have to be recorded.
+            # All containers get SIGTERM at once, but the operator still has to record its last reconciles.
             preStop:
               exec:
                 command: [sleep, "3"]
@@ -9018,7 +9018,7 @@ spec:
             - name: redis
               containerPort: 6379
               protocol: TCP
-          # What it has stored may take long to read. To end it meanwhile would begin that anew.
+          # Loading stored data can be slow, and a restart would start it over.
           startupProbe:
             tcpSocket:
               port: redis
@@ -9038,7 +9038,7 @@ spec:
             timeoutSeconds: 3
             failureThreshold: 3
           lifecycle:
-            # All containers are asked to end at once. The last passes of the operator still have to be recorded.
+            # All containers get SIGTERM at once, but the operator still has to record its last reconciles.
             preStop:
               exec:
                 command: [sleep, "3"]

@@ -40,7 +40,7 @@ export async function measureRecording(options: {
     await cluster.close();
     const records = texts.map((text) => readDecision(JSON.parse(text)));
     const last = records.at(-1);
-    if (last === undefined) throw new Error('no pass was recorded, so nothing was measured');
+    if (last === undefined) throw new Error('no reconcile was recorded, so nothing was measured');
     return {
       bytesPerDay:
         bytes([...events, ...decisions]) * minutesOfDay + reconcilesOfDay * bytes([JSON.stringify(last)]),

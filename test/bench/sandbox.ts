@@ -23,8 +23,8 @@ export async function measureSandbox(options: {
     log(row(`${cause} → healed`, summary(await measureHealing(kube, cause, rounds)), 'ms'));
   }
   const delays = await measureDelay({ kube, natsUrl: stack.natsUrl, events: 500, perSecond: 50 });
-  log(row('event → pass start, p50', [delays.p50], 'ms'));
-  log(row('event → pass start, p99', [delays.p99], 'ms'));
+  log(row('event → reconcile, p50', [delays.p50], 'ms'));
+  log(row('event → reconcile, p99', [delays.p99], 'ms'));
   log(`  (${delays.events} events at ${delays.perSecond} a second over 20 clusters)\n`);
   const recording = await measureRecording({ kube, natsUrl: stack.natsUrl });
   log(row('recording, a day of rest', [recording.bytesPerDay / 1024], 'KiB, wanted: less than 1024'));

@@ -201,7 +201,7 @@ test('Now: a delayed replica shows its lag until it has caught up', async (t) =>
   await primary.client.set('large', Buffer.alloc(11_000_000));
   await primary.client.wait(1, limitMs);
   await wake('held');
-  await button(page, `${replica.name}: ready, replica, follows ${primary.name}, behind by over 10 MB`)
+  await button(page, `${replica.name}: ready, replica, replicates from ${primary.name}, behind by over 10 MB`)
     .getByText('over 10 MB')
     .waitFor();
   await inStep.first().waitFor();
@@ -287,9 +287,9 @@ test('Then: an export shows the same without a server, and two points in time ca
   await picture(page, 'compare');
   await button(page, 'Compare').click();
   await button(part(page, 'At this moment'), /^orders-4: /).click();
-  await part(page, 'Why').getByText('pod/orders-4 was made').waitFor();
+  await part(page, 'Why').getByText('pod/orders-4 was created').waitFor();
   await part(page, 'Why')
-    .getByRole('button', { name: /^(after )?pass/ })
+    .getByRole('button', { name: /^(after )?reconcile/ })
     .last()
     .click();
   await part(page, 'Why')
@@ -434,7 +434,7 @@ test('a cluster of an outside engine has Now, Then and Next', async (t) => {
   await page.getByRole('tab', { name: 'Then' }).click();
   await page.locator('.vis-range', { hasText: 'Healthy' }).first().waitFor({ state: 'attached' });
   await button(part(page, 'At this moment'), /^naps-0: ready/).click();
-  await part(page, 'Why').getByText('pod/naps-0 was made').waitFor();
+  await part(page, 'Why').getByText('pod/naps-0 was created').waitFor();
   await page.getByRole('tab', { name: 'Next' }).click();
   const outlook = part(page, 'What it would do');
   await edit(page, 'members: 1', 'menbers: 1');

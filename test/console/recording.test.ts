@@ -62,10 +62,10 @@ test('a dropped recording has zoomable lanes; the diagram follows, and each mark
   await mark(page, 'removeMember db-2').click();
   await why.getByText(/^removeMember was done/).waitFor();
   await mark(page, 'MemberLost').click();
-  await why.getByText(/^pass 50776113 ran/).waitFor();
+  await why.getByText(/^reconcile 50776113 ran/).waitFor();
   await mark(page, 'Recovering').click();
   await why.getByText(/^Recovering became True/).waitFor();
-  await why.getByRole('button', { name: /^pass 825596ad/ }).click();
+  await why.getByRole('button', { name: /^reconcile 825596ad/ }).click();
   await moment(page).getByText('07:15:20.756').waitFor();
 });
 
@@ -79,7 +79,7 @@ test('page and recording are one file, which can be used by the keyboard alone',
     .waitFor();
   await tabTo(page, /^db-4: /);
   await page.keyboard.press('Enter');
-  await part(page, 'Why').getByText('pod/db-4 was made').waitFor();
+  await part(page, 'Why').getByText('pod/db-4 was created').waitFor();
   await page.keyboard.press('c');
   await part(page, 'What differs').waitFor();
   await tabTo(page, /pod\/db-2 was deleted at/);

@@ -157,7 +157,7 @@ async function runOnReal(options: Options, kubeconfig: string): Promise<FileResu
     }
     return results;
   } finally {
-    title('Taking away what was made');
+    title('Cleaning up');
     await timed('uninstall', () => cleanUp(kubectl, helm, kept)).catch((error: unknown) => {
       // Log and remember this error without masking an earlier one.
       console.error(styleText('red', messageOf(error)));

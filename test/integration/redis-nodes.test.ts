@@ -83,7 +83,7 @@ test('a slot migration resumes after an interruption at any command', async () =
 test('it never becomes one primary with replicas', async () => {
   specify({ ...size, shards: 1 });
   const { blocked, steps } = await pass();
-  assert.match(blocked?.action ?? '', /set spec.shards back to what it was/);
+  assert.match(blocked?.action ?? '', /set spec.shards back to its previous value/);
   // The supporting objects are still reconciled.
   assert.deepEqual(
     steps.filter(({ step }) => step !== 'applyBinding'),

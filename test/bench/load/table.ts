@@ -37,8 +37,8 @@ export function tableOf(rounds: readonly Round[]): string[] {
     ...waitingOf(rounds),
     ...(rounds[0]?.delays ?? []).flatMap(({ wantedPerSecond }, index) => [
       line(`at ${wantedPerSecond} events a second`, []),
-      row('  event → pass start, p50, ms', 0, ({ delays }) => delays[index]?.p50),
-      row('  event → pass start, p99, ms', 0, ({ delays }) => delays[index]?.p99, 'wanted: at most 20'),
+      row('  event → reconcile, p50, ms', 0, ({ delays }) => delays[index]?.p50),
+      row('  event → reconcile, p99, ms', 0, ({ delays }) => delays[index]?.p99, 'wanted: at most 20'),
       row('  events a second that were made', 0, ({ delays }) => delays[index]?.perSecond),
       row('  of them named by a pass, %', 0, ({ delays }) => (delays[index]?.namedShare ?? 0) * 100),
     ]),

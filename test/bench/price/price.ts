@@ -125,14 +125,14 @@ async function measureEvents(stand: Stand, count: number, log: Log): Promise<voi
     const { p50, p99 } = result;
     log(line('processor, ms an event', divided(cpuMs, events.events)));
     log(
-      `  event → pass start: p50 ${p50} ms, p99 ${p99} ms; ${(passes / events.events).toFixed(2)} passes an event`,
+      `  event → reconcile: p50 ${p50} ms, p99 ${p99} ms; ${(passes / events.events).toFixed(2)} reconciles per event`,
     );
   }
   const { result, cpuMs, passes } = await costOf(stand, () =>
     measureReconciles(stand, clusters, { atLeastMs: 20_000 }),
   );
   log(`  a backlog: ${result.toFixed(0)} passes a second; load of the machine: ${loadavg()[0]}`);
-  log(line('processor, ms a pass of it', divided(cpuMs, passes), 2));
+  log(line('CPU, ms per reconcile', divided(cpuMs, passes), 2));
   const others = notOurs.reduce((sum, part) => sum + (cpuMs.get(part) ?? 0), 0) / passes;
   log(`  the API, the members and the benchmark take ${others.toFixed(2)} ms more`);
 }

@@ -87,7 +87,7 @@ export async function runCase(
     for (const { word, end } of begun) await attempt(word, end);
     await attempt('no process of Quorate has failed', () => assert.deepEqual(lane.failed(), []));
   });
-  for (const end of ends.reverse()) await attempt('taking away what was made', end);
+  for (const end of ends.reverse()) await attempt('cleaning up', end);
   await attempt('mending what was broken', () => restore(lane));
   const acknowledged = [...subjects.values()].reduce(
     (sum, { cluster }) => sum + cluster.writer.acknowledged(),

@@ -78,7 +78,7 @@ app.kubernetes.io/part-of: quorate-services
 {{- with .Values.worker.autoscaling }}
 {{- if .enabled }}
 {{- if include "quorate.isSmall" $ }}
-{{- fail "worker.autoscaling adds pods of workers, which the size small has not: set size=replicated, too" }}
+{{- fail "worker.autoscaling needs separate worker pods: set size=replicated, too" }}
 {{- end }}
 {{- if eq .kind "auto" }}
 {{- ternary "keda" "hpa" ($.Capabilities.APIVersions.Has "keda.sh/v1alpha1") }}

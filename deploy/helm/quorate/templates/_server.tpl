@@ -10,7 +10,7 @@ config (the content of its ConfigMap), persistence (the values for its PVC), isP
 {{- $values := index .root.Values .server }}
 {{- $persistence := .persistence | default (dict "enabled" false) }}
 {{- if or $values.auth.existingSecret $values.tls.existingSecret }}
-{{- fail (printf "%[1]s.auth and %[1]s.tls are for a server that exists: set %[1]s.url, too" .server) }}
+{{- fail (printf "%[1]s.auth and %[1]s.tls apply only to an external server: set %[1]s.url, too" .server) }}
 {{- end }}
 {{- if not .isPrivate }}
 apiVersion: v1
