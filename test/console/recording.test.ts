@@ -95,7 +95,7 @@ test('a modified or truncated file is rejected, and recorded text is never treat
   const whole = await readFile(recording);
   const bad = {
     'the checksum differs': gzipSync(gunzipSync(whole).toString().replace('MemberLost', 'MemberLose')),
-    'cut off': whole.subarray(0, 2000),
+    truncated: whole.subarray(0, 2000),
     'not a gzip file': 'hello',
   };
   for (const [words, content] of Object.entries(bad)) {

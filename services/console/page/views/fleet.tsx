@@ -51,7 +51,7 @@ export function FleetView({ clusters }: { clusters: ReadonlyMap<string, Cluster>
           ref={field}
           type="search"
           aria-label="Find a cluster"
-          placeholder="Name, namespace, engine or Kubernetes cluster"
+          placeholder="Name, namespace or engine"
           w={{ base: '100%', xs: 320 }}
           leftSection={<Search size={16} />}
           rightSection={
