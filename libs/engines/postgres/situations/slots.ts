@@ -38,7 +38,8 @@ function slotSteps(world: World): Step[] {
   const { primary } = world;
   if (!isRunningPrimary(primary)) return [];
   const { own, physical, awaited } = syncOf(primary);
-  const syncing = own.length > 0 ? streamingReplicas(world) : [];
+  // Only the slot sync worker can drop a synced slot, so it keeps running until the replica has none left.
+  const syncing = streamingReplicas(world).filter((each) => own.length + syncOf(each).synced.length > 0);
   const names = syncing.map(({ number }) => memberSlotName(number)).sort();
   const isKept = isDeepStrictEqual(physical, names) && isDeepStrictEqual(awaited, names);
   const ofPrimary = `ensuring physical slots for the ${names.length} replicas that sync its logical slots`;
@@ -47,22 +48,18 @@ function slotSteps(world: World): Step[] {
     ...world.replicas
       .filter(isResponding)
       .filter(({ said }) => !said.isPrimary)
-      .flatMap((replica) => replicaSteps(replica, syncing.includes(replica), own)),
+      .flatMap((replica) => replicaSteps(replica, syncing.includes(replica))),
   ];
 }
 
-function replicaSteps(replica: Responding, isSyncing: boolean, ofPrimary: string[]): Step[] {
-  const { own, synced, physical, streamsFrom } = syncOf(replica);
+function replicaSteps(replica: Responding, isSyncing: boolean): Step[] {
+  const { own, physical, streamsFrom } = syncOf(replica);
   const slot = isSyncing ? memberSlotName(replica.number) : '';
   if (streamsFrom !== slot) {
     const why = isSyncing ? 'syncing logical slots from the primary' : 'streaming without a slot';
     return [stepOn(replica, 'streamFrom', why, { slot })];
   }
-  const names = [
-    ...own,
-    ...physical,
-    ...(isSyncing ? [] : synced.filter((name) => !ofPrimary.includes(name))),
-  ];
+  const names = [...own, ...physical];
   return names.length > 0
     ? [stepOn(replica, 'dropSlots', `dropping the stale slots ${names.join(', ')}`, { names })]
     : [];
