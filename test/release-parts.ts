@@ -82,7 +82,18 @@ export const releaseParts: Part[] = [
   {
     name: 'sandbox',
     about: 'the end-to-end tests in the sandbox',
-    commands: [[node, 'test/e2e/main.ts', '--except', 'life', '--except', 'smoke']],
+    commands: [
+      [node, 'test/e2e/main.ts', '--except', 'life', '--except', 'smoke'],
+      // PostgreSQL's mishaps include its major upgrade.
+      [
+        'env',
+        'UPGRADE=yes',
+        'LIFE=etcd,session,nats,zookeeper,mongodb,mysql,kafka,cassandra',
+        node,
+        'test/e2e/main.ts',
+        'mishaps',
+      ],
+    ],
   },
   {
     name: 'faults',

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { KubeObject } from '../../../libs/kube/object.ts';
+import { phases } from '../lifecycles/lifecycle.ts';
 import type { RunningCluster } from '../lifecycles/running-cluster.ts';
 import { conditionOf, statusOf } from '../stage.ts';
 import { containerOf, isReady } from '../watched.ts';
@@ -73,4 +75,23 @@ export async function memberStalls(cluster: RunningCluster): Promise<void> {
   await cluster.servesAll();
   await cluster.rests(life.members);
   assert.deepEqual(pods().map(containerOf), containers);
+}
+
+/** Every member has the same content after the upgrade, and again after one of several members has lost its PVC. */
+export async function survivesUpgrade(
+  cluster: RunningCluster,
+  contentOf: (member: KubeObject) => Promise<unknown>,
+  before: unknown,
+): Promise<void> {
+  const compare = async () => {
+    for (const member of cluster.pods()) {
+      const read = () => contentOf(member).catch(() => undefined);
+      assert.deepEqual(await cluster.until('its data can be read', read), before);
+    }
+  };
+  await phases['it is upgraded, one member after another'](cluster);
+  await compare();
+  if (cluster.pods().length === 1) return;
+  await phases['a pod and its PVC are lost: the member is replaced'](cluster);
+  await compare();
 }

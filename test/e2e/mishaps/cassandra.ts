@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict';
 import { textOf } from '../../../libs/engines/cassandra/client/session.ts';
+import type { KubeObject } from '../../../libs/kube/object.ts';
 import { fromLaptop } from '../command-line.ts';
 import { queryRunnerOf } from '../lifecycles/cassandra.ts';
 import { watchedCluster } from '../lifecycles/running-cluster.ts';
 import { statusOf } from '../stage.ts';
 import { containerOf } from '../watched.ts';
-import { connectionsAreTaken, secretIsDeleted } from './any-engine.ts';
-import { says, scenario, shell, stage } from './scenario.ts';
+import { connectionsAreTaken, secretIsDeleted, survivesUpgrade } from './any-engine.ts';
+import { isUpgrade, says, scenario, shell, stage } from './scenario.ts';
 
 /** The numbers are those of public reports. */
 
@@ -41,6 +42,38 @@ scenario(
         );
       },
     );
+
+    // Backups have their own test, with the types of version 5: ../cassandra-backups.test.ts.
+    if (isUpgrade)
+      phase('awkward data', async () => {
+        const table = `odd."${'Long'.repeat(12)}"`;
+        await ask(
+          "CREATE KEYSPACE IF NOT EXISTS odd WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}",
+          'CREATE TYPE IF NOT EXISTS odd.person (name text, age int)',
+          `CREATE TABLE IF NOT EXISTS ${table} (id int, line int, "données" text, owner person, note blob STATIC,
+            sizes map<text, frozen<list<int>>>, tags set<text>, pair tuple<int, text>, PRIMARY KEY (id, line))`,
+          `CREATE INDEX IF NOT EXISTS by_tag ON ${table} (tags)`,
+          'CREATE TABLE IF NOT EXISTS odd.visits (id int PRIMARY KEY, seen counter)',
+          `INSERT INTO ${table} (id, line, "données", owner, note, sizes, tags, pair)
+            VALUES (1, 1, '数据', {name: 'ü'}, 0x00ff, {'s': [1]}, {'x'}, (1, null))`,
+          'UPDATE odd.visits SET seen = seen + 5 WHERE id = 1',
+          'CREATE ROLE IF NOT EXISTS "rôle"',
+          'GRANT SELECT ON odd.visits TO "rôle"',
+        );
+        const reads = [
+          `${table} WHERE tags CONTAINS 'x'`,
+          'odd.visits',
+          "system_auth.role_permissions WHERE role = 'rôle'",
+        ];
+        const contentOf = ({ metadata }: KubeObject) =>
+          Promise.all(reads.map((from) => queryRunnerOf(cluster)(metadata.name, `SELECT * FROM ${from}`)));
+        const before = await contentOf(cluster.pod(first()));
+        assert.deepEqual(
+          before.map(({ length }) => length),
+          [1, 1, 1],
+        );
+        await survivesUpgrade(cluster, contentOf, before);
+      });
 
     phase('clients take all connections', () => connectionsAreTaken(cluster, 30));
     phase('its Secret is deleted', () => secretIsDeleted(cluster));

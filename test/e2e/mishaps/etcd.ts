@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { restoreCopy } from '../lifecycles/backup.ts';
 import { containerOf } from '../watched.ts';
-import { memberStalls, settingIsRefused } from './any-engine.ts';
-import { ipOf, says, scenario, stage, watched } from './scenario.ts';
+import { memberStalls, settingIsRefused, survivesUpgrade } from './any-engine.ts';
+import { ipOf, isUpgrade, says, scenario, stage, watched } from './scenario.ts';
 
 scenario('etcd', { copy: { spec: { size: 3 }, members: 3 } }, (cluster, phase) => {
   const etcdctl = (member: KubeObject, ...args: string[]) =>
@@ -37,6 +37,7 @@ scenario('etcd', { copy: { spec: { size: 3 }, members: 3 } }, (cluster, phase) =
       await etcdctl(member, 'user', 'get', 'üser', '--detail'),
     ];
     const before = await contentOf(cluster.pod(cluster.leader()));
+    if (isUpgrade) return survivesUpgrade(cluster, contentOf, before);
     const copy = await restoreCopy(cluster);
     await copy.verify();
     for (const each of watched.pods(copy.name)) assert.deepEqual(await contentOf(each), before);

@@ -7,8 +7,8 @@ import type { KubeObject } from '../../../libs/kube/object.ts';
 import { restoreCopy } from '../lifecycles/backup.ts';
 import { fetchFrom } from '../lifecycles/kafka-stream.ts';
 import { watchedCluster } from '../lifecycles/running-cluster.ts';
-import { connectionsAreTaken, secretIsDeleted } from './any-engine.ts';
-import { ipOf, says, scenario, stage, watched } from './scenario.ts';
+import { connectionsAreTaken, secretIsDeleted, survivesUpgrade } from './any-engine.ts';
+import { ipOf, isUpgrade, says, scenario, stage, watched } from './scenario.ts';
 
 scenario(
   'kafka',
@@ -78,6 +78,7 @@ scenario(
         );
       const before = await contentOf(first);
       assert.equal(before.length, records.length);
+      if (isUpgrade) return survivesUpgrade(cluster, contentOf, before);
       const copy = await restoreCopy(cluster);
       await copy.verify();
       assert.deepEqual(await Promise.any(watched.pods(copy.name).map(contentOf)), before);

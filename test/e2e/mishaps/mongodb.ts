@@ -3,8 +3,8 @@ import { BSON, MongoClient } from 'mongodb';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { entriesOf } from '../../../libs/members/auth/password.ts';
 import { restoreCopy } from '../lifecycles/backup.ts';
-import { connectionsAreTaken, secretIsDeleted } from './any-engine.ts';
-import { ipOf, says, scenario, stage, watched } from './scenario.ts';
+import { connectionsAreTaken, secretIsDeleted, survivesUpgrade } from './any-engine.ts';
+import { ipOf, isUpgrade, says, scenario, stage, watched } from './scenario.ts';
 
 const ownFolder = { storage: { wiredTiger: { engineConfig: { directoryForIndexes: true } } } };
 
@@ -39,7 +39,8 @@ scenario(
       await series.insertOne({ at: new Date(), of: { a: 1 }, value: 2 });
       await series.createIndexes([{ key: { 'of.a': 1 } }, { key: { value: -1 }, name: 'by value' }]);
       const odd = await db.createCollection('a/b %c.ü', {
-        collation: { locale: 'de' },
+        // Unlike the official builds, conda-forge's 7.0 and 8.0 link different ICU versions, and 8.0 refuses the other's collation.
+        ...(!isUpgrade && { collation: { locale: 'de' } }),
         validator: { n: { $exists: true } },
       });
       await odd.insertOne({
@@ -90,6 +91,7 @@ scenario(
       async () => {
         await on(pod(leader()), fill);
         const before = await on(pod(leader()), contentOf);
+        if (isUpgrade) return survivesUpgrade(cluster, (member) => on(member, contentOf), before);
         const copy = await restoreCopy(cluster);
         await copy.verify();
         for (const each of watched.pods(copy.name)) assert.deepEqual(await on(each, contentOf), before);

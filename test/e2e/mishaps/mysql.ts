@@ -6,8 +6,8 @@ import { restoreCopy } from '../lifecycles/backup.ts';
 import { mysqlLifecycle } from '../lifecycles/mysql.ts';
 import { watchedCluster } from '../lifecycles/running-cluster.ts';
 import { containerOf } from '../watched.ts';
-import { settingIsRefused } from './any-engine.ts';
-import { awkward, ipOf, says, scenario, stage, watched } from './scenario.ts';
+import { settingIsRefused, survivesUpgrade } from './any-engine.ts';
+import { awkward, ipOf, isUpgrade, says, scenario, stage, watched } from './scenario.ts';
 
 const settings = (more: string) => ({
   apiVersion: 'v1',
@@ -109,6 +109,7 @@ scenario(
       SHOW GRANTS FOR 'rôle''s'@'10.%' USING readers; SHOW CREATE USER 'rôle''s'@'10.%'`;
       const contentOf = async (on: KubeObject) => ((await sql(all, on)) as unknown[]).slice(1);
       const before = await contentOf(pod(leader()));
+      if (isUpgrade) return survivesUpgrade(cluster, contentOf, before);
       const copy = await restoreCopy(cluster);
       await copy.verify();
       for (const each of watched.pods(copy.name)) assert.deepEqual(await contentOf(each), before);

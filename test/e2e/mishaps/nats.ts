@@ -11,8 +11,8 @@ import {
 import { connect, headers } from '@nats-io/transport-node';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { restoreCopy } from '../lifecycles/backup.ts';
-import { memberStalls } from './any-engine.ts';
-import { ipOf, isReal, says, scenario, stage, watched } from './scenario.ts';
+import { memberStalls, survivesUpgrade } from './any-engine.ts';
+import { ipOf, isReal, isUpgrade, says, scenario, stage, watched } from './scenario.ts';
 
 /** The numbers are those of public reports. */
 
@@ -119,7 +119,8 @@ scenario('nats', { spec: { storage: { size: '320Mi' } } }, (cluster, phase) => {
               .map((each) => each.config)
               .filter((each) => each.durable_name);
             return [
-              config,
+              // 2.9 does not report these defaults.
+              Object.assign({ compression: 'none', consumer_limits: {} }, config),
               state.messages,
               last?.subject,
               last?.data,
@@ -131,6 +132,7 @@ scenario('nats', { spec: { storage: { size: '320Mi' } } }, (cluster, phase) => {
         ),
       );
     const before = await contentOf(pods()[0]);
+    if (isUpgrade) return survivesUpgrade(cluster, contentOf, before);
     const copy = await restoreCopy(cluster);
     await copy.verify();
     // A request is dropped while its stream elects a leader.

@@ -8,7 +8,8 @@ import { phases } from '../lifecycles/lifecycle.ts';
 import { watchedCluster } from '../lifecycles/running-cluster.ts';
 import { conditionOf } from '../stage.ts';
 import { containerOf, isReady } from '../watched.ts';
-import { chosen, ipOf, says, scenario, seen, stage, watched } from './scenario.ts';
+import { survivesUpgrade } from './any-engine.ts';
+import { chosen, ipOf, isUpgrade, says, scenario, seen, stage, watched } from './scenario.ts';
 
 const withLineBreak = {
   apiVersion: 'v1',
@@ -96,12 +97,13 @@ scenario(
         const library =
           "#!lua name=lib\nredis.register_function{function_name='one', callback=function() return 1 end, flags={'no-writes'}}";
         const writes = [
+          ['SETNX', 'last', 1],
           ['SET', odd, odd],
           ['SET', long, '', 'PXAT', 4e12],
           ['HSET', 'hash', '', odd],
           ['RPUSH', 'list', 1, odd],
           ['SADD', 'set', 1, 2],
-          ['ZADD', 'zset', '-inf', 'a', 0.1, 'b'],
+          ['ZADD', 'zset', '-inf', 'a', 0.125, 'b'],
           ['SETBIT', 'bits', 1e6, 1],
           ['PFADD', 'count', 'a'],
           ['GEOADD', 'geo', 13.3, 38.1, 'ü'],
@@ -134,6 +136,7 @@ scenario(
         await onPrimary(run(writes));
         const before = await onPrimary(run(reads));
         assert.ok(!before.includes(null));
+        if (isUpgrade) return survivesUpgrade(cluster, (member) => on(member, run(reads)), before);
         const copy = await restoreCopy(cluster);
         await copy.verify();
         await stage.kubectl(

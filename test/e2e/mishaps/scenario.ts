@@ -14,6 +14,9 @@ export const { stage, watched } = seen;
 /** Only a real Kubernetes has volumes that fill up, and pulls images. */
 export const isReal = stage.bench.kubernetes === 'real';
 
+/** With `UPGRADE=yes`, clusters start on the older version, and only their awkward data is tested: see `survivesUpgrade`. */
+export const isUpgrade = process.env['UPGRADE'] === 'yes';
+
 export const ipOf = (pod: KubeObject) => addressesOf([pod], 0)[0]?.slice(0, -2) ?? '';
 export const shell = (pod: string, script: string, ...args: string[]) =>
   stage.kubectl('exec', pod, '--', 'sh', '-c', script, 'sh', ...args);
@@ -32,15 +35,19 @@ export function scenario(
   open = runningCluster,
 ) {
   describe(name, { concurrency: 1, skip: !chosen.includes(name) && 'not in LIFE' }, () => {
+    const older = allLifecycles[name] ?? assert.fail(name);
     const cluster = open(
       seen,
       name,
-      mergePatch(inGate(allLifecycles[name] ?? assert.fail(name)), change) as RunningCluster['life'],
+      mergePatch(isUpgrade ? older : inGate(older), change) as RunningCluster['life'],
     );
     const phase = sequentialPhases();
     after(cluster.remove);
     phase('it is created', () => phases['it is created'](cluster));
-    tell(cluster, phase);
+    tell(cluster, (what, run) => {
+      if (!isUpgrade) phase(what, run);
+      else if (what.startsWith('awkward')) phase('awkward data survives an upgrade and a re-clone', run);
+    });
     phase('no acknowledged write is lost', cluster.finish);
   });
 }

@@ -3,8 +3,8 @@ import { int, openSession, text, types } from '../../../libs/engines/zookeeper/c
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { entriesOf } from '../../../libs/members/auth/password.ts';
 import { restoreCopy } from '../lifecycles/backup.ts';
-import { connectionsAreTaken, secretIsDeleted, settingIsRefused } from './any-engine.ts';
-import { ipOf, scenario, stage, watched } from './scenario.ts';
+import { connectionsAreTaken, secretIsDeleted, settingIsRefused, survivesUpgrade } from './any-engine.ts';
+import { ipOf, isUpgrade, scenario, stage, watched } from './scenario.ts';
 
 scenario('zookeeper', { spec: { config: { maxCnxns: 30 } } }, (cluster, phase) => {
   phase('a session ends that has 12,000 ephemeral nodes with long paths', async () => {
@@ -97,6 +97,7 @@ scenario('zookeeper', { spec: { config: { maxCnxns: 30 } } }, (cluster, phase) =
       ]),
     );
     const before = await contentOf(leader);
+    if (isUpgrade) return survivesUpgrade(cluster, contentOf, before);
     const copy = await restoreCopy(cluster);
     await copy.verify();
     for (const each of watched.pods(copy.name)) assert.deepEqual(await contentOf(each), before);
