@@ -4,10 +4,12 @@ import { produceV9 } from '@platformatic/kafka';
 import { connectorFor } from '../../../libs/engines/kafka/client/connection.ts';
 import { settingsOf, topicResource } from '../../../libs/engines/kafka/client/topics.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
+import { entriesOf } from '../../../libs/members/auth/password.ts';
 import { restoreCopy } from '../lifecycles/backup.ts';
 import { fetchFrom } from '../lifecycles/kafka-stream.ts';
 import { watchedCluster } from '../lifecycles/running-cluster.ts';
-import { connectionsAreTaken, secretIsDeleted, survivesUpgrade } from './any-engine.ts';
+import { containerOf } from '../watched.ts';
+import { connectionsAreTaken, survivesUpgrade } from './any-engine.ts';
 import { ipOf, isUpgrade, says, scenario, stage, watched } from './scenario.ts';
 
 scenario(
@@ -84,11 +86,22 @@ scenario(
       assert.deepEqual(await Promise.any(watched.pods(copy.name).map(contentOf)), before);
     });
 
-    phase('its Secret is deleted', async () => {
+    // Quorate authenticates with its certificate, so it is not locked out.
+    phase('its Secret is deleted: a new password is set and published', async () => {
       await patch({ tls: {}, users: [] });
       await until('it has a Secret', () => stage.get('secret', `${cluster.name}-password`));
       await rests(1);
-      await secretIsDeleted(cluster);
+      const passwordIn = async (secret: string) =>
+        entriesOf(await stage.get('secret', `${cluster.name}-${secret}`))['password'];
+      const [before, containers] = [await passwordIn('app'), pods().map(containerOf)];
+      await stage.kubectl('delete', 'secret', `${cluster.name}-password`);
+      await until(
+        'the binding Secret has a new password',
+        async () => ![before, undefined].includes(await passwordIn('app')),
+      );
+      await rests(1);
+      assert.equal(await passwordIn('app'), await passwordIn('password'));
+      assert.deepEqual(pods().map(containerOf), containers);
     });
   },
   watchedCluster,
