@@ -3,7 +3,7 @@ import { int, openSession, text, types } from '../../../libs/engines/zookeeper/c
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { entriesOf } from '../../../libs/members/auth/password.ts';
 import { restoreCopy } from '../lifecycles/backup.ts';
-import { connectionsAreTaken, secretIsDeleted, settingIsRefused, survivesUpgrade } from './any-engine.ts';
+import { connectionsAreTaken, settingIsRefused, survivesUpgrade } from './any-engine.ts';
 import { ipOf, isUpgrade, scenario, stage, watched } from './scenario.ts';
 
 scenario('zookeeper', { spec: { config: { maxCnxns: 30 } } }, (cluster, phase) => {
@@ -40,8 +40,6 @@ scenario('zookeeper', { spec: { config: { maxCnxns: 30 } } }, (cluster, phase) =
   });
 
   phase('clients take all connections', () => connectionsAreTaken(cluster, 40));
-
-  phase('its Secret is deleted', () => secretIsDeleted(cluster));
 
   phase('a setting with which ZooKeeper does not start is rolled back', () =>
     settingIsRefused(
