@@ -22,20 +22,20 @@ const env = [{ name: 'TOKEN', value: 'planted-secret' }];
 
 const worlds = {
   etcd() {
-    const likeness = etcdSimulator();
+    const simulator = etcdSimulator();
     const spec = { size: 3, pod: { env, persistentVolumeClaimSpec: {} } };
     return {
-      engine: etcd.connectedTo(likeness.connect),
-      node: simulatedNode('etcd', likeness),
+      engine: etcd.connectedTo(simulator.connect),
+      node: simulatedNode('etcd', simulator),
       spec,
       edit: { size: 1 },
     };
   },
   zookeeper() {
-    const likeness = zookeeperSimulator(() => node.disks());
-    const node: SimulatedNode = simulatedNode('zookeeper', likeness);
+    const simulator = zookeeperSimulator(() => node.disks());
+    const node: SimulatedNode = simulatedNode('zookeeper', simulator);
     return {
-      engine: zookeeper.connectedTo(likeness.connect),
+      engine: zookeeper.connectedTo(simulator.connect),
       node,
       spec: { members: 3, pod: { env } },
       edit: { members: 1 },

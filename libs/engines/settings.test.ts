@@ -26,12 +26,12 @@ describe('a setting with which a member crashes', () => {
     for (const first of [undefined, configWith(111)])
       test(`${name}${first ? '' : ', which had none'}: all members start with the last ones that worked`, async () => {
         const cluster = simulated(name as Simulated, first && { config: first });
-        const { likeness, node, pods } = cluster;
+        const { simulator, node, pods } = cluster;
         const hasBad = (member: string) =>
           /[ =:"]666\b/.test(JSON.stringify(pods().find(({ metadata }) => metadata.name === member)));
-        const { start } = likeness;
+        const { start } = simulator;
         const crashed = new Set<string>();
-        likeness.start = (process) => {
+        simulator.start = (process) => {
           if (!hasBad(process.name)) return start(process);
           crashed.add(process.name);
           return 'bad setting';
@@ -65,10 +65,10 @@ describe('a new cluster whose members crash with a variable of spec.pod', () => 
         return name === 'etcd' ? { etcdEnv: env, persistentVolumeClaimSpec: {} } : { env };
       };
       const cluster = simulated(name, { pod: podWith('fatal-value') });
-      const { likeness, pods } = cluster;
+      const { simulator, pods } = cluster;
       const isBad = (pod: unknown) => JSON.stringify(pod).includes('fatal-value');
-      const { start } = likeness;
-      likeness.start = (process) =>
+      const { start } = simulator;
+      simulator.start = (process) =>
         isBad(pods().find(({ metadata }) => metadata.name === process.name))
           ? 'bad variable'
           : start(process);

@@ -104,10 +104,10 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
     },
     simulate: (observed) =>
       simulationOf(observed, (simulatedNow) => {
-        const likeness =
+        const simulator =
           definition.simulator?.(observed) ??
           (anyProgram() as SeededSimulator<MemberStatus> & { connect?: Open });
-        return { engine: assemble(definition, likeness.connect, true, simulatedNow), likeness };
+        return { engine: assemble(definition, simulator.connect, true, simulatedNow), simulator };
       }),
   };
 }

@@ -1,8 +1,7 @@
 /** The pure part of what engines share, so a planner may import it. runtime.ts has the part that does I/O. Both are public API. */
 
 export { clusterBackup } from './backup/spec.ts';
-export type { PvcFact } from './facts/facts.ts';
-export { type Facts, isKept, type PodFact } from './facts/facts.ts';
+export { type Facts, isKept, type PodFact, type PvcFact } from './facts/facts.ts';
 export { majorityOf } from './facts/serving.ts';
 export { memberHost, memberName, memberNumber } from './names.ts';
 export { ensuringObjects } from './objects/ensure.ts';

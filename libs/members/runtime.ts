@@ -3,8 +3,7 @@
 export type { Credentials } from './auth/credentials.ts';
 export { observeLoaders } from './backup/observe.ts';
 export { type Connect, type Connection, memberClient, timedClient } from './client/member-client.ts';
-export type { Observing } from './define-engine.ts';
-export { defineEngine, type EngineDefinition } from './define-engine.ts';
+export { defineEngine, type EngineDefinition, type Observing } from './define-engine.ts';
 export { answer } from './facts/observe.ts';
 export { pollMembers } from './facts/poll.ts';
 export { anyProgram } from './simulator/any-program.ts';

@@ -39,7 +39,7 @@ const scenarios: HistoryOptions<AppSpec> = {
     const violations: string[] = [];
     /** When spec.leave last succeeded in each member. */
     const freeMs = new Map<string, number>();
-    const likeness: Simulator = {
+    const simulator: Simulator = {
       ...anyProgram(),
       exec({ name, disk }, [question]) {
         if (question === 'role') return { exitCode: 0, output: name.endsWith('-0') ? 'primary' : 'replica' };
@@ -50,7 +50,7 @@ const scenarios: HistoryOptions<AppSpec> = {
         return { exitCode: 0, output: '' };
       },
     };
-    const node = simulatedNode('app', likeness);
+    const node = simulatedNode('app', simulator);
     const isEvicted = (name: string) =>
       node.kube
         .kept(resourceTypes.pod)

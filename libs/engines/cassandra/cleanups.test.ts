@@ -13,11 +13,11 @@ import type { Command } from './steps/index.ts';
 
 /** `instead` overrides the member status. */
 async function begin() {
-  const likeness = cassandraSimulator(() => node.disks());
-  const node = simulatedNode('cassandra', likeness);
+  const simulator = cassandraSimulator(() => node.disks());
+  const node = simulatedNode('cassandra', simulator);
   const instead: Partial<MemberFact> = {};
   const connect: Connect = (...at) => {
-    const member = likeness.connect(...at);
+    const member = simulator.connect(...at);
     return { ...member, look: async () => ({ ...(await member.look()), ...instead }) };
   };
   const story = scenarioWith(

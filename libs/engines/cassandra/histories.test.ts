@@ -38,26 +38,26 @@ test('under random faults, no acknowledged write is lost and the ring converges 
         podChanged: (spec, pick) => ({ ...spec, pod: { labels: { team: String(pick % 3) } } }),
       },
       begin(spec) {
-        const likeness = cassandraSimulator(() => findable(node));
-        const node = simulatedNode('cassandra', likeness);
+        const simulator = cassandraSimulator(() => findable(node));
+        const node = simulatedNode('cassandra', simulator);
         putSecrets(node.kube);
         const isRunning = runsAsAsked(cassandraRules, node);
         const speaksTls = ({ tls }: CassandraSpec) =>
           node.running().every(({ settings }) => modeIn(settings) === (tls ? onlyTls : 0));
         const names = () => node.kube.kept(resourceTypes.pod).map(({ metadata }) => metadata.name);
         return {
-          engine: cassandra.connectedTo(likeness.connect) as Engine,
+          engine: cassandra.connectedTo(simulator.connect) as Engine,
           node,
           spec,
-          violations: () => likeness.violations,
+          violations: () => simulator.violations,
           // In both directions, the last restart waits for applications to read the new connection details.
           isAtGoal: (wanted, { reason }) =>
             isRunning(wanted) &&
             (reason === awaitingClients.reason || speaksTls(wanted)) &&
-            likeness.isWhole(names()) &&
-            likeness.lets([app, ...(wanted.users ?? []).map(({ name }) => name)]),
-          isRecoverable: likeness.isRecoverable,
-          hasAllData: likeness.hasAllData,
+            simulator.isWhole(names()) &&
+            simulator.lets([app, ...(wanted.users ?? []).map(({ name }) => name)]),
+          isRecoverable: simulator.isRecoverable,
+          hasAllData: simulator.hasAllData,
         };
       },
     },

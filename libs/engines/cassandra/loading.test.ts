@@ -14,11 +14,11 @@ import { cassandraSimulator } from './simulator/simulator.ts';
 
 /** Starts a restore, and runs until the restore pod is working. */
 async function begin() {
-  const likeness = cassandraSimulator(() => node.disks());
-  const node = simulatedNode('cassandra', likeness);
+  const simulator = cassandraSimulator(() => node.disks());
+  const node = simulatedNode('cassandra', simulator);
   const { kube } = node;
   const story = scenarioWith(
-    cassandra.connectedTo(likeness.connect) as Engine,
+    cassandra.connectedTo(simulator.connect) as Engine,
     node,
     cassandraSpec.parse({ members: 3 }),
   );
@@ -43,12 +43,12 @@ async function begin() {
   }
   const loads = () => story.until('the restore is running', isLoading);
   await loads();
-  return { ...story, kube, likeness, annotations, loader, isOpen, loads, finish };
+  return { ...story, kube, simulator, annotations, loader, isOpen, loads, finish };
 }
 
 test('all members join before the restore, and clients are admitted only after it', async () => {
-  const { likeness, finish, settle, isOpen, loader } = await begin();
-  assert.ok(likeness.isWhole(['example-1', 'example-2', 'example-3']));
+  const { simulator, finish, settle, isOpen, loader } = await begin();
+  assert.ok(simulator.isWhole(['example-1', 'example-2', 'example-3']));
   finish();
   await settle();
   assert.deepEqual([isOpen(), loader()], [true, undefined]);

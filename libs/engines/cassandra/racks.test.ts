@@ -11,10 +11,10 @@ import { cassandraSimulator } from './simulator/simulator.ts';
 const racksOf = (names: string) => [...names].map((name) => ({ name, nodeSelector: { zone: name } }));
 
 async function begun(members: number) {
-  const likeness = cassandraSimulator(() => node.disks());
-  const node = simulatedNode('cassandra', likeness);
+  const simulator = cassandraSimulator(() => node.disks());
+  const node = simulatedNode('cassandra', simulator);
   const spec = cassandraSpec.parse({ members, racks: racksOf('abc'), repairEvery: 0 });
-  const story = scenarioWith(cassandra.connectedTo(likeness.connect) as Engine, node, spec);
+  const story = scenarioWith(cassandra.connectedTo(simulator.connect) as Engine, node, spec);
   await story.settle();
   /** The number of each member, and the zone of its node. */
   const zones = () =>
@@ -26,18 +26,18 @@ async function begun(members: number) {
       )
       .sort()
       .join(' ');
-  return { ...story, zones, likeness };
+  return { ...story, zones, simulator };
 }
 
 test('members are spread over racks, and a replacement stays in its rack even during scale-out', async () => {
-  const { node, pods, edit, settle, zones, likeness } = await begun(3);
+  const { node, pods, edit, settle, zones, simulator } = await begun(3);
   assert.equal(zones(), '1a 2b 3c');
   for (const { metadata } of [...pods(), ...node.kube.kept(resourceTypes.claim)])
     if (metadata.name === 'example-3') metadata.deletionTimestamp = new Date(0).toISOString();
   edit({ members: 5 });
   await settle();
   assert.equal(zones(), '1a 2b 4c 5a 6b');
-  assert.deepEqual(likeness.violations, []);
+  assert.deepEqual(simulator.violations, []);
 });
 
 test('a new rack gets its member before another member is decommissioned', async () => {

@@ -15,22 +15,22 @@ const dayMs = 24 * 3_600_000;
 const repairedIn = ({ status }: Plan) => status?.conditions.find(({ type }) => type === 'Repaired');
 
 async function begin(spec: object, more: Partial<MemberFact> = {}) {
-  const likeness = cassandraSimulator(
+  const simulator = cassandraSimulator(
     () => node.disks(),
     () => story.nowMs(),
   );
-  const node = simulatedNode('cassandra', likeness);
+  const node = simulatedNode('cassandra', simulator);
   const connect: Connect = (...at) => {
-    const member = likeness.connect(...at);
+    const member = simulator.connect(...at);
     return { ...member, look: async () => ({ ...(await member.look()), ...more }) };
   };
   const story = scenarioWith(cassandra.connectedTo(connect) as Engine, node, cassandraSpec.parse(spec));
   await story.settle();
-  return { story, likeness };
+  return { story, simulator };
 }
 
 test('each member is repaired within a week, and none while another is down', async () => {
-  const { story, likeness } = await begin({ members: 3 });
+  const { story, simulator } = await begin({ members: 3 });
   const turns: string[] = [];
   for (let turn = 0; turn < 6; turn++) {
     const { dueAtMs = 0 } = await story.settle();
@@ -53,7 +53,7 @@ test('each member is repaired within a week, and none while another is down', as
   }
   const [one, two, three] = ['example-1', 'example-2', 'example-3'];
   assert.deepEqual(turns, [one, two, three, one, two, three]);
-  assert.deepEqual(likeness.violations, []);
+  assert.deepEqual(simulator.violations, []);
 });
 
 test('a repair restarts in a recreated pod, and scheduled repairs can be disabled', async () => {
@@ -74,10 +74,10 @@ test('a repair restarts in a recreated pod, and scheduled repairs can be disable
 });
 
 test('a keyspace created during a repair is repaired too', async () => {
-  const { story, likeness } = await begin({ members: 3 });
+  const { story, simulator } = await begin({ members: 3 });
   story.skip(3 * dayMs);
   await story.until('a repair is running', ({ reason, steps }) => reason === 'Repairing' && !steps.length);
-  likeness.keyspaces.push('later');
+  simulator.keyspaces.push('later');
   await story.until('it is half done', (plan) => /1 of 2/.test(repairedIn(plan)?.message ?? ''));
   assert.equal(repairedIn(await story.settle())?.status, 'True');
 });

@@ -9,22 +9,22 @@ import { cassandraSpec } from './resource.ts';
 import { cassandraSimulator } from './simulator/simulator.ts';
 
 async function scenarioOf(given: object) {
-  const likeness = cassandraSimulator(() => node.disks());
-  const node = simulatedNode('cassandra', likeness);
+  const simulator = cassandraSimulator(() => node.disks());
+  const node = simulatedNode('cassandra', simulator);
   const story = scenarioWith(
-    cassandra.connectedTo(likeness.connect) as Engine,
+    cassandra.connectedTo(simulator.connect) as Engine,
     node,
     cassandraSpec.parse(given),
   );
   await story.settle();
-  return { ...story, likeness };
+  return { ...story, simulator };
 }
 
 for (const members of [1, 3])
   test(`${members} members reject no client before the new connection details are published`, async () => {
-    const { likeness, ...story } = await scenarioOf({ members });
+    const { simulator, ...story } = await scenarioOf({ members });
     await assertInTime(story);
-    assert.deepEqual(likeness.violations, []);
+    assert.deepEqual(simulator.violations, []);
   });
 
 test('members return TLS-only after a full outage', async () => {

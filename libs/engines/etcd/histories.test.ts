@@ -89,14 +89,14 @@ function refusing(connect: Connect): Connect {
 
 /** A manual etcdctl operation on a bootstrapped cluster. */
 async function byHand(
-  { node, truth, truth: { likeness } }: EtcdScenario,
+  { node, truth, truth: { simulator } }: EtcdScenario,
   run: (client: EtcdClient, members: EtcdMember[]) => Promise<unknown> | undefined,
 ): Promise<void> {
-  const members = likeness.members();
-  const leader = node.running().find(({ name }) => name === likeness.leader());
+  const members = simulator.members();
+  const leader = node.running().find(({ name }) => name === simulator.leader());
   if (!members || !leader || leader.hiddenTicks > 0 || !stateOf(node)?.formed) return;
   truth.isOutdated = true;
-  await run(likeness.connect(`${leader.ip}:2379`), members);
+  await run(simulator.connect(`${leader.ip}:2379`), members);
 }
 
 const scenarios: HistoryOptions<EtcdSpec, EtcdScenario> = {
@@ -159,7 +159,7 @@ const scenarios: HistoryOptions<EtcdSpec, EtcdScenario> = {
       byHand(story, (client, members) => {
         const member = members[pick % members.length];
         const rest = members.filter((other) => other !== member && !other.isLearner).map(nameOf);
-        const present = story.truth.likeness.live().filter((name) => rest.includes(name));
+        const present = story.truth.simulator.live().filter((name) => rest.includes(name));
         return member && present.length > rest.length / 2 ? client.removeMember(member.id) : undefined;
       }),
     /** The usual way to force a renewal. */
@@ -168,15 +168,15 @@ const scenarios: HistoryOptions<EtcdSpec, EtcdScenario> = {
       const made = kube.kept(resourceTypes.secret).find(({ metadata }) => metadata.name === secret);
       if (made) kube.remove(resourceTypes.secret, made);
     },
-    databaseFilled({ truth: { likeness } }, pick) {
-      likeness.fillDatabase(pick);
-      if (pick % 2) likeness.emptyDatabase();
+    databaseFilled({ truth: { simulator } }, pick) {
+      simulator.fillDatabase(pick);
+      if (pick % 2) simulator.emptyDatabase();
     },
-    keysDeleted: ({ truth }) => truth.likeness.emptyDatabase(),
+    keysDeleted: ({ truth }) => truth.simulator.emptyDatabase(),
     leaderMoved: (story, pick) =>
       byHand(story, (client, members) => {
         const voters = members.filter(
-          ({ isLearner, name }) => !isLearner && story.truth.likeness.live().includes(name),
+          ({ isLearner, name }) => !isLearner && story.truth.simulator.live().includes(name),
         );
         return client.moveLeader(voters[pick % voters.length]?.id ?? '');
       }),
@@ -189,14 +189,14 @@ const scenarios: HistoryOptions<EtcdSpec, EtcdScenario> = {
     },
   },
   begin(spec) {
-    const likeness = etcdSimulator(() => stateOf(node)?.formed === true);
-    const node = simulatedNode('etcd', likeness);
+    const simulator = etcdSimulator(() => stateOf(node)?.formed === true);
+    const node = simulatedNode('etcd', simulator);
     for (const secret of givenSecrets) node.kube.put(resourceTypes.secret, structuredClone(secret));
     for (const repository of repositories) node.weather.missingImages.add(`${repository}:v${missing}`);
-    const truth: Truth = { node, likeness, isOutdated: false, ending: [] };
+    const truth: Truth = { node, simulator, isOutdated: false, ending: [] };
     const broken: string[] = [];
     const earlierNotes: string[] = [];
-    const engine = etcd.connectedTo(refusing(likeness.connect)) as Engine;
+    const engine = etcd.connectedTo(refusing(simulator.connect)) as Engine;
     const steps = Object.entries(engine.steps).map(([step, action]) => [
       step,
       judged(step, action, truth, broken),
@@ -207,7 +207,7 @@ const scenarios: HistoryOptions<EtcdSpec, EtcdScenario> = {
       looks += 1;
       // A healthy member that only Quorate cannot reach looks down.
       const { members } = facts as EtcdFacts;
-      const isSeen = likeness.members() && likeness.live().every((name) => members[name]?.status.ok);
+      const isSeen = simulator.members() && simulator.live().every((name) => members[name]?.status.ok);
       if (looks % looksPerForecast === 0 && isSeen) {
         const { resource } = context;
         const objects = [...engine.owned, resourceTypes.secret].flatMap((type) => node.kube.kept(type));
@@ -231,9 +231,9 @@ const scenarios: HistoryOptions<EtcdSpec, EtcdScenario> = {
       spec,
       earlierNotes,
       engine: { ...engine, observe, plan, steps: Object.fromEntries(steps) },
-      violations: () => [...broken, ...likeness.violations()],
+      violations: () => [...broken, ...simulator.violations()],
       isAtGoal: (wanted, planned) => isAtGoal(truth, wanted, planned),
-      isRecoverable: () => likeness.isEnough([...node.disks().values()]),
+      isRecoverable: () => simulator.isEnough([...node.disks().values()]),
     };
   },
 };
@@ -261,8 +261,8 @@ function namedInWordsAlone({ message, about = [], steps }: Plan): string[] {
  * Size and version are reached, unless the version is refused or there are fewer than three members. All members run,
  * no objects are left over, and the plan agrees.
  */
-function isAtGoal({ node, likeness }: Truth, spec: EtcdSpec, { reason, blocked }: Plan): boolean {
-  const names = likeness.members()?.map(nameOf).sort() ?? [];
+function isAtGoal({ node, simulator }: Truth, spec: EtcdSpec, { reason, blocked }: Plan): boolean {
+  const names = simulator.members()?.map(nameOf).sort() ?? [];
   const isLabelled = ({ metadata }: KubeObject) => Object.keys(metadata.labels ?? {}).length > 0;
   // An object whose labels were stripped after its member was removed cannot be found.
   const kept = (kind: 'pod' | 'claim' | 'service' | 'budget') =>
@@ -275,7 +275,7 @@ function isAtGoal({ node, likeness }: Truth, spec: EtcdSpec, { reason, blocked }
   const template = etcdRules.template(spec);
   const images = node.running().flatMap(({ name, image }) => (names.includes(name) ? [image] : []));
   const isReached = images.every((image) => image.endsWith(`:v${spec.version}`));
-  const isTls = likeness.members()?.every(({ peerUrls }) => peerUrls.every(isTlsUrl));
+  const isTls = simulator.members()?.every(({ peerUrls }) => peerUrls.every(isTlsUrl));
   // With fewer than three members, there is no rolling update.
   const isAsAsked =
     spec.size < 3 ||
@@ -285,10 +285,10 @@ function isAtGoal({ node, likeness }: Truth, spec: EtcdSpec, { reason, blocked }
   const isRefused = reason === 'VersionRefused' || (reason === 'Upgrading' && spec.size < 3);
   return (
     (isReached
-      ? reason === 'Healthy' && isAsAsked && isCaredFor(likeness, spec)
+      ? reason === 'Healthy' && isAsAsked && isCaredFor(simulator, spec)
       : blocked !== undefined && isRefused) &&
     names.length === spec.size &&
-    likeness.live().sort().join() === names.join() &&
+    simulator.live().sort().join() === names.join() &&
     pods
       .map(({ metadata }) => metadata.name)
       .sort()

@@ -13,9 +13,9 @@ import { externalAddress } from './simulator/listeners.ts';
 import { kafkaSimulator } from './simulator/simulator.ts';
 
 async function scenarioOf(given: object) {
-  const likeness = kafkaSimulator(() => node.disks());
-  const node = simulatedNode('kafka', likeness);
-  const engine = kafka.connectedTo(likeness.connect) as Engine;
+  const simulator = kafkaSimulator(() => node.disks());
+  const node = simulatedNode('kafka', simulator);
+  const engine = kafka.connectedTo(simulator.connect) as Engine;
   /** Steps that Kubernetes rejects, with their subjects. */
   const refused = new Set<string>();
   const judged = (name: string): StepAction => {

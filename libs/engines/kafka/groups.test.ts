@@ -9,16 +9,16 @@ import { kafkaSpec } from './resource.ts';
 import { kafkaSimulator } from './simulator/simulator.ts';
 
 async function begun(spec: object) {
-  const likeness = kafkaSimulator(() => node.disks());
-  const node = simulatedNode('kafka', likeness);
-  const story = scenarioWith(kafka.connectedTo(likeness.connect) as Engine, node, kafkaSpec.parse(spec));
+  const simulator = kafkaSimulator(() => node.disks());
+  const node = simulatedNode('kafka', simulator);
+  const story = scenarioWith(kafka.connectedTo(simulator.connect) as Engine, node, kafkaSpec.parse(spec));
   await story.settle();
   const groups = () =>
     story
       .pods()
       .map(({ metadata }) => `${metadata.name.slice(-1)} ${metadata.labels?.[labels.group]}`)
       .sort();
-  return { ...story, groups, likeness };
+  return { ...story, groups, simulator };
 }
 
 const lose = (...objects: KubeObject[]) => {
@@ -75,7 +75,7 @@ test('if all brokers and their disks are lost, a new broker reports the lost par
 });
 
 test('removing a broker waits while reassignment is paused, then completes', async () => {
-  const { edit, until, settle, groups, likeness } = await begun({ members: 4, controllers: { members: 1 } });
+  const { edit, until, settle, groups, simulator } = await begun({ members: 4, controllers: { members: 1 } });
   edit({ members: 3 });
   await until('partitions move', ({ steps }) => steps.some(({ step }) => step === 'movePartitions'));
   edit({ moveRate: '0' });
@@ -87,5 +87,5 @@ test('removing a broker waits while reassignment is paused, then completes', asy
   edit({ moveRate: '1Mi' });
   await settle();
   assert.deepEqual(groups(), ['1 controller', '2 broker', '3 broker', '4 broker']);
-  assert.deepEqual(likeness.violations, []);
+  assert.deepEqual(simulator.violations, []);
 });

@@ -82,8 +82,8 @@ test('under random faults, no acknowledged message is lost, no restart blocks a 
         podChanged: (spec, pick) => ({ ...spec, pod: { labels: { team: String(pick % 3) } } }),
       },
       begin(spec) {
-        const likeness = kafkaSimulator(() => node.disks());
-        const node = simulatedNode('kafka', likeness);
+        const simulator = kafkaSimulator(() => node.disks());
+        const node = simulatedNode('kafka', simulator);
         putSecrets(node.kube);
         const isRunning = runsAsAsked(kafkaRules, node);
         const names = () => node.kube.kept(resourceTypes.pod).map(({ metadata }) => metadata.name);
@@ -91,7 +91,7 @@ test('under random faults, no acknowledged message is lost, no restart blocks a 
           const [resource] = node.kube.kept(resourceTypeOf(kafkaResource));
           return (resource?.['spec'] as typeof spec | undefined)?.members ?? 0;
         };
-        const engine = kafka.connectedTo(likeness.connect) as Engine;
+        const engine = kafka.connectedTo(simulator.connect) as Engine;
         /** Quorate must never stop a member that a partition needs for writes. */
         const judged =
           (step: StepAction | undefined): StepAction =>
@@ -99,10 +99,10 @@ test('under random faults, no acknowledged message is lost, no restart blocks a 
             const isUp = node
               .running()
               .some(({ name, frozenTicks }) => name === args.name && frozenTicks === 0);
-            const isNeeded = isUp && likeness.isNeeded(args.name);
+            const isNeeded = isUp && simulator.isNeeded(args.name);
             const done = (await step?.(args, context)) ?? { outcome: 'moved', detail: '' };
             if (isNeeded && done.outcome === 'done')
-              likeness.violations.push(`${args.name} was stopped while partitions needed it`);
+              simulator.violations.push(`${args.name} was stopped while partitions needed it`);
             return done;
           };
         const { setImage, deletePod } = engine.steps;
@@ -113,16 +113,16 @@ test('under random faults, no acknowledged message is lost, no restart blocks a 
           },
           node,
           spec,
-          violations: () => likeness.violations,
+          violations: () => simulator.violations,
           isAtGoal: (wanted, { reason }) =>
             isRunning(wanted) &&
             isReachedOutside(node, wanted) &&
-            likeness.isWhole(names(), votersFor(wanted.controllers?.members ?? wanted.members)) &&
-            (!wanted.users || hasUsers(likeness.users().access, wanted)) &&
+            simulator.isWhole(names(), votersFor(wanted.controllers?.members ?? wanted.members)) &&
+            (!wanted.users || hasUsers(simulator.users().access, wanted)) &&
             // In both directions, the last restart waits for applications to read the new connection details.
             (reason === awaitingClients.reason ||
-              likeness.listeners().join() === (wanted.tls ? 'CLIENT_TLS' : 'CLIENT')),
-          isRecoverable: () => likeness.isRecoverable(members()),
+              simulator.listeners().join() === (wanted.tls ? 'CLIENT_TLS' : 'CLIENT')),
+          isRecoverable: () => simulator.isRecoverable(members()),
         };
       },
     },

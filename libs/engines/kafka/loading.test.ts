@@ -20,10 +20,10 @@ const origin = formatOrigin({
 });
 
 test('a restored cluster gets no clients until the restore completes, even if the restore pod fails', async () => {
-  const likeness = kafkaSimulator(() => node.disks());
-  const node = simulatedNode('kafka', likeness);
+  const simulator = kafkaSimulator(() => node.disks());
+  const node = simulatedNode('kafka', simulator);
   const { until, settle, pods } = scenarioWith(
-    kafka.connectedTo(likeness.connect) as Engine,
+    kafka.connectedTo(simulator.connect) as Engine,
     node,
     kafkaSpec.parse({}),
   );

@@ -12,11 +12,11 @@ import { kafkaSpec } from './resource.ts';
 import { kafkaSimulator } from './simulator/simulator.ts';
 
 async function scenarioOf(given: object) {
-  const likeness = kafkaSimulator(() => node.disks());
-  const node = simulatedNode('kafka', likeness);
-  const story = scenarioWith(kafka.connectedTo(likeness.connect) as Engine, node, kafkaSpec.parse(given));
+  const simulator = kafkaSimulator(() => node.disks());
+  const node = simulatedNode('kafka', simulator);
+  const story = scenarioWith(kafka.connectedTo(simulator.connect) as Engine, node, kafkaSpec.parse(given));
   await story.settle();
-  return { ...story, likeness };
+  return { ...story, simulator };
 }
 
 test('a lost CA is replaced once all pods are deleted, even if they terminate one by one', async () => {
@@ -66,9 +66,9 @@ for (const [what, holds] of Object.entries(renewals))
 
 for (const members of [1, 3])
   test(`${members} members close a port only after the other is published`, async () => {
-    const { likeness, ...story } = await scenarioOf({ members });
+    const { simulator, ...story } = await scenarioOf({ members });
     await assertInTime(story);
-    assert.deepEqual(likeness.violations, []);
+    assert.deepEqual(simulator.violations, []);
   });
 
 test('members return TLS-only after a full outage', async () => {

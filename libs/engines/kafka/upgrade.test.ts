@@ -8,19 +8,19 @@ import { kafkaSpec } from './resource.ts';
 import { kafkaSimulator } from './simulator/simulator.ts';
 
 async function upgrade(loseAt: 'before' | 'meanwhile') {
-  const likeness = kafkaSimulator(() => node.disks());
-  const node = simulatedNode('kafka', likeness);
+  const simulator = kafkaSimulator(() => node.disks());
+  const node = simulatedNode('kafka', simulator);
   const story = scenarioWith(
-    kafka.connectedTo(likeness.connect) as Engine,
+    kafka.connectedTo(simulator.connect) as Engine,
     node,
     kafkaSpec.parse({ version: '4.4.0' }),
   );
   await story.settle();
-  if (loseAt === 'before') likeness.loseMetadataVersion();
+  if (loseAt === 'before') simulator.loseMetadataVersion();
   story.edit({ version: '4.4.1' });
   if (loseAt === 'meanwhile') {
     await story.until('a member gets the new version', ({ reason }) => reason === 'Rolling');
-    likeness.loseMetadataVersion();
+    simulator.loseMetadataVersion();
   }
   await story.settle();
   assert.deepEqual(

@@ -18,9 +18,9 @@ import type { World } from './topology.ts';
 import { aclChange } from './users.ts';
 
 function scenarioOf(given: object) {
-  const likeness = kafkaSimulator(() => node.disks());
-  const node = simulatedNode('kafka', likeness);
-  const story = scenarioWith(engine.connectedTo(likeness.connect) as Engine, node, kafkaSpec.parse(given));
+  const simulator = kafkaSimulator(() => node.disks());
+  const node = simulatedNode('kafka', simulator);
+  const story = scenarioWith(engine.connectedTo(simulator.connect) as Engine, node, kafkaSpec.parse(given));
   const put = (password: string) =>
     node.kube.put(resourceTypes.secret, {
       apiVersion: 'v1',
@@ -29,13 +29,13 @@ function scenarioOf(given: object) {
       data: dataOf({ password }),
     });
   put('the first');
-  return { ...story, likeness, put };
+  return { ...story, simulator, put };
 }
 
 const shop = { name: 'shop', secret: 'of-shop', writes: ['orders'], reads: ['mail-*'] };
 
 test('creates users, applies their ACLs, rotates their passwords and removes them', async () => {
-  const { likeness, put, edit, settle, secret } = scenarioOf({ tls: {}, users: [shop] });
+  const { simulator, put, edit, settle, secret } = scenarioOf({ tls: {}, users: [shop] });
   await settle();
   const { uri = '', username } = entriesOf(secret('example-app'));
   assert.match(
@@ -43,40 +43,40 @@ test('creates users, applies their ACLs, rotates their passwords and removes the
     /^kafka:\/\/app:\w+@example-client\.default\.svc:9096\/\?.*SASL_SSL&sasl\.mechanism=SCRAM/,
   );
   assert.equal(username, 'app');
-  assert.notEqual(likeness.users().app, null);
-  assert.deepEqual(likeness.users().rights, [
+  assert.notEqual(simulator.users().app, null);
+  assert.deepEqual(simulator.users().rights, [
     'shop ALLOW CREATE TOPIC LITERAL orders',
     'shop ALLOW READ GROUP PREFIXED shop',
     'shop ALLOW READ TOPIC PREFIXED mail-',
     'shop ALLOW WRITE TOPIC LITERAL orders',
     'shop ALLOW WRITE TRANSACTIONAL_ID PREFIXED shop',
   ]);
-  const { shop: first } = likeness.users().access.users;
+  const { shop: first } = simulator.users().access.users;
   put('the second');
   edit({ users: [{ ...shop, writes: [], groups: ['*'] }] });
   await settle();
-  assert.notEqual(likeness.users().access.users['shop'], first);
-  assert.deepEqual(likeness.users().rights, [
+  assert.notEqual(simulator.users().access.users['shop'], first);
+  assert.deepEqual(simulator.users().rights, [
     'shop ALLOW READ GROUP LITERAL *',
     'shop ALLOW READ TOPIC PREFIXED mail-',
     'shop ALLOW WRITE TRANSACTIONAL_ID LITERAL *',
   ]);
   edit({ users: [] });
   await settle();
-  assert.deepEqual(likeness.users().access.users, {});
-  assert.deepEqual(likeness.users().rights, []);
+  assert.deepEqual(simulator.users().access.users, {});
+  assert.deepEqual(simulator.users().rights, []);
 });
 
 test('enabling TLS and users together accepts all clients until the grace period ends', async () => {
-  const { likeness, edit, until, tls } = scenarioOf({ members: 3 });
+  const { simulator, edit, until, tls } = scenarioOf({ members: 3 });
   await until('it runs', ({ reason }) => reason === 'Healthy');
   edit({ tls: {}, users: [shop] });
   await until('only TLS is accepted', () => {
     const isOnly = tls().some((each) => each?.members?.isOnly);
-    if (isOnly) assert.notEqual(likeness.users().app, null);
+    if (isOnly) assert.notEqual(simulator.users().app, null);
     return tls().every((each) => each?.members?.isOnly);
   });
-  assert.deepEqual(likeness.violations, []);
+  assert.deepEqual(simulator.violations, []);
 });
 
 test('a deleted cluster with users is recreated without ever accepting anonymous clients', async () => {
@@ -94,7 +94,7 @@ test('a deleted cluster with users is recreated without ever accepting anonymous
 
 for (const members of [1, 3])
   test(`${members} TLS members enable and disable users, and always accept the published connection details`, async () => {
-    const { node, likeness, edit, pass, settle, secret, nowMs } = scenarioOf({ members, tls: {} });
+    const { node, simulator, edit, pass, settle, secret, nowMs } = scenarioOf({ members, tls: {} });
     await settle();
     const told = () => entriesOf(secret('example-app')).port ?? '';
     const isOpen = (port: string) =>
@@ -106,7 +106,7 @@ for (const members of [1, 3])
       isOpen(port) &&
       node.running().every(({ command }) => {
         const settings = command[2] ?? '';
-        if (port === '9096') return settings.includes('USERS://') && likeness.users().app !== null;
+        if (port === '9096') return settings.includes('USERS://') && simulator.users().app !== null;
         return !settings.includes('authorizer') || /^super.users=.*ANONYMOUS/m.test(settings);
       });
     for (const [change, port] of [
@@ -125,7 +125,7 @@ for (const members of [1, 3])
       }
       assert.deepEqual([told(), takes(before)], [port, false]);
     }
-    assert.deepEqual(likeness.violations, []);
+    assert.deepEqual(simulator.violations, []);
   });
 
 test('no member restarts to enable users if its peers would reject the certificate subject', async () => {

@@ -15,17 +15,17 @@ for (const [labels, zone] of [
   [{}, 'none'],
 ] as const)
   test(`members on a node with ${JSON.stringify(labels)} get the zone: ${zone}`, async () => {
-    const likeness = kafkaSimulator(() => node.disks());
+    const simulator = kafkaSimulator(() => node.disks());
     const zones = () =>
       story.pods().map(({ metadata }) => [metadata.name, metadata.annotations?.[zoneAnnotation]]);
     // Like the start script, a member waits for its zone.
     const isTold = ({ name }: Process) => zones().some(([pod, told]) => pod === name && told !== '');
     const node = simulatedNode('kafka', {
-      ...likeness,
-      isReady: (process) => isTold(process) && likeness.isReady(process),
+      ...simulator,
+      isReady: (process) => isTold(process) && simulator.isReady(process),
     });
     node.machines.add('node', Object.values(labels)[0]);
-    const story = scenarioWith(kafka.connectedTo(likeness.connect) as Engine, node, kafkaSpec.parse({}));
+    const story = scenarioWith(kafka.connectedTo(simulator.connect) as Engine, node, kafkaSpec.parse({}));
     await story.settle();
     assert.deepEqual(
       zones().map(([, told]) => told),

@@ -12,7 +12,7 @@ import { type MongodbSimulator, mongodbSimulator } from './simulator/simulator.t
 
 const versions = ['7.0.34', '8.0.22', '8.0.23'];
 
-const scenarios: HistoryOptions<MongodbSpec, Scenario<MongodbSpec> & { likeness: MongodbSimulator }> = {
+const scenarios: HistoryOptions<MongodbSpec, Scenario<MongodbSpec> & { simulator: MongodbSimulator }> = {
   file: 'libs/engines/mongodb/histories.test.ts',
   hasSurprises: true,
   mayBeginEmpty: true,
@@ -26,24 +26,24 @@ const scenarios: HistoryOptions<MongodbSpec, Scenario<MongodbSpec> & { likeness:
     podChanged: (spec, pick) => ({ ...spec, pod: { labels: { team: String(pick % 3) } } }),
   },
   disturbances: {
-    awayForTooLong: ({ likeness }, pick) => likeness.makeStale(pick),
-    startedWithoutNames: ({ likeness }) => likeness.startWithoutNames(),
+    awayForTooLong: ({ simulator }, pick) => simulator.makeStale(pick),
+    startedWithoutNames: ({ simulator }) => simulator.startWithoutNames(),
   },
   begin(spec) {
-    const likeness = mongodbSimulator(() => node.disks());
-    const node = simulatedNode('mongodb', likeness);
+    const simulator = mongodbSimulator(() => node.disks());
+    const node = simulatedNode('mongodb', simulator);
     putSecrets(node.kube);
     const isRunning = runsAsAsked(mongodbRules, node);
     return {
-      engine: mongodb.connectedTo(likeness.connect) as Engine,
+      engine: mongodb.connectedTo(simulator.connect) as Engine,
       node,
       spec,
-      likeness,
-      violations: likeness.violations,
+      simulator,
+      violations: simulator.violations,
       isAtGoal: (wanted) =>
         isRunning(wanted) &&
-        likeness.isWhole(Math.min(7, wanted.members)) &&
-        likeness.hasAccess((access) => hasUsers(access, wanted)),
+        simulator.isWhole(Math.min(7, wanted.members)) &&
+        simulator.hasAccess((access) => hasUsers(access, wanted)),
     };
   },
 };

@@ -9,10 +9,10 @@ import { mongodbSimulator } from './simulator/simulator.ts';
 
 /** The time from the Secret's change until members reject plaintext clients. */
 async function gracePeriodMs(tls: object) {
-  const likeness = mongodbSimulator(() => node.disks());
-  const node = simulatedNode('mongodb', likeness);
+  const simulator = mongodbSimulator(() => node.disks());
+  const node = simulatedNode('mongodb', simulator);
   const { until, edit } = scenarioWith(
-    mongodb.connectedTo(likeness.connect) as Engine,
+    mongodb.connectedTo(simulator.connect) as Engine,
     node,
     mongodbSpec.parse({}),
   );

@@ -37,9 +37,9 @@ test('option values are converted to SQL literals', () => {
 });
 
 function begin(spec: object = {}) {
-  const likeness = mysqlSimulator();
-  const node = simulatedNode('mysql', likeness);
-  const story = scenarioWith(mysql.connectedTo(likeness.connect) as Engine, node, {
+  const simulator = mysqlSimulator();
+  const node = simulatedNode('mysql', simulator);
+  const story = scenarioWith(mysql.connectedTo(simulator.connect) as Engine, node, {
     config: { name: 'settings' },
     ...spec,
   });

@@ -34,12 +34,12 @@ const scenarios: HistoryOptions<MysqlSpec> = {
         .kept(resourceTypes.pod)
         .filter(({ metadata }) => metadata.labels?.[labels.role] === roles.primary)
         .map(({ metadata }) => metadata.name);
-    const likeness = mysqlSimulator({
+    const simulator = mysqlSimulator({
       disks: () => node.disks(),
       // From then on, clients connect to every server regardless of its role.
       isOpen: () => (hasOpened ||= found().length > 0),
     });
-    const node = simulatedNode('mysql', likeness);
+    const node = simulatedNode('mysql', simulator);
     putSecrets(node.kube);
     for (const number of [0, 1, 2])
       node.kube.put(resourceTypes.configMap, {
@@ -49,7 +49,7 @@ const scenarios: HistoryOptions<MysqlSpec> = {
         metadata: { namespace: key.namespace, name: `settings-${number}` },
       });
     const isRunning = runsAsAsked(mysqlRules, node);
-    const engine = mysql.connectedTo(likeness.connect) as Engine;
+    const engine = mysql.connectedTo(simulator.connect) as Engine;
     const broken: string[] = [];
     const plan: Engine['plan'] = (...given) => {
       const planned = engine.plan(...given);
@@ -64,13 +64,13 @@ const scenarios: HistoryOptions<MysqlSpec> = {
       spec,
       violations: () => [
         ...broken,
-        ...likeness.violations(),
+        ...simulator.violations(),
         ...(found().length > 1 ? [`clients find ${found().length} primaries`] : []),
       ],
       isAtGoal: (wanted) =>
         isRunning(wanted) &&
-        likeness.isWhole(wanted.members) &&
-        likeness.hasAccess((access) => hasUsers(access, wanted)) &&
+        simulator.isWhole(wanted.members) &&
+        simulator.hasAccess((access) => hasUsers(access, wanted)) &&
         found().length === 1,
     };
   },

@@ -9,15 +9,15 @@ import { mysqlSimulator } from './simulator/simulator.ts';
 
 /** A running cluster of 8.4.2. `crashing`: a version whose server exits before it touches the data. */
 async function running(crashing = 'none') {
-  const likeness = mysqlSimulator();
+  const simulator = mysqlSimulator();
   const node = simulatedNode('mysql', {
-    ...likeness,
+    ...simulator,
     start: (process) =>
       process.image.endsWith(crashing)
         ? "unknown variable 'mysql_native_password=ON'"
-        : likeness.start(process),
+        : simulator.start(process),
   });
-  const story = scenarioWith(mysql.connectedTo(likeness.connect) as Engine, node, { version: '8.4.2' });
+  const story = scenarioWith(mysql.connectedTo(simulator.connect) as Engine, node, { version: '8.4.2' });
   await story.settle();
   const versions = () =>
     story.pods().map(({ metadata }) => metadata.annotations?.[imageAnnotation]?.split(':').at(-1));

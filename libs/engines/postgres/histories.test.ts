@@ -53,7 +53,7 @@ const scenarios: HistoryOptions<PostgresSpec> = {
       node.kube
         .kept(resourceTypes.claim)
         .some(({ metadata }) => metadata.name === claim && metadata.labels?.[labels.keepUntil] === 'forever');
-    const likeness = postgresSimulator({
+    const simulator = postgresSimulator({
       // PVCs retained by an upgrade are only for a manual rollback.
       disks: () => new Map([...node.disks()].filter(([name]) => !isAside(name))),
       // From then on, clients connect to every server regardless of its role.
@@ -61,7 +61,7 @@ const scenarios: HistoryOptions<PostgresSpec> = {
       found: () => found()[0],
       podOf: (name) => node.kube.kept(resourceTypes.pod).find(({ metadata }) => metadata.name === name),
     });
-    const node = simulatedNode('postgres', likeness);
+    const node = simulatedNode('postgres', simulator);
     /** The members' TLS modes, from their pod annotations. */
     const modes = () =>
       node.kube
@@ -75,11 +75,11 @@ const scenarios: HistoryOptions<PostgresSpec> = {
     putSecrets(node.kube);
     const isRunning = runsAsAsked(postgresRules, node);
     return {
-      engine: postgres.connectedTo(likeness.connect) as Engine,
+      engine: postgres.connectedTo(simulator.connect) as Engine,
       node,
       spec,
       violations: () => [
-        ...likeness.violations(),
+        ...simulator.violations(),
         ...(modes().includes(onlyTls) && isToldOtherwise()
           ? ['plaintext clients are rejected before TLS was published to them']
           : []),
@@ -89,8 +89,8 @@ const scenarios: HistoryOptions<PostgresSpec> = {
         isRunning(wanted) &&
         // In either direction, the last step waits until applications have seen the change.
         modes().every((mode) => mode > 1 === (wanted.tls !== undefined)) &&
-        likeness.isWhole(wanted.members - 1) &&
-        likeness.hasAccess((access) => hasUsers(access, wanted)) &&
+        simulator.isWhole(wanted.members - 1) &&
+        simulator.hasAccess((access) => hasUsers(access, wanted)) &&
         found().length === 1,
     };
   },

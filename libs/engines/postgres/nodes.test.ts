@@ -14,11 +14,11 @@ import { postgresSimulator } from './simulator/simulator.ts';
 
 /** example-N runs on nodeN, with a local volume, and example-1 is the primary. */
 async function onFourNodes(spec = {}) {
-  const likeness = postgresSimulator();
-  const node = simulatedNode('postgres', likeness);
+  const simulator = postgresSimulator();
+  const node = simulatedNode('postgres', simulator);
   addNodes(node, true);
   const story = scenarioWith(
-    postgres.connectedTo(likeness.connect) as Engine,
+    postgres.connectedTo(simulator.connect) as Engine,
     node,
     postgresSpec.parse({ members: 3, ...spec }),
   );

@@ -68,5 +68,5 @@ test('if the CA is lost, recreated members get a new one', async () => {
     node.tick();
   }
   assert.equal(secretsOf(story, 'example-ca', 'example-tls').length, 2);
-  assert.deepEqual(story.likeness.violations(), []);
+  assert.deepEqual(story.simulator.violations(), []);
 });

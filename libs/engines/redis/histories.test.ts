@@ -85,20 +85,20 @@ const scenariosOf = (backupShards: number): HistoryOptions<RedisSpec> => ({
   // These scenarios assume that restored data is never lost.
   ...(backupShards === 0 && { disturbances: { shardGivenUp: giveUpShard } }),
   begin(spec) {
-    const likeness = redisSimulator(backupShards);
-    const node = simulatedNode('redis', likeness);
+    const simulator = redisSimulator(backupShards);
+    const node = simulatedNode('redis', simulator);
     return {
-      engine: redis.connectedTo(cutOff(likeness.connect), node.nowMs) as Engine,
+      engine: redis.connectedTo(cutOff(simulator.connect), node.nowMs) as Engine,
       node,
       spec,
       annotations: backupShards > 0 ? restoredFrom : {},
-      violations: likeness.violations,
+      violations: simulator.violations,
       isAtGoal(wanted, { reason }) {
         const pods = node.kube.kept(resourceTypes.pod);
         const running = node.running();
         return (
-          likeness.isWhole() &&
-          likeness.owners().length === wanted.shards &&
+          simulator.isWhole() &&
+          simulator.owners().length === wanted.shards &&
           pods.length === wantedNodes(wanted) &&
           running.length === pods.length &&
           pods.every(({ metadata }) =>

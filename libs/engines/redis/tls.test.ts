@@ -54,7 +54,7 @@ for (const [kind, shards] of Object.entries({ 'a Redis Cluster': 3, 'one primary
     assert.ok((await until(story, () => modesIn(story).includes(1))) >= 100_000);
     await story.settle();
     assert.ok(modesIn(story).every((mode) => mode === 0));
-    assert.deepEqual(story.likeness.violations(), []);
+    assert.deepEqual(story.simulator.violations(), []);
   });
 
 test('the grace period for applications starts at publication, not when the members switch', async () => {
@@ -77,7 +77,7 @@ test('a node that missed the TLS switch is reconfigured, although no peer reache
   const story = await scenarioOf({ tls: {} });
   const [process] = story.node.running();
   assert.ok(process);
-  const node = story.likeness.connect(process.ip, { timeoutMs: 0, signal: new AbortController().signal });
+  const node = story.simulator.connect(process.ip, { timeoutMs: 0, signal: new AbortController().signal });
   await node.secure(false);
   assert.equal((await story.live(1)).reason, 'TlsTurning');
   assert.equal((await node.look()).isSecure, true);
@@ -126,5 +126,5 @@ for (const [kind, shards] of Object.entries({ 'a Redis Cluster': 3, 'one primary
     assert.notEqual(inPodsMs, beforeMs);
     assert.deepEqual(noted(), [inPodsMs]);
     assert.deepEqual(uids(), pods);
-    assert.deepEqual(story.likeness.violations(), []);
+    assert.deepEqual(story.simulator.violations(), []);
   });

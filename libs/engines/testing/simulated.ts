@@ -25,13 +25,13 @@ import { zookeeperSimulator } from '../zookeeper/simulator/simulator.ts';
 
 /** A cluster of each engine in the simulator, for tests of what must be true of all. */
 
-type Recipe = (node: () => SimulatedNode) => [engine: unknown, likeness: Simulator, spec: object];
+type Recipe = (node: () => SimulatedNode) => [engine: unknown, simulator: Simulator, spec: object];
 
 const joined = <Some extends Simulator & { connect: unknown }>(
   by: (connect: Some['connect']) => unknown,
-  likeness: Some,
+  simulator: Some,
   spec: object = {},
-): ReturnType<Recipe> => [by(likeness.connect), likeness, spec];
+): ReturnType<Recipe> => [by(simulator.connect), simulator, spec];
 
 const recipes = {
   etcd: () => joined(etcd.connectedTo, etcdSimulator(), { size: 3, pod: { persistentVolumeClaimSpec: {} } }),
@@ -67,11 +67,11 @@ export type Simulated = keyof typeof recipes;
 
 export const allSimulated = Object.keys(recipes) as Simulated[];
 
-export type SimulatedCluster = ReturnType<typeof scenarioWith> & { likeness: Simulator };
+export type SimulatedCluster = ReturnType<typeof scenarioWith> & { simulator: Simulator };
 
 /** The resource is applied, and no reconcile has run yet. */
 export function simulated(name: Simulated, more: object = {}): SimulatedCluster {
-  const [engine, likeness, spec] = (recipes[name] as Recipe)(() => node);
-  const node: SimulatedNode = simulatedNode((engine as Engine).name, likeness);
-  return { ...scenarioWith(engine as Engine, node, { ...spec, ...more }), likeness };
+  const [engine, simulator, spec] = (recipes[name] as Recipe)(() => node);
+  const node: SimulatedNode = simulatedNode((engine as Engine).name, simulator);
+  return { ...scenarioWith(engine as Engine, node, { ...spec, ...more }), simulator };
 }

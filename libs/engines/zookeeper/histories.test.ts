@@ -34,16 +34,16 @@ test('under random faults, the voters converge to the spec and no acknowledged w
         },
       },
       begin(spec) {
-        const likeness = zookeeperSimulator(() => node.disks());
-        const node = simulatedNode('zookeeper', likeness);
+        const simulator = zookeeperSimulator(() => node.disks());
+        const node = simulatedNode('zookeeper', simulator);
         const isRunning = runsAsAsked(zookeeperRules, node);
         const names = () => node.kube.kept(resourceTypes.pod).map(({ metadata }) => metadata.name);
         return {
-          engine: zookeeper.connectedTo(likeness.connect) as Engine,
+          engine: zookeeper.connectedTo(simulator.connect) as Engine,
           node,
           spec,
-          violations: likeness.violations,
-          isAtGoal: (wanted) => isRunning(wanted) && likeness.voters().join() === names().sort().join(),
+          violations: simulator.violations,
+          isAtGoal: (wanted) => isRunning(wanted) && simulator.voters().join() === names().sort().join(),
         };
       },
     },

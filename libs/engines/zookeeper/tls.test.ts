@@ -11,15 +11,15 @@ import { zookeeperSpec } from './resource.ts';
 import { zookeeperSimulator } from './simulator/simulator.ts';
 
 async function scenarioOf(given: object) {
-  const likeness = zookeeperSimulator(() => node.disks());
-  const node = simulatedNode('zookeeper', likeness);
+  const simulator = zookeeperSimulator(() => node.disks());
+  const node = simulatedNode('zookeeper', simulator);
   const story = scenarioWith(
-    zookeeper.connectedTo(likeness.connect) as Engine,
+    zookeeper.connectedTo(simulator.connect) as Engine,
     node,
     zookeeperSpec.parse(given),
   );
   await story.settle();
-  return { ...story, likeness };
+  return { ...story, simulator };
 }
 
 for (const [what, holds] of Object.entries(renewals))
@@ -27,15 +27,15 @@ for (const [what, holds] of Object.entries(renewals))
 
 for (const members of [1, 3])
   test(`${members} members reject no client before the new connection details are published`, async () => {
-    const { likeness, ...story } = await scenarioOf({ members });
+    const { simulator, ...story } = await scenarioOf({ members });
     await assertInTime(story);
-    assert.deepEqual(likeness.violations(), []);
+    assert.deepEqual(simulator.violations(), []);
   });
 
 test('a cert-manager issuer provides the certificate until no member uses TLS', async () => {
-  const { likeness, ...story } = await scenarioOf({ members: 3 });
+  const { simulator, ...story } = await scenarioOf({ members: 3 });
   await assertIssuedByAnother(story);
-  assert.deepEqual(likeness.violations(), []);
+  assert.deepEqual(simulator.violations(), []);
 });
 
 test('members return TLS-only after a full outage', async () => {

@@ -48,9 +48,9 @@ type Told = ReturnType<typeof scenarioWith>;
 
 function redisOf(asked: object): Told {
   const spec = redisSpec.parse({ version: '7.0.15', ...asked });
-  const likeness = spec.shards === 1 ? groupSimulator() : redisSimulator();
-  const node = simulatedNode('redis', likeness);
-  return scenarioWith(redis.connectedTo(likeness.connect, node.nowMs) as Engine, node, spec);
+  const simulator = spec.shards === 1 ? groupSimulator() : redisSimulator();
+  const node = simulatedNode('redis', simulator);
+  return scenarioWith(redis.connectedTo(simulator.connect, node.nowMs) as Engine, node, spec);
 }
 
 /** The forecast steps of an edit. The cluster must be healthy before and after. */

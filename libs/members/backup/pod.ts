@@ -170,7 +170,7 @@ const awsFiles = [
   { name: 'AWS_CONFIG_FILE', value: `${folders.credentials}/config` },
 ];
 
-/** What a container says at its end is read as why it failed. */
+/** The termination message is reported as the cause of a failure. */
 const terminationMessage = { terminationMessagePolicy: 'FallbackToLogsOnError' };
 
 const isMounted = ({ to }: BackupDestination): boolean => to.claim !== undefined;

@@ -2,9 +2,9 @@ import type { Answer } from '../../reconciler/contract.ts';
 import type { SeededSimulator } from './forecast.ts';
 import type { Process } from './node.ts';
 
-/** Simulates a program that just starts and becomes ready. `likeness` connects to one of the running members. */
+/** Simulates a program that just starts and becomes ready. `clientOf` connects to one of the running members. */
 export function anyProgram<Value, Client>(
-  likeness?: (process: Process, running: Process[]) => Client,
+  clientOf?: (process: Process, running: Process[]) => Client,
 ): SeededSimulator<Answer<Value>> & { connect(ip: string): Client } {
   let processes: Process[] = [];
   return {
@@ -19,8 +19,8 @@ export function anyProgram<Value, Client>(
     diskOf: (name, answers) => (answers[name]?.ok ? {} : undefined),
     connect(ip) {
       const process = processes.find((each) => each.ip === ip && each.hiddenTicks === 0);
-      if (!likeness || !process) throw new Error(`no answer from ${ip}`);
-      return likeness(process, processes);
+      if (!clientOf || !process) throw new Error(`no answer from ${ip}`);
+      return clientOf(process, processes);
     },
   };
 }

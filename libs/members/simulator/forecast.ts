@@ -16,18 +16,18 @@ export interface SeededSimulator<MemberStatus> extends Simulator {
  */
 export function simulationOf<Spec, MemberStatus, All extends Facts<MemberStatus>>(
   { resource, facts, objects, nowMs }: Observed<Spec, All>,
-  make: (now: () => number) => { engine: Engine<Spec, All>; likeness: SeededSimulator<MemberStatus> },
+  make: (now: () => number) => { engine: Engine<Spec, All>; simulator: SeededSimulator<MemberStatus> },
 ): Simulation<All> | undefined {
   if (![facts.pods, facts.claims, facts.services, facts.budgets].every(({ ok }) => ok)) return undefined;
   const made = make(() => node.nowMs());
-  const { engine, likeness } = made;
-  const node = simulatedNode(engine.name, likeness, nowMs);
+  const { engine, simulator } = made;
+  const node = simulatedNode(engine.name, simulator, nowMs);
   const { kube } = node;
   const type = resourceTypeOf(engine.resource);
   if (resource) kube.put(type, structuredClone(resource));
   // PVCs first: a pod's disk is its PVC's.
   const ordered = objects.toSorted((a, b) => Number(a.kind === 'Pod') - Number(b.kind === 'Pod'));
-  for (const object of ordered) node.adopt(object, likeness.diskOf(object.metadata.name, facts.members));
+  for (const object of ordered) node.adopt(object, simulator.diskOf(object.metadata.name, facts.members));
   const key = { engine: engine.name, namespace: facts.namespace, name: facts.name };
   const { signal } = new AbortController();
   return {

@@ -92,7 +92,7 @@ const tickMs = 500;
 /** `container`: the members' container, named after the engine. `network`: the prefix of pod IPs. */
 export function simulatedNode(
   container: string,
-  likeness: Simulator,
+  simulator: Simulator,
   startMs = 1_000_000,
   network = '10.0',
 ): SimulatedNode {
@@ -115,8 +115,8 @@ export function simulatedNode(
   async function exec({ name }: { name: string }, command: string[]): Promise<ExecResult> {
     const process = [...processes.values()].find((each) => each.name === name);
     const isReached = process && process.frozenTicks === 0 && process.hiddenTicks === 0;
-    if (!isReached || !likeness.exec) throw new QuorateError('KUBE_UNREACHABLE', `no answer from ${name}`);
-    return likeness.exec(process, command);
+    if (!isReached || !simulator.exec) throw new QuorateError('KUBE_UNREACHABLE', `no answer from ${name}`);
+    return simulator.exec(process, command);
   }
 
   /** An address that no pod has, including adopted ones. */
@@ -183,7 +183,7 @@ export function simulatedNode(
     const disk = disks.get(volume) ?? {};
     disks.set(volume, disk);
     const process = processFor(pod, disk);
-    const lastWords = likeness.start(process);
+    const lastWords = simulator.start(process);
     // The time distinguishes it from observed container IDs in a forecast.
     const containerID = `container-${nowMs}-${next()}`;
     if (lastWords === undefined) {
@@ -247,7 +247,7 @@ export function simulatedNode(
           running !== undefined && pod.metadata.annotations?.[changedFromAnnotation] === running;
         if (isBefore) process.image = '';
         disks.set(uidOf(pvcOf(pod) ?? pod), disk);
-        if (likeness.start(process) === undefined) processes.set(uidOf(pod), process);
+        if (simulator.start(process) === undefined) processes.set(uidOf(pod), process);
       } else if (pod.status?.podIP !== undefined) stuck.set(uidOf(pod), memberOf(pod)?.image ?? '');
     },
     weather,
@@ -299,12 +299,12 @@ export function simulatedNode(
       }
       weather.slowTicks = Math.max(0, weather.slowTicks - 1);
       weather.unschedulableTicks = Math.max(0, weather.unschedulableTicks - 1);
-      likeness.tick([...processes.values()].filter(({ frozenTicks }) => frozenTicks === 0));
+      simulator.tick([...processes.values()].filter(({ frozenTicks }) => frozenTicks === 0));
       for (const pod of pods()) {
         const process = processes.get(uidOf(pod));
         if (!process) continue;
         const [status = {}] = pod.status?.containerStatuses ?? [];
-        tell(pod, status, process.frozenTicks === 0 && likeness.isReady(process));
+        tell(pod, status, process.frozenTicks === 0 && simulator.isReady(process));
         process.frozenTicks = Math.max(0, process.frozenTicks - 1);
         process.hiddenTicks = Math.max(0, process.hiddenTicks - 1);
       }

@@ -50,10 +50,10 @@ export const defaultHistory =
     member?: (process: Process, running: Process[]) => Client,
   ) =>
   (spec: Spec): Scenario<Spec> => {
-    const likeness = anyProgram(member);
-    const node = simulatedNode(rules.name, likeness);
+    const simulator = anyProgram(member);
+    const node = simulatedNode(rules.name, simulator);
     return {
-      engine: engine.connectedTo(likeness.connect) as Engine,
+      engine: engine.connectedTo(simulator.connect) as Engine,
       node,
       spec,
       violations: () => [],

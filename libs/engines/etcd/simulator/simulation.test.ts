@@ -44,10 +44,10 @@ test('from three to five: one learner at a time, and quorum is never at risk', a
 });
 
 test('from five to three: the newest followers are removed, each with its pod and PVC', async () => {
-  const { node, likeness, observe } = await clusterOf({ size: 5, pod: { persistentVolumeClaimSpec: {} } });
-  const leader = node.running().find(({ name }) => name === likeness.leader());
-  const youngest = likeness.members()?.find(({ name }) => name === 'example-5');
-  await likeness.connect(`${leader?.ip}:2379`).moveLeader(youngest?.id ?? '');
+  const { node, simulator, observe } = await clusterOf({ size: 5, pod: { persistentVolumeClaimSpec: {} } });
+  const leader = node.running().find(({ name }) => name === simulator.leader());
+  const youngest = simulator.members()?.find(({ name }) => name === 'example-5');
+  await simulator.connect(`${leader?.ip}:2379`).moveLeader(youngest?.id ?? '');
   const found = await simulateEdit(await observe(), { size: 3 });
   assert.deepEqual(stepsOf(found), [
     ...['removeMember example-4', 'deletePod example-4', 'deleteClaim example-4'],

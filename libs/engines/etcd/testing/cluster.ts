@@ -11,10 +11,10 @@ const { signal } = new AbortController();
 
 /** A simulated cluster, by default of three members, after this many reconciles. */
 export async function clusterOf(asked: object = {}, passes = 40) {
-  const likeness = etcdSimulator();
-  const node = simulatedNode('etcd', likeness);
+  const simulator = etcdSimulator();
+  const node = simulatedNode('etcd', simulator);
   const { kube } = node;
-  const engine: Engine<EtcdSpec, EtcdFacts> = etcd.connectedTo(likeness.connect);
+  const engine: Engine<EtcdSpec, EtcdFacts> = etcd.connectedTo(simulator.connect);
   const { group, version, kind } = etcdResource;
   kube.put(etcdResourceType, {
     apiVersion: `${group}/${version}`,
@@ -37,5 +37,5 @@ export async function clusterOf(asked: object = {}, passes = 40) {
       await engine.steps[step]?.(args, { key, kube, signal });
     node.tick();
   }
-  return { key, node, likeness, engine, observe };
+  return { key, node, simulator, engine, observe };
 }

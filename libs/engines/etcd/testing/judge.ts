@@ -16,7 +16,7 @@ import { quorumOf } from '../topology.ts';
 
 export interface Truth {
   node: SimulatedNode;
-  likeness: EtcdSimulator;
+  simulator: EtcdSimulator;
   /** The membership was changed externally after the plan was made. */
   isOutdated: boolean;
   /** Members that were terminating when the plan was made, or that its steps stopped. */
@@ -59,10 +59,10 @@ export const judged =
     return result;
   };
 
-function lookAt({ node, likeness, isOutdated, ending, removed = [] }: Truth) {
-  const members = likeness.members();
+function lookAt({ node, simulator, isOutdated, ending, removed = [] }: Truth) {
+  const members = simulator.members();
   const voters = members?.filter(({ isLearner }) => !isLearner).map(nameOf) ?? [];
-  const live = likeness.live();
+  const live = simulator.live();
   const present = voters.filter((name) => live.includes(name));
   const running = node.running().map(({ name }) => name);
   const [budget] = node.kube.kept(resourceTypes.budget);
@@ -75,7 +75,7 @@ function lookAt({ node, likeness, isOutdated, ending, removed = [] }: Truth) {
     joining: isOutdated ? [] : joiningIn(members),
     /** The voters that run. One that was just killed still counts for the others. */
     present: present.filter((name) => running.includes(name)),
-    leader: likeness.leader(),
+    leader: simulator.leader(),
     hasFormed: stateOf(node)?.formed === true,
     /** The running voters that are not terminating. */
     lasting: present.filter((name) => !ending.includes(name)),

@@ -18,6 +18,6 @@ test('failover does not wait for a terminating primary to finish its shutdown', 
   const [heir, ...others] = story.pods().filter(isPrimary);
   assert.deepEqual(others, []);
   assert.notEqual(heir?.metadata.name, pod.metadata.name);
-  assert.deepEqual(story.likeness.violations(), []);
+  assert.deepEqual(story.simulator.violations(), []);
   assert.ok(story.node.running().includes(process), 'the old primary is still running');
 });

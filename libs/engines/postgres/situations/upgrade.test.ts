@@ -33,7 +33,7 @@ test('a major upgrade copies all data and retains the old PVCs for a manual roll
     kept.map(({ uid }) => uid),
     old,
   );
-  assert.deepEqual(story.likeness.violations(), []);
+  assert.deepEqual(story.simulator.violations(), []);
 
   story.edit(before);
   await story.untilWell('VersionRefused');
@@ -61,7 +61,7 @@ test('an upgrade cancelled during the copy leaves the cluster unchanged', async 
     pvcsOf(story).map(({ uid }) => uid),
     old,
   );
-  assert.deepEqual(story.likeness.violations(), []);
+  assert.deepEqual(story.simulator.violations(), []);
 });
 
 test('a version without an image can be corrected, also within its major version', async () => {
@@ -72,7 +72,7 @@ test('a version without an image can be corrected, also within its major version
   story.edit(after);
   await story.untilWell();
   assert.deepEqual(imagesOf(story), ['17.12', '17.12']);
-  assert.deepEqual(story.likeness.violations(), []);
+  assert.deepEqual(story.simulator.violations(), []);
 });
 
 test('an upgrade target keeps its copied data when its pod is lost, even with a later patch version in the spec', async () => {
@@ -90,7 +90,7 @@ test('an upgrade target keeps its copied data when its pod is lost, even with a 
 
 test('a blocked upgrade changes no settings, and intermittent blockers cause no further restarts', async () => {
   const story = await scenarioOf(before);
-  const { likeness, node, pass, pods } = story;
+  const { simulator, node, pass, pods } = story;
   const having = (line: string) =>
     pods().filter(({ metadata }) => metadata.annotations?.[configAnnotation]?.includes(line)).length;
   const passes = async (count: number) => {
@@ -99,25 +99,25 @@ test('a blocked upgrade changes no settings, and intermittent blockers cause no 
       await pass();
     }
   };
-  likeness.obstacles.push('no room');
+  simulator.obstacles.push('no room');
   story.edit(after);
   await passes(20);
   assert.equal((await pass()).blocked?.evidence, 'no room');
   assert.equal(having(logicalLine), 0);
 
-  likeness.obstacles.pop();
+  simulator.obstacles.pop();
   for (let count = 0; having(logicalLine) === 0; count++) {
     assert.ok(count < 20, 'the upgrade does not start');
     await passes(1);
   }
-  likeness.obstacles.push('no room');
+  simulator.obstacles.push('no room');
   await passes(20);
   assert.equal((await pass()).blocked?.evidence, 'no room');
   assert.equal(having(logicalLine), 2);
   const limit = 'max_slot_wal_keep_size';
   assert.equal(having(limit), 0, 'the limit also applies to other slots');
 
-  likeness.obstacles.pop();
+  simulator.obstacles.pop();
   await untilSuccessorIsMade(story);
   assert.equal(having(limit), 2, "without the limit, the primary's volume could fill up");
 });

@@ -18,16 +18,16 @@ export async function scenarioOf(
   { secrets = [], begin = 'Healthy' }: { secrets?: KubeObject[]; begin?: string } = {},
 ) {
   const pods = () => node.kube.kept(resourceTypes.pod);
-  const likeness = postgresSimulator({
+  const simulator = postgresSimulator({
     disks: () => node.disks(),
     isOpen: () => true,
     podOf: (wanted) => pods().find(({ metadata }) => metadata.name === wanted),
     found: () =>
       pods().find(({ metadata }) => metadata.labels?.[labels.role] === roles.primary)?.metadata.name,
   });
-  const node = simulatedNode('postgres', likeness);
+  const node = simulatedNode('postgres', simulator);
   for (const secret of secrets) node.kube.put(resourceTypes.secret, secret);
-  const engine = postgres.connectedTo(likeness.connect) as Engine;
+  const engine = postgres.connectedTo(simulator.connect) as Engine;
   const type = resourceTypeOf(engine.resource);
   const { namespace, name } = key;
   node.kube.put(type, {
@@ -81,5 +81,5 @@ export async function scenarioOf(
   }
 
   await untilWell(begin);
-  return { node, likeness, pods, observe, pass, edit, untilWell };
+  return { node, simulator, pods, observe, pass, edit, untilWell };
 }

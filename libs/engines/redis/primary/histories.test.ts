@@ -31,33 +31,33 @@ const scenariosOf = (isRestored: boolean): HistoryOptions<RedisSpec> => ({
   },
   begin(spec) {
     let hasOpened = false;
-    const likeness = groupSimulator({
+    const simulator = groupSimulator({
       isRestored,
       disks: () => node.disks(),
       // From then on, clients write to every server regardless of its role.
       isOpen: () => (hasOpened ||= found().length > 0),
       found: () => found()[0]?.metadata.name,
     });
-    const node = simulatedNode('redis', likeness);
+    const node = simulatedNode('redis', simulator);
     const isRunning = runsAsAsked(redisRules, node);
     const found = () =>
       node.kube
         .kept(resourceTypes.pod)
         .filter(({ metadata }) => metadata.labels?.[labels.role] === 'primary');
     return {
-      engine: redis.connectedTo(likeness.connect, node.nowMs) as Engine,
+      engine: redis.connectedTo(simulator.connect, node.nowMs) as Engine,
       node,
       spec,
       annotations: isRestored ? restoredFrom : {},
       violations: () => [
-        ...likeness.violations(),
+        ...simulator.violations(),
         ...(found().length > 1 ? [`clients find ${found().length} primaries`] : []),
       ],
       isAtGoal: (wanted, { reason }) =>
         isRunning(wanted) &&
         (reason === awaitingClients.reason ||
           node.running().every(({ tls }) => modeOf(tls) === (wanted.tls ? onlyTls : 0))) &&
-        likeness.isWhole(wanted.replicas) &&
+        simulator.isWhole(wanted.replicas) &&
         found().length === 1,
     };
   },

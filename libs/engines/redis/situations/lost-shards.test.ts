@@ -51,7 +51,7 @@ for (const [count, replicas] of [
       await accept(story, blocked?.loss);
       await story.settle();
       assert.equal(story.pods().length, 3 * (1 + replicas));
-      assert.deepEqual(story.likeness.violations(), []);
+      assert.deepEqual(story.simulator.violations(), []);
     }
   });
 
@@ -64,5 +64,5 @@ test('a node with a surviving PVC returns, and no loss has to be accepted', asyn
     story.node.tick();
   }
   await story.settle();
-  assert.deepEqual(story.likeness.violations(), []);
+  assert.deepEqual(story.simulator.violations(), []);
 });

@@ -21,7 +21,7 @@ for (const shards of [1, 3])
     await story.settle();
     const claims = story.node.kube.kept(resourceTypes.claim);
     assert.ok(claims.every(({ metadata }) => metadata.deletionTimestamp === undefined));
-    assert.deepEqual(story.likeness.violations(), []);
+    assert.deepEqual(story.simulator.violations(), []);
   });
 
 /** `least` is in Gi. */
@@ -52,7 +52,7 @@ for (const [shards, replicas] of [
     await story.live(20);
     await story.edit(memory('4Gi'));
     await story.settle();
-    assert.deepEqual(story.likeness.violations(), []);
+    assert.deepEqual(story.simulator.violations(), []);
   });
 
   test(`${title}: an upgrade to a nonexistent version can be reverted`, async () => {
@@ -62,6 +62,6 @@ for (const [shards, replicas] of [
     await story.live(20);
     await story.edit({ version: '7.0.15' });
     await story.settle();
-    assert.deepEqual(story.likeness.violations(), []);
+    assert.deepEqual(story.simulator.violations(), []);
   });
 }

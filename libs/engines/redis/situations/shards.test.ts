@@ -31,7 +31,7 @@ test('an OOM error on a migration target is reported, and a higher memory settin
   assert.match((await story.pass()).errors.join(), /OOM command not allowed/);
   await story.edit({ config: { maxmemory: '8gb' } });
   await story.settle();
-  assert.deepEqual(story.likeness.violations(), []);
+  assert.deepEqual(story.simulator.violations(), []);
 });
 
 for (const shards of [1, 3])
@@ -40,7 +40,7 @@ for (const shards of [1, 3])
     const said = await Promise.all(
       story.node.running().map(async (process) => ({
         process,
-        fact: await story.likeness
+        fact: await story.simulator
           .connect(process.ip, { timeoutMs: 0, signal: new AbortController().signal })
           .look(),
       })),
@@ -66,7 +66,7 @@ test('a lost node is replaced while a change to one shard is rejected', async ()
   assert.equal(story.pods().length, 6);
   await story.edit({ shards: 3 });
   await story.settle();
-  assert.deepEqual(story.likeness.violations(), []);
+  assert.deepEqual(story.simulator.violations(), []);
 });
 
 test('keys never migrate to an older version: all nodes are updated first', async () => {
@@ -78,7 +78,7 @@ test('keys never migrate to an older version: all nodes are updated first', asyn
   await story.edit({ shards: 3 });
   await story.settle();
   assert.equal(story.pods().length, 6);
-  assert.deepEqual(story.likeness.violations(), []);
+  assert.deepEqual(story.simulator.violations(), []);
 });
 
 test('a new shard has its replica before it gets slots', async () => {

@@ -34,15 +34,15 @@ export async function scenarioOf(
     isOpen: () => true,
     found: () => node.kube.kept(resourceTypes.pod).find(isFound)?.metadata.name,
   });
-  const likeness = given.shards === 1 ? group : redisSimulator();
-  const { start } = likeness;
-  likeness.start = (process) =>
+  const simulator = given.shards === 1 ? group : redisSimulator();
+  const { start } = simulator;
+  simulator.start = (process) =>
     lastWords?.(
       process,
       node.kube.kept(resourceTypes.pod).find(({ metadata }) => metadata.name === process.name),
     ) ?? start(process);
-  const node = simulatedNode('redis', likeness);
-  const engine = redis.connectedTo(speaking(likeness.connect), node.nowMs) as Engine;
+  const node = simulatedNode('redis', simulator);
+  const engine = redis.connectedTo(speaking(simulator.connect), node.nowMs) as Engine;
   const type = resourceTypeOf(engine.resource);
   const { signal } = new AbortController();
   const { namespace, name } = key;
@@ -74,13 +74,13 @@ export async function scenarioOf(
 
   const story = {
     node,
-    likeness,
+    simulator,
     pass,
     /** Single-primary mode: the primary accepts writes and has this many connected replicas. */
     isWhole: group.isWhole,
     pods: () => node.kube.kept(resourceTypes.pod),
     facts: () =>
-      Promise.all(node.running().map(({ ip }) => likeness.connect(ip, { timeoutMs: 0, signal }).look())),
+      Promise.all(node.running().map(({ ip }) => simulator.connect(ip, { timeoutMs: 0, signal }).look())),
     podNamed: (wanted: string) => story.pods().find((pod) => pod.metadata.name === wanted),
     /** Reconciles once per tick, and returns the last plan. */
     async live(moments: number): Promise<Plan> {

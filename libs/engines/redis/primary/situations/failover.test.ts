@@ -43,7 +43,7 @@ for (const replicas of [1, 2])
     for (let count = 0; count < 10; count++) story.node.tick();
     assert.ok(story.isWhole(0));
     await story.settle();
-    assert.deepEqual(story.likeness.violations(), []);
+    assert.deepEqual(story.simulator.violations(), []);
   });
 
 test('fails over while a change of spec.shards is rejected', async () => {
@@ -57,7 +57,7 @@ test('fails over while a change of spec.shards is rejected', async () => {
   assert.ok(!JSON.stringify(story.pods()).includes('min-replicas-to-write 2'));
   await story.edit({ shards: 1, config: {} });
   await story.settle();
-  assert.deepEqual(story.likeness.violations(), []);
+  assert.deepEqual(story.simulator.violations(), []);
 });
 
 test("no split brain if the primary's pod is force-deleted and its process keeps running", async () => {
@@ -71,6 +71,6 @@ test("no split brain if the primary's pod is force-deleted and its process keeps
   assert.ok(primary);
   story.node.kube.remove(resourceTypes.pod, primary);
   await story.live(20);
-  assert.deepEqual(story.likeness.violations(), []);
+  assert.deepEqual(story.simulator.violations(), []);
   assert.equal(story.podNamed('example-2')?.metadata.labels?.[labels.role], 'primary');
 });
