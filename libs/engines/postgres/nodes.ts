@@ -35,12 +35,6 @@ export const switchover: Situation<World> = {
     const [heir] = staying(world, streamingReplicas(world));
     if (!because || !heir || !isRunningPrimary(primary) || notes?.successor || !canFailOver(world, []))
       return undefined;
-    const why = `switchover from ${primary.name}, because ${because}`;
-    return {
-      message: why,
-      about: [primary.name],
-      steps: startSwitchover(world, heir, why),
-      requeueAfterMs: 50,
-    };
+    return startSwitchover(world, primary, heir, because);
   },
 };

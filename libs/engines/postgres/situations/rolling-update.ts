@@ -32,15 +32,7 @@ export const rolling: Situation<World> = {
     const renewal = updateIn(world, server);
     const because = renewal?.because ?? `${settingsFor(server).join(', ')} changed`;
     const heir = staying(world, streamingReplicas(world)).at(-1) ?? streamingReplicas(world).at(-1);
-    if (server === primary && heir) {
-      const why = `switchover from ${server.name}, because ${because}`;
-      return {
-        message: why,
-        about: [server.name],
-        steps: startSwitchover(world, heir, why),
-        requeueAfterMs: 50,
-      };
-    }
+    if (server === primary && heir) return startSwitchover(world, server, heir, because);
     const blocked = server === primary && renewal && lossBy(world, server.pod, renewal);
     if (blocked) return heldBack(world, server, blocked);
     const why = `${server.name}: updating, because ${because}`;

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { memberHost, recordState } from '../../../members/index.ts';
+import { type Decided, memberHost, recordState } from '../../../members/index.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import type { Position, SyncStandbys } from '../facts.ts';
 import {
@@ -52,14 +52,17 @@ export const detach = (server: Responding, why: string): Step => ({
 });
 
 /** Starts a switchover, which `takingOver` completes. The highest LSN wins, so the candidate is detached last. */
-export function startSwitchover(world: World, heir: Responding, why: string): Step[] {
+export function startSwitchover(world: World, primary: Server, heir: Responding, because: string): Decided {
+  const why = `switchover from ${primary.name}, because ${because}`;
   const leader = world.notes?.leader;
-  if (!leader) return [];
   const replicas = [...streamingReplicas(world).filter(({ name }) => name !== heir.name), heir];
-  return [
-    ...recordPrimary(world, { ...leader, heir: heir.name }, why),
-    ...replicas.map((each) => detach(each, why)),
-  ];
+  const steps = leader
+    ? [
+        ...recordPrimary(world, { ...leader, heir: heir.name }, why),
+        ...replicas.map((each) => detach(each, why)),
+      ]
+    : [];
+  return { message: why, about: [primary.name], steps, requeueAfterMs: 50 };
 }
 
 /** Whether replication requires TLS. By then every member accepts it. */
