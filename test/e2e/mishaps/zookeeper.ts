@@ -41,6 +41,33 @@ scenario('zookeeper', { spec: { config: { maxCnxns: 30 } } }, (cluster, phase) =
 
   phase('clients take all connections', () => connectionsAreTaken(cluster, 40));
 
+  phase('its Secret is deleted: a new password is generated, and every member accepts it', async () => {
+    const name = `${cluster.name}-password`;
+    const password = async () => entriesOf(await stage.get('secret', name))['password'];
+    const before = await password();
+    await stage.kubectl('delete', 'secret', name);
+    const after = await cluster.until('the Secret is back', password);
+    assert.notEqual(after, before);
+    // Only the superuser may read a node that another user owns.
+    const path = text('/private');
+    const isSuperuser = async (member: KubeObject) => {
+      const session = await openSession(ipOf(member), 2181, AbortSignal.timeout(20_000));
+      try {
+        await session.authenticate(after);
+        const owner = Buffer.concat([int(1), int(31), text('digest'), text('owner:AAAA')]);
+        await session.request(types.create, Buffer.concat([path, text(''), owner, int(0)]));
+        return (await session.request(types.getData, Buffer.concat([path, Buffer.alloc(1)]))).code === 0;
+      } finally {
+        session.close();
+      }
+    };
+    await cluster.until('all members accept it', async () => {
+      const accepted = await Promise.all(cluster.pods().map((pod) => isSuperuser(pod).catch(() => false)));
+      return accepted.filter(Boolean).length === 3;
+    });
+    await cluster.rests(3);
+  });
+
   phase('a setting with which ZooKeeper does not start is rolled back', () =>
     settingIsRefused(
       cluster,
