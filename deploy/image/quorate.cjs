@@ -1,5 +1,5 @@
 #!/usr/local/bin/node
-// `quorate` in the image, for whoever runs it in a pod of a service. There is no `env` there to find Node by.
+// `quorate` in the image, for `kubectl exec` into a service's pod. There is no `env` there to find Node by.
 
 // Where memory runs short, this is ended, and not the service beside it.
 require('node:fs').writeFile('/proc/self/oom_score_adj', '1000', () => {});

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { decisionFormat, decisionSchema } from '../../libs/reconciler/decision.ts';
 
-/** What is written of the published formats of records: for programs, and for whoever looks a field up. Pure. */
+/** The JSON Schema and the reference page of the published record formats. Pure. */
 
 /** The part of a JSON schema that is read here. */
 interface Node {

@@ -75,9 +75,9 @@ export interface Bus {
   removedCount(stream: StreamName): Promise<number>;
   read(options: ReadOptions): AsyncIterable<ReadMessage>;
   /** Dead-letters a message with a reason, truncated to 256 KiB. */
-  bury(burial: DeadLetter): Promise<void>;
+  deadLetter(letter: DeadLetter): Promise<void>;
   /** Messages dead-lettered by this process. */
-  buriedCount(): number;
+  deadLetterCount(): number;
   /** Redeliveries received by this process. */
   redeliveredCount(): number;
   /** Flushes and disconnects. Stop the consumers first. */
@@ -118,8 +118,8 @@ export async function connectBus(
     keptSince: (stream) => keptSince(connection, stream),
     removedCount: (stream) => removedCount(connection, stream),
     read: (readOptions) => read(connection, readOptions),
-    bury: (burial) => deadLetter(connection, burial),
-    buriedCount: connection.buriedCount,
+    deadLetter: (letter) => deadLetter(connection, letter),
+    deadLetterCount: connection.deadLetterCount,
     redeliveredCount: connection.redeliveredCount,
     close: connection.close,
   };

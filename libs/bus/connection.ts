@@ -35,8 +35,8 @@ export interface Connection {
   /** Checks the streams now and repairs what is missing; throws BUS_UNREACHABLE. */
   verify(): Promise<void>;
   onRestored(listener: () => void): () => void;
-  countBuried(): void;
-  buriedCount(): number;
+  countDeadLetters(): void;
+  deadLetterCount(): number;
   countRedelivered(count: number): void;
   redeliveredCount(): number;
   close(): Promise<void>;
@@ -98,7 +98,7 @@ function keep(
   const unanswered = new Set<(reason: QuorateError) => void>();
   let identity = firstIdentity;
   let generation = 0;
-  let buried = 0;
+  let deadLetters = 0;
   let redelivered = 0;
   let reachable = true;
   let ready = true;
@@ -183,10 +183,10 @@ function keep(
       listeners.add(listener);
       return () => void listeners.delete(listener);
     },
-    countBuried: () => {
-      buried++;
+    countDeadLetters: () => {
+      deadLetters++;
     },
-    buriedCount: () => buried,
+    deadLetterCount: () => deadLetters,
     countRedelivered: (count) => {
       redelivered += count;
     },

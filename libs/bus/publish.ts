@@ -6,7 +6,7 @@ import { deadSubject } from './subjects.ts';
 
 /** Reserved for headers, out of the server's maximum payload. */
 const headerReserveBytes = 4096;
-const buriedLimitBytes = 256 * 1024;
+const deadLetterLimitBytes = 256 * 1024;
 
 /** Headers of a message in DEAD. */
 export const deadHeaders = {
@@ -81,12 +81,12 @@ function tooLarge(subject: string, sizeBytes: number, limitBytes: number): Quora
 }
 
 /** Dead-letters a message. Throws BUS_UNREACHABLE. */
-export async function deadLetter(connection: Connection, burial: DeadLetter): Promise<void> {
-  const { reason, subject } = burial;
-  const full = typeof burial.payload === 'string' ? new TextEncoder().encode(burial.payload) : burial.payload;
-  const payload = full.subarray(0, buriedLimitBytes);
+export async function deadLetter(connection: Connection, letter: DeadLetter): Promise<void> {
+  const { reason, subject } = letter;
+  const full = typeof letter.payload === 'string' ? new TextEncoder().encode(letter.payload) : letter.payload;
+  const payload = full.subarray(0, deadLetterLimitBytes);
   // A header is one line of printable characters.
-  const detail = (burial.detail ?? '').replace(/[^\x20-\x7e]+/g, ' ').slice(0, 1000);
+  const detail = (letter.detail ?? '').replace(/[^\x20-\x7e]+/g, ' ').slice(0, 1000);
   await publish(connection, {
     subject: deadSubject(reason),
     payload,
@@ -97,6 +97,6 @@ export async function deadLetter(connection: Connection, burial: DeadLetter): Pr
       ...(payload.length < full.length ? { [deadHeaders.fullBytes]: String(full.length) } : {}),
     },
   });
-  connection.countBuried();
+  connection.countDeadLetters();
   connection.log.warn({ reason, subject, detail }, 'a message was moved to the stream DEAD');
 }

@@ -72,7 +72,9 @@ function currentFacts(facts: Json, spec: Json): unknown {
     claims: each(claims, (claim) => ({ ...unknownOfPvc, ...claim, madeFor: null })),
     services: each(services, (service) => service),
     budgets: each(budgets, (budget) => ({ ...budget, shape: currentPdb(budget.shape) })),
-    members: Object.fromEntries(Object.entries(members).map(([name, said]) => [name, currentMember(said)])),
+    members: Object.fromEntries(
+      Object.entries(members).map(([name, report]) => [name, currentMember(report)]),
+    ),
     nodes,
   };
 }
@@ -97,8 +99,10 @@ function currentPdb(shape: string): unknown {
 }
 
 /** Alarms were not asked for. */
-const currentMember = (said: Json): unknown =>
-  said.status.ok ? { ...said, status: { ok: true, value: { alarms: [], ...said.status.value } } } : said;
+const currentMember = (report: Json): unknown =>
+  report.status.ok
+    ? { ...report, status: { ok: true, value: { alarms: [], ...report.status.value } } }
+    : report;
 
 /** What a `repeat` line of `quorate-recording/1` says: that a record was found again, unchanged, by later reconciles. */
 export interface RepeatLine {

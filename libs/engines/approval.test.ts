@@ -52,15 +52,15 @@ const worlds = {
 function clusterIn(world: (typeof worlds)[keyof typeof worlds]) {
   const { node, spec, edit, ...given } = world();
   const engine = given.engine as Engine;
-  const story = scenarioWith(engine, node, spec);
+  const scenario = scenarioWith(engine, node, spec);
   const type = resourceTypeOf(engine.resource);
   const key = { engine: engine.name, namespace: 'default', name: 'example' };
   const names = { id: 'pass', traceId: 'trace', worker: 'test', wokenBy: [], digestKey: 'a key' };
   const decisions: Decision[] = [];
   return {
-    ...story,
+    ...scenario,
     decisions,
-    scaleIn: () => story.edit(edit),
+    scaleIn: () => scenario.edit(edit),
     resource: () => node.kube.kept(type)[0] ?? assert.fail(),
     annotate: (name: string, value: string | null) =>
       node.kube.patch(type, key.namespace, key.name, {

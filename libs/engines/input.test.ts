@@ -41,7 +41,7 @@ for (const [size, stored] of [
 ])
   test(`a PVC of ${size} that Kubernetes stores as ${stored} is created once, however slowly it binds`, async () => {
     const cluster = simulated('postgres', { members: 1, storage: { size } });
-    cluster.node.weather.unschedulableTicks = 20;
+    cluster.node.disturbances.unschedulableTicks = 20;
     const uids = new Set<string | undefined>();
     await cluster.until('it serves', ({ reason }) => {
       for (const claim of cluster.node.kube.kept(resourceTypes.claim)) {

@@ -62,8 +62,8 @@ async function load(name: string): Promise<Engine> {
     throw refusal(`${name} cannot be loaded: ${messageOf(error)}`, error);
   });
   const problems = exported.safeParse(module).error?.issues ?? [];
-  const said = problems.map(({ path, message }) => `${path.join('.')}: ${message}`);
-  if (said.length > 0) throw refusal(`${name} exports no engine: ${said.join('; ')}`);
+  const report = problems.map(({ path, message }) => `${path.join('.')}: ${message}`);
+  if (report.length > 0) throw refusal(`${name} exports no engine: ${report.join('; ')}`);
   return (module as { engine: Engine }).engine;
 }
 

@@ -7,29 +7,29 @@ import { redisSpec } from './redis/resource.ts';
 import { redisRules } from './redis/rules.ts';
 import { versions } from './versions.ts';
 
-const said = (of: Versions, version: string, day = '2026-12-27') => {
+const describe = (of: Versions, version: string, day = '2026-12-27') => {
   const { status, reason } = versionSupported(of, version, 'spec.version', Date.parse(day));
   return `${status} ${reason}`;
 };
 
 test('a version is supported until its end of life, and one that is not listed is unknown or too old', () => {
-  assert.equal(said(versions.etcd, '3.5.16'), 'True Supported');
-  assert.equal(said(versions.etcd, '3.5.16', '2027-08-01'), 'False EndOfLife');
-  assert.equal(said(versions.etcd, '3.2.13'), 'False EndOfLife');
-  assert.equal(said(versions.etcd, '3.50.0'), 'Unknown UnknownVersion');
-  assert.equal(said(versions.postgres, '18.6-alpine'), 'True Supported');
-  assert.equal(said(versions.nats, '2.9.10'), 'False EndOfLife');
+  assert.equal(describe(versions.etcd, '3.5.16'), 'True Supported');
+  assert.equal(describe(versions.etcd, '3.5.16', '2027-08-01'), 'False EndOfLife');
+  assert.equal(describe(versions.etcd, '3.2.13'), 'False EndOfLife');
+  assert.equal(describe(versions.etcd, '3.50.0'), 'Unknown UnknownVersion');
+  assert.equal(describe(versions.postgres, '18.6-alpine'), 'True Supported');
+  assert.equal(describe(versions.nats, '2.9.10'), 'False EndOfLife');
 });
 
 test('every default is supported, and the example of the CoreOS operator is still accepted', () => {
   for (const of of Object.values<Versions>(versions))
-    if (of.default) assert.equal(said(of, of.default), 'True Supported', of.product);
+    if (of.default) assert.equal(describe(of, of.default), 'True Supported', of.product);
   assert.equal(etcdSpec.parse({ size: 3, version: '3.2.13' }).version, '3.2.13');
 });
 
 test('Valkey is not judged by the versions of Redis', () => {
   const spec = redisSpec.parse({ image: 'registry.example/valkey/valkey', version: '8.0.2' });
-  assert.equal(said(redisRules.versions?.(spec) ?? assert.fail(), spec.version), 'True Supported');
+  assert.equal(describe(redisRules.versions?.(spec) ?? assert.fail(), spec.version), 'True Supported');
 });
 
 test('every version that is called tested has an image for the tests', () => {

@@ -69,14 +69,14 @@ export async function runCommand(
 
 /** Parses the final `Status`. Throws if the command did not run. */
 function exitCodeOf(content: Buffer, path: string): number {
-  const said = JSON.parse(content.toString()) as {
+  const text = JSON.parse(content.toString()) as {
     status?: string;
     reason?: string;
     code?: number;
     details?: { causes?: { reason?: string; message?: string }[] };
   };
-  if (said.status === 'Success') return 0;
-  const exitCode = said.details?.causes?.find(({ reason }) => reason === 'ExitCode')?.message;
-  if (said.reason === 'NonZeroExitCode' && exitCode !== undefined) return Number(exitCode);
-  throw failureOf({ status: said.code ?? 500, body: { ...said, kind: 'Status' }, request: `GET ${path}` });
+  if (text.status === 'Success') return 0;
+  const exitCode = text.details?.causes?.find(({ reason }) => reason === 'ExitCode')?.message;
+  if (text.reason === 'NonZeroExitCode' && exitCode !== undefined) return Number(exitCode);
+  throw failureOf({ status: text.code ?? 500, body: { ...text, kind: 'Status' }, request: `GET ${path}` });
 }

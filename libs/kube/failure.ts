@@ -49,29 +49,29 @@ export function readStatus(body: unknown): ApiStatus {
  * Whether the response confirms that `name` does not exist. A bare 404 may come from a proxy, or mean a missing CRD.
  */
 export function isAbsent({ status, body }: Reply, name: string): boolean {
-  const said = readStatus(body);
-  return status === 404 && said.reason === 'NotFound' && said.name === name;
+  const report = readStatus(body);
+  return status === 404 && report.reason === 'NotFound' && report.name === name;
 }
 
 /** Maps an error response to the catalogue. */
 export function failureOf({ status, body, request, retryAfterSeconds }: Reply): QuorateError {
-  const said = readStatus(body);
+  const report = readStatus(body);
   const pause = retryAfterSeconds === undefined ? {} : { retryAfterSeconds };
-  const fields = { status, reason: said.reason, message: said.message, request, ...pause };
-  const detail = `${request}: ${said.message ?? said.reason ?? 'no reason given'} (${status})`;
-  const refusal = admissionRefusal(status, said.message ?? '');
+  const fields = { status, reason: report.reason, message: report.message, request, ...pause };
+  const detail = `${request}: ${report.message ?? report.reason ?? 'no reason given'} (${status})`;
+  const refusal = admissionRefusal(status, report.message ?? '');
   if (refusal !== undefined) return new QuorateError(refusal, detail, fields);
   if (status >= 500) return new QuorateError('KUBE_UNREACHABLE', detail, fields);
   if (status === 429) return new QuorateError('KUBE_BUSY', detail, fields);
   if (status === 403) return new QuorateError('KUBE_FORBIDDEN', detail, fields);
   if (status === 410) return new QuorateError('KUBE_GONE', detail, fields);
-  if (status === 409 && said.reason === 'AlreadyExists')
+  if (status === 409 && report.reason === 'AlreadyExists')
     return new QuorateError('KUBE_EXISTS', detail, fields);
   // A patch with the wrong uid returns 422, because the uid is immutable.
-  const isAnother = status === 422 && said.causes.includes('metadata.uid');
+  const isAnother = status === 422 && report.causes.includes('metadata.uid');
   if (status === 409 || isAnother) return new QuorateError('KUBE_CONFLICT', detail, fields);
   // Without a reason, the response may be a proxy's.
-  if ((status === 400 || status === 422) && said.reason !== undefined)
+  if ((status === 400 || status === 422) && report.reason !== undefined)
     return new QuorateError('KUBE_INVALID', detail, fields);
   return new QuorateError('KUBE_REFUSED', detail, fields);
 }

@@ -29,9 +29,10 @@ test('the longest Retry-After applies, capped at a minute', async () => {
 });
 
 test('Retry-After is read in seconds, from a busy or unready API server', () => {
-  const asked = (status: number, said?: string) => retryAfterSecondsOf(status, { 'retry-after': said });
+  const asked = (status: number, report?: string) => retryAfterSecondsOf(status, { 'retry-after': report });
   assert.deepEqual([asked(429, '1'), asked(503, '30'), asked(429, '0')], [1, 30, 0]);
   const date = 'Fri, 31 Dec 2999 23:59:59 GMT';
-  for (const said of [undefined, '', 'soon', '-1', '1.5', date]) assert.equal(asked(429, said), undefined);
+  for (const report of [undefined, '', 'soon', '-1', '1.5', date])
+    assert.equal(asked(429, report), undefined);
   for (const status of [200, 301, 500]) assert.equal(asked(status, '1'), undefined);
 });

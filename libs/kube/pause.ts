@@ -38,7 +38,7 @@ export function retryAfterSecondsOf(
   status: number,
   headers: Record<string, string | string[] | undefined>,
 ): number | undefined {
-  const said = headers['retry-after'];
-  const isAsked = (status === 429 || status === 503) && typeof said === 'string' && /^\d+$/.test(said);
-  return isAsked ? Number(said) : undefined;
+  const report = headers['retry-after'];
+  const isAsked = (status === 429 || status === 503) && typeof report === 'string' && /^\d+$/.test(report);
+  return isAsked ? Number(report) : undefined;
 }

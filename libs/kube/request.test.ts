@@ -93,8 +93,8 @@ test('a request with a shorter timeout fails at once, and an aborted one stops w
   const { ask, stream, servedCount } = await startApi(t, 60_000, [503, '40']);
   assert.equal((await ask()).status, 503);
   for (const asking of [ask, stream]) {
-    const isTold = (error: unknown) => isError(error, 'KUBE_BUSY') && /not sent/.test(messageOf(error));
-    await assert.rejects(asking(), isTold);
+    const isReported = (error: unknown) => isError(error, 'KUBE_BUSY') && /not sent/.test(messageOf(error));
+    await assert.rejects(asking(), isReported);
   }
   assert.equal(servedCount(), 1);
 

@@ -73,8 +73,8 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
   const ask = async (address: string, signal: AbortSignal): Promise<MemberStatus> =>
     client ? client.ask(connect, address, signal) : ({ ok: true, value: null } as MemberStatus);
   // An engine whose members report anything but an `Answer` defines `observe` and `look` itself.
-  const isAnswer = (said: MemberStatus): boolean => (said as Answer<unknown>).ok;
-  const defaults: PollOptions<MemberStatus> = { ask, isWell: isAnswer };
+  const isAnswer = (report: MemberStatus): boolean => (report as Answer<unknown>).ok;
+  const defaults: PollOptions<MemberStatus> = { ask, isHealthy: isAnswer };
   return {
     ...planner,
     ...(copying && { copying }),

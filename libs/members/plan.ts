@@ -125,7 +125,7 @@ export const planBy =
       steps: isProven ? recordWorkingConfig(world) : steps,
       ...(Number.isFinite(soon) && { requeueAfterMs: soon }),
     };
-    const said = status(world, reason, decided);
+    const report = status(world, reason, decided);
     const isBound = facts.binding?.ok && ['current', 'outdated'].includes(facts.binding.value?.state ?? '');
     const dueAtMs = Math.min(
       ...[nextBackupMs(world), decided.dueAtMs].map((dueMs) => dueMs ?? Number.POSITIVE_INFINITY),
@@ -133,15 +133,15 @@ export const planBy =
     const versions = rules.versions?.(spec);
     const placement = placementOf(world, survives);
     const whole = {
-      ...said,
+      ...report,
       placement,
       ...(isBound && { binding: { name: bindingSecretName(facts.name) } }),
       conditions: [
-        ...said.conditions.map((each) =>
+        ...report.conditions.map((each) =>
           each.type === 'SpecApplied' && trial.blocked ? notApplied(trial.blocked) : each,
         ),
         condition,
-        ...survivalConditions(world, placement, said['phase'] === 'Creating'),
+        ...survivalConditions(world, placement, report['phase'] === 'Creating'),
         ...returned(seen),
         ...backedUp(world),
         ...archivingCondition(seen),

@@ -22,16 +22,16 @@ export const plannerFor = <Spec, MemberStatus>(
   margin: (facts) => faultToleranceOf(rules, facts),
   roles: ({ members }) =>
     Object.fromEntries(
-      Object.entries(members).flatMap(([name, said]) => {
-        const role = rules.role?.(said);
+      Object.entries(members).flatMap(([name, report]) => {
+        const role = rules.role?.(report);
         return role === undefined ? [] : [[name, role]];
       }),
     ),
   ties: ({ members, pods }) =>
     Object.fromEntries(
-      Object.entries(members).map(([name, said]) => {
+      Object.entries(members).map(([name, report]) => {
         const group = pods.ok ? pods.value.find((pod) => pod.name === name)?.group : undefined;
-        return [name, { ...rules.tie?.(said, name, members), ...(group !== undefined && { group }) }];
+        return [name, { ...rules.tie?.(report, name, members), ...(group !== undefined && { group }) }];
       }),
     ),
 });

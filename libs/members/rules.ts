@@ -49,21 +49,21 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   /** Members start empty even in a restore. The situations `loaderLeft` and `loadingInto` then run `copying.fill`. */
   isLoaded?: true;
   /** The member names in this member's membership list. `undefined` if it reports none. */
-  listed?(said: MemberStatus): string[] | undefined;
+  listed?(report: MemberStatus): string[] | undefined;
   /** Whether the member is available, in addition to pod readiness. If absent, readiness suffices. */
-  serves?(said: MemberStatus): boolean;
+  serves?(report: MemberStatus): boolean;
   /** Whether a running member is out of disk space. Most databases exit instead, with a termination message. */
-  lacksRoom?(said: MemberStatus): boolean;
+  lacksRoom?(report: MemberStatus): boolean;
   /** Why a responding member is unavailable, in its own words. */
-  whyNotServing?(said: MemberStatus): string | undefined;
+  whyNotServing?(report: MemberStatus): string | undefined;
   /** What the user should do if a member rejects Quorate's login. */
   restoreLogin?: string;
   /** Minimum available members for the database to serve: `majorityOf` if they vote. Defaults to 1. */
   needed?(members: number): number;
   /** The member's role in the database's own term, e.g. "leader". */
-  role?(said: MemberStatus): string | undefined;
+  role?(report: MemberStatus): string | undefined;
   /** The member's replication link, from its own answer and those of all members. */
-  tie?(said: MemberStatus, name: string, all: Record<string, MemberStatus>): ReplicationLink;
+  tie?(report: MemberStatus, name: string, all: Record<string, MemberStatus>): ReplicationLink;
   /**
    * Whether a running member can apply this `config` change online. Otherwise its pod is recreated in a rolling
    * update.

@@ -102,7 +102,7 @@ export function worldOf<Spec, MemberStatus>(
     claims: owned(facts.claims, uid),
     services: owned(facts.services, uid),
     budgets: owned(facts.budgets, uid),
-    listed: Object.values(facts.members).flatMap((said) => rules.listed?.(said) ?? []),
+    listed: Object.values(facts.members).flatMap((report) => rules.listed?.(report) ?? []),
   };
 }
 
@@ -172,7 +172,7 @@ export interface Member<Value> {
   pod: PodFact | undefined;
   claim: PvcFact | undefined;
   /** `undefined` if it does not answer. */
-  said: Value | undefined;
+  report: Value | undefined;
 }
 
 /** Every member that has a pod or a PVC, sorted by number. */
@@ -186,8 +186,8 @@ export function membersOf<Value>(
     .map((number) => {
       const name = memberName(cluster.name, number);
       const answer = facts.members[name];
-      const said = answer?.ok ? answer.value : undefined;
-      return { name, number, pod: podOf(world, number), claim: pvcOf(world, number), said };
+      const report = answer?.ok ? answer.value : undefined;
+      return { name, number, pod: podOf(world, number), claim: pvcOf(world, number), report };
     });
 }
 

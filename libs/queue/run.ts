@@ -96,8 +96,8 @@ async function takeTask(redis: Redis, kube: string, { key, wake }: TaskData): Pr
     keys.notes,
     key,
   );
-  const [failures, woken] = taken as [string | null, string[]];
-  const wokenBy = woken.map((text): Trigger => JSON.parse(text));
+  const [failures, triggered] = taken as [string | null, string[]];
+  const wokenBy = triggered.map((text): Trigger => JSON.parse(text));
   // The list may have been lost with a killed run, or with Redis' data.
   if (wake !== undefined && !wokenBy.some(({ eventId }) => eventId === wake.eventId)) wokenBy.unshift(wake);
   return { key, wokenBy, failures: Number(failures ?? 0) };

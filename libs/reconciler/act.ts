@@ -18,9 +18,9 @@ export async function act(
   let error: Decision['error'];
   let stopped = false;
   for (const { step, subject, why, args, independent = false } of steps) {
-    const told = { step, ...(subject !== undefined && { subject }), why };
+    const reported = { step, ...(subject !== undefined && { subject }), why };
     if (stopped) {
-      records.push({ ...told, outcome: 'skipped', durationMs: 0 });
+      records.push({ ...reported, outcome: 'skipped', durationMs: 0 });
       continue;
     }
     const startedMs = now();
@@ -29,13 +29,13 @@ export async function act(
       const action = engine.steps[step];
       if (!action) throw new Error(`engine ${engine.name} has no step ${step}`);
       const result = await action(args, context);
-      records.push({ ...told, ...result, durationMs: now() - startedMs });
+      records.push({ ...reported, ...result, durationMs: now() - startedMs });
       stopped = result.outcome === 'moved';
     } catch (thrown) {
       const failure = describeFailure(thrown, context.signal);
       const { namespace, name } = context.key;
       error = { ...failure, message: withoutSecrets(failure.message, known, [namespace, name]) };
-      records.push({ ...told, outcome: 'failed', detail: error.message, durationMs: now() - startedMs });
+      records.push({ ...reported, outcome: 'failed', detail: error.message, durationMs: now() - startedMs });
       stopped = !independent;
     }
   }

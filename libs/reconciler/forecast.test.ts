@@ -37,7 +37,7 @@ function engine(
 const step = (name: string): Step => ({ step: name, why: name, subject: 'a-1', args: {} });
 
 /** What is foreseen where three serve and nothing has happened yet. */
-const foreseen = (plan: (facts: Facts) => Partial<Plan>) =>
+const editForecast = (plan: (facts: Facts) => Partial<Plan>) =>
   forecast(engine(plan), {
     spec: null,
     resource: undefined,
@@ -47,7 +47,7 @@ const foreseen = (plan: (facts: Facts) => Partial<Plan>) =>
   });
 
 test('each step has its subject and the lowest fault tolerance until the next', async () => {
-  const found = await foreseen(({ at }) => ({ steps: at < 2 ? [step('restart')] : [] }));
+  const found = await editForecast(({ at }) => ({ steps: at < 2 ? [step('restart')] : [] }));
   assert.deepEqual(
     found?.steps.map(({ step: name, subject, margin }) => [name, subject, margin?.serving]),
     [
@@ -60,15 +60,15 @@ test('each step has its subject and the lowest fault tolerance until the next', 
 
 test('a no-op step is omitted, and a failed precondition ends its reconcile', async () => {
   const steps = [step('wait'), step('refuse'), step('restart')];
-  const found = await foreseen(() => ({ steps }));
+  const found = await editForecast(() => ({ steps }));
   assert.deepEqual([found?.steps, found?.end], [[], 'rests']);
 });
 
 test('a forecast ends as blocked, or as unfinished if it never settles', async () => {
   const blocked = { rule: 'r', evidence: 'e', action: 'a' };
-  const found = await foreseen(() => ({ blocked }));
+  const found = await editForecast(() => ({ blocked }));
   assert.deepEqual([found?.end, found?.blocked], ['blocked', blocked]);
-  assert.equal((await foreseen(() => ({ steps: [step('restart')] })))?.end, 'unfinished');
+  assert.equal((await editForecast(() => ({ steps: [step('restart')] })))?.end, 'unfinished');
 });
 
 test('an engine without a simulator has no forecast', async () => {

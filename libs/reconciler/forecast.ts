@@ -53,8 +53,8 @@ export async function forecast<Spec, Facts>(
   });
   if (!simulation) return undefined;
   const { spec, nowMs } = observed;
-  const marginNow = async () => engine.margin?.(await simulation.facts());
-  const margin = await marginNow();
+  const toleranceNow = async () => engine.margin?.(await simulation.facts());
+  const margin = await toleranceNow();
   const steps: ForecastStep[] = [];
   let lastStepMs = simulation.nowMs();
   for (let pass = 1; ; pass++) {
@@ -66,7 +66,15 @@ export async function forecast<Spec, Facts>(
       const outcome = await simulation.act(planned);
       if (outcome === 'done') {
         const { step, subject, why, disruptive = false } = planned;
-        steps.push({ pass, reason: plan.reason, step, subject, why, disruptive, margin: await marginNow() });
+        steps.push({
+          pass,
+          reason: plan.reason,
+          step,
+          subject,
+          why,
+          disruptive,
+          margin: await toleranceNow(),
+        });
         lastStepMs = simulation.nowMs();
       }
       if (outcome === 'moved' || outcome === 'failed') break;
@@ -75,7 +83,7 @@ export async function forecast<Spec, Facts>(
     if (isAtRest || simulation.nowMs() - nowMs > longestMs) {
       const { reason, message, status, blocked } = plan;
       const end = !isAtRest ? 'unfinished' : blocked ? 'blocked' : 'rests';
-      const [marginAtEnd, simulatedMs] = [await marginNow(), lastStepMs - nowMs];
+      const [marginAtEnd, simulatedMs] = [await toleranceNow(), lastStepMs - nowMs];
       return { margin, steps, end, reason, message, status, blocked, marginAtEnd, simulatedMs };
     }
     simulation.tick();

@@ -25,9 +25,9 @@ export function shareOf(decision: Decision): 'everything' | 'a part' | 'nothing'
   // After a lost task, the next worker may already have decided on newer facts.
   if (decision.resource === undefined || decision.error?.code === 'TASK_LOST') return 'nothing';
   const isPlanned = decision.plan?.status !== undefined;
-  const isStanding = blockedStateOf(decision) !== undefined;
-  if (isPlanned && isStanding) return 'everything';
-  return isPlanned || isStanding ? 'a part' : 'nothing';
+  const isStillBlocked = blockedStateOf(decision) !== undefined;
+  if (isPlanned && isStillBlocked) return 'everything';
+  return isPlanned || isStillBlocked ? 'a part' : 'nothing';
 }
 
 /**
@@ -105,8 +105,8 @@ function blockedNow(
     return { condition: { type, status: 'False', reason: 'NotBlocked', message }, blocked: undefined };
   }
   const { reason } = standing;
-  const told = isJustTold(current, reason, nowIso) ? current.blocked : undefined;
-  const blocked = { ...(told ?? standing.blocked), since: blockedSince(current, reason) ?? nowIso };
+  const reported = isJustReported(current, reason, nowIso) ? current.blocked : undefined;
+  const blocked = { ...(reported ?? standing.blocked), since: blockedSince(current, reason) ?? nowIso };
   return { condition: { type, status: 'True', reason, message: blockedText(blocked) }, blocked };
 }
 
@@ -114,7 +114,7 @@ function blockedNow(
  * An error's text can vary between attempts. Writing each one would change the status and trigger a reconcile,
  * defeating the backoff.
  */
-function isJustTold({ conditions }: WrittenStatus, reason: string, nowIso: string): boolean {
+function isJustReported({ conditions }: WrittenStatus, reason: string, nowIso: string): boolean {
   const present = conditions?.find(({ type }) => type === 'Blocked');
   if (reason !== failing || present?.status !== 'True' || present.reason !== reason) return false;
   return Date.parse(nowIso) - Date.parse(present.lastUpdateTime) < tellAgainMs;

@@ -46,11 +46,11 @@ export function baselineOf(engine: Engine, decision: Decision): PollBaseline | u
  */
 export async function changedSince(
   engine: Engine,
-  sight: PollBaseline,
+  baseline: PollBaseline,
   signal: AbortSignal,
 ): Promise<string[]> {
   const { look } = engine;
-  const changed = Object.entries(sight.members).map(async ([name, { address, said }]) => {
+  const changed = Object.entries(baseline.members).map(async ([name, { address, said }]) => {
     try {
       return look && digest(await look.ask(address, signal)) === said ? [] : [name];
     } catch {

@@ -133,9 +133,9 @@ test('a plan that failed fails again, one that fails now is a difference, and wi
   const { plan: _plan, ...unplanned } = recorded();
   const failed = { ...unplanned, spec: { count: 9 }, error };
   assert.deepEqual(replay(planner, failed), { outcome: 'equal' });
-  const mended = replay(planner, { ...failed, spec: { count: 1 } });
-  assert.ok(mended.outcome === 'different');
-  assert.deepEqual(mended.differences, [
+  const repaired = replay(planner, { ...failed, spec: { count: 1 } });
+  assert.ok(repaired.outcome === 'different');
+  assert.deepEqual(repaired.differences, [
     { part: 'situation', recorded: 'no plan: 9 are too many', replayed: 'Healthy' },
   ]);
   const broken = replay(planner, { ...recorded(), spec: { count: 9 } });

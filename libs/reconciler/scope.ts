@@ -26,12 +26,12 @@ export function leftAlone(
 ): string | undefined {
   if (clusterWide === undefined) return undefined;
   const { annotation, value } = clusterWide;
-  const said = metadata.annotations?.[annotation];
+  const report = metadata.annotations?.[annotation];
   if (namespaces !== undefined)
-    return said === undefined
+    return report === undefined
       ? undefined
       : `its annotation ${annotation} leaves it to a cluster-wide operator`;
-  if (!annotatedOnly || said === value) return undefined;
+  if (!annotatedOnly || report === value) return undefined;
   return `without the annotation ${annotation}: ${value} it is left to an operator of its namespace`;
 }
 

@@ -12,43 +12,43 @@ export interface Table {
   list(namespace?: string): KubeObject[];
 }
 
-interface Shelf {
+interface Bucket {
   objects: Map<string, KubeObject>;
   sorted: KubeObject[] | undefined;
 }
 
 export function createTable(): Table {
-  const shelves = new Map<string, Shelf>();
+  const buckets = new Map<string, Bucket>();
 
   const sortedOf = (namespace: string): KubeObject[] => {
-    const shelf = shelves.get(namespace);
-    if (shelf === undefined) return [];
-    shelf.sorted ??= [...shelf.objects.values()].sort((one, other) =>
+    const bucket = buckets.get(namespace);
+    if (bucket === undefined) return [];
+    bucket.sorted ??= [...bucket.objects.values()].sort((one, other) =>
       one.metadata.name < other.metadata.name ? -1 : 1,
     );
-    return shelf.sorted;
+    return bucket.sorted;
   };
 
   return {
-    get: (namespace = '', name) => shelves.get(namespace)?.objects.get(name),
+    get: (namespace = '', name) => buckets.get(namespace)?.objects.get(name),
     set(object) {
       const { namespace = '', name } = object.metadata;
-      const shelf = shelves.get(namespace) ?? { objects: new Map(), sorted: undefined };
-      shelves.set(namespace, shelf);
-      shelf.objects.set(name, object);
-      shelf.sorted = undefined;
+      const bucket = buckets.get(namespace) ?? { objects: new Map(), sorted: undefined };
+      buckets.set(namespace, bucket);
+      bucket.objects.set(name, object);
+      bucket.sorted = undefined;
     },
     delete(namespace = '', name) {
-      const shelf = shelves.get(namespace);
-      if (shelf === undefined) return;
-      shelf.objects.delete(name);
-      shelf.sorted = undefined;
-      if (shelf.objects.size === 0) shelves.delete(namespace);
+      const bucket = buckets.get(namespace);
+      if (bucket === undefined) return;
+      bucket.objects.delete(name);
+      bucket.sorted = undefined;
+      if (bucket.objects.size === 0) buckets.delete(namespace);
     },
     list(namespace) {
       if (namespace !== undefined) return [...sortedOf(namespace)];
       // `-` sorts before `/`, so `a-b/x` comes before `a/x`.
-      const namespaces = [...shelves.keys()].sort((one, other) => (`${one}/` < `${other}/` ? -1 : 1));
+      const namespaces = [...buckets.keys()].sort((one, other) => (`${one}/` < `${other}/` ? -1 : 1));
       return namespaces.flatMap(sortedOf);
     },
   };

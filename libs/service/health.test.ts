@@ -21,7 +21,7 @@ test('a service is ready from its first checks on, while all of them hold, until
   health.stopping();
   assert.deepEqual(await health.unready(), ['stopping']);
   health.ready({});
-  assert.deepEqual(await health.unready(), ['stopping'], 'whoever stops does not get ready again');
+  assert.deepEqual(await health.unready(), ['stopping'], 'a stopping service stays unready');
 });
 
 test('work counts as stuck only past the limit, and until it ends', async () => {

@@ -13,9 +13,9 @@ test('a repeated message is logged once per window', () => {
   }
   nowMs += 10_000;
   sparing.warn({ key: 'c' }, 'a run failed');
-  const told = log.lines.filter(({ level }) => level !== 'debug');
+  const reported = log.lines.filter(({ level }) => level !== 'debug');
   assert.deepEqual(
-    told.map(({ fields, message }) => `${message}: ${fields['key']}`),
+    reported.map(({ fields, message }) => `${message}: ${fields['key']}`),
     ['a run failed: a', 'runs succeed again: a', 'a run failed: c'],
   );
   assert.equal(log.lines.length, 5);

@@ -25,15 +25,15 @@ export function createLog(service: string): Log {
 }
 
 /** The deduplication window. */
-const toldForMs = 10_000;
+const suppressForMs = 10_000;
 
 /** Logs each message once per window, and repeats at level `debug`. */
 export function logFirst(log: Log, nowMs: () => number = () => performance.now()): Log {
-  const toldUntilMs = new Map<string, number>();
+  const suppressedUntilMs = new Map<string, number>();
   const first = (level: 'info' | 'warn') => (fields: object, message: string) => {
-    const isTold = nowMs() < (toldUntilMs.get(message) ?? 0);
-    if (!isTold) toldUntilMs.set(message, nowMs() + toldForMs);
-    log[isTold ? 'debug' : level](fields, message);
+    const isReported = nowMs() < (suppressedUntilMs.get(message) ?? 0);
+    if (!isReported) suppressedUntilMs.set(message, nowMs() + suppressForMs);
+    log[isReported ? 'debug' : level](fields, message);
   };
   return {
     debug: (fields, message) => log.debug(fields, message),

@@ -76,9 +76,9 @@ export function reportKubes(
         const isAnswered = await answers(AbortSignal.timeout(answerWithinMs)).catch(() => false);
         return [kube, isAnswered] as const;
       });
-      const told = await Promise.all(asked);
+      const reported = await Promise.all(asked);
       this.reset();
-      for (const [kube, isAnswered] of told) this.set({ kube }, isAnswered ? 1 : 0);
+      for (const [kube, isAnswered] of reported) this.set({ kube }, isAnswered ? 1 : 0);
     },
   });
 }

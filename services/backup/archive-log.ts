@@ -29,7 +29,7 @@ interface ArchiveContext {
   access(): BackupAccess;
   signal: AbortSignal;
   /** The progress that the pod reports. */
-  told: LogProgress;
+  progress: LogProgress;
 }
 
 /**
@@ -37,7 +37,7 @@ interface ArchiveContext {
  * gaps. If that position no longer exists, a new stretch starts.
  */
 export async function archiveLog(keeping: ArchiveContext): Promise<never> {
-  const { job, log, access, told, signal } = keeping;
+  const { job, log, access, progress, signal } = keeping;
   const home = `${clusterFolder(job.cluster)}/${logFolder}`;
   let last: ArchiveSegment | undefined;
   for (let isKnown = false; ; ) {
@@ -47,18 +47,18 @@ export async function archiveLog(keeping: ArchiveContext): Promise<never> {
       // A stretch without segments starts now.
       if (!last?.number) last = firstOf(`${home}/${timeName(Date.now())}-${job.life}`);
       const place = last.number > 0 ? { file: last.file, offset: last.offset + last.sizeBytes } : undefined;
-      Object.assign(told, { sinceMs: timeInName(last.stretch), untilMs: place && last.untilMs });
+      Object.assign(progress, { sinceMs: timeInName(last.stretch), untilMs: place && last.untilMs });
       for await (const piece of segmentsOf(log.follow(job.host, place, access()), last)) {
         await write(piece, keeping);
         last = piece;
-        told.untilMs = piece.untilMs;
-        delete told.trouble;
+        progress.untilMs = piece.untilMs;
+        delete progress.trouble;
       }
     } catch (error) {
       signal.throwIfAborted();
       const trouble = messageOf(error);
-      if (trouble !== told.trouble) console.error(trouble);
-      told.trouble = trouble;
+      if (trouble !== progress.trouble) console.error(trouble);
+      progress.trouble = trouble;
       if (isError(error, 'LOG_INTERRUPTED')) last = undefined;
       await sleep(pauseMs, undefined, { signal });
     }

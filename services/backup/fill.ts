@@ -6,7 +6,7 @@ import { objectOf, partsOf, type Reading, readPart } from './read.ts';
 
 /** Loads a backup into a new, running cluster, after verifying all of it. */
 export async function fill(
-  options: Reading & { job: FillJob; progress: (said: FillProgress) => void },
+  options: Reading & { job: FillJob; progress: (report: FillProgress) => void },
   copying: BackupDriver,
   access: BackupAccess,
 ): Promise<void> {

@@ -51,7 +51,7 @@ async function keep(store: Store, life: string, ...blocks: string[]): Promise<(L
   };
   const job = { ...place, engine: 'shop', cluster, host: 'orders-primary', life };
   const access = () => ({ signal: ended.signal });
-  const keeping = archiveLog({ job, log, store, cipher, access, signal: ended.signal, told: {} });
+  const keeping = archiveLog({ job, log, store, cipher, access, signal: ended.signal, progress: {} });
   await assert.rejects(keeping, { name: 'AbortError' });
   return asked;
 }

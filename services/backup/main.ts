@@ -102,9 +102,9 @@ async function work(signal: AbortSignal): Promise<object | undefined> {
     const job = jobAs(fillJob);
     const place = await placeOf(job);
     await markNeeded(job, place.store, new Date(), signal);
-    const told: Partial<FillProgress> = {};
-    serveProgress((_request, reply) => reply.end(JSON.stringify(told)));
-    const progress = (said: FillProgress) => Object.assign(told, said);
+    const reported: Partial<FillProgress> = {};
+    serveProgress((_request, reply) => reply.end(JSON.stringify(reported)));
+    const progress = (report: FillProgress) => Object.assign(reported, report);
     await fill({ ...place, job, signal, progress }, await backupDriverOf(job.engine), accessFor(job, signal));
     return { isWhole: true } satisfies z.infer<typeof verified>;
   }
@@ -131,27 +131,28 @@ async function work(signal: AbortSignal): Promise<object | undefined> {
 async function takeFrom(job: BackupJob, ended: AbortSignal) {
   const limit = job.timeoutSeconds && AbortSignal.timeout(job.timeoutSeconds * 1000);
   const signal = limit ? AbortSignal.any([ended, limit]) : ended;
-  const told: Progress = { doneBytes: 0 };
-  serveProgress((_request, reply) => reply.end(JSON.stringify(told)));
+  const progress: Progress = { doneBytes: 0 };
+  serveProgress((_request, reply) => reply.end(JSON.stringify(progress)));
   return take({
     ...(await placeOf(job)),
     job,
     copying: await backupDriverOf(job.engine),
     now: () => new Date(),
     ...accessFor(job, signal),
-    progress: (doneBytes, expectedBytes) => Object.assign(told, { doneBytes, expectedBytes }),
+    progress: (doneBytes, expectedBytes) => Object.assign(progress, { doneBytes, expectedBytes }),
   });
 }
 
 async function logOf(job: LogJob, signal: AbortSignal): Promise<undefined> {
   const { log } = await backupDriverOf(job.engine);
   if (!log) throw new QuorateError('CONFIG_INVALID', `${job.engine} does not support continuous archiving`);
-  const told: LogProgress = {};
+  const progress: LogProgress = {};
   // Also serves the readiness probe, which fails if archiving is behind.
   serveProgress((_request, reply) => {
-    const said = reportedProgress(told, Date.now());
-    reply.statusCode = said.trouble === undefined && said.untilMs === undefined && said.sinceMs ? 200 : 503;
-    reply.end(JSON.stringify(said));
+    const report = reportedProgress(progress, Date.now());
+    reply.statusCode =
+      report.trouble === undefined && report.untilMs === undefined && report.sinceMs ? 200 : 503;
+    reply.end(JSON.stringify(report));
   });
   return archiveLog({
     ...(await placeOf(job)),
@@ -159,7 +160,7 @@ async function logOf(job: LogJob, signal: AbortSignal): Promise<undefined> {
     log,
     access: () => accessFor(job, signal),
     signal,
-    told,
+    progress,
   });
 }
 

@@ -48,14 +48,14 @@ const conditions = (...each: [string, WrittenCondition['status'], string?][]): W
   })),
 });
 
-const said = (decision: Decision, before: WrittenStatus = {}, after?: WrittenStatus) =>
+const describe = (decision: Decision, before: WrittenStatus = {}, after?: WrittenStatus) =>
   eventsOf(decision, resource, before, after).map(
     ({ type, reason, message }) => `${type} ${reason}: ${message}`,
   );
 
 test('each step that acted gets an Event with its reason and outcome', () => {
   const steps = [{}, { step: 'addMember', why: 'example-4: 3 members, 5 wanted', detail: 'member id 7' }];
-  assert.deepEqual(said(decided(steps)), [
+  assert.deepEqual(describe(decided(steps)), [
     'Normal CreatePod: pod a: made',
     'Normal AddMember: example-4: 3 members, 5 wanted (member id 7)',
   ]);
@@ -68,55 +68,60 @@ test('a failed step is a Warning, and no-op or skipped steps get no Event', () =
     { outcome: 'moved' as const, detail: 'changed' },
     { outcome: 'skipped' as const },
   ];
-  assert.deepEqual(said(decided(steps)), ['Warning CreatePodFailed: pod a: made: no quota left']);
+  assert.deepEqual(describe(decided(steps)), ['Warning CreatePodFailed: pod a: made: no quota left']);
 });
 
 test('an idle reconcile gets no Event', () => {
-  assert.deepEqual(said(decided()), []);
+  assert.deepEqual(describe(decided()), []);
 });
 
 test('a changed condition gets an Event, a Warning if it worsens', () => {
   const well = conditions(['Available', 'True'], ['Recovering', 'False']);
   const ill = conditions(['Available', 'False'], ['Recovering', 'True']);
-  assert.deepEqual(said(decided(), well, ill), [
+  assert.deepEqual(describe(decided(), well, ill), [
     'Warning Unavailable: Available message',
     'Warning Recovering: Recovering message',
   ]);
-  assert.deepEqual(said(decided(), ill, well), [
+  assert.deepEqual(describe(decided(), ill, well), [
     'Normal Available: Available message',
     'Normal Recovered: Recovering message',
   ]);
-  assert.deepEqual(said(decided(), ill, conditions(['Available', 'False'], ['Recovering', 'Unknown'])), []);
+  assert.deepEqual(
+    describe(decided(), ill, conditions(['Available', 'False'], ['Recovering', 'Unknown'])),
+    [],
+  );
 });
 
 test('a new healthy cluster gets an Event only for Available', () => {
   const first = conditions(['Available', 'False'], ['Recovering', 'False'], ['Blocked', 'False']);
-  assert.deepEqual(said(decided(), {}, first), []);
-  assert.deepEqual(said(decided(), {}, conditions(['Available', 'True'])), [
+  assert.deepEqual(describe(decided(), {}, first), []);
+  assert.deepEqual(describe(decided(), {}, conditions(['Available', 'True'])), [
     'Normal Available: Available message',
   ]);
 });
 
 test('a cluster that is blocked from its first reconcile gets an Event', () => {
-  assert.deepEqual(said(decided(), {}, conditions(['Blocked', 'True'])), [
+  assert.deepEqual(describe(decided(), {}, conditions(['Blocked', 'True'])), [
     'Warning Blocked: Blocked message',
   ]);
 });
 
 test('a blocked cluster gets another Event only if the reason changes', () => {
   const before = conditions(['Blocked', 'True', 'QuorumLost']);
-  assert.deepEqual(said(decided(), before, before), []);
-  assert.equal(said(decided(), before, conditions(['Blocked', 'True', 'InvalidSpec'])).length, 1);
+  assert.deepEqual(describe(decided(), before, before), []);
+  assert.equal(describe(decided(), before, conditions(['Blocked', 'True', 'InvalidSpec'])).length, 1);
 });
 
 test('an upgrade gets Normal Events at its start and end', () => {
   const running = conditions(['Upgrading', 'True', 'RollingUpgrade']);
   const rest = conditions(['Upgrading', 'False', 'NoUpgrade']);
   assert.deepEqual(
-    [...said(decided(), rest, running), ...said(decided(), running, rest)].map((text) => text.split(':')[0]),
+    [...describe(decided(), rest, running), ...describe(decided(), running, rest)].map(
+      (text) => text.split(':')[0],
+    ),
     ['Normal Upgrading', 'Normal UpgradeEnded'],
   );
-  assert.deepEqual(said(decided(), {}, rest), []);
+  assert.deepEqual(describe(decided(), {}, rest), []);
 });
 
 test('events are about the resource, from the time and by the worker of the decision', () => {

@@ -77,7 +77,7 @@ function stepNotes({ steps }: Decision): Note[] {
  * The conditions that get Events: the good status, and the reason when they become False. A requested change is not a
  * Warning.
  */
-const told: Record<string, { good: 'True' | 'False'; otherwise: string; asked?: true }> = {
+const reported: Record<string, { good: 'True' | 'False'; otherwise: string; asked?: true }> = {
   Available: { good: 'True', otherwise: 'Unavailable' },
   Recovering: { good: 'False', otherwise: 'Recovered' },
   Degraded: { good: 'False', otherwise: 'NotDegraded' },
@@ -87,7 +87,7 @@ const told: Record<string, { good: 'True' | 'False'; otherwise: string; asked?: 
 
 function conditionNotes(before: WrittenStatus, after: WrittenStatus): Note[] {
   return (after.conditions ?? []).flatMap((condition): Note[] => {
-    const words = told[condition.type];
+    const words = reported[condition.type];
     const previous = before.conditions?.find(({ type }) => type === condition.type);
     if (words === undefined || !hasTurned(previous, condition, words.good)) return [];
     const { type, status, reason, message } = condition;

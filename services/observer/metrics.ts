@@ -6,9 +6,9 @@ import { countDeadLetters, countRedeliveries } from '../../libs/service/metrics.
 /** Registers the bus metrics, and returns a wrapper that counts status writes. */
 export function countingKubes(
   registry: Registry,
-  bus: Pick<Bus, 'buriedCount' | 'redeliveredCount'>,
+  bus: Pick<Bus, 'deadLetterCount' | 'redeliveredCount'>,
 ): (kube: Kube) => Kube {
-  countDeadLetters(registry, bus.buriedCount);
+  countDeadLetters(registry, bus.deadLetterCount);
   countRedeliveries(registry, bus.redeliveredCount);
   const writes = new Counter({
     name: 'quorate_status_writes_total',

@@ -39,7 +39,7 @@ export async function writeDecision(writing: Writing, decision: Decision): Promi
     await write(writing, decision);
   } catch (error) {
     const isRefused = !describeError(error).retryable;
-    if (isRefused && (await standingDecisions(decision, writing.later)).length === 0) return;
+    if (isRefused && (await latestDecisions(decision, writing.later)).length === 0) return;
     throw error;
   }
 }
@@ -56,7 +56,7 @@ async function write({ kube, engines, later, now }: Writing, decision: Decision)
     const nowIso = `${now().toISOString().slice(0, 19)}Z`;
     // Most decisions leave the status unchanged, and need no check for later ones.
     const isNews = nextStatus(before, [decision], nowIso) !== undefined;
-    const after = !isNews ? undefined : nextStatus(before, await standingDecisions(decision, later), nowIso);
+    const after = !isNews ? undefined : nextStatus(before, await latestDecisions(decision, later), nowIso);
     try {
       if (after) {
         const { uid, resourceVersion } = resource.metadata;
@@ -74,7 +74,7 @@ async function write({ kube, engines, later, now }: Writing, decision: Decision)
 }
 
 /** The decision and its successors, or none if one supersedes it. A lost task or another uid supersedes nothing. */
-async function standingDecisions(decision: Decision, later: Writing['later']): Promise<Decision[]> {
+async function latestDecisions(decision: Decision, later: Writing['later']): Promise<Decision[]> {
   if (shareOf(decision) === 'nothing') return [];
   const standing = [decision];
   for await (const next of later()) {

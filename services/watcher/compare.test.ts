@@ -15,7 +15,7 @@ const pod = (name: string, uid: string, resourceVersion: string): KubeObject => 
   metadata: { name, namespace: 'prod', uid, resourceVersion },
 });
 const listed = (...objects: KubeObject[]) => new Map(objects.map((object) => [object.metadata.name, object]));
-const told = (type: 'added' | 'modified' | 'deleted', object: KubeObject): [string, EventEnvelope] => [
+const reported = (type: 'added' | 'modified' | 'deleted', object: KubeObject): [string, EventEnvelope] => [
   object.metadata.name,
   eventOf(object, type, context, now),
 ];
@@ -23,29 +23,29 @@ const missing = (...given: Parameters<typeof missingEvents>) =>
   missingEvents(...given).map((change) => `${change.type} ${change.subject}`);
 
 test('an unchanged object needs no event', () => {
-  const last = new Map([told('added', pod('a', 'u1', '1')), told('deleted', pod('b', 'u2', '2'))]);
+  const last = new Map([reported('added', pod('a', 'u1', '1')), reported('deleted', pod('b', 'u2', '2'))]);
   assert.deepEqual(missing(listed(pod('a', 'u1', '1')), last, resourceTypes.pod), []);
 });
 
 test('new, changed and vanished objects, each as such', () => {
-  const last = new Map([told('added', pod('a', 'u1', '1')), told('modified', pod('b', 'u2', '2'))]);
+  const last = new Map([reported('added', pod('a', 'u1', '1')), reported('modified', pod('b', 'u2', '2'))]);
   const now = listed(pod('b', 'u2', '5'), pod('c', 'u3', '6'));
   assert.deepEqual(missing(now, last, resourceTypes.pod), ['vanished a', 'modified b', 'added c']);
 });
 
 test('an object that was replaced under its name is deleted first', () => {
-  const last = new Map([told('added', pod('a', 'u1', '1'))]);
+  const last = new Map([reported('added', pod('a', 'u1', '1'))]);
   assert.deepEqual(missing(listed(pod('a', 'u9', '9')), last, resourceTypes.pod), ['vanished a', 'added a']);
 });
 
 test('an object that reappears after its deletion event is added', () => {
-  const last = new Map([told('deleted', pod('a', 'u1', '1'))]);
+  const last = new Map([reported('deleted', pod('a', 'u1', '1'))]);
   assert.deepEqual(missing(listed(pod('a', 'u9', '9')), last, resourceTypes.pod), ['added a']);
 });
 
 test('objects of other kinds are not missed', () => {
   const service: KubeObject = { ...pod('a', 'u1', '1'), kind: 'Service' };
-  assert.deepEqual(missing(new Map(), new Map([told('added', service)]), resourceTypes.pod), []);
+  assert.deepEqual(missing(new Map(), new Map([reported('added', service)]), resourceTypes.pod), []);
 });
 
 test('after the missing events are published, the stream matches the list', () => {
@@ -56,7 +56,7 @@ test('after the missing events are published, the stream matches the list', () =
   fc.assert(
     fc.property(fc.array(object), fc.array(fc.tuple(types, object)), (present, history) => {
       const current = listed(...present);
-      const last = new Map(history.map(([type, past]) => told(type, past)));
+      const last = new Map(history.map(([type, past]) => reported(type, past)));
       for (const change of missingEvents(current, last, resourceTypes.pod)) {
         const event =
           change.type === 'vanished'

@@ -19,7 +19,7 @@ export interface DeadLetter {
 export interface Delivery {
   /** An oversized event is dead-lettered, and replaced by one with only the object's identity. */
   publish(subject: string, event: EventEnvelope, signal: AbortSignal): Promise<void>;
-  bury(burial: DeadLetter, signal: AbortSignal): Promise<void>;
+  deadLetter(deadLetter: DeadLetter, signal: AbortSignal): Promise<void>;
   lastEvents(signal: AbortSignal): Promise<Map<string, EventEnvelope>>;
   /** How many events are no longer in the stream. */
   removedCount(signal: AbortSignal): Promise<number>;
@@ -30,10 +30,11 @@ const retry = { baseMs: 100, capMs: 5000 };
 export function createDelivery(bus: Bus, kube: string): Delivery {
   let reading: Promise<Map<string, EventEnvelope>> | undefined;
 
-  const bury = (burial: DeadLetter, signal: AbortSignal) => answered(() => bus.bury(burial), signal);
+  const deadLetter = (letter: DeadLetter, signal: AbortSignal) =>
+    answered(() => bus.deadLetter(letter), signal);
 
   return {
-    bury,
+    deadLetter,
     removedCount: (signal) => answered(() => bus.removedCount('events'), signal),
     async publish(subject, event, signal) {
       const parts = parseEventSubject(subject);
@@ -43,7 +44,7 @@ export function createDelivery(bus: Bus, kube: string): Delivery {
       } catch (error) {
         if (!isError(error, 'BUS_TOO_LARGE')) throw error;
         const payload = JSON.stringify(event);
-        await bury({ reason: 'too-large', detail: messageOf(error), subject, payload }, signal);
+        await deadLetter({ reason: 'too-large', detail: messageOf(error), subject, payload }, signal);
         await answered(() => bus.publishEvent(parts, { ...event, data: outlineOf(event.data) }), signal);
       }
     },

@@ -55,7 +55,7 @@ export function createFollower(options: FollowerOptions): Follower {
   const { kube, kind, namespace, context, delivery, tracing, log, outage, silenceMs } = options;
   const published = new Map<string, string>();
   /** Each version of an object is dead-lettered only once. */
-  const buried = new Map<string, string>();
+  const deadLetters = new Map<string, string>();
   /** Subjects of events that were removed from the stream. */
   const missed = new Set<string>();
 
@@ -74,7 +74,7 @@ export function createFollower(options: FollowerOptions): Follower {
 
   async function onChange(type: ChangeType, object: KubeObject, signal: AbortSignal): Promise<void> {
     const subject = await subjectOf(object, signal);
-    if (type === 'deleted') buried.delete(addressOf(object));
+    if (type === 'deleted') deadLetters.delete(addressOf(object));
     if (subject === undefined) return;
     see(subject, type === 'deleted' ? undefined : object);
     await publish(subject, eventOf(object, type, context, new Date()), signal);
@@ -95,7 +95,7 @@ export function createFollower(options: FollowerOptions): Follower {
     for (const subject of living) if (!listed.has(subject)) see(subject);
     for (const [subject, object] of listed) see(subject, object);
     const present = new Set(items.map(addressOf));
-    for (const address of buried.keys()) if (!present.has(address)) buried.delete(address);
+    for (const address of deadLetters.keys()) if (!present.has(address)) deadLetters.delete(address);
     const missing = missingEvents(listed, lastIn(last, namespace), kind.type);
     const unpublished = new Set(missing.map(({ subject }) => subject));
     published.clear();
@@ -130,10 +130,10 @@ export function createFollower(options: FollowerOptions): Follower {
     const place = placeOf(object, kind, context);
     if ('subject' in place) return place.subject;
     const address = addressOf(object);
-    if (buried.get(address) === versionOf(object)) return undefined;
+    if (deadLetters.get(address) === versionOf(object)) return undefined;
     const payload = JSON.stringify(redact(object, context.digestKey));
-    await delivery.bury({ ...place, subject: address, payload }, signal);
-    buried.set(address, versionOf(object));
+    await delivery.deadLetter({ ...place, subject: address, payload }, signal);
+    deadLetters.set(address, versionOf(object));
     return undefined;
   }
 

@@ -7,7 +7,7 @@ import { lastChangeOf } from './event.ts';
 
 /** Adds metrics and liveness tracking to the bus. */
 export function observedBus(bus: Bus, registry: Registry, health: Health): Bus {
-  countDeadLetters(registry, bus.buriedCount);
+  countDeadLetters(registry, bus.deadLetterCount);
   const published = new Counter({
     name: 'quorate_events_published_total',
     help: 'Events published to NATS, by kube and outcome: stored, or duplicate if another watcher or an earlier attempt stored it first',

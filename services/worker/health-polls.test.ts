@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { beforeEach, describe, test } from 'node:test';
 import type { Ending } from '../../libs/queue/run.ts';
-import { calm, engine, reconcile, says } from '../../libs/reconciler/testing/polled.ts';
+import { engine, reconcile, says, steady } from '../../libs/reconciler/testing/polled.ts';
 import { createPolls } from './health-polls.ts';
 
 const periodMs = 3_600_000;
@@ -20,12 +20,12 @@ const later = ({ look }: Ending, by = engine) => {
   return looks.look(by, JSON.parse(JSON.stringify(look?.note)), signal);
 };
 
-const resting = () => looks.after(engine, reconcile({ members: calm }));
+const resting = () => looks.after(engine, reconcile({ members: steady }));
 
 beforeEach(() => {
   state.nowMs = 0;
   state.counted = [];
-  for (const [name, said] of Object.entries(calm)) says.set(`at ${name}`, said);
+  for (const [name, report] of Object.entries(steady)) says.set(`at ${name}`, report);
 });
 
 describe('looks', () => {
@@ -44,20 +44,20 @@ describe('looks', () => {
       ...engine,
       look: { ...(engine.look as NonNullable<typeof engine.look>), isUnwatched: () => true },
     };
-    assert.equal(looks.after(reading, reconcile({ members: calm })).requeueAfterMs, 45_000);
+    assert.equal(looks.after(reading, reconcile({ members: steady })).requeueAfterMs, 45_000);
   });
 
   test('begin within two seconds of a change where a primary is watched', () => {
     const watching = { ...engine, look: { ...engine.look, critical: () => ['a'] } } as typeof engine;
-    const woken = { ...reconcile({ members: calm }), wokenBy: ['an event'] };
-    assert.deepEqual(looks.after(watching, woken), { requeueAfterMs: 2000 });
-    assert.deepEqual(looks.after(engine, woken), { requeueAfterMs: 10_000 });
+    const triggered = { ...reconcile({ members: steady }), wokenBy: ['an event'] };
+    assert.deepEqual(looks.after(watching, triggered), { requeueAfterMs: 2000 });
+    assert.deepEqual(looks.after(engine, triggered), { requeueAfterMs: 10_000 });
   });
 
   test('query an idle cluster even if its plan has no requeue', () => {
     const plan = { reason: 'Healthy', message: '', steps: [], status: undefined };
     const patient = { ...engine, plan: () => plan };
-    const decision = reconcile({ members: calm }, { plan });
+    const decision = reconcile({ members: steady }, { plan });
     assert.equal(looks.after(patient, decision).look?.everyMs, 10_000);
     assert.deepEqual(looks.after(patient, { ...decision, wokenBy: ['an event'] }), {
       requeueAfterMs: 10_000,
@@ -85,12 +85,12 @@ describe('looks', () => {
   });
 
   test('do not follow a reconcile that leaves work to do', () => {
-    const decision = reconcile({ members: calm, dueAtMs: 60_000 });
+    const decision = reconcile({ members: steady, dueAtMs: 60_000 });
     assert.deepEqual(looks.after(engine, decision), { requeueAfterMs: 10_000 });
   });
 
   test('schedule a reconcile for the next due action', () => {
-    const decision = reconcile({ members: calm, hidden: true });
+    const decision = reconcile({ members: steady, hidden: true });
     const after = (dueAtMs?: number) => {
       const { requeueAfterMs, ...plan } = { ...decision.plan, ...(dueAtMs !== undefined && { dueAtMs }) };
       return looks.after(engine, { ...decision, plan: plan as NonNullable<typeof decision.plan> });
@@ -100,7 +100,7 @@ describe('looks', () => {
 
   test("use the plan's requeue interval if that is shorter", () => {
     const after = (everyMs: number) =>
-      looks.after(engine, reconcile({ members: calm, everyMs })).look?.everyMs;
+      looks.after(engine, reconcile({ members: steady, everyMs })).look?.everyMs;
     assert.deepEqual([after(30_000), after(2000)], [10_000, 2000]);
   });
 });

@@ -21,12 +21,12 @@ export interface KubeMetrics {
 
 export function workerMetrics(
   registry: Registry,
-  bus: Pick<Bus, 'buriedCount' | 'redeliveredCount'>,
+  bus: Pick<Bus, 'deadLetterCount' | 'redeliveredCount'>,
 ): (kube: string, tasks: Tasks) => KubeMetrics {
   const registers = [registry];
   const queues = new Map<string, Tasks>();
   const cutOffs = new Map<string, () => number>();
-  countDeadLetters(registry, bus.buriedCount);
+  countDeadLetters(registry, bus.deadLetterCount);
   countRedeliveries(registry, bus.redeliveredCount);
   const lag = new Histogram({
     name: 'quorate_event_lag_seconds',

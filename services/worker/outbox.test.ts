@@ -131,8 +131,8 @@ test('clusters are sent concurrently, with one record in flight each', async () 
 test('a reconcile learns whether its record was stored in time, and a late record triggers another', async () => {
   const nats = bus();
   /** What was stored at each requeue. */
-  const woken = new Map<string, string[]>();
-  const wake = async (each: string) => void woken.set(each, [...nats.stored]);
+  const triggered = new Map<string, string[]>();
+  const wake = async (each: string) => void triggered.set(each, [...nats.stored]);
   const outbox = openOutbox(nats, wake, createTestLog());
   assert.equal(await outbox.send(key, reconcile('one', 1), held), true);
   nats.state.isThere = false;
@@ -140,11 +140,11 @@ test('a reconcile learns whether its record was stored in time, and a late recor
   // While it waits, the same found again is no better known; nor what is found of other clusters.
   assert.equal(await outbox.send(key, reconcile('three', 2), held), false);
   assert.equal(await outbox.send({ ...key, name: 'b' }, reconcile('b one', 1, 'b'), held), false);
-  assert.equal(woken.size, 0);
+  assert.equal(triggered.size, 0);
   nats.state.isThere = true;
-  await until('both clusters are woken', () => woken.size === 2);
-  assert.ok(woken.get('etcd/default/a')?.includes('two'));
-  assert.ok(woken.get('etcd/default/b')?.includes('b one'));
+  await until('both clusters are woken', () => triggered.size === 2);
+  assert.ok(triggered.get('etcd/default/a')?.includes('two'));
+  assert.ok(triggered.get('etcd/default/b')?.includes('b one'));
   assert.ok(!nats.stored.includes('three'));
   assert.equal(await outbox.send(key, reconcile('four', 2), held), true);
   await outbox.close();
@@ -157,8 +157,8 @@ test('a record is late if NATS is slow, or the lock is lost', async (t) => {
     await answered;
     return nats.publishDecision(...record);
   };
-  const woken: string[] = [];
-  const wake = async (each: string) => void woken.push(each);
+  const triggered: string[] = [];
+  const wake = async (each: string) => void triggered.push(each);
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const outbox = openOutbox({ ...nats, publishDecision }, wake, createTestLog());
   const silent = outbox.send(key, reconcile('one', 1), held);
@@ -168,10 +168,10 @@ test('a record is late if NATS is slow, or the lock is lost', async (t) => {
   const lost = outbox.send({ ...key, name: 'b' }, reconcile('b one', 1, 'b'), stop.signal);
   stop.abort();
   assert.equal(await lost, false);
-  assert.deepEqual(woken, []);
+  assert.deepEqual(triggered, []);
   t.mock.timers.reset();
   answer();
-  await until('both clusters are woken', () => woken.length === 2);
+  await until('both clusters are woken', () => triggered.length === 2);
   assert.deepEqual(nats.stored, ['one', 'b one']);
   await outbox.close();
 });
@@ -183,8 +183,8 @@ test('a rejected record does not block the others', async () => {
     if (record[2] === 'stuck' && !isTaken) throw new QuorateError('BUS_UNREACHABLE', 'this one not');
     return nats.publishDecision(...record);
   };
-  const woken: string[] = [];
-  const wake = async (each: string) => void woken.push(each);
+  const triggered: string[] = [];
+  const wake = async (each: string) => void triggered.push(each);
   const outbox = openOutbox({ ...nats, publishDecision }, wake, createTestLog());
   assert.equal(await outbox.send(key, reconcile('stuck', 1), held), false);
   const next = (seen: number) => outbox.send({ ...key, name: 'b' }, reconcile(`b ${seen}`, seen, 'b'), held);
@@ -193,22 +193,22 @@ test('a rejected record does not block the others', async () => {
   let seen = 2;
   await until('the next is in time', () => next(seen++));
   isTaken = true;
-  await until('the first is stored', () => woken.includes('etcd/default/a'));
+  await until('the first is stored', () => triggered.includes('etcd/default/a'));
   await outbox.close();
 });
 
 test('a full buffer drops the oldest records, and their clusters are reconciled when NATS is back', async () => {
   const nats = bus();
-  const woken: string[] = [];
-  const wake = async (each: string) => void woken.push(each);
+  const triggered: string[] = [];
+  const wake = async (each: string) => void triggered.push(each);
   const log = createTestLog();
   const outbox = openOutbox(nats, wake, log);
   nats.state.isThere = false;
   const names = Array.from({ length: 1100 }, (_, index) => `c${index}`);
   await Promise.all(names.map((name) => outbox.send({ ...key, name }, reconcile(name, 1, name), held)));
   nats.state.isThere = true;
-  await until('every cluster is woken', () => woken.length === names.length);
-  assert.deepEqual(woken.sort(), names.map((name) => `etcd/default/${name}`).sort());
+  await until('every cluster is woken', () => triggered.length === names.length);
+  assert.deepEqual(triggered.sort(), names.map((name) => `etcd/default/${name}`).sort());
   const [line] = log.lines;
   assert.equal(line?.message, 'decision records were dropped while NATS was down');
   assert.equal(line.fields['records'], names.length - nats.stored.length);

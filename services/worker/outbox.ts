@@ -138,10 +138,10 @@ export function openOutbox(
   /** Resolves once, with whether the record was stored in time. */
   function telling(key: string, signal: AbortSignal) {
     const { promise: inTime, resolve } = Promise.withResolvers<boolean>();
-    let told = false;
+    let reported = false;
     const tell = (isInTime: boolean): void => {
-      if (told) return;
-      told = true;
+      if (reported) return;
+      reported = true;
       clearTimeout(timer);
       signal.removeEventListener('abort', tellLate);
       if (!isInTime) late.add(key);

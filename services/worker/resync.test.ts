@@ -38,21 +38,21 @@ test('a rejected list does not stop the resync of other clusters', async () => {
     if (options.namespace === 'gone') throw new QuorateError('KUBE_FORBIDDEN', 'no such namespace');
     return kube.list(type, options);
   };
-  const woken = await wokenIn({ namespaces: ['gone', 'here'], list });
-  assert.deepEqual(woken, [`${engines[0]?.name}/here/a`]);
+  const triggered = await wokenIn({ namespaces: ['gone', 'here'], list });
+  assert.deepEqual(triggered, [`${engines[0]?.name}/here/a`]);
 });
 
 async function wokenIn(kube: Parameters<typeof resync>[0]['kube']): Promise<string[]> {
   const stop = new AbortController();
-  const woken: string[] = [];
+  const triggered: string[] = [];
   const tasks = {
     async takeTurn(_name, _periodMs, work) {
       await work('first');
       stop.abort();
     },
-    wake: async (key) => void woken.push(key),
+    wake: async (key) => void triggered.push(key),
   } satisfies Partial<Tasks> as unknown as Tasks;
   const log = createTestLog();
   await resync({ kube, engines, tasks, periodMs: 1000, log, signal: stop.signal });
-  return woken;
+  return triggered;
 }

@@ -53,9 +53,9 @@ export function purityFindings(files: SourceFile[]): string[] {
     reached.set(path, from);
     if (path === scriptReader) return;
     const text = texts.get(path) ?? '';
-    const said = ports.exec(withoutComments(text));
-    if (said)
-      findings.push(`${path}: ${said[0]}: a plan follows from its spec, its facts and \`nowMs\` alone`);
+    const report = ports.exec(withoutComments(text));
+    if (report)
+      findings.push(`${path}: ${report[0]}: a plan follows from its spec, its facts and \`nowMs\` alone`);
     for (const { names, target } of valueImports(text)) {
       if (target.startsWith('.')) {
         const imported = relative('.', join(dirname(path), target));

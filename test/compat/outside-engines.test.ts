@@ -27,13 +27,13 @@ function written(name: string, code: string): string {
 /** Runs a cluster of the engine in the simulator until it is idle. */
 async function run(name: string, code: string): Promise<ReturnType<typeof scenarioWith>> {
   const [engine = assert.fail()] = await outsideEngines(written(name, code));
-  const story = scenarioWith(
+  const scenario = scenarioWith(
     engine,
     simulatedNode(engine.name, anyProgram()),
     engine.resource.spec.parse({}) as object,
   );
-  await story.settle();
-  return story;
+  await scenario.settle();
+  return scenario;
 }
 
 test('the example of release 0.2.0 runs as it was released', async () => {
@@ -67,8 +67,8 @@ for (const [name, code] of Object.entries({
   engineFor: released,
 }))
   test(`the own state of an engine made by ${name} survives`, async () => {
-    const story = await run(name, counting + code.replace('const runbook = [', '$& counting,'));
-    assert.equal(story.pods().length, 2);
+    const scenario = await run(name, counting + code.replace('const runbook = [', '$& counting,'));
+    assert.equal(scenario.pods().length, 2);
   });
 
 test('a backup pod finds the `copying` of an engine in QUORATE_ENGINES', async () => {

@@ -14,7 +14,7 @@ const run = promisify(execFile);
 /** Saves what a release has stored for a running cluster. It never overwrites a fixture. */
 export async function saveFixtures(
   commit: string,
-  { seen: { stage }, name, life, resource }: RunningCluster,
+  { seen: { stage }, name, lifecycle, resource }: RunningCluster,
 ): Promise<void> {
   const folder = join(import.meta.dirname, 'fixtures', commit);
   if (existsSync(join(folder, `${name}.quorate`))) return;
@@ -23,7 +23,7 @@ export async function saveFixtures(
     writeFile(join(folder, `${name}.${ending}`), content, { flag: 'wx' });
   const output = { encoding: 'buffer', maxBuffer: 2 ** 30 } as const;
 
-  const selector = `${labels.engine}=${life.engine},${labels.cluster}=${name}`;
+  const selector = `${labels.engine}=${lifecycle.engine},${labels.cluster}=${name}`;
   const objects = [resource(), ...(await stage.list('pods,pvc,services,pdb', selector))];
   await save('objects.json.gz', gzipSync(JSON.stringify(objects)));
 
@@ -31,7 +31,7 @@ export async function saveFixtures(
   const cli = [
     join(checkoutOf(commit), 'services/cli/main.ts'),
     'events',
-    `${life.engine}/${stage.namespace}/${name}`,
+    `${lifecycle.engine}/${stage.namespace}/${name}`,
   ];
   const file = join(checkoutOf(commit), `${name}.quorate`);
   await run(process.execPath, [...cli, '--export', file], { env });

@@ -89,11 +89,11 @@ function schemaLines(prefix: string, { properties = {}, required = [] }: Schema)
       'pattern',
       ...(movingDefault.test(path) ? [] : ['default']),
     ];
-    const said = kept.flatMap((keyword) =>
+    const report = kept.flatMap((keyword) =>
       node[keyword] === undefined ? [] : `${keyword}=${JSON.stringify(node[keyword])}`,
     );
     return [
-      [path, ...(required.includes(name) ? ['required'] : []), ...said].join(' '),
+      [path, ...(required.includes(name) ? ['required'] : []), ...report].join(' '),
       ...(node.enum ?? []).map((value) => `${path} takes ${value}`),
       ...schemaLines(node.items ? `${path}[].` : `${path}.`, node.items ?? node),
     ];

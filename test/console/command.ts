@@ -37,16 +37,16 @@ export interface Ui {
 export async function startUi(args: string[], settings: Settings): Promise<Ui> {
   const [program = '', ...rest] = [...bound, process.execPath, cli, 'ui', ...args];
   const child = spawn(program, rest, within(settings));
-  let said = '';
+  let text = '';
   for (const stream of [child.stdout, child.stderr])
     stream.on('data', (chunk) => {
-      said += chunk;
+      text += chunk;
     });
   const address = await until(
     'it says where the console is',
     () => {
-      assert.ok(!hasExited(child), said);
-      return /^The console is at (\S+)\n/m.exec(said)?.[1];
+      assert.ok(!hasExited(child), text);
+      return /^The console is at (\S+)\n/m.exec(text)?.[1];
     },
     limitMs,
   );

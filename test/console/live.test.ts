@@ -241,8 +241,8 @@ test('it updates live, also after a server outage; a click shows the same as "qu
   await until(
     'both tell the same',
     async () => {
-      const told = linesOf(await quorate(['why', 'pod/orders-4'], settings)).slice(1);
-      return isDeepStrictEqual(linesOf(await chain.innerText()).sort(), told.sort());
+      const reported = linesOf(await quorate(['why', 'pod/orders-4'], settings)).slice(1);
+      return isDeepStrictEqual(linesOf(await chain.innerText()).sort(), reported.sort());
     },
     limitMs,
   );

@@ -31,9 +31,9 @@ describe('the bus under faults', { concurrency: 4 }, () => {
   test('streams that were deleted under a running system come back with the next message', () =>
     withBus(async (t) => {
       const seen = collect(t);
-      let told = 0;
+      let reported = 0;
       t.bus.onRestored(() => {
-        told++;
+        reported++;
       });
       await publish(t.bus, 'before');
       await until('it came', () => seen.length === 1);
@@ -42,14 +42,14 @@ describe('the bus under faults', { concurrency: 4 }, () => {
       await manager.streams.delete('EVENTS');
       await publish(t.bus, 'after');
       await until('it came', () => seen.includes('after'));
-      assert.equal(told, 1);
+      assert.equal(reported, 1);
       // The consumer is deleted even if the server reports an error from a concurrent write to its folder.
       await manager.consumers.delete('EVENTS', 'dispatch').catch(({ message }: Error) => {
         assert.match(message, /directory not empty/);
       });
       await publish(t.bus, 'last');
       await until('it came', () => seen.includes('last'));
-      assert.equal(told, 1);
+      assert.equal(reported, 1);
       // A modified stream is corrected.
       await manager.streams.update('EVENTS', { max_bytes: 1024 * 1024 });
       await (await t.connect()).lastEvents('local');

@@ -62,7 +62,7 @@ describe('the bus', { concurrency: 4 }, () => {
         isError(error, 'BUS_TOO_LARGE'),
       );
       const subject = eventSubject(parts('large'));
-      await t.bus.bury({
+      await t.bus.deadLetter({
         reason: 'too-large',
         detail: 'zwei Mégabytes',
         subject,
@@ -73,7 +73,7 @@ describe('the bus', { concurrency: 4 }, () => {
       assert.equal(dead?.payload.length, 256 * 1024);
       assert.equal(dead?.headers['Quorate-Subject'], subject);
       assert.ok(Number(dead?.headers['Quorate-Full-Bytes']) > 2_000_000);
-      assert.equal(t.bus.buriedCount(), 1);
+      assert.equal(t.bus.deadLetterCount(), 1);
     }));
 
   test('a poison message goes to DEAD with its reason, and later ones are delivered', () =>
@@ -91,7 +91,7 @@ describe('the bus', { concurrency: 4 }, () => {
           async ({ id }) => void seen.push(id),
         ),
       );
-      await until('all are gone through', () => seen.length === 2 && t.bus.buriedCount() === 3);
+      await until('all are gone through', () => seen.length === 2 && t.bus.deadLetterCount() === 3);
       const dead = await readAll(t, { stream: 'dead' });
       const reasons = dead.map(({ headers }) => headers['Quorate-Reason']).sort();
       assert.deepEqual(reasons, ['not-an-event', 'not-json', 'unknown-subject']);

@@ -41,13 +41,13 @@ async function failure(promise: Promise<unknown>): Promise<QuorateError> {
     (thrown) => thrown,
   );
   assert.ok(error instanceof QuorateError, String(error));
-  const told = JSON.stringify({
+  const reported = JSON.stringify({
     ...error,
     message: error.message,
     stack: error.stack,
     cause: String(error.cause),
   });
-  assert.ok(!told.includes(testToken), 'the token is in the error');
+  assert.ok(!reported.includes(testToken), 'the token is in the error');
   return error;
 }
 

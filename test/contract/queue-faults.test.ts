@@ -141,7 +141,7 @@ describe('the work queue under faults', { concurrency: 3 }, () => {
         const isTakenAgain = async () => /^2\r$/m.test(await redisCommand(redis, `HGET ${task} ats`));
         await until('it was taken again', isTakenAgain);
         release();
-        await until('it runs anew', () => runs.length === 2);
+        await until('it runs again', () => runs.length === 2);
         await idle(tasks);
         assert.deepEqual(aborted, [false, false]);
       };
@@ -353,12 +353,12 @@ describe('the work queue under faults', { concurrency: 3 }, () => {
             ['etcd/a/delayed', ...waiting].every((key) => runs.slice(3).some((run) => run.key === key)),
           );
           await idle(tasks);
-          const told = log.lines.filter(({ level }) => level !== 'debug');
+          const reported = log.lines.filter(({ level }) => level !== 'debug');
           assert.deepEqual(
-            told.map(({ message }) => message),
+            reported.map(({ message }) => message),
             ['Redis is not reachable; trying again until it is', 'Redis is reachable again'],
           );
-          assert.match(String(told[0]?.fields['reason']), new RegExp(words));
+          assert.match(String(reported[0]?.fields['reason']), new RegExp(words));
         };
         await withQueue(redis, body, handler, { ...longLock, concurrency: 2 });
       }));
@@ -388,9 +388,9 @@ describe('the work queue under faults', { concurrency: 3 }, () => {
             await until('waking works', () => wake('2'));
             await until('it ran', () => runs.length === 2);
             await idle(tasks);
-            const told = log.lines.filter(({ level }) => level !== 'debug');
+            const reported = log.lines.filter(({ level }) => level !== 'debug');
             assert.deepEqual(
-              told.map(({ level }) => level),
+              reported.map(({ level }) => level),
               ['warn', 'info'],
             );
           });

@@ -134,7 +134,7 @@ describe('the work queue', { concurrency: 4 }, () => {
         assert.ok(waitMs <= performance.now() - wokenMs + 1, `${waitMs} ms`);
         busy.open();
         await until('all have run', () => runs.length === 4);
-        await until('nobody waits', async () => (await tasks.longestWaitMs()) === 0);
+        await until('no task waits', async () => (await tasks.longestWaitMs()) === 0);
       },
       async ({ key }) => {
         if (key === 'etcd/a/first') await busy.passed;

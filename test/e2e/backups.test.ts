@@ -128,8 +128,8 @@ describe('backups', () => {
     await stage.kubectl('delete', 'etcd', 'never', '--wait=false');
     await own('Restore', 'refused', { backup: 'damaged', cluster: { name: 'kept', replace: true } });
     const refused = async () => conditionOf(await stage.get('restores.quorate.io', 'refused'), 'Complete');
-    const isTold = async () =>
+    const isReported = async () =>
       /kept is unchanged: .*failed its integrity check/.test((await refused())?.message ?? '');
-    await until('it is refused', isTold, limitMs);
+    await until('it is refused', isReported, limitMs);
   });
 });

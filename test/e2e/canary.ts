@@ -77,6 +77,6 @@ async function metrics({ operator }: Stage): Promise<[string, string][]> {
   // A process that has just restarted or exited does not listen.
   const readAll = async (service: Service) =>
     Promise.all((await operator.metricsUrls(service)).map(read)).catch(() => undefined);
-  const told = services.map((service) => until(`metrics of ${service}`, () => readAll(service)));
-  return (await Promise.all(told)).flat();
+  const reported = services.map((service) => until(`metrics of ${service}`, () => readAll(service)));
+  return (await Promise.all(reported)).flat();
 }

@@ -116,8 +116,8 @@ describe('a backup of all kinds of data', () => {
     assert.equal(await phase(), 'Succeeded', await stage.kubectl('logs', name));
     await stage.kubectl('delete', 'pod', name);
     await again.patch({ paused: false });
-    const said = () => conditionOf(again.resource(), 'Available')?.message ?? '';
-    await again.until('it tells how far it is', () => /: [1-9]\d?% of [\d.]+ .iB sent$/.test(said()));
+    const describe = () => conditionOf(again.resource(), 'Available')?.message ?? '';
+    await again.until('it tells how far it is', () => /: [1-9]\d?% of [\d.]+ .iB sent$/.test(describe()));
     await goesOnWithoutWorkers(loader);
   }
   const tell = sequentialPhases();
@@ -137,7 +137,7 @@ describe('a backup of all kinds of data', () => {
         metadata: { name: 'backups' },
         spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
       });
-      await cluster.rests(1);
+      await cluster.settles(1);
       await ask(...written);
       await nodetool('flush');
       await ask(...dropped);
@@ -148,7 +148,7 @@ describe('a backup of all kinds of data', () => {
       await own('Restore', 'kept', { backup: 'kept', cluster: { name: 'again', spec: { members: 2 } } });
       await isLoadedTwice();
       await isComplete('restores');
-      await again.rests(2);
+      await again.settles(2);
       const content = await contentOf(again, again.pods().at(-1)?.metadata.name ?? '');
       assert.deepEqual(content, await contentOf(cluster, 'kept-1'));
       await stage.kubectl('delete', 'cassandra', 'again', '--wait=false');

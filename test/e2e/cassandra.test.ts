@@ -19,7 +19,7 @@ const { stage, watched } = seen;
 
 describe('a ring scales from three members to five, and back', () => {
   const cluster = runningCluster(seen, 'ring', cassandraLifecycle);
-  const { patch, rests, pods, until, resource, servesAll } = cluster;
+  const { patch, settles, pods, until, resource, servesAll } = cluster;
   const ask = queryRunnerOf(cluster);
   const [mebibytes, rows] = [64, 1024];
   const value = randomBytes((0.75 * mebibytes * 2 ** 20) / rows).toString('base64');
@@ -39,9 +39,9 @@ describe('a ring scales from three members to five, and back', () => {
 
   /** Waits until the condition reports progress, then kills all workers. */
   async function isInterrupted(type: string, progress: RegExp): Promise<string> {
-    const told = () => conditionOf(resource(), type)?.message ?? '';
-    await until(`${type} says ${progress}`, () => progress.test(told()));
-    const words = told();
+    const reported = () => conditionOf(resource(), type)?.message ?? '';
+    await until(`${type} says ${progress}`, () => progress.test(reported()));
+    const words = reported();
     // On a real Kubernetes, other tests share the workers.
     if (stage.bench.kubernetes === 'sandbox') await killWorkers();
     return words;
@@ -68,7 +68,7 @@ describe('a ring scales from three members to five, and back', () => {
     for (const object of cassandraLifecycle.needs ?? []) await stage.apply(object);
     // Streaming entire SSTables would bypass the limit.
     await cluster.apply({ ...cassandraLifecycle.spec, config: { stream_entire_sstables: false } });
-    await rests(3);
+    await settles(3);
     await ask('ring-1', `CREATE KEYSPACE IF NOT EXISTS bulk WITH ${copies(1)}`);
     await ask('ring-1', 'CREATE TABLE IF NOT EXISTS bulk.rows (key int PRIMARY KEY, value text)');
     const insert = (key: number) => `INSERT INTO bulk.rows (key, value) VALUES (${key}, '${value}')`;
@@ -85,7 +85,7 @@ describe('a ring scales from three members to five, and back', () => {
     await limitStreams('ring-1', 0);
     await until('all three have had their turn', () => commands(from).includes('ring-3 ends'));
     await patch({ repairEvery: 0 });
-    await rests(3);
+    await settles(3);
     assert.deepEqual(commands(from).slice(0, 6), inTurn('repair', [1, 2, 3]));
     for (const { metadata } of pods())
       await until(
@@ -115,7 +115,7 @@ describe('a ring scales from three members to five, and back', () => {
       ),
     );
     await nodetool('ring-1', 'setcompactionthroughput', '0');
-    await rests(5);
+    await settles(5);
     assert.deepEqual(commands(from), inTurn('cleanup', [1, 2, 3, 4]));
     for (const member of ['ring-1', 'ring-2'])
       await until(`${member} has less`, async () => (await mebibytesOf(member)) < 0.8 * mebibytes);
@@ -134,7 +134,7 @@ describe('a ring scales from three members to five, and back', () => {
       ),
     );
     await limitStreams('ring-1', 0);
-    await rests(5);
+    await settles(5);
     assert.deepEqual(await tokensOf('ring-6'), tokens);
     await servesAll();
   });
@@ -146,7 +146,7 @@ describe('a ring scales from three members to five, and back', () => {
     t.diagnostic(await isInterrupted('Scaling', /^ring-5: decommissioning: [1-9]\d*% of \d+ MiB/));
     assert.deepEqual([pods().length, commands(from)], [5, ['ring-5 decommission']]);
     await limitStreams('ring-5', 0);
-    await rests(3);
+    await settles(3);
     assert.deepEqual(commands(from), ['ring-5 decommission', 'ring-4 decommission']);
     assert.equal((await ask('ring-1', 'SELECT peer FROM system.peers_v2')).length, 2);
     for (const { metadata } of pods())

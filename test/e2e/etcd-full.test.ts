@@ -53,7 +53,7 @@ test('a full database is reported, and recovers once most data is deleted or the
     );
   const heals = async () => {
     await cluster.until(
-      'nothing hinders it',
+      'nothing blocks it',
       () => conditionOf(watched.resource('full'), 'Degraded')?.status === 'False',
     );
     const written = cluster.writer.acknowledged();
@@ -86,7 +86,7 @@ test('a full database is reported, and recovers once most data is deleted or the
   assert.deepEqual(
     cluster.pods().map(({ metadata }) => metadata.uid),
     uids,
-    'nobody has restarted',
+    'no member has restarted',
   );
 
   await fill();

@@ -107,15 +107,15 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
     const options = { size: 5, claims: true };
     const cluster = adoptCluster(seen, { after }, 'kept', options);
     const manifest = etcdCluster(cluster.name, specOf(options));
-    const chapter = sequentialPhases();
+    const phase = sequentialPhases();
 
-    chapter('it is created, with the variables that it asks for', async () => {
+    phase('it is created, with the variables that it asks for', async () => {
       await stage.apply(manifest);
       await cluster.settled(5);
       assert.equal(await stage.kubectl('exec', 'kept-1', '--', 'sh', '-c', 'echo $CANARY'), `${canary}\n`);
     });
 
-    chapter('one PVC is deleted and another wiped at once: both members are replaced', async () => {
+    phase('one PVC is deleted and another wiped at once: both members are replaced', async () => {
       const lost = (await cluster.roles()).followers.slice(-2);
       const [emptied = '', unclaimed = ''] = lost;
       await loses(cluster, lost, 'they are replaced', async () => {
@@ -125,7 +125,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       });
     });
 
-    chapter(
+    phase(
       'the labels are removed from all its objects: they are restored, and every member stays',
       async () => {
         const kinds = 'pods,persistentvolumeclaims,services,poddisruptionbudgets';
@@ -149,11 +149,11 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       },
     );
 
-    chapter('a member is removed from etcd and a port is changed by hand: both are repaired', async () => {
+    phase('a member is removed from etcd and a port is changed by hand: both are repaired', async () => {
       const [expelled] = (await cluster.roles()).followers.slice(-1);
       const { leader } = await cluster.roles();
       const id = (await cluster.ids())[expelled ?? ''] ?? '';
-      const isMended = () => {
+      const isRepaired = () => {
         const service = watched.services('kept').find(({ metadata }) => metadata.name === 'kept-client');
         return /"port":2379\b/.test(JSON.stringify(service));
       };
@@ -162,10 +162,10 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
         const change = [{ op: 'replace', path: '/spec/ports/0/port', value: 12379 }];
         await stage.kubectl('patch', 'service', 'kept-client', '--type=json', `-p=${JSON.stringify(change)}`);
       });
-      await cluster.until('the port is what it was', isMended);
+      await cluster.until('the port is what it was', isRepaired);
     });
 
-    chapter('a nonexistent version: one member waits for it until the spec is corrected', async () => {
+    phase('a nonexistent version: one member waits for it until the spec is corrected', async () => {
       const [uids, ids] = [uidsOf(cluster), await cluster.ids()];
       await patch(cluster, { version: '3.4.99' });
       await cluster.says(
@@ -181,7 +181,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       await cluster.finish();
     });
 
-    chapter('all decisions are recorded without secrets, and replay identically', async () => {
+    phase('all decisions are recorded without secrets, and replay identically', async () => {
       const file = join(dir, 'kept.quorate');
       await quorate(stage, 'replay', `etcd/${stage.namespace}/kept`, '--since', '1h', '--export', file);
       // The command fails if a replayed reconcile differs.
@@ -192,11 +192,11 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       assert.ok(!gunzipSync(await readFile(file)).includes(canary));
     });
 
-    chapter(
+    phase(
       'all its events are redelivered: nothing changes, because reconciles read the current state',
       async () => {
         const [before, known] = [await fingerprint(stage, 'kept'), watched.decisions('kept').length];
-        const said = await quorate(
+        const report = await quorate(
           stage,
           'replay',
           'kept',
@@ -206,7 +206,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
           '-n',
           stage.namespace,
         );
-        assert.match(said, /(\d{2,}) of \1 events were delivered again/);
+        assert.match(report, /(\d{2,}) of \1 events were delivered again/);
         await moreReconciles(stage, watched, 'kept', 1);
         assert.deepEqual(stepsDone(watched.decisions('kept').slice(known)), []);
         await assertUntouched(stage, 'kept', before);
@@ -216,16 +216,16 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
 
   describe('without PVCs', { concurrency: 1 }, () => {
     const cluster = adoptCluster(seen, { after }, 'light', {});
-    const chapter = sequentialPhases();
+    const phase = sequentialPhases();
 
-    chapter('it is created with one member, and grows to three', async () => {
+    phase('it is created with one member, and grows to three', async () => {
       await stage.apply(etcdCluster('light', specOf({ size: 1 })));
       await cluster.settled(1);
       await scale(cluster, 3);
       await cluster.settled(3);
     });
 
-    chapter('a member freezes: the others continue, and it is restarted', async () => {
+    phase('a member freezes: the others continue, and it is restarted', async () => {
       const [frozen] = (await cluster.roles()).followers;
       await restarts(cluster, frozen, 'SIGSTOP', async () => {
         const written = cluster.writer.acknowledged();
@@ -233,7 +233,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       });
     });
 
-    chapter('the pod of its leader is lost, and the data with it: the member is replaced', async () => {
+    phase('the pod of its leader is lost, and the data with it: the member is replaced', async () => {
       const { leader } = await cluster.roles();
       await loses(cluster, [leader], 'they are replaced', () =>
         stage.kubectl('delete', 'pod', leader, '--wait=false'),
@@ -245,7 +245,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       );
     });
 
-    chapter('a nonexistent member is added and the stored state is removed: both are repaired', async () => {
+    phase('a nonexistent member is added and the stored state is removed: both are repaired', async () => {
       const [before, { leader }] = [await cluster.ids(), await cluster.roles()];
       const url = 'http://somebody.elsewhere.example:2380';
       await changeMembers(cluster, leader, /already exists/, 'add', 'somebody', `--peer-urls=${url}`);
@@ -258,7 +258,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       assert.deepEqual(await cluster.ids(), before);
     });
 
-    chapter('an invalid edit: nothing is done until it is corrected', async () => {
+    phase('an invalid edit: nothing is done until it is corrected', async () => {
       const uids = uidsOf(cluster);
       await patch(cluster, { size: 5, pod: { labels: { etcd_cluster: 'other' } } });
       await cluster.says('Blocked', 'InvalidSpec', /spec\.pod\.labels: .*remove etcd_cluster/);
@@ -268,7 +268,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       await cluster.finish();
     });
 
-    chapter(
+    phase(
       'two of three members are permanently lost while it is paused: it reports that, and changes nothing',
       async () => {
         const before = await cluster.remembered();
@@ -281,18 +281,15 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       },
     );
 
-    chapter(
-      'the last member is lost too: the cluster never bootstraps again, and can be deleted',
-      async () => {
-        await stage.kubectl('delete', 'pod', '-l', 'etcd_cluster=light', ...byForce);
-        await cluster.says('Blocked', 'QuorumLost', /all member pods and PVCs are gone/);
-        await scale(cluster, 5);
-        assert.deepEqual(stepsDone(await moreReconciles(stage, watched, 'light', 2)), []);
-        assert.deepEqual(cluster.pods(), []);
-        await stage.kubectl('delete', 'etcd', 'light');
-        await cluster.until('nothing of it is left', () => watched.services('light').length === 0);
-      },
-    );
+    phase('the last member is lost too: the cluster never bootstraps again, and can be deleted', async () => {
+      await stage.kubectl('delete', 'pod', '-l', 'etcd_cluster=light', ...byForce);
+      await cluster.says('Blocked', 'QuorumLost', /all member pods and PVCs are gone/);
+      await scale(cluster, 5);
+      assert.deepEqual(stepsDone(await moreReconciles(stage, watched, 'light', 2)), []);
+      assert.deepEqual(cluster.pods(), []);
+      await stage.kubectl('delete', 'etcd', 'light');
+      await cluster.until('nothing of it is left', () => watched.services('light').length === 0);
+    });
   });
 
   test('does not bootstrap again when its only disk is wiped; deleted and recreated at once, it is a new cluster', async (t) => {

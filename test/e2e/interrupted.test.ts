@@ -42,7 +42,7 @@ const large = new Map(
 const middleBytes = 2 << 20;
 
 interface Engine {
-  life: Lifecycle;
+  lifecycle: Lifecycle;
   /** The spec overrides and member count of the restored cluster. */
   copy: { spec: object; members: number };
   /** The members that the cluster cannot survive losing. */
@@ -51,12 +51,12 @@ interface Engine {
 
 const engines: Record<string, Engine> = {
   etcd: {
-    life: etcdLifecycle,
+    lifecycle: etcdLifecycle,
     copy: { spec: { size: 1 }, members: 1 },
     needed: async (pods) => pods.slice(1),
   },
   redis: {
-    life: redisLifecycle,
+    lifecycle: redisLifecycle,
     copy: { spec: { replicas: 0 }, members: 3 },
     async needed(pods) {
       const [endpoint = ''] = addressesOf(pods, redisLifecycle.port);
@@ -72,7 +72,7 @@ const sideOf = async ([name, engine]: [string, Engine]) => ({
   ...engine,
   ...(await startStoreForPods(stage)),
   name,
-  cluster: runningCluster(seen, name, engine.life),
+  cluster: runningCluster(seen, name, engine.lifecycle),
   /** By the name of a backup: verifies the writes that were acknowledged before it. */
   promised: new Map<string, (endpoints: string[]) => Promise<void>>(),
 });
@@ -148,11 +148,11 @@ async function killAll(owner: (side: Side) => string): Promise<void> {
 
 /** Retries if a member was too busy. */
 async function withClient(
-  { life, pods, until }: RunningCluster,
+  { lifecycle, pods, until }: RunningCluster,
   use: (client: Store) => Promise<unknown>,
 ): Promise<void> {
   await until('a client is served', async () => {
-    const client = life.connect(addressesOf(pods(), life.port)[0] ?? '', { timeoutMs: 20_000 });
+    const client = lifecycle.connect(addressesOf(pods(), lifecycle.port)[0] ?? '', { timeoutMs: 20_000 });
     return use(client)
       .then(
         () => true,
@@ -169,7 +169,7 @@ async function withClient(
 async function assertHas(cluster: RunningCluster, { promised }: Side, backup: string): Promise<void> {
   const verify = promised.get(backup);
   assert.ok(verify);
-  await verify(addressesOf(cluster.pods(), cluster.life.port));
+  await verify(addressesOf(cluster.pods(), cluster.lifecycle.port));
   await withClient(cluster, async (client) => {
     for (const [key, value] of large)
       assert.ok((await client.range(key))[0]?.value === value, `${key} is there`);
@@ -187,8 +187,8 @@ async function untilReplaced(side: Side, before: KubeObject[]): Promise<void> {
 
 /** The cluster serves the backup's data and keeps new writes. */
 async function assertBack(side: Side, backup: string): Promise<void> {
-  const { cluster, life } = side;
-  await cluster.rests(life.members);
+  const { cluster, lifecycle } = side;
+  await cluster.settles(lifecycle.members);
   await assertHas(cluster, side, backup);
   await cluster.renewWriter('', async () => undefined);
   await withClient(cluster, (client) => client.put('later', 'than all backups'));
@@ -206,15 +206,15 @@ const without = ({ name }: Side, victim: keyof typeof kills) => `${name}-without
 describe('a worker, the pod and the store are killed in the middle', {
   skip: sides[0]?.skip ?? false,
 }, () => {
-  const chapter = sequentialPhases();
+  const phase = sequentialPhases();
 
-  chapter('there are clusters with data', async () => {
+  phase('there are clusters with data', async () => {
     const secrets = { store: sides[0]?.credentials, key: { key: await generateX25519Identity() } };
     for (const [name, stringData] of Object.entries(secrets))
       await stage.apply({ apiVersion: 'v1', kind: 'Secret', metadata: { name }, stringData });
-    await each(async ({ cluster, life }) => {
-      await cluster.apply(life.spec);
-      await cluster.rests(life.members);
+    await each(async ({ cluster, lifecycle }) => {
+      await cluster.apply(lifecycle.spec);
+      await cluster.settles(lifecycle.members);
       await withClient(cluster, async (client) => {
         for (const [key, value] of large) await client.put(key, value);
       });
@@ -222,7 +222,7 @@ describe('a worker, the pod and the store are killed in the middle', {
   });
 
   for (const victim of ['worker', 'pod', 'store'] as const)
-    chapter(`of a backup, which reports its progress: the ${victim}`, async () => {
+    phase(`of a backup, which reports its progress: the ${victim}`, async () => {
       const isEncrypted = victim === 'pod';
       await each(async (side) => {
         const { name, cluster, endpoint, promised } = side;
@@ -252,7 +252,7 @@ describe('a worker, the pod and the store are killed in the middle', {
       });
     });
 
-  chapter('of a restore into a new cluster', async () => {
+  phase('of a restore into a new cluster', async () => {
     const again = ({ name }: Side) => `${name}-again`;
     await each(async (side) => {
       await withClient(side.cluster, (client) => client.put('later', 'than all backups'));
@@ -263,14 +263,14 @@ describe('a worker, the pod and the store are killed in the middle', {
     await killAll(again);
     await each(async (side) => {
       await completed(side, 'restores', `${side.name}-new`);
-      const copy = watchedCluster(seen, again(side), side.life);
-      await copy.rests(side.copy.members);
+      const copy = watchedCluster(seen, again(side), side.lifecycle);
+      await copy.settles(side.copy.members);
       await assertHas(copy, side, without(side, 'store'));
       await stage.kubectl('delete', copy.kind, copy.name, '--wait=false');
     });
   });
 
-  chapter('of a drill', async () => {
+  phase('of a drill', async () => {
     const drill = ({ name }: Side) => `${name}-drill`;
     await each(async (side) => {
       cutSoon(side);
@@ -292,7 +292,7 @@ describe('a worker, the pod and the store are killed in the middle', {
     });
   });
 
-  chapter('of a restore in place: while the backup is verified, and while new members fetch it', async () => {
+  phase('of a restore in place: while the backup is verified, and while new members fetch it', async () => {
     const back = ({ name }: Side) => `${name}-back`;
     const before = new Map(sides.map((side) => [side, side.cluster.pods()]));
     const claims = new Map(sides.map((side) => [side, uidsOf(side.cluster.claims())]));
@@ -317,7 +317,7 @@ describe('a worker, the pod and the store are killed in the middle', {
     });
   });
 
-  chapter('a corrupt backup is rejected before anything changes, and fails its drill', async () => {
+  phase('a corrupt backup is rejected before anything changes, and fails its drill', async () => {
     await each(async (side) => {
       const { name, cluster } = side;
       const [backup, pods] = [without(side, 'store'), uidsOf(cluster.pods())];
@@ -340,8 +340,8 @@ describe('a worker, the pod and the store are killed in the middle', {
     });
   });
 
-  chapter('of a manual recovery from a backup after a permanent loss: the worker', async () => {
-    const keyOf = ({ life, name }: Side) => `${life.engine}/${stage.namespace}/${name}`;
+  phase('of a manual recovery from a backup after a permanent loss: the worker', async () => {
+    const keyOf = ({ lifecycle, name }: Side) => `${lifecycle.engine}/${stage.namespace}/${name}`;
     await each(async (side) => {
       const { name, cluster } = side;
       const lost = (await side.needed(cluster.pods())).map(({ metadata }) => metadata.name);

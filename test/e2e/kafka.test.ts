@@ -41,14 +41,14 @@ const once = <Answer>(what: string, work: () => Promise<Answer>) =>
 describe('dedicated controllers and partition reassignment', () => {
   const name = 'apart';
   const cluster = watchedCluster(seen, name, kafkaLifecycle);
-  const { apply, patch, rests, pods, resource } = cluster;
+  const { apply, patch, settles, pods, resource } = cluster;
   const inGroup = (group: string) =>
     pods().filter(({ metadata }) => metadata.labels?.[labels.group] === group);
   const reach = {
     members: () => membersOf(inGroup('broker')),
     open: (host: string) => openConnection(host, ports.client),
   };
-  const told = () => brokersFactOf(cluster);
+  const reported = () => brokersFactOf(cluster);
   const [topic, partitions] = ['bulk', 16];
   let stream: Stream | undefined;
   after(() => stream?.stop());
@@ -76,7 +76,7 @@ describe('dedicated controllers and partition reassignment', () => {
       { name: 'stream', partitions: 6 },
     ];
     await apply({ ...small, members: 3, controllers: { storage: { size: '256Mi' } }, topics });
-    await rests(6);
+    await settles(6);
     const sizes = cluster.claims().map(({ spec }) => JSON.stringify(spec).match(/\d+[MG]i/)?.[0]);
     assert.deepEqual(sizes, ['256Mi', '256Mi', '256Mi', '1Gi', '1Gi', '1Gi']);
     const budgets = await stage.kubectl(
@@ -103,7 +103,7 @@ describe('dedicated controllers and partition reassignment', () => {
   tell('the active controller is lost with its disk: a new voter replaces it', async (t) => {
     const lost = cluster.leader();
     await cluster.loses(`pvc/${lost}`, `pod/${lost}`);
-    await rests(6);
+    await settles(6);
     assert.equal(inGroup('controller').at(-1)?.metadata.name, 'apart-7');
     await goesOn(t);
   });
@@ -113,14 +113,14 @@ describe('dedicated controllers and partition reassignment', () => {
     const progress = () => conditionOf(resource(), 'Scaling')?.message ?? '';
     await cluster.until(
       'they are on their way',
-      () => /^\d+ partitions are being reassigned/.test(progress()) && told()?.rate === 10_240,
+      () => /^\d+ partitions are being reassigned/.test(progress()) && reported()?.rate === 10_240,
     );
     await patch({ moveRate: '0' });
     await cluster.until(
       'that is paused',
       () => watched.decisions(name).at(-1)?.plan?.reason === 'MovesPaused',
     );
-    assert.partialDeepStrictEqual(told(), { rate: null, partitions: { moving: 0 } });
+    assert.partialDeepStrictEqual(reported(), { rate: null, partitions: { moving: 0 } });
     await goesOn(t);
   });
 
@@ -128,21 +128,21 @@ describe('dedicated controllers and partition reassignment', () => {
     `${mib} MiB are spread over five brokers; in the sandbox all workers are killed meanwhile`,
     async (t) => {
       await patch({ moveRate: '10Ki' });
-      await cluster.until('they are on their way again', () => (told()?.partitions.moving ?? 0) > 0);
+      await cluster.until('they are on their way again', () => (reported()?.partitions.moving ?? 0) > 0);
       // On a real Kubernetes, other tests share the workers.
       if (stage.bench.kubernetes === 'sandbox') await killWorkers();
       await patch({ moveRate: '50Mi' });
-      await rests(8);
-      const { copies = {} } = told()?.partitions ?? {};
+      await settles(8);
+      const { copies = {} } = reported()?.partitions ?? {};
       assert.equal(Object.values(copies).filter((each) => each >= 11).length, 5, JSON.stringify(copies));
-      assert.equal(told()?.rate, null);
+      assert.equal(reported()?.rate, null);
       await goesOn(t);
     },
   );
 
   tell('two brokers are drained before removal, and no message is lost', async (t) => {
     await patch({ members: 3 });
-    await rests(6);
+    await settles(6);
     assert.deepEqual(
       inGroup('broker').map(({ metadata }) => metadata.name),
       ['apart-4', 'apart-5', 'apart-6'],
@@ -221,7 +221,7 @@ describe('a backup of a cluster with TLS and users', () => {
     });
     const users = [{ name: 'shop', secret: 'shop', reads: [topic] }];
     await cluster.apply({ ...small, members: 1, controllers: { members: 1 }, tls: {}, users });
-    await cluster.rests(2);
+    await cluster.settles(2);
     const configs = [{ name: 'retention.ms', value: '-1' }];
     const made = { name: topic, numPartitions: 2, replicationFactor: 1, assignments: [], configs };
     await ask((connection) => kafka.createTopicsV7.api.async(connection, [made], 5000, false));
@@ -317,7 +317,7 @@ describe('a backup of a cluster with TLS and users', () => {
     await once('it is left', () => kafka.produceV9.api.async(direct, -1, 5000, [record('left')]));
     direct.socket?.destroy();
     await stage.apply(key);
-    await again.rests(2);
+    await again.settles(2);
 
     const { messages } = await ask((connection) => fetchFrom(connection, topic, 0, 1n), again);
     await assert.rejects(
@@ -356,7 +356,7 @@ describe('a backup of a cluster with TLS and users', () => {
     await cluster.until('its features are used', () =>
       /"features":"4\./.test(cluster.resource()?.metadata.annotations?.['quorate.io/notes'] ?? ''),
     );
-    await cluster.rests(2);
+    await cluster.settles(2);
     const { messages } = await ask((connection) => fetchFrom(connection, topic, 0, 1n));
     assert.equal(String(messages[0]?.key), 'a');
   });

@@ -12,9 +12,9 @@ const results: { engine: string; phases: Results }[] = [];
 
 // With higher concurrency, members time out on two cores.
 describe('the lifecycle of a cluster', { concurrency: 3 }, () => {
-  for (const [name, life] of chosenLifecycles())
-    describe(`${name} (${life.engine})`, { concurrency: 1 }, () => {
-      results.push({ engine: life.engine, phases: lifecycleTest(seen, name, life) });
+  for (const [name, lifecycle] of chosenLifecycles())
+    describe(`${name} (${lifecycle.engine})`, { concurrency: 1 }, () => {
+      results.push({ engine: lifecycle.engine, phases: lifecycleTest(seen, name, lifecycle) });
     });
 
   // Set by `npm run test:release`.

@@ -29,7 +29,7 @@ export function describeCluster(watched: Watched, name: string): string {
 /** Checks that the number of a member with data was never reused. */
 export function checkNumbers(watched: Watched, name: string): void {
   const carriers = watched.carriers(name);
-  for (const [member, uids] of carriers) assert.equal(uids.size, 1, `${member} has begun twice`);
+  for (const [member, uids] of carriers) assert.equal(uids.size, 1, `${member} has bootstrapped twice`);
   const resource = watched.resource(name);
   const notes = parseState(
     resource && currentObject(resource).metadata.annotations?.[stateAnnotation],

@@ -49,7 +49,7 @@ function tellOfOldVersions(): void {
       voters.push(member);
       expected.push(meanwhile, voters.join(' '));
     }
-    await set.rests(3);
+    await set.settles(3);
     assert.deepEqual(await configsOf('old-1'), expected);
   });
 
@@ -74,7 +74,7 @@ function tellOfOldVersions(): void {
       await set.patch({ version, config: { setParameter: null } });
       await set.until('that is seen', () => JSON.stringify(set.resource()?.['spec']).includes(version));
       await set.oneByOne(`runs ${version}`, (pod) => JSON.stringify(pod['spec']).includes(`:${version}`));
-      await set.rests(3);
+      await set.settles(3);
       for (const member of set.members()) await set.at(member, (each) => hasFeaturesLast(set, each, version));
       await hasAll(set, 'upgraded', await counter.goesOn());
       t.diagnostic(`to ${version}: ${pauseOf(counter)}`);
@@ -85,7 +85,7 @@ function tellOfOldVersions(): void {
     // The highest-numbered members are removed, so this member's log will have all changes.
     await leads(set, 'old-1');
     await set.patch({ members: 1 });
-    await set.rests(1);
+    await set.settles(1);
     const sizes = (await configsOf('old-1')).map((text) => text.split(' ').length);
     assert.deepEqual(sizes, [3, 2, 1]);
   });
@@ -98,7 +98,7 @@ function tellOfDefaultVersion(): void {
 
   tell('the key file is a Secret, and clients need a password', async () => {
     await set.apply({ storage, config: small });
-    await set.rests(3);
+    await set.settles(3);
     const { members: key = '' } = await set.secret('password');
     for (const member of set.members()) {
       assert.equal(await stage.kubectl('exec', member, '--', 'cat', '/var/lib/mongodb/key'), key);
@@ -125,7 +125,7 @@ function tellOfDefaultVersion(): void {
       await kills(set, set.leader());
       await counter.goesOn();
       pausesSeconds.push(counter.takePauseSeconds());
-      await set.rests(3);
+      await set.settles(3);
     }
     t.diagnostic(`writes paused for ${pausesSeconds.join(' s, ')} s`);
     assert.ok(Math.min(...pausesSeconds) < 5);
@@ -139,7 +139,7 @@ function tellOfDefaultVersion(): void {
       await counter.goesOn();
       timesSeconds.push(await secondsUntilSucceeded(set));
       await counter.goesOn();
-      await set.rests(3);
+      await set.settles(3);
     }
     t.diagnostic(`it took writes after ${timesSeconds.join(' s, ')} s`);
     assert.ok(Math.min(...timesSeconds) < 5);
@@ -172,7 +172,7 @@ function tellOfDefaultVersion(): void {
     await copy.at(member, (client) => configs(client).insertOne(config ?? {}));
     await flush();
     await copy.loses(`pod/${member}`);
-    await copy.rests(1);
+    await copy.settles(1);
     assert.deepEqual([await copy.numbersIn('first'), uidsOf(copy.claims())], [numbers, claims]);
     await stage.kubectl('delete', copy.kind, copy.name, '--wait=false');
   });
@@ -190,7 +190,7 @@ function tellOfDefaultVersion(): void {
     const secure = await countsIn(t, set, 'secure');
     const counted = await plain.goesOn();
     await plain.stop();
-    await set.rests(3);
+    await set.settles(3);
     await hasAll(set, 'plain', counted);
     await hasAll(set, 'secure', await secure.goesOn());
     t.diagnostic(`without TLS: ${pauseOf(plain)}; with it: ${pauseOf(secure)}`);
@@ -217,8 +217,8 @@ async function hasAll(set: ReplicaSet, collection: string, counted: number): Pro
 
 /** A member's state as of the last reconcile. */
 function stateOf({ name }: ReplicaSet, member: string): string | undefined {
-  const said = (watched.decisions(name).at(-1)?.facts as MongodbFacts | undefined)?.members?.[member];
-  return said?.ok ? said.value.state : undefined;
+  const report = (watched.decisions(name).at(-1)?.facts as MongodbFacts | undefined)?.members?.[member];
+  return report?.ok ? report.value.state : undefined;
 }
 
 /** Waits for the predicate and checks it again after more reconciles, so that a wrong action would have happened. */
@@ -244,8 +244,8 @@ async function kills({ until, pod }: ReplicaSet, member: string): Promise<void> 
 async function secondsUntilSucceeded(set: ReplicaSet): Promise<number> {
   // Ask the members: Quorate's view may predate the last election.
   const agreed = async () => {
-    const said = await Promise.all(set.members().map((member) => set.ask(member, { hello: 1 })));
-    const [first = '', ...more] = new Set(said.map(({ primary = '' }) => String(primary)));
+    const report = await Promise.all(set.members().map((member) => set.ask(member, { hello: 1 })));
+    const [first = '', ...more] = new Set(report.map(({ primary = '' }) => String(primary)));
     return more.length === 0 && nameOf(first);
   };
   const leader = String(await set.until('all agree on who leads', agreed));
@@ -305,8 +305,8 @@ async function configsOf(member: string): Promise<string[]> {
 async function hasFeaturesLast({ until }: ReplicaSet, client: MongoClient, version: string): Promise<void> {
   const features = minorOf(version);
   await until(`it has the features of ${features}`, async () => {
-    const said = await client.db('admin').command({ getParameter: 1, featureCompatibilityVersion: 1 });
-    return said['featureCompatibilityVersion'].version === features;
+    const report = await client.db('admin').command({ getParameter: 1, featureCompatibilityVersion: 1 });
+    return report['featureCompatibilityVersion'].version === features;
   });
   const local = client.db('local', { readPreference: 'nearest' });
   const start = await local.collection('startup_log').findOne({ 'buildinfo.version': version });
@@ -343,19 +343,19 @@ async function restoresOneMoment(t: TestContext, set: ReplicaSet): Promise<Repli
   const after = await counter.goesOn();
   await counter.stop();
   await completes('Restore', { backup: name, cluster: { name: copy.name, spec: { members: 1 } } });
-  await copy.rests(1);
+  await copy.settles(1);
 
   const restored = await Promise.all(collections.map(copy.numbersIn));
   const counts = restored.map(({ length }) => length);
-  const told = `written before the backup: ${before}, after it: ${after}, restored: ${counts.join(', ')}`;
-  t.diagnostic(told);
+  const text = `written before the backup: ${before}, after it: ${after}, restored: ${counts.join(', ')}`;
+  t.diagnostic(text);
   assert.deepEqual(restored, counts.map(upTo));
   assert.deepEqual(
     counts,
     counts.toSorted((a, b) => b - a),
-    told,
+    text,
   );
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
-  assert.ok(most - least <= 1 && least >= before && most <= after, told);
+  assert.ok(most - least <= 1 && least >= before && most <= after, text);
   return copy;
 }

@@ -18,7 +18,7 @@ const seen = await openStage();
 const { stage } = seen;
 const { store, files, endpoint, skip } = await startStoreForPods(stage);
 const cluster = runningCluster(seen, 'mysql', mysqlLifecycle);
-const { life, until, leader } = cluster;
+const { lifecycle, until, leader } = cluster;
 
 const page =
   readFileSync('docs/engines/mysql.md', 'utf8').split('\n### Backup, BackupSchedule and Restore\n')[1] ?? '';
@@ -59,11 +59,11 @@ describe('the kinds of Oracle’s operator', { skip }, () => {
   let dump = '';
 
   tell('a Backup contains only the databases that it names', async () => {
-    for (const object of life.needs ?? []) await stage.apply(object);
+    for (const object of lifecycle.needs ?? []) await stage.apply(object);
     const stringData = { accessKey: 'quorate', secretKey: 'ours-alone' };
     await stage.apply({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 's3-credentials' }, stringData });
-    await cluster.apply({ ...life.spec, members: 2 });
-    await cluster.rests(2);
+    await cluster.apply({ ...lifecycle.spec, members: 2 });
+    await cluster.settles(2);
     await cluster.servesAll();
     await sql(`CREATE DATABASE app; CREATE TABLE app.state SELECT 'before' AS text`);
     await apply('Backup', 'once');

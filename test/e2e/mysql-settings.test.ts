@@ -10,7 +10,7 @@ import { containerOf } from './watched.ts';
 const seen = await openStage();
 const { stage } = seen;
 const cluster = runningCluster(seen, 'settings', mysqlLifecycle);
-const { life, until, pods, rests, servesAll } = cluster;
+const { lifecycle, until, pods, settles, servesAll } = cluster;
 const tell = sequentialPhases();
 
 /** Each member's result; empty for a member that does not respond. */
@@ -42,16 +42,16 @@ async function edit(lines: string): Promise<void> {
 let runs: unknown[] = [];
 
 tell('dynamic settings restart no member', async () => {
-  for (const object of life.needs ?? []) await stage.apply(object);
-  await cluster.apply(life.spec);
-  await rests(3);
+  for (const object of lifecycle.needs ?? []) await stage.apply(object);
+  await cluster.apply(lifecycle.spec);
+  await settles(3);
   runs = pods().map(containerOf);
   await edit('max-connections = 77\nsort_buffer_size=1M\nsql_mode="ANSI_QUOTES"\n');
   await allSay(`SELECT CONCAT_WS(' ', @@max_connections, @@sort_buffer_size)`, '77 1048576');
   await allSay('SELECT @@sql_mode', 'ANSI_QUOTES');
   await edit('max_connections=77\n');
   await allSay('SELECT @@sort_buffer_size', '262144');
-  await rests(3);
+  await settles(3);
   assert.deepEqual(pods().map(containerOf), runs);
 });
 
@@ -62,7 +62,7 @@ tell('no member gets any part of an edit with a value that MySQL rejects', async
   );
   await allSay('SELECT @@max_connections', '77');
   await edit('max_connections=77\n');
-  await rests(3);
+  await settles(3);
   assert.deepEqual(pods().map(containerOf), runs);
 });
 
@@ -70,7 +70,7 @@ tell('with multiMaster every member accepts writes, without a restart', async ()
   await cluster.patch({ multiMaster: true });
   await allSay('SELECT @@super_read_only', '0');
   await allSay(`INSERT INTO life.kept VALUES (UUID(), ''); SELECT 'written'`, 'written');
-  await rests(3);
+  await settles(3);
   await servesAll();
   assert.deepEqual(pods().map(containerOf), runs);
 });
@@ -78,7 +78,7 @@ tell('with multiMaster every member accepts writes, without a restart', async ()
 tell('a static setting causes a rolling restart, and each member rejoins', async () => {
   await edit('max_connections=77\nback_log=99\n');
   await cluster.oneByOne('is another one', (pod) => !runs.includes(containerOf(pod)));
-  await rests(3);
+  await settles(3);
   await allSay('SELECT CONCAT(@@back_log, @@super_read_only)', '990');
   await servesAll();
 });
@@ -86,6 +86,6 @@ tell('a static setting causes a rolling restart, and each member rejoins', async
 tell('without multiMaster, one member takes writes again', async () => {
   await cluster.patch({ multiMaster: false });
   await until('two take none', async () => (await sql('SELECT @@super_read_only')).sort().join() === '0,1,1');
-  await rests(3);
+  await settles(3);
   await cluster.finish();
 });

@@ -43,8 +43,8 @@ const simulateEdit = (manifest: object): Promise<EditForecast> =>
       const { code, out, said } = await quorate(['plan', '--json', '-f', '-'], manifest);
       if (said.includes('members are unreachable from here')) return undefined;
       assert.equal(code, 0, said);
-      const [foreseen] = JSON.parse(out) as EditForecast[];
-      return foreseen ?? assert.fail('nothing was planned');
+      const [forecast] = JSON.parse(out) as EditForecast[];
+      return forecast ?? assert.fail('nothing was planned');
     },
     150_000,
   );
@@ -54,8 +54,8 @@ const forecastOfAll = (manifest: object): Promise<EditForecast> =>
   until(
     'all members answer',
     async () => {
-      const foreseen = await simulateEdit(manifest);
-      return foreseen.forecast.margin?.away.length === 0 && foreseen;
+      const forecast = await simulateEdit(manifest);
+      return forecast.forecast.margin?.away.length === 0 && forecast;
     },
     150_000,
   );
@@ -76,19 +76,20 @@ const onMembership = new Set(['addMember', 'promoteMember', 'removeMember', 'mov
  * order across objects may differ, because the next member need not wait for a pod to terminate. Likewise the PDB may
  * be lowered in one step or two, and a new member may be ready before or after it votes.
  */
-function compare(foreseen: readonly Step[], done: readonly Step[]): void {
-  const told = ({ step, subject }: Step) => `${step} ${subject ?? ''}`.trim();
+function compare(forecast: readonly Step[], done: readonly Step[]): void {
+  const reported = ({ step, subject }: Step) => `${step} ${subject ?? ''}`.trim();
   const counted = (steps: readonly Step[]) =>
     steps.filter(({ step }) => step !== 'applyBudget' && step !== 'noteBegun');
-  const membership = (steps: readonly Step[]) => steps.filter(({ step }) => onMembership.has(step)).map(told);
+  const membership = (steps: readonly Step[]) =>
+    steps.filter(({ step }) => onMembership.has(step)).map(reported);
   const bySubject = (steps: readonly Step[]) =>
     Object.fromEntries(
       [...Map.groupBy(counted(steps), ({ subject = 'the resource' }) => subject)]
         .sort(([a], [b]) => (a < b ? -1 : 1))
-        .map(([subject, its]) => [subject, its.map(told)]),
+        .map(([subject, its]) => [subject, its.map(reported)]),
     );
-  assert.deepEqual(membership(done), membership(foreseen));
-  assert.deepEqual(bySubject(done), bySubject(foreseen));
+  assert.deepEqual(membership(done), membership(forecast));
+  assert.deepEqual(bySubject(done), bySubject(forecast));
 }
 
 /** The desired state only: the status may change independently of the test. */
@@ -128,16 +129,16 @@ async function forecastThenApply(
   const manifest = etcdCluster(cluster.name, spec);
   const { leader } = await cluster.roles();
   const before = desiredStateOf(await stage.get('etcd', cluster.name));
-  const foreseen = await forecastOfAll(manifest);
+  const forecast = await forecastOfAll(manifest);
   assert.deepEqual(desiredStateOf(await stage.get('etcd', cluster.name)), before);
-  assert.deepEqual([foreseen.forecast.end, foreseen.forecast.reason], ['rests', 'Healthy']);
+  assert.deepEqual([forecast.forecast.end, forecast.forecast.reason], ['rests', 'Healthy']);
 
   const known = watched.decisions(cluster.name).length;
   const passes = () => watched.decisions(cluster.name).slice(known);
   const applied = await quorate(['apply', '--yes', '-f', '-'], manifest);
   if (/plan has changed since it was shown|unreachable from here/.test(applied.said)) return undefined;
   const { size, currentVersion } = statusOf(await stage.get('etcd', cluster.name));
-  await cluster.until('a pass finds all well', () => {
+  await cluster.until('a reconcile finds it healthy', () => {
     const last = passes().at(-1);
     const { size, version } = (last?.spec ?? {}) as Partial<Spec>;
     const isRest = last?.plan?.reason === 'Healthy' && last.steps.length === 0;
@@ -148,8 +149,8 @@ async function forecastThenApply(
   assert.deepEqual([applied.code, size, currentVersion], [0, spec.size, spec.version], applied.out);
   assert.match(applied.out, /✔ .*: (AddMember|RemoveMember|SetImage): /);
   assert.match(await stage.apply(manifest), /unchanged/);
-  compare(foreseen.forecast.steps, stepsDone(passes()));
-  return { ...foreseen, leader };
+  compare(forecast.forecast.steps, stepsDone(passes()));
+  return { ...forecast, leader };
 }
 
 interface Spec {
@@ -167,7 +168,7 @@ interface Edit {
   from: number;
   to: Spec;
   /** Checks the rest of the forecast. */
-  check: (foreseen: EditForecast & { leader: string }, members: string[]) => void;
+  check: (forecast: EditForecast & { leader: string }, members: string[]) => void;
 }
 
 const edits: Edit[] = [
@@ -175,10 +176,10 @@ const edits: Edit[] = [
     name: 'wider',
     from: 3,
     to: specOf({ size: 5, claims: true }),
-    check: (foreseen) => {
-      assert.deepEqual(foreseen.changes, [{ path: ['spec', 'size'], before: 3, after: 5 }]);
-      assert.ok(foreseen.forecast.steps.every(({ margin }) => margin && spareOf(margin) >= 1));
-      assert.deepEqual(downIn(foreseen), []);
+    check: (forecast) => {
+      assert.deepEqual(forecast.changes, [{ path: ['spec', 'size'], before: 3, after: 5 }]);
+      assert.ok(forecast.forecast.steps.every(({ margin }) => margin && spareOf(margin) >= 1));
+      assert.deepEqual(downIn(forecast), []);
     },
   },
   {
@@ -192,9 +193,9 @@ const edits: Edit[] = [
     name: 'newer',
     from: 3,
     to: { ...specOf({ claims: true }), version: newerVersion },
-    check: (foreseen, members) => {
-      const { leader, forecast } = foreseen;
-      assert.deepEqual(downIn(foreseen), [...members.filter((each) => each !== leader), leader]);
+    check: (editForecast, members) => {
+      const { leader, forecast } = editForecast;
+      assert.deepEqual(downIn(editForecast), [...members.filter((each) => each !== leader), leader]);
       assert.equal(Math.min(...forecast.steps.map(({ margin }) => (margin ? spareOf(margin) : -1))), 0);
     },
   },
@@ -205,9 +206,9 @@ for (const { name, from, to, check } of edits)
     for (const cluster of [name, `${name}-again`, `${name}-once-more`]) {
       const present = await createCluster(seen, t, cluster, { size: from, claims: true });
       const members = Object.keys(await present.ids());
-      const foreseen = await forecastThenApply(present, to);
-      if (foreseen) {
-        check(foreseen, members);
+      const forecast = await forecastThenApply(present, to);
+      if (forecast) {
+        check(forecast, members);
         return present.finish();
       }
       await stage.kubectl('delete', 'etcd', cluster, '--wait=false');
@@ -222,14 +223,14 @@ test('an edit that would lose quorum or that etcd cannot apply is blocked in the
     ['3.6.0', 'VersionRefused'],
   ] as const) {
     const manifest = etcdCluster(cluster.name, { ...specOf({ size: 2 }), version });
-    const foreseen = await forecastOfAll(manifest);
-    assert.deepEqual([foreseen.forecast.end, foreseen.forecast.reason], ['blocked', reason]);
-    assert.deepEqual(foreseen.forecast.steps, []);
+    const forecast = await forecastOfAll(manifest);
+    assert.deepEqual([forecast.forecast.end, forecast.forecast.reason], ['blocked', reason]);
+    assert.deepEqual(forecast.forecast.steps, []);
     const known = watched.decisions(cluster.name).length;
     await stage.apply(manifest);
     await cluster.until('it is blocked', () => isBlockedAs(cluster, reason));
     const { since, ...parts } = blockedNow(cluster) ?? assert.fail();
-    assert.deepEqual({ ...parts, since: foreseen.blocked?.since }, foreseen.blocked);
+    assert.deepEqual({ ...parts, since: forecast.blocked?.since }, forecast.blocked);
     assert.ok(Date.parse(since) <= Date.now());
     assert.deepEqual(stepsDone(watched.decisions(cluster.name).slice(known)), []);
   }
@@ -252,9 +253,9 @@ test('without quorum every edit is blocked, with the time of the loss, and no st
   await loseAtOnce(stage, 'lost', 'pod', ...lost);
   await cluster.until('it is blocked', () => isBlockedAs(cluster, 'QuorumLost'));
   const manifest = etcdCluster(cluster.name, specOf({ size: 5 }));
-  const foreseen = await simulateEdit(manifest);
-  assert.deepEqual([foreseen.forecast.end, foreseen.forecast.reason], ['blocked', 'QuorumLost']);
-  assert.deepEqual(foreseen.forecast.margin?.away, lost.toSorted());
+  const forecast = await simulateEdit(manifest);
+  assert.deepEqual([forecast.forecast.end, forecast.forecast.reason], ['blocked', 'QuorumLost']);
+  assert.deepEqual(forecast.forecast.margin?.away, lost.toSorted());
   const known = watched.decisions(cluster.name).length;
   await stage.apply(manifest);
   await cluster.until('a pass has looked at the edit', () =>
@@ -264,7 +265,7 @@ test('without quorum every edit is blocked, with the time of the loss, and no st
       .some(({ spec }) => (spec as { size?: number }).size === 5),
   );
   assert.deepEqual(stepsDone(watched.decisions(cluster.name).slice(known)), []);
-  assert.equal(blockedNow(cluster)?.since, foreseen.blocked?.since);
+  assert.equal(blockedNow(cluster)?.since, forecast.blocked?.since);
 });
 
 test('an edit that kubectl or the operator would reject is rejected, with a suggested command', async () => {

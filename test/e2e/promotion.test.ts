@@ -15,21 +15,21 @@ rm standby.signal
 kill -9 $(head -n 1 postmaster.pid)`;
 
 test('a PostgreSQL replica that crashes during promotion does not become a second primary', async () => {
-  const { life, pods, pod, leader, apply, rests, until, servesAll, finish, name } = runningCluster(
+  const { lifecycle, pods, pod, leader, apply, settles, until, servesAll, finish, name } = runningCluster(
     seen,
     'promotion',
     postgresLifecycle,
   );
-  for (const object of life.needs ?? []) await seen.stage.apply(object);
-  await apply(life.spec);
-  await rests(life.members);
+  for (const object of lifecycle.needs ?? []) await seen.stage.apply(object);
+  await apply(lifecycle.spec);
+  await settles(lifecycle.members);
   const [primary, begun] = [leader(), seen.watched.decisions(name).length];
   const replica = pods().find(({ metadata }) => metadata.name !== primary)?.metadata.name ?? '';
   const container = containerOf(pod(replica));
   // The container exits too, so the response may be lost.
   await seen.stage.kubectl('exec', replica, '--', 'sh', '-c', endsPromoted).catch(() => undefined);
   await until(`${replica} is started again`, () => containerOf(pod(replica)) !== container);
-  await rests(life.members);
+  await settles(lifecycle.members);
   assert.equal(leader(), primary);
   const did = seen.watched.decisions(name).slice(begun);
   assert.deepEqual(
@@ -49,23 +49,23 @@ const isHeldUp = `SELECT wait_event_type = 'Lock' OR wait_event LIKE 'RecoveryCo
   FROM pg_stat_activity WHERE backend_type = 'startup'`;
 
 test('a PostgreSQL server is never reinitialized empty, and a long query does not block promotion', async () => {
-  const { life, pods, pod, leader, apply, rests, until, loses, servesAll, finish } = runningCluster(
+  const { lifecycle, pods, pod, leader, apply, settles, until, loses, servesAll, finish } = runningCluster(
     seen,
     'reports',
     postgresLifecycle,
   );
   const ask = (member: string, statement: string) =>
     seen.stage.kubectl('exec', member, '--', 'psql', 'app', '-tAc', statement);
-  for (const object of life.needs ?? []) await seen.stage.apply(object);
-  await apply({ ...life.spec, config: { max_standby_streaming_delay: -1 } });
-  await rests(life.members);
+  for (const object of lifecycle.needs ?? []) await seen.stage.apply(object);
+  await apply({ ...lifecycle.spec, config: { max_standby_streaming_delay: -1 } });
+  await settles(lifecycle.members);
 
   const first = leader();
   const container = containerOf(pod(first));
   const emptied = 'cd /data; server=$(head -n 1 db/postmaster.pid); rm -rf db; kill -9 "$server"';
   await seen.stage.kubectl('exec', first, '--', 'sh', '-c', emptied).catch(() => undefined);
   await until(`${first} is started again`, () => containerOf(pod(first)) !== container);
-  await rests(life.members);
+  await settles(lifecycle.members);
   assert.notEqual(leader(), first);
   await servesAll();
 
@@ -92,21 +92,18 @@ test('a PostgreSQL server is never reinitialized empty, and a long query does no
   for (const replica of replicas)
     await until(`${replica} is held up`, async () => (await ask(replica, isHeldUp)).startsWith('t'));
   await loses(`pod/${primary}`);
-  await rests(life.members);
+  await settles(lifecycle.members);
   assert.notEqual(leader(), primary);
   await servesAll();
   await finish();
 });
 
 test('settings that PostgreSQL rejects reach no member, and limits that replicas need are not lowered', async () => {
-  const { life, kind, pods, apply, patch, rests, until, resource, servesAll, finish, name } = runningCluster(
-    seen,
-    'settings',
-    postgresLifecycle,
-  );
-  for (const object of life.needs ?? []) await seen.stage.apply(object);
-  await apply({ ...life.spec, members: 2 });
-  await rests(2);
+  const { lifecycle, kind, pods, apply, patch, settles, until, resource, servesAll, finish, name } =
+    runningCluster(seen, 'settings', postgresLifecycle);
+  for (const object of lifecycle.needs ?? []) await seen.stage.apply(object);
+  await apply({ ...lifecycle.spec, members: 2 });
+  await settles(2);
   const show = (setting: string) =>
     Promise.all(
       pods().map(({ metadata }) =>
@@ -137,14 +134,14 @@ test('settings that PostgreSQL rejects reach no member, and limits that replicas
 
   await patch({ config: { work_mem: null, max_connections: 150 } });
   await until('all have more', () => isEverywhere('max_connections', '150'));
-  await rests(2);
+  await settles(2);
   await patch({ config: { max_connections: 50 } });
   await until(`${kind} says why it is not less`, () =>
     /max_connections = '150'/.test(conditionOf(resource(), 'Blocked')?.message ?? ''),
   );
   assert.ok(await isEverywhere('max_connections', '150'));
   await patch({ config: { max_connections: 150 } });
-  await rests(2);
+  await settles(2);
   await servesAll();
   await finish();
 });

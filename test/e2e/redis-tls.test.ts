@@ -17,20 +17,20 @@ const seen = await openStage();
 const { stage } = seen;
 
 describe('Redis certificates', { concurrency: 2 }, () => {
-  for (const [name, life] of Object.entries({ sharded: redisLifecycle, single: redisPrimaryLifecycle }))
+  for (const [name, lifecycle] of Object.entries({ sharded: redisLifecycle, single: redisPrimaryLifecycle }))
     describe(name, { concurrency: 1 }, () => {
-      const cluster = runningCluster(seen, name, life);
-      const { until, pods, rests, readBinding } = cluster;
-      const chapter = sequentialPhases();
+      const cluster = runningCluster(seen, name, lifecycle);
+      const { until, pods, settles, readBinding } = cluster;
+      const phase = sequentialPhases();
 
-      chapter('it bootstraps with TLS', async () => {
-        await cluster.apply({ ...life.spec, tls: {} });
+      phase('it bootstraps with TLS', async () => {
+        await cluster.apply({ ...lifecycle.spec, tls: {} });
         await until('applications are told to come with TLS', readBinding);
-        await rests(life.members);
+        await settles(lifecycle.members);
         await cluster.servesAll();
       });
 
-      chapter('an expiring certificate is renewed without a restart', async () => {
+      phase('an expiring certificate is renewed without a restart', async () => {
         const runs = pods().map(containerOf);
         const renewed = await forceRenewal(stage, cluster.kind, name);
         await until('all members show it', () => isPresentedBy(pods(), tlsPort, renewed));
@@ -42,16 +42,16 @@ describe('Redis certificates', { concurrency: 2 }, () => {
         assert.deepEqual(pods().map(containerOf), runs);
       });
 
-      chapter('TLS is disabled: no write is lost', async () => {
+      phase('TLS is disabled: no write is lost', async () => {
         await cluster.patch({ tls: null });
         await until('applications are told to come without TLS', async () => !(await readBinding()));
         // Applications get two minutes to read that. The only one here has done so.
         const longAgo = `${changedAtAnnotation}=${new Date(Date.now() - 3_600_000).toISOString()}`;
         await stage.kubectl('annotate', 'secret', `${name}-app`, longAgo, '--overwrite');
-        await until('nobody speaks TLS', () =>
+        await until('no member speaks TLS', () =>
           pods().every(({ metadata }) => !metadata.annotations?.[tlsAnnotation]),
         );
-        await rests(life.members);
+        await settles(lifecycle.members);
         await cluster.finish();
       });
     });

@@ -10,5 +10,5 @@ const seen = await openStage();
 await shareCpuEvenly(seen.stage);
 
 describe('smoke test', { concurrency: 3 }, () => {
-  for (const [name, life] of chosenLifecycles()) smokeTest(seen, name, inGate(life));
+  for (const [name, lifecycle] of chosenLifecycles()) smokeTest(seen, name, inGate(lifecycle));
 });

@@ -19,17 +19,17 @@ const { MINUTES = '30', BUSY = String(availableParallelism()), SEED = '1' } = pr
 const stallMs = 2000;
 
 const seen = await openStage();
-const clusters = chosenLifecycles(['postgres', 'redis']).map(([name, life]) =>
-  runningCluster(seen, name, inGate(life)),
+const clusters = chosenLifecycles(['postgres', 'redis']).map(([name, lifecycle]) =>
+  runningCluster(seen, name, inGate(lifecycle)),
 );
 
 /** All members that a reconcile has seen as a primary, from the decision record of this index on. */
-function primariesOf({ name, life }: RunningCluster, from: number): string[] {
+function primariesOf({ name, lifecycle }: RunningCluster, from: number): string[] {
   const records = seen.watched.decisions(name).filter(({ facts }) => facts);
   const roles = records
     .slice(from)
-    .flatMap(({ facts }) => Object.entries(engineOf(life.engine)?.roles?.(facts) ?? {}));
-  return [...new Set(roles.filter(([, role]) => role === life.leader).map(([member]) => member))].sort();
+    .flatMap(({ facts }) => Object.entries(engineOf(lifecycle.engine)?.roles?.(facts) ?? {}));
+  return [...new Set(roles.filter(([, role]) => role === lifecycle.leader).map(([member]) => member))].sort();
 }
 
 async function stall(cluster: RunningCluster, untilMs: number): Promise<void> {

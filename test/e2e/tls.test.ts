@@ -54,9 +54,9 @@ describe('etcd certificates', { concurrency: 2 }, () => {
     const known: Partial<ClientTls> = {};
     const options = { claims: true, connect: connectorFor('own', known) };
     const cluster = adoptCluster(seen, { after }, 'own', options);
-    const chapter = sequentialPhases();
+    const phase = sequentialPhases();
 
-    chapter('TLS is enabled on a running cluster: no write is lost', async () => {
+    phase('TLS is enabled on a running cluster: no write is lost', async () => {
       await stage.apply(etcdCluster('own', specOf(options)));
       await cluster.settled(3);
       const before = await cluster.ids();
@@ -79,7 +79,7 @@ describe('etcd certificates', { concurrency: 2 }, () => {
       assert.ok(cluster.writer.longestPauseMs() < 20_000, 'clients could always go on soon');
     });
 
-    chapter('etcdctl in a pod uses the right certificate by default', async () => {
+    phase('etcdctl in a pod uses the right certificate by default', async () => {
       await stage.kubectl('exec', 'own-1', '--', 'etcdctl', 'put', 'greeting', 'hello');
       const service = '--endpoints=https://own-client:2379';
       assert.match(
@@ -88,7 +88,7 @@ describe('etcd certificates', { concurrency: 2 }, () => {
       );
     });
 
-    chapter('applications get the CA, and the cluster is backed up', async () => {
+    phase('applications get the CA, and the cluster is backed up', async () => {
       const host = `own-client.${stage.namespace}.svc`;
       const { uri, 'ca.crt': authority } = await secret('own-app');
       assert.deepEqual([uri, authority], [`https://${host}:2379`, known.authority]);
@@ -109,7 +109,7 @@ describe('etcd certificates', { concurrency: 2 }, () => {
       await cluster.until('the backup is complete', isComplete);
     });
 
-    chapter('a client with another CA or without TLS cannot connect', async () => {
+    phase('a client with another CA or without TLS cannot connect', async () => {
       const [pod] = cluster.pods();
       assert.ok(pod);
       const other = await createCa('somebody else', yearFrom(new Date()));
@@ -121,7 +121,7 @@ describe('etcd certificates', { concurrency: 2 }, () => {
       }
     });
 
-    chapter('an expiring certificate is renewed without a restart', async () => {
+    phase('an expiring certificate is renewed without a restart', async () => {
       const runs = runsOf(cluster);
       const renewed = await forceRenewal(stage, 'etcd', 'own');
       // A kubelet brings the files up to date within a minute or two.
@@ -130,10 +130,10 @@ describe('etcd certificates', { concurrency: 2 }, () => {
       await cluster.verify();
     });
 
-    chapter('TLS is disabled: no write is lost', async () => {
+    phase('TLS is disabled: no write is lost', async () => {
       await patch('own', { tls: null });
       const isPlain = (pod: KubeObject) => !flagsOf(pod).includes('cert-file');
-      await cluster.until('nobody speaks TLS', () => cluster.pods().every(isPlain), 240_000);
+      await cluster.until('no member speaks TLS', () => cluster.pods().every(isPlain), 240_000);
       await cluster.settled(3);
       await cluster.finish();
     });
@@ -149,10 +149,10 @@ describe('etcd certificates', { concurrency: 2 }, () => {
       const { 'ca.crt': authority, 'tls.crt': certificate, 'tls.key': key } = issued;
       Object.assign(known, { authority, certificate, key });
     };
-    const chapter = sequentialPhases();
+    const phase = sequentialPhases();
     after(certManager.remove);
 
-    chapter('it reports why issuance fails, and bootstraps once there is a certificate', async () => {
+    phase('it reports why issuance fails, and bootstraps once there is a certificate', async () => {
       const page = await readFile('docs/operations/tls.md', 'utf8');
       const [, example = ''] = /^```yaml\n([\s\S]*?)^```$/m.exec(page) ?? [];
       await stage.apply(parse(example));
@@ -169,7 +169,7 @@ describe('etcd certificates', { concurrency: 2 }, () => {
       assert.ok(cluster.pods().every(speaksNothingElse));
     });
 
-    chapter('a renewed certificate reaches all members without a restart', async () => {
+    phase('a renewed certificate reaches all members without a restart', async () => {
       const runs = runsOf(cluster);
       await issue();
       const { serialNumber } = new X509Certificate(known.certificate ?? '');
@@ -178,7 +178,7 @@ describe('etcd certificates', { concurrency: 2 }, () => {
       assert.deepEqual(runsOf(cluster), runs);
     });
 
-    chapter('no certificate is requested once TLS is disabled: no write is lost', async () => {
+    phase('no certificate is requested once TLS is disabled: no write is lost', async () => {
       await patch('accounts', { tls: null });
       await cluster.until('it is not', async () => !(await certManager.find('accounts-tls')), 480_000);
       await cluster.settled(3);
@@ -191,9 +191,9 @@ describe('etcd certificates', { concurrency: 2 }, () => {
     const known: Partial<ClientTls> = {};
     const cluster = adoptCluster(seen, { after }, 'example', { connect: connectorFor('example', known) });
     const theirs = createCa('somebody', yearFrom(new Date()));
-    const chapter = sequentialPhases();
+    const phase = sequentialPhases();
 
-    chapter('its example bootstraps once the Secrets exist', async () => {
+    phase('its example bootstraps once the Secrets exist', async () => {
       await createExample(stage, 'tls-cluster');
       // The example names no version, and no image of the default is available.
       await patch('example', { version: olderVersion });
@@ -233,7 +233,7 @@ describe('etcd certificates', { concurrency: 2 }, () => {
       assert.ok(cluster.pods().every(speaksNothingElse));
     });
 
-    chapter('a client without a certificate is rejected', async () => {
+    phase('a client without a certificate is rejected', async () => {
       const [pod] = cluster.pods();
       const { authority = '' } = known;
       const { certificate, key } = await (await createCa('else', yearFrom(new Date()))).issue({
@@ -249,7 +249,7 @@ describe('etcd certificates', { concurrency: 2 }, () => {
       client.close();
     });
 
-    chapter('an unrenewed certificate is reported two weeks before it expires', async () => {
+    phase('an unrenewed certificate is reported two weeks before it expires', async () => {
       const dayMs = 24 * 3_600_000;
       const endsIn = async (days: number) => {
         const { certificate, key } = await (await theirs).issue(
@@ -273,7 +273,7 @@ describe('etcd certificates', { concurrency: 2 }, () => {
       await cluster.healed(3);
     });
 
-    chapter('a pod is lost, and its member is replaced', async () => {
+    phase('a pod is lost, and its member is replaced', async () => {
       await stage.kubectl('delete', 'pod', 'example-1', '--wait=false');
       await cluster.until('another member has come', () =>
         cluster.pods().some(({ metadata }) => metadata.name === 'example-4'),

@@ -63,16 +63,16 @@ async function main(options: Options): Promise<boolean> {
     process.once(signal, () => void lanes.stop().then(() => process.exit(130)));
   }
   try {
-    const told = (result: CaseResult) => say(result, seed);
+    const reported = (result: CaseResult) => say(result, seed);
     // The undisturbed cases run first, as the baseline.
     const first = await lanes.run(
       cases.filter(({ isUndisturbed }) => isUndisturbed),
-      told,
+      reported,
     );
     for (const plan of plans) checkWrites(plan, lanes.writes.get(plan.name));
     const rest = await lanes.run(
       cases.filter(({ isUndisturbed }) => !isUndisturbed),
-      told,
+      reported,
     );
     const results = [...first, ...rest];
     const minutes = ((performance.now() - startedMs) / 60_000).toFixed(1);
@@ -84,9 +84,9 @@ async function main(options: Options): Promise<boolean> {
     for (const { name } of failed) console.log(styleText('red', `  ${name}`));
     if (options.only.length > 0 || options.quick) return failed.length === 0;
     await lanes.stop();
-    const { isWell, section } = runInput(seed);
+    const { isHealthy, section } = runInput(seed);
     await writeReport(plans, results, lanes.writes, section);
-    return failed.length === 0 && isWell;
+    return failed.length === 0 && isHealthy;
   } finally {
     await lanes.stop();
   }

@@ -82,7 +82,7 @@ test('App members report their role, and are removed only when they allow it', a
     metadata: { namespace, name: 'db' },
     spec,
   });
-  const { facts } = await until('all is well', async () => {
+  const { facts } = await until('healthy', async () => {
     const decision = await reconcile();
     return decision.plan?.reason === 'Healthy' && decision.plan.steps.length === 0 && decision;
   });

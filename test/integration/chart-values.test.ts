@@ -284,13 +284,13 @@ describe('the values of the chart', () => {
     assert.match(plain, /quorate replay --all --since 7d/);
     assert.match(plain, /mine-standby takes over/);
     assert.match(await notes('--set', 'size=replicated,standby.enabled=false'), /NATS and Redis are bundled/);
-    const told = await notes(
+    const reported = await notes(
       '--set',
       'size=replicated,namespaces={there,elsewhere},nats.url=nats://x,redis.url=redis://x',
     );
-    assert.match(told, /<<EOF\n {2}apiVersion: .+\n {2}kind: EtcdCluster\n[^$]+\n {4}size: 3\n {2}EOF\n/);
-    assert.match(told, /kubectl get etcd --namespace there/);
-    assert.doesNotMatch(told, /bundled/);
+    assert.match(reported, /<<EOF\n {2}apiVersion: .+\n {2}kind: EtcdCluster\n[^$]+\n {4}size: 3\n {2}EOF\n/);
+    assert.match(reported, /kubectl get etcd --namespace there/);
+    assert.doesNotMatch(reported, /bundled/);
   });
 
   test('makes a release for chosen clusters, which shares no queue with the first', async () => {

@@ -156,7 +156,7 @@ describe('the chart', () => {
   });
 
   eachWorkload(
-    'gives a token to the services, each with an account of its own, and to nobody else',
+    'gives a token to the services, each with an account of its own, and to no other pod',
     (workload, among) => {
       const { serviceAccountName, automountServiceAccountToken } = workload.spec.template.spec;
       const isService = !workload.spec.template.spec.containers.every(isServer);

@@ -28,5 +28,5 @@ test('a client of an unresponsive member leaves no pending connection behind', a
   await assert.rejects(client.status(), { code: 'ETCD_UNREACHABLE' });
   client.close();
   assert.equal(connecting(), 1);
-  await until('nobody connects any more', () => connecting() === 0, 2 * connectingLimitMs);
+  await until('no connection is pending', () => connecting() === 0, 2 * connectingLimitMs);
 });

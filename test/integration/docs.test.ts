@@ -81,8 +81,8 @@ describe('documentation', () => {
     assert.ok(values.length >= 3);
     const defaults = JSON.stringify(await render({}));
     for (const example of values) {
-      const said = JSON.stringify(example);
-      assert.notEqual(JSON.stringify(await render(example)), defaults, `changes nothing: ${said}`);
+      const report = JSON.stringify(example);
+      assert.notEqual(JSON.stringify(await render(example)), defaults, `changes nothing: ${report}`);
     }
   });
 

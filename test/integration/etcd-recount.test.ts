@@ -11,9 +11,9 @@ import { until } from '../support/wait.ts';
 const quotaBytes = 4_000_000;
 
 test('members of a full etcd can be made to recount the space freed by compaction, and the alarm stays', async (t) => {
-  const patience = ['--heartbeat-interval', '300', '--election-timeout', '3000'];
+  const timeout = ['--heartbeat-interval', '300', '--election-timeout', '3000'];
   const quota = ['--quota-backend-bytes', String(quotaBytes)];
-  const processes = await startEtcdProcesses({ count: 3, arguments: [...patience, ...quota] });
+  const processes = await startEtcdProcesses({ count: 3, arguments: [...timeout, ...quota] });
   t.after(() => processes.stop());
   const endpoints = processes.endpoints();
   const clients = endpoints.map((endpoint) => connectEtcd(endpoint, { timeoutMs: 10_000 }));
@@ -41,8 +41,8 @@ test('members of a full etcd can be made to recount the space freed by compactio
   const step = () => recount(connectEtcd)({ id, endpoints }, { signal: t.signal } as ActContext);
   await until('all have counted', async () => {
     assert.equal((await step()).outcome, 'done');
-    const said = await Promise.all(clients.map((client) => client.status()));
-    return said.every((status) => status.dbSizeInUseBytes < quotaBytes / 2);
+    const report = await Promise.all(clients.map((client) => client.status()));
+    return report.every((status) => status.dbSizeInUseBytes < quotaBytes / 2);
   });
   await assert.rejects(first.put('more', 'x'), /database space exceeded/);
   assert.ok((await first.status()).alarms.some(({ memberId }) => memberId === id));

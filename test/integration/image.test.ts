@@ -48,7 +48,7 @@ async function startEmptyApi(t: TestContext) {
 }
 
 /** The metrics that the services exposed. */
-const told = new Map<string, { help: string; by: string[] }>();
+const reported = new Map<string, { help: string; by: string[] }>();
 
 for (const name of [...services, 'operator']) {
   test(`${name}: runs read-only and unprivileged with its service account, and shuts down gracefully`, async (t) => {
@@ -68,10 +68,10 @@ for (const name of [...services, 'operator']) {
     assert.match(metrics, /^process_cpu_seconds_total/m);
     const ours = [...metrics.matchAll(/^# HELP (quorate_\S+) (.*)$/gm)];
     if (name === 'operator')
-      assert.deepEqual(ours.map(([, metric]) => metric).sort(), [...told.keys()].sort());
+      assert.deepEqual(ours.map(([, metric]) => metric).sort(), [...reported.keys()].sort());
     else {
       for (const [, metric = '', help = ''] of ours)
-        told.set(metric, { help, by: [...(told.get(metric)?.by ?? []), name] });
+        reported.set(metric, { help, by: [...(reported.get(metric)?.by ?? []), name] });
     }
 
     const next = 'the next token';
@@ -122,7 +122,7 @@ test('has the console page, but not its build tools', async (t) => {
 });
 
 test('docs/reference/metrics.md lists the exposed metrics', () => {
-  const rows = [...told]
+  const rows = [...reported]
     .sort(([one], [other]) => (one < other ? -1 : 1))
     .map(([metric, { help, by }]) => {
       const of = by.length === services.length ? 'every service' : by.join(', ');

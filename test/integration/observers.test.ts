@@ -42,7 +42,7 @@ interface StatusSources {
   blocked: number;
 }
 
-function saidBy(resource: KubeObject): StatusSources {
+function reportedBy(resource: KubeObject): StatusSources {
   const { conditions = [] } = (resource['status'] ?? {}) as {
     conditions?: { type: string; message: string }[];
   };
@@ -203,7 +203,7 @@ test('with observers killed and frozen, a status never regresses and ends at the
       const objects = change.type === 'listed' ? change.items : [change.object];
       for (const object of objects) {
         const { name, uid = '' } = object.metadata;
-        const now = saidBy(object);
+        const now = reportedBy(object);
         const before = seen.get(uid) ?? { available: 0, blocked: 0 };
         if (now.available < before.available || now.blocked < before.blocked)
           wentBack.push(`${name}: ${JSON.stringify(before)} became ${JSON.stringify(now)}`);
@@ -233,9 +233,9 @@ test('with observers killed and frozen, a status never regresses and ends at the
       for (let count = 0; count < burst; count++) {
         const number = round * 10 + count;
         const made = record(resources.get(name) as KubeObject, number, random());
-        const said = expected.get(name) ?? { available: 0, blocked: 0 };
-        for (const part of made.says) said[part] = number;
-        expected.set(name, said);
+        const report = expected.get(name) ?? { available: 0, blocked: 0 };
+        for (const part of made.says) report[part] = number;
+        expected.set(name, report);
         const key = { engine: 'etcd', namespace, name };
         await bus.publishDecision('local', key, made.decision.id, made.decision);
       }
@@ -256,7 +256,7 @@ test('with observers killed and frozen, a status never regresses and ends at the
   await watching;
   for (const name of clusters) {
     const resource = (await kube.get(type, namespace, name)) as KubeObject;
-    assert.deepEqual(saidBy(resource), expected.get(name), again);
+    assert.deepEqual(reportedBy(resource), expected.get(name), again);
   }
   assert.deepEqual(wentBack, [], again);
 });
@@ -280,8 +280,8 @@ async function createClusters(t: TestContext, ...names: string[]) {
     },
     async says(name: string, wanted: StatusSources) {
       await until(`${name} is ${JSON.stringify(wanted)}`, async () => {
-        const said = saidBy((await kube.get(type, namespace, name)) as KubeObject);
-        return said.available === wanted.available && said.blocked === wanted.blocked;
+        const report = reportedBy((await kube.get(type, namespace, name)) as KubeObject);
+        return report.available === wanted.available && report.blocked === wanted.blocked;
       });
     },
     async deadCount() {

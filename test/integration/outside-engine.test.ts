@@ -151,10 +151,10 @@ test('started as the chart says, it runs clusters that take a preset and are upg
 test('a missing module, a non-engine or a conflicting engine is rejected at startup', async () => {
   await install('empty', 'export const engine = {};');
   await install('twin', block('js').replace("name: 'idler'", "name: 'redis'"));
-  for (const [name, said] of [
+  for (const [name, report] of [
     ['absent', /QUORATE_ENGINES: absent cannot be loaded/],
     ['empty', /QUORATE_ENGINES: empty exports no engine: engine\.name/],
     ['twin', /QUORATE_ENGINES: two engines have the name redis/],
   ] as const)
-    await assert.rejects(quorate(['--version'], name), said);
+    await assert.rejects(quorate(['--version'], name), report);
 });

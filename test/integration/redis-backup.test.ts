@@ -35,7 +35,7 @@ async function clientOf({ look, password }: RedisStand) {
     .filter(({ of }) => of === null)
     .map(({ ip }) => new Redis({ host: ip, ...options }));
   const [first] = primaries;
-  if (!first) throw new Error('nobody leads');
+  if (!first) throw new Error('there is no primary');
   const ipOf = (name: string) => nodes.find((node) => node.name === name)?.ip ?? name;
   const client = nodes.some(({ copy }) => copy)
     ? first

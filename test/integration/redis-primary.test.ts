@@ -134,10 +134,10 @@ test('a frozen primary is failed over and rejoins as a replica: no replicated wr
   await sleep(300);
   servers.signal(before.name, 'SIGCONT');
   await passUntil(isHealthy);
-  const heir = await primary();
-  assert.deepEqual([heir?.name], found());
-  assert.notEqual(heir?.name, before.name);
-  await confirms(heir?.name ?? '');
+  const candidate = await primary();
+  assert.deepEqual([candidate?.name], found());
+  assert.notEqual(candidate?.name, before.name);
+  await confirms(candidate?.name ?? '');
   const { confirmed } = await stop();
   assert.deepEqual(await missing(confirmed), []);
 });
@@ -150,11 +150,11 @@ test('a killed primary is failed over, but not when stale stored state is restor
   await confirms(before?.name ?? '');
   node.kill(before?.name ?? '');
   await passUntil(async (plan) => isHealthy(plan) && (await primary())?.name !== before?.name);
-  const successor = await primary();
+  const target = await primary();
   notes()[stateAnnotation] = earlier;
   node.kill(before?.name ?? '');
   await passUntil(isHealthy);
-  assert.equal((await primary())?.name, successor?.name);
+  assert.equal((await primary())?.name, target?.name);
   const { confirmed } = await stop();
   assert.deepEqual(await missing(confirmed), []);
 });

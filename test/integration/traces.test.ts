@@ -210,18 +210,22 @@ test('a collector outage is logged once and blocks nothing, and export resumes a
     // Short, because the exporter retries for this long, but enough for a busy machine.
     OTEL_EXPORTER_OTLP_TIMEOUT: '3000',
   });
-  const told = (part: string) => watcher.log().filter(({ msg }) => msg.startsWith(part)).length;
+  const reported = (part: string) => watcher.log().filter(({ msg }) => msg.startsWith(part)).length;
   const published = async () => (await world.bus.lastEvents('local')).size;
   for (const [index, name] of ['one', 'two'].entries()) {
     await world.apply(name);
     await until('its event is published', async () => (await published()) === index + 1);
   }
-  await until('the outage is told of', () => told('OpenTelemetry collector is not reachable') > 0, 60_000);
+  await until(
+    'the outage is told of',
+    () => reported('OpenTelemetry collector is not reachable') > 0,
+    60_000,
+  );
   const collector = await startCollector(t, host, port);
   await world.apply('three');
   await traceOf(collector, 'etcdclusters/three', ['publish event']);
-  await until('its end is told of', () => told('OpenTelemetry collector is reachable again') > 0);
-  assert.equal(told('OpenTelemetry collector'), 2);
+  await until('its end is told of', () => reported('OpenTelemetry collector is reachable again') > 0);
+  assert.equal(reported('OpenTelemetry collector'), 2);
   assert.equal(await watcher.stop(), 0);
 });
 

@@ -159,7 +159,7 @@ async function purgeEvents(port: number): Promise<void> {
   await once(socket, 'close');
 }
 
-const isTold = (bus: Bus, type: ResourceType, object: KubeObject, as: string) =>
+const isReported = (bus: Bus, type: ResourceType, object: KubeObject, as: string) =>
   until(`${object.metadata.name} is ${as}`, async () => {
     return (await last(bus, type, object.metadata.name)) === `${as} ${object.metadata.resourceVersion}`;
   });
@@ -183,12 +183,12 @@ describe('the watcher', { concurrency: 2 }, () => {
       return created !== undefined;
     });
     assert.ok(created);
-    await isTold(bus, exampleType, created, 'added');
+    await isReported(bus, exampleType, created, 'added');
     const changed = await kube.patch(exampleType, namespace, 'db', { spec: { size: 3 } });
-    await isTold(bus, exampleType, changed, 'modified');
+    await isReported(bus, exampleType, changed, 'modified');
     await kube.create(resourceTypes.service, service('foreign', {}));
     const owned = await kube.create(resourceTypes.service, service('db-client'));
-    await isTold(bus, resourceTypes.service, owned, 'added');
+    await isReported(bus, resourceTypes.service, owned, 'added');
     await kube.delete(exampleType, namespace, 'db', { uid: created.metadata.uid ?? '' });
     await isDeleted(bus, exampleType, 'db');
 
@@ -207,7 +207,8 @@ describe('the watcher', { concurrency: 2 }, () => {
     );
     assert.ok(same && changes && vanishes);
     const stop = watch();
-    for (const object of [same, changes, vanishes]) await isTold(bus, resourceTypes.service, object, 'added');
+    for (const object of [same, changes, vanishes])
+      await isReported(bus, resourceTypes.service, object, 'added');
     await stop();
     const before = (await events(bus)).length;
 
@@ -216,9 +217,9 @@ describe('the watcher', { concurrency: 2 }, () => {
     await kube.delete(resourceTypes.service, namespace, 'vanishes', { uid: vanishes.metadata.uid ?? '' });
     const fresh = await kube.create(resourceTypes.service, service('fresh'));
     watch();
-    await isTold(bus, resourceTypes.service, changed, 'modified');
-    await isTold(bus, resourceTypes.service, fresh, 'added');
-    await isTold(bus, resourceTypes.service, vanishes, 'deleted');
+    await isReported(bus, resourceTypes.service, changed, 'modified');
+    await isReported(bus, resourceTypes.service, fresh, 'added');
+    await isReported(bus, resourceTypes.service, vanishes, 'deleted');
     const later = (await events(bus)).slice(before).map((event) => event.data.metadata.name);
     assert.deepEqual(later.sort(), ['changes', 'fresh', 'vanishes']);
   });
@@ -226,31 +227,31 @@ describe('the watcher', { concurrency: 2 }, () => {
   test('two watchers store one copy of each event', async (context) => {
     const { kube, bus, watch } = await createWorld(context);
     const first = await kube.create(resourceTypes.service, service('first'));
-    const told = [0, 0];
-    for (const index of told.keys())
+    const reported = [0, 0];
+    for (const index of reported.keys())
       watch({
         published() {
-          told[index] = (told[index] ?? 0) + 1;
+          reported[index] = (reported[index] ?? 0) + 1;
         },
       });
-    await isTold(bus, resourceTypes.service, first, 'added');
+    await isReported(bus, resourceTypes.service, first, 'added');
     // A watcher that has not listed yet would see a create and an update as one change, with its own id.
     const latest = await until('both follow what happens', async () => {
-      const change = { metadata: { annotations: { now: JSON.stringify(told) } } };
+      const change = { metadata: { annotations: { now: JSON.stringify(reported) } } };
       const changed = await kube.patch(resourceTypes.service, namespace, 'first', change);
-      return told.every((count) => count > 0) && changed;
+      return reported.every((count) => count > 0) && changed;
     });
-    await isTold(bus, resourceTypes.service, latest, 'modified');
+    await isReported(bus, resourceTypes.service, latest, 'modified');
     const before = (await events(bus)).length;
     const names = Array.from({ length: 10 }, (_, index) => `s-${index}`);
     for (const name of names) await kube.create(resourceTypes.service, service(name));
     for (const name of names) {
       const change = { metadata: { annotations: { now: 'different' } } };
       const changed = await kube.patch(resourceTypes.service, namespace, name, change);
-      await isTold(bus, resourceTypes.service, changed, 'modified');
+      await isReported(bus, resourceTypes.service, changed, 'modified');
     }
     const end = await kube.create(resourceTypes.service, service('end'));
-    await isTold(bus, resourceTypes.service, end, 'added');
+    await isReported(bus, resourceTypes.service, end, 'added');
     const ids = (await events(bus)).slice(before).map((event) => event.id);
     assert.equal(new Set(ids).size, ids.length, ids.sort().join('\n'));
     assert.equal(ids.length, 1 + 2 * names.length);
@@ -260,7 +261,7 @@ describe('the watcher', { concurrency: 2 }, () => {
     const { kube, bus, nats, watch } = await createWorld(context);
     const kept = await kube.create(resourceTypes.service, service('kept'));
     watch({ compareMs: 400 });
-    await isTold(bus, resourceTypes.service, kept, 'added');
+    await isReported(bus, resourceTypes.service, kept, 'added');
     for (let round = 0; round < 3; round++) {
       const removed = await bus.removedCount('events');
       await purgeEvents(nats.port);
@@ -273,7 +274,7 @@ describe('the watcher', { concurrency: 2 }, () => {
     const { kube, bus, nats, watch } = await createWorld(context);
     const object = await kube.create(resourceTypes.service, service('object'));
     watch();
-    await isTold(bus, resourceTypes.service, object, 'added');
+    await isReported(bus, resourceTypes.service, object, 'added');
     await nats.kill9();
     const versions = [object.metadata.resourceVersion];
     for (const round of ['1', '2', '3']) {
@@ -308,7 +309,7 @@ describe('the watcher', { concurrency: 2 }, () => {
     );
     await kube.create(resourceTypes.service, service('lost', incomplete));
     const after = await kube.create(resourceTypes.service, service('after'));
-    await isTold(bus, resourceTypes.service, after, 'added');
+    await isReported(bus, resourceTypes.service, after, 'added');
     await until('both are in DEAD', async () => (await stored(bus, 'dead')).length === 2);
     const reasons = (await stored(bus, 'dead')).map(({ headers }) => headers['Quorate-Reason']);
     assert.deepEqual(reasons.sort(), ['too-large', 'unlabelled']);
@@ -336,10 +337,10 @@ describe('the watcher', { concurrency: 2 }, () => {
     watch();
     const object = await kube.create(resourceTypes.secret, secret('credentials', ours));
     await kube.create(resourceTypes.secret, secret('lost', incomplete));
-    await isTold(bus, resourceTypes.secret, object, 'added');
+    await isReported(bus, resourceTypes.secret, object, 'added');
     const data = { password: Buffer.from('another').toString('base64') };
     const changed = await kube.patch(resourceTypes.secret, namespace, 'credentials', { data });
-    await isTold(bus, resourceTypes.secret, changed, 'modified');
+    await isReported(bus, resourceTypes.secret, changed, 'modified');
     await until('the other is in DEAD', async () => (await stored(bus, 'dead')).length === 1);
 
     const everything = [...(await stored(bus, 'events')), ...(await stored(bus, 'dead'))];

@@ -73,7 +73,7 @@ test('before NATS is there, it is alive and starting', async (t) => {
 test('on shutdown it turns unready, finishes its reconcile, sends the record and exits cleanly', async (t) => {
   const { worker, nats, held } = await createWorld(t);
   await until('it is ready', () => isReady(worker));
-  const pass = await until('a pass has begun', held);
+  const pass = await until('a reconcile has started', held);
   const stopped = worker.stop();
   await until('it is no longer ready', () => says(worker, 'stopping'));
   assert.equal((await worker.get('/livez'))?.status, 200);
@@ -92,7 +92,7 @@ test('on shutdown it turns unready, finishes its reconcile, sends the record and
 
 test("an unresponsive API does not delay shutdown beyond the pod's grace period", async (t) => {
   const { worker, held } = await createWorld(t);
-  await until('a pass has begun', held);
+  await until('a reconcile has started', held);
   const beganMs = performance.now();
   assert.equal(await worker.stop(), 0);
   assert.ok(performance.now() - beganMs < 30_000);
@@ -104,7 +104,7 @@ test('counts reconciles and events, and identifies itself', async (t) => {
   const bus = await connectBus({ url: nats.url, name: 'test', log: createTestLog(), signal });
   await bus.publishEvent(parts('example'), event('example', 1));
   await bus.close();
-  letGo(await until('a pass has begun', held));
+  letGo(await until('a reconcile has started', held));
   const text = await until('both are counted', async () => {
     const answer = await worker.get('/metrics');
     const counted = ['pass_duration_seconds', 'event_lag_seconds'];

@@ -63,8 +63,8 @@ async function follow(line: string): Promise<void> {
   const { process, printed, ended } = running;
   if (/^npx quorate up /.test(line)) {
     untilCtrlC.push(running);
-    const said = () => process.exitCode !== null || /export KUBECONFIG=(\S+)/.exec(printed());
-    const found = await until(`${line} has a cluster`, said, 200_000);
+    const describe = () => process.exitCode !== null || /export KUBECONFIG=(\S+)/.exec(printed());
+    const found = await until(`${line} has a cluster`, describe, 200_000);
     assert.ok(Array.isArray(found), printed());
     env['KUBECONFIG'] = found[1];
   } else assert.equal(await ended, 0, `${line}\n${printed()}`);

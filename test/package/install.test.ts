@@ -81,10 +81,10 @@ async function runsTheExample(t: TestContext, { folder, sh }: Awaited<ReturnType
     }),
     [],
   );
-  const said = start(t, folder, 'up', '--example');
-  const [story = ''] = await said(/^[\s\S]*?(?=\nIn another terminal)/);
-  assert.ok(story.trim().split('\n').length <= 12, story);
-  const [, kubeconfig] = await said(/^KUBECONFIG=(.*)$/m);
+  const report = start(t, folder, 'up', '--example');
+  const [scenario = ''] = await report(/^[\s\S]*?(?=\nIn another terminal)/);
+  assert.ok(scenario.trim().split('\n').length <= 12, scenario);
+  const [, kubeconfig] = await report(/^KUBECONFIG=(.*)$/m);
   const KUBECTL = process.env['KUBECTL'] ?? 'kubectl';
   const user = {
     KUBECONFIG: kubeconfig,

@@ -72,8 +72,8 @@ async function survive(
     await tellAll('reachable again');
   });
   for (const { name, server } of expected) {
-    const told = (await logs(name)).filter(({ msg }) => msg.startsWith(`${server} is`));
-    assert.equal(told.length, 2, `${name} says the outage of ${server} in two lines`);
+    const reported = (await logs(name)).filter(({ msg }) => msg.startsWith(`${server} is`));
+    assert.equal(reported.length, 2, `${name} says the outage of ${server} in two lines`);
   }
   for (const name of services) assertFew(name, await logs(name));
 }

@@ -137,8 +137,8 @@ export async function createStorm({ kubeconfigPath, membersUrl, tellMember }: St
     const toy = toys.get(name);
     const status = (toy?.['status'] ?? {}) as { value?: string; observedGeneration?: number };
     const held = heldIn(configMaps.get(name));
-    const isTold = status.value === asked && status.observedGeneration === toy?.metadata.generation;
-    const isDone = held === asked && (asked === undefined ? toy === undefined : isTold);
+    const isReported = status.value === asked && status.observedGeneration === toy?.metadata.generation;
+    const isDone = held === asked && (asked === undefined ? toy === undefined : isReported);
     if (isDone) return [];
     return [
       `${name} was last asked for ${asked}; its ConfigMap holds ${held}, its status ${JSON.stringify(status)}`,
@@ -167,8 +167,8 @@ export async function createStorm({ kubeconfigPath, membersUrl, tellMember }: St
     changeAll: async () => void (await Promise.all(clusters.map(setValue))),
     settled,
     async around(disturb) {
-      const calm = new AbortController();
-      const raging = rage(calm.signal);
+      const steady = new AbortController();
+      const raging = rage(steady.signal);
       const disturbing = async () => {
         await changes(enough);
         await disturb();
@@ -179,7 +179,7 @@ export async function createStorm({ kubeconfigPath, membersUrl, tellMember }: St
       } catch (error) {
         throw withSeed(error);
       } finally {
-        calm.abort();
+        steady.abort();
       }
       await raging;
       await settled();

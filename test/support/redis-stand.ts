@@ -109,7 +109,7 @@ export async function openRedisStand(
       });
     },
     async passUntil(isWanted, limitMs = 90_000) {
-      const told: string[] = [];
+      const messages: string[] = [];
       for (const endMs = Date.now() + limitMs; Date.now() < endMs; await sleep(100)) {
         const plan = await pass().catch(
           (error: Error): Plan => ({
@@ -119,10 +119,10 @@ export async function openRedisStand(
             status: undefined,
           }),
         );
-        if (plan.message !== told.at(-1)) told.push(plan.message);
+        if (plan.message !== messages.at(-1)) messages.push(plan.message);
         if (await isWanted(plan)) return;
       }
-      assert.fail(`it does not come to its end:\n${told.join('\n')}`);
+      assert.fail(`it does not come to its end:\n${messages.join('\n')}`);
     },
     async look() {
       const facts = node.running().map(async ({ ip, name }) => {

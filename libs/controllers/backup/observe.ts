@@ -132,4 +132,5 @@ const imageOf = ({ spec }: KubeObject, engine: string): string =>
   (spec as { containers: { name: string; image: string }[] }).containers.find(({ name }) => name === engine)
     ?.image ?? '';
 
-const roughly = (said: Progress | null) => said && { ...said, doneBytes: roundedDown(said.doneBytes) };
+const roughly = (report: Progress | null) =>
+  report && { ...report, doneBytes: roundedDown(report.doneBytes) };

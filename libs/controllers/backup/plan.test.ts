@@ -98,13 +98,13 @@ test('a pod that never starts fails its attempt, and is deleted before the next'
 });
 
 test('the status shows the progress', () => {
-  const said = (progress: BackupFacts['progress']) => {
+  const describe = (progress: BackupFacts['progress']) => {
     const { status, message } = planFor({ notes: begun, pods: pods(), progress });
     return [message, status?.['size']];
   };
-  assert.deepEqual(said(null), ['pod daily-backup-1 is starting', undefined]);
-  assert.deepEqual(said({ doneBytes: 2048 }), ['2.0 KiB copied', '2.0 KiB']);
-  assert.deepEqual(said({ doneBytes: 2048, expectedBytes: 4096 }), [
+  assert.deepEqual(describe(null), ['pod daily-backup-1 is starting', undefined]);
+  assert.deepEqual(describe({ doneBytes: 2048 }), ['2.0 KiB copied', '2.0 KiB']);
+  assert.deepEqual(describe({ doneBytes: 2048, expectedBytes: 4096 }), [
     '2.0 KiB of about 4.0 KiB copied',
     '2.0 KiB',
   ]);

@@ -46,12 +46,12 @@ function clusterWith(spec: object, metadata: Partial<ObjectMeta> = {}) {
   kube.put(type, { apiVersion, kind: 'Toy', metadata: { ...named('shop'), ...metadata }, spec: given });
   return {
     kube,
-    offer: (name: string, said: object) =>
+    offer: (name: string, report: object) =>
       kube.put(presetType, {
         apiVersion,
         kind: 'Preset',
         metadata: named(name),
-        spec: { kind: 'Toy', ...said },
+        spec: { kind: 'Toy', ...report },
       }),
     edit: (patch: object) => kube.patch(type, 'team', 'shop', { spec: patch }),
     spec: () => kube.kept(type)[0]?.['spec'] as z.infer<typeof schema>,
@@ -130,7 +130,7 @@ test("another preset replaces the values of the first, but not the user's edits"
 });
 
 test('an invalid preset changes nothing, and the field is named', async () => {
-  for (const [said, named] of [
+  for (const [report, named] of [
     [{ kind: 'Other' }, /is for Other, not for Toy/],
     [{ values: { membres: 1 } }, /membres: a Toy has no such field/],
     [{ values: { preset: 'other' } }, /preset: a Toy has no such field/],
@@ -143,7 +143,7 @@ test('an invalid preset changes nothing, and the field is named', async () => {
     [{ limits: { members: { oneOf: [1, 5] } } }, /spec.members must be 1 or 5/],
   ] as const) {
     const { kube, offer, pass } = clusterWith({});
-    offer('small', said);
+    offer('small', report);
     assert.match(await pass(), named);
     assert.deepEqual(kube.writes, []);
   }

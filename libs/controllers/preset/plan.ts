@@ -72,7 +72,7 @@ export const presetIn = (facts: unknown) => (facts as { preset?: PresetFact } | 
 
 function take(schema: z.ZodType, spec: unknown, fact: PresetFact): Plan {
   const { name, uid, resourceVersion, found, own, hasBegun, hasClaims } = fact;
-  const said = `preset ${name}`;
+  const text = `preset ${name}`;
   // If the values are already applied, only the limits are refreshed, as they may have widened.
   const before = fact.taken?.name === name ? fact.taken : undefined;
   if (!found.ok || 'problem' in found.value) {
@@ -80,8 +80,8 @@ function take(schema: z.ZodType, spec: unknown, fact: PresetFact): Plan {
       ? (found.value as Unusable)
       : { problem: `could not be read: ${found.error}` };
     if (!before)
-      return refused(`${said} ${problem}`, 'apply a valid Preset for this kind, or correct spec.preset');
-    return refused(`with ${said}, ${beyond(before.limits, spec).join('; ')}`, 'correct the named fields');
+      return refused(`${text} ${problem}`, 'apply a valid Preset for this kind, or correct spec.preset');
+    return refused(`with ${text}, ${beyond(before.limits, spec).join('; ')}`, 'correct the named fields');
   }
   const earlier = fact.taken?.given ?? {};
   // A running cluster without Preset values uses its defaults. A Preset must not cause or undo an upgrade.
@@ -97,7 +97,7 @@ function take(schema: z.ZodType, spec: unknown, fact: PresetFact): Plan {
     ? beyond(found.value.limits, read.data)
     : read.error.issues.map(({ path, message }) => `${['spec', ...path].join('.')}: ${message}`);
   if (problems.length > 0)
-    return refused(`with ${said}, ${problems.join('; ')}`, 'correct the named fields, or the preset');
+    return refused(`with ${text}, ${problems.join('; ')}`, 'correct the named fields, or the preset');
 
   if (hasClaims && !hasClaims.ok)
     return refused(
@@ -109,7 +109,7 @@ function take(schema: z.ZodType, spec: unknown, fact: PresetFact): Plan {
     .map((field) => `spec.${field}`);
   if (hasClaims?.value && unstated.length > 0)
     return refused(
-      `a deleted cluster of this name left PVCs that may not match ${said}, and the spec does not set ${unstated.join(', ')}`,
+      `a deleted cluster of this name left PVCs that may not match ${text}, and the spec does not set ${unstated.join(', ')}`,
       "set them to the deleted cluster's values with kubectl apply; or delete its PVCs to start empty",
     );
 
@@ -117,7 +117,7 @@ function take(schema: z.ZodType, spec: unknown, fact: PresetFact): Plan {
   const annotations = { [takenAnnotation]: JSON.stringify({ name, limits: found.value.limits, given }) };
   const args: TakePreset = { metadata: { uid, resourceVersion, annotations }, spec: together(filled) };
   const fields = filled.map(([path]) => `spec.${path.join('.')}`);
-  const why = `${said} sets ${[...fields, 'its limits'].join(', ')}`;
+  const why = `${text} sets ${[...fields, 'its limits'].join(', ')}`;
   const steps = [{ step: 'takePreset', why, args }];
   return { reason: presetReasons.taking, message: why, steps, status: undefined };
 }

@@ -20,7 +20,7 @@ export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
   const { resource, source, target, pods } = facts;
   if (!resource || !source.ok || !target.ok || !pods.ok) return undefined;
   const found = target.value?.isOurs ? target.value : undefined;
-  const end = (outcome: Omit<Outcome, 'name' | 'at'>, isTold = true): Plan => {
+  const end = (outcome: Omit<Outcome, 'name' | 'at'>, isReported = true): Plan => {
     const { name, uid } = resource;
     const at = `${new Date(nowMs).toISOString().slice(0, 19)}Z`;
     const { isComplete, message } = outcome;
@@ -30,13 +30,13 @@ export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
     const steps: Step[] = [
       { step: 'deleteRequest', why: 'the drill has finished: deleting it and its cluster', args: forget },
     ];
-    if (of && isTold) {
+    if (of && isReported) {
       const tell: AnnotateCluster = { kind, ...of, of: 'drill', last };
       steps.unshift({ step: 'tellCluster', subject: of.name, why: `${of.name}: ${message}`, args: tell });
     }
     return { ...waiting(isComplete ? 'Proven' : 'Refuted', message, 'Running'), steps };
   };
-  const refuted = (message: string, isTold?: boolean) => end({ isComplete: false, message }, isTold);
+  const refuted = (message: string, isReported?: boolean) => end({ isComplete: false, message }, isReported);
   // A backup deleted by retention in the meantime has not failed the drill.
   if ('missing' in source.value) return refuted(source.value.missing, !source.value.isGone);
   const unfit = found ? undefined : pods.value.find(({ failed }) => failed?.retryable === false)?.failed;

@@ -77,16 +77,16 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
         action: 'choose a later time: "kubectl get backups" lists the backups',
       };
     const backup = await kube.get(backupType, key.namespace, name, signal);
-    const said = `Backup ${name}`;
+    const text = `Backup ${name}`;
     if (!backup)
       return {
-        missing: `there is no ${said}`,
+        missing: `there is no ${text}`,
         action: 'choose a Backup from "kubectl get backups"',
         isGone: true,
       };
     const notes = backupStateOf(backup);
-    if (notes?.ended?.failed) return { missing: `${said} failed`, action: 'choose a Complete backup' };
-    if (!notes?.ended) return { awaited: `${said} is not complete yet` };
+    if (notes?.ended?.failed) return { missing: `${text} failed`, action: 'choose a Complete backup' };
+    if (!notes?.ended) return { awaited: `${text} is not complete yet` };
     const { to, folder, isEncrypted, encryption } = notes;
     const origin = { ...asked, to, folder, isEncrypted, ...(encryption && { encryption }) };
     const { cluster, member } = backup['spec'] as BackupSpec;

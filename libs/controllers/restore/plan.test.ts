@@ -200,7 +200,7 @@ test('a drill reads the restored data, reports the result on the cluster, and cl
     const [tell] = steps.map(({ args }) => (args as Partial<AnnotateCluster>).last?.message);
     return [reason, steps.map(({ step }) => step), tell];
   };
-  const told = ['tellCluster', 'deleteRequest'];
+  const reported = ['tellCluster', 'deleteRequest'];
   const never = 'the restored cluster did not become available within 12 h';
   const first = { name: reader.name.replace('orders', 'orders-drill') };
   assert.deepEqual(endOf(null, 0), ['Verifying', ['createPod'], undefined]);
@@ -210,19 +210,19 @@ test('a drill reads the restored data, reports the result on the cluster, and cl
     undefined,
   ]);
   const damaged = { code: 'DAMAGED', message: 'it is damaged', retryable: false };
-  const refuted = ['Refuted', told, 'the backup cannot be restored: it is damaged'];
+  const refuted = ['Refuted', reported, 'the backup cannot be restored: it is damaged'];
   assert.deepEqual(endOf(null, 0, { ...first, phase: 'Failed', failed: damaged }), refuted);
   assert.deepEqual(endOf(false, hourMs), ['Beginning', [], undefined]);
-  assert.deepEqual(endOf(false, 12 * hourMs), ['Refuted', told, never]);
+  assert.deepEqual(endOf(false, 12 * hourMs), ['Refuted', reported, never]);
   assert.deepEqual(endOf(true, 60_000), ['Reading', ['createPod'], undefined]);
   assert.deepEqual(endOf(true, 60_000, {}), ['Reading', [], undefined]);
   const all = 'the backup was restored, served within 9 s, and was read: 6 keys';
-  assert.deepEqual(endOf(true, 60_000, { counts: { keys: 6 } }), ['Proven', told, all]);
+  assert.deepEqual(endOf(true, 60_000, { counts: { keys: 6 } }), ['Proven', reported, all]);
   const less = 'the backup has at least 5 keys, but the restored cluster has 1 key';
-  assert.deepEqual(endOf(true, 60_000, { counts: { keys: 1 } }), ['Refuted', told, less]);
+  assert.deepEqual(endOf(true, 60_000, { counts: { keys: 1 } }), ['Refuted', reported, less]);
   const failed = { code: 'UNREACHABLE', message: 'it does not answer', retryable: true };
   const lost = { phase: 'Failed', failed, endedAtMs: nowMs };
   assert.deepEqual(endOf(true, 60_000, lost), ['Reading', ['deletePod'], undefined]);
   const unread = 'the backup was restored, and could not be read: it does not answer';
-  assert.deepEqual(endOf(true, 12 * hourMs, lost), ['Refuted', told, unread]);
+  assert.deepEqual(endOf(true, 12 * hourMs, lost), ['Refuted', reported, unread]);
 });

@@ -147,8 +147,8 @@ function decide(spec: RestoreSpec | undefined, facts: RestoreFacts, nowMs: numbe
     );
   if (found?.isOurs && found.formed) {
     const { wasBefore } = found;
-    const said = wasBefore ? doneBefore : done;
-    return { ...served(said), steps: [recordResult(resource, said, { wasBefore })] };
+    const report = wasBefore ? doneBefore : done;
+    return { ...served(report), steps: [recordResult(resource, report, { wasBefore })] };
   }
   if (found?.isOurs)
     return waiting('Beginning', `${name} is restoring the backup: see its status`, 'Running');

@@ -138,7 +138,7 @@ export function healthOf(cluster: KubeObject, status: Status): Health {
   const { version, image, paused } = specOf(cluster);
   const of = (...types: string[]) => types.flatMap((type) => conditions.filter((each) => each.type === type));
   const holding = (...types: string[]) => of(...types).find((each) => each.status === 'True');
-  const said = ({ type, message = '' }: KubeCondition) => `${type}: ${message.slice(0, 300)}`;
+  const describe = ({ type, message = '' }: KubeCondition) => `${type}: ${message.slice(0, 300)}`;
   const times = of('Available', 'Recovering').map(({ lastTransitionTime }) => timeOf(lastTransitionTime));
   const changedAtMs = Math.max(0, ...times);
   const busy = (unwell: string): Health => ({ unwell, isBusy: true, changedAtMs });
@@ -147,13 +147,13 @@ export function healthOf(cluster: KubeObject, status: Status): Health {
     return busy('its latest spec is not reconciled yet');
   const trouble = holding('Blocked', 'Degraded');
   if (trouble)
-    return { unwell: said(trouble), troubledSinceMs: timeOf(trouble.lastTransitionTime), changedAtMs };
+    return { unwell: describe(trouble), troubledSinceMs: timeOf(trouble.lastTransitionTime), changedAtMs };
   if (paused) return busy('it is paused');
   const work = holding('Upgrading', 'Scaling');
-  if (work) return busy(said(work));
+  if (work) return busy(describe(work));
   const recovery = holding('Recovering');
   if (recovery || !holding('Available'))
-    return { unwell: recovery ? said(recovery) : 'it is unavailable', changedAtMs };
+    return { unwell: recovery ? describe(recovery) : 'it is unavailable', changedAtMs };
   const runsIt = version === undefined ? currentVersion === image : compare(currentVersion, version) === 0;
   return runsIt ? { changedAtMs } : busy(`it runs ${currentVersion}`);
 }

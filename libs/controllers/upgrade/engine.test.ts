@@ -177,12 +177,12 @@ const failures: [what: string, happens: (upgrade: Upgrade) => unknown, told: Reg
   ],
   ['is deleted', ({ kube, named }) => kube.remove(type, named('c0')), /it was deleted/],
 ];
-for (const [what, happens, told] of failures) {
+for (const [what, happens, reported] of failures) {
   test(`it stops permanently when the first cluster ${what}`, async () => {
     const upgrade = await afterFirst();
     await upgrade.after(1);
     happens(upgrade);
-    assert.match(await upgrade.after(), told);
+    assert.match(await upgrade.after(), reported);
     upgrade.add('c0', {}, '2');
     assert.match(await upgrade.after(60), /^1 Stopped/);
   });

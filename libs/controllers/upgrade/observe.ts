@@ -105,8 +105,10 @@ async function ask(
     return healthOf(resource, { ...plan.status, observedGeneration: generation }).unwell;
   if (question === 'next step' || !database.simulate) return undefined;
   const giveWay = () => setImmediate(undefined, { signal });
-  const foreseen = await forecast(database, { spec, resource, facts, objects, nowMs }, giveWay);
-  if (!foreseen) return `the forecast failed: ${plan.message}`;
-  if (foreseen.end === 'rests') return undefined;
-  return foreseen.blocked?.evidence ?? `the forecast does not reach a steady state: ${foreseen.message}`;
+  const editForecast = await forecast(database, { spec, resource, facts, objects, nowMs }, giveWay);
+  if (!editForecast) return `the forecast failed: ${plan.message}`;
+  if (editForecast.end === 'rests') return undefined;
+  return (
+    editForecast.blocked?.evidence ?? `the forecast does not reach a steady state: ${editForecast.message}`
+  );
 }

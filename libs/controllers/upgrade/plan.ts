@@ -56,7 +56,7 @@ interface World {
   resource: NonNullable<UpgradeFacts['resource']>;
   clusters: ClusterFact[];
   answers: string[] | undefined;
-  wellForMs: number;
+  healthyForMs: number;
   nowMs: number;
 }
 
@@ -69,15 +69,15 @@ function plan(spec: UpgradeSpec | undefined, facts: UpgradeFacts, nowMs: number)
   const { resource, clusters, answers } = facts;
   if (!spec || !resource)
     return { reason: 'Deleted', message: 'its clusters are unchanged', steps: [], status: undefined };
-  const wellForMs = durationMs(String(spec.wellFor)) ?? 0;
-  const world = { spec, resource, clusters: clusters ?? [], answers, wellForMs, nowMs };
+  const healthyForMs = durationMs(String(spec.wellFor)) ?? 0;
+  const world = { spec, resource, clusters: clusters ?? [], answers, healthyForMs, nowMs };
   const { notes } = resource;
   const { state, steps = [], ...decided } = decide(world, clusters !== null);
   const { reason, message } = decided;
   const isOver = notes?.end !== undefined || spec.paused;
   return {
     // Cluster changes trigger no event for an Upgrade.
-    ...(!isOver && { requeueAfterMs: Math.min(Math.max(wellForMs / 10, 1000), 30_000) }),
+    ...(!isOver && { requeueAfterMs: Math.min(Math.max(healthyForMs / 10, 1000), 30_000) }),
     ...decided,
     steps,
     status: {
@@ -141,7 +141,7 @@ function begin(world: World): Decided {
 }
 
 function goOn(world: World, notes: State): Decided {
-  const { spec, clusters, answers, wellForMs, nowMs } = world;
+  const { spec, clusters, answers, healthyForMs, nowMs } = world;
   const ends = waveEnds(spec.waves, notes.clusters.length);
   const { well, ...unsettled } = notes;
   const begun = notes.clusters
@@ -174,21 +174,21 @@ function goOn(world: World, notes: State): Decided {
   if (unwell.length > 0) return waitingFor(unwell);
 
   const changedAtMs = Math.max(0, ...present.map((cluster) => cluster.changedAtMs));
-  const allWell = `all ${present.length} clusters on ${spec.to} are healthy`;
-  if (!well) return note(world, { ...notes, well: { sinceMs: nowMs, changedAtMs } }, 'Watching', allWell);
+  const allHealthy = `all ${present.length} clusters on ${spec.to} are healthy`;
+  if (!well) return note(world, { ...notes, well: { sinceMs: nowMs, changedAtMs } }, 'Watching', allHealthy);
   const relapsed = present.filter((cluster) => cluster.changedAtMs > well.changedAtMs);
   if (relapsed.length > 0)
     return end(world, notes, 'Stopped', some(relapsed.map(({ name }) => `${name}: was briefly unhealthy`)));
-  const untilMs = well.sinceMs + wellForMs;
+  const untilMs = well.sinceMs + healthyForMs;
   if (nowMs < untilMs) {
-    const message = `${allWell}, and must stay so until ${new Date(untilMs).toISOString()}`;
+    const message = `${allHealthy}, and must stay so until ${new Date(untilMs).toISOString()}`;
     return { state: 'Running', reason: 'Watching', message };
   }
   // A status can be stale if Quorate was down, so confirm with the members.
   if (!answers) return ask(present);
   if (answers.length > 0) return note(world, unsettled, 'Waiting', `waiting for ${some(answers)}`);
-  if (notes.wave + 1 >= ends.length) return end(world, notes, 'Complete', allWell);
-  const message = `${allWell}; starting wave ${notes.wave + 2}`;
+  if (notes.wave + 1 >= ends.length) return end(world, notes, 'Complete', allHealthy);
+  const message = `${allHealthy}; starting wave ${notes.wave + 2}`;
   const coming = notes.clusters.slice(ends[notes.wave], ends[notes.wave + 1]);
   const marked = notes.clusters.map((noted) =>
     coming.includes(noted) && !clusters.some(({ name }) => name === noted.name)
@@ -200,18 +200,18 @@ function goOn(world: World, notes: State): Decided {
 
 /** Why this cluster in a started wave stops the Upgrade, if it does. */
 function failureOf(
-  { spec, wellForMs, nowMs }: World,
+  { spec, healthyForMs, nowMs }: World,
   { cluster, from, isEarlier }: { cluster: ClusterFact | undefined; from: string; isEarlier: boolean },
-  wasWell: boolean,
+  wasHealthy: boolean,
 ): string | undefined {
   if (!cluster) return isEarlier ? undefined : 'it was deleted, or is no longer selected';
   const { version, isTold, unwell, isBusy, troubledSinceMs = nowMs + 1 } = cluster;
   if (version !== spec.to)
-    return isTold || wasWell || version !== from
+    return isTold || wasHealthy || version !== from
       ? `its version was changed to ${version} outside this Upgrade`
       : undefined;
-  const isLasting = nowMs - troubledSinceMs >= Math.min(wellForMs, timeoutMs);
-  return isLasting || (wasWell && !isBusy) ? unwell : undefined;
+  const isLasting = nowMs - troubledSinceMs >= Math.min(healthyForMs, timeoutMs);
+  return isLasting || (wasHealthy && !isBusy) ? unwell : undefined;
 }
 
 function progressOf({ spec, clusters }: World, notes: State): { wave: string; upgraded: string } {

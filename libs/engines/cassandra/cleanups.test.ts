@@ -20,14 +20,14 @@ async function begin() {
     const member = simulator.connect(...at);
     return { ...member, look: async () => ({ ...(await member.look()), ...instead }) };
   };
-  const story = scenarioWith(
+  const scenario = scenarioWith(
     cassandra.connectedTo(connect) as Engine,
     node,
     cassandraSpec.parse({ members: 3 }),
   );
   const told: string[] = [];
   const until = (what: string, isSo: (plan: Plan) => boolean) =>
-    story.until(what, (plan) => {
+    scenario.until(what, (plan) => {
       for (const { step, subject, args } of plan.steps) {
         const [word] = step === 'command' ? (args as Command).command.split(' ') : [];
         if (word) told.push(`${word} ${subject?.slice(-1)}`);
@@ -36,7 +36,7 @@ async function begin() {
     });
   const settle = () => until('the cluster is healthy', ({ reason }) => reason === 'Healthy');
   await settle();
-  return { ...story, until, settle, told, instead };
+  return { ...scenario, until, settle, told, instead };
 }
 
 const waitsForCleanup = ({ reason, steps }: Plan) => reason === 'CleaningUp' && steps.length === 0;

@@ -17,7 +17,7 @@ async function begin() {
   const simulator = cassandraSimulator(() => node.disks());
   const node = simulatedNode('cassandra', simulator);
   const { kube } = node;
-  const story = scenarioWith(
+  const scenario = scenarioWith(
     cassandra.connectedTo(simulator.connect) as Engine,
     node,
     cassandraSpec.parse({ members: 3 }),
@@ -26,7 +26,7 @@ async function begin() {
   Object.assign(annotations(), restoredFrom);
   const claim = { name: 'backups', namespace: 'default', uid: 'uid-of-backups' };
   kube.put(resourceTypes.claim, { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: claim });
-  const loader = () => story.pods().find(({ metadata }) => metadata.name.includes('-load-'));
+  const loader = () => scenario.pods().find(({ metadata }) => metadata.name.includes('-load-'));
   const isOpen = () =>
     kube
       .kept(resourceTypes.service)
@@ -41,9 +41,9 @@ async function begin() {
     const containerStatuses = [{ name: 'backup', state: { terminated } }];
     Object.assign(loader()?.['status'] ?? assert.fail(), { phase: 'Succeeded', containerStatuses });
   }
-  const loads = () => story.until('the restore is running', isLoading);
+  const loads = () => scenario.until('the restore is running', isLoading);
   await loads();
-  return { ...story, kube, simulator, annotations, loader, isOpen, loads, finish };
+  return { ...scenario, kube, simulator, annotations, loader, isOpen, loads, finish };
 }
 
 test('all members join before the restore, and clients are admitted only after it', async () => {

@@ -7,7 +7,7 @@ import type { World } from './topology.ts';
 
 /** The lowest replication factor of the users' keyspaces; infinite without any. */
 const minReplicationFactor = ({ ring }: World): number =>
-  Math.min(...ring.members.map(({ said }) => said.fewestCopies ?? Number.POSITIVE_INFINITY));
+  Math.min(...ring.members.map(({ report }) => report.fewestCopies ?? Number.POSITIVE_INFINITY));
 
 /** Two members may hold two replicas of a row, unless they are in one of at least three racks. */
 export const survives: Survives<World> = (world, lost) => {

@@ -14,11 +14,11 @@ async function begun(members: number) {
   const simulator = cassandraSimulator(() => node.disks());
   const node = simulatedNode('cassandra', simulator);
   const spec = cassandraSpec.parse({ members, racks: racksOf('abc'), repairEvery: 0 });
-  const story = scenarioWith(cassandra.connectedTo(simulator.connect) as Engine, node, spec);
-  await story.settle();
+  const scenario = scenarioWith(cassandra.connectedTo(simulator.connect) as Engine, node, spec);
+  await scenario.settle();
   /** The number of each member, and the zone of its node. */
   const zones = () =>
-    story
+    scenario
       .pods()
       .map(
         ({ metadata, spec: made }) =>
@@ -26,7 +26,7 @@ async function begun(members: number) {
       )
       .sort()
       .join(' ');
-  return { ...story, zones, simulator };
+  return { ...scenario, zones, simulator };
 }
 
 test('members are spread over racks, and a replacement stays in its rack even during scale-out', async () => {

@@ -17,39 +17,39 @@ const repairedIn = ({ status }: Plan) => status?.conditions.find(({ type }) => t
 async function begin(spec: object, more: Partial<MemberFact> = {}) {
   const simulator = cassandraSimulator(
     () => node.disks(),
-    () => story.nowMs(),
+    () => scenario.nowMs(),
   );
   const node = simulatedNode('cassandra', simulator);
   const connect: Connect = (...at) => {
     const member = simulator.connect(...at);
     return { ...member, look: async () => ({ ...(await member.look()), ...more }) };
   };
-  const story = scenarioWith(cassandra.connectedTo(connect) as Engine, node, cassandraSpec.parse(spec));
-  await story.settle();
-  return { story, simulator };
+  const scenario = scenarioWith(cassandra.connectedTo(connect) as Engine, node, cassandraSpec.parse(spec));
+  await scenario.settle();
+  return { scenario, simulator };
 }
 
 test('each member is repaired within a week, and none while another is down', async () => {
-  const { story, simulator } = await begin({ members: 3 });
+  const { scenario, simulator } = await begin({ members: 3 });
   const turns: string[] = [];
   for (let turn = 0; turn < 6; turn++) {
-    const { dueAtMs = 0 } = await story.settle();
-    const leftMs = dueAtMs - story.nowMs();
+    const { dueAtMs = 0 } = await scenario.settle();
+    const leftMs = dueAtMs - scenario.nowMs();
     assert.ok(leftMs > 2 * dayMs && leftMs < 2.5 * dayMs, `${leftMs} ms`);
-    story.skip(leftMs);
-    const [lost] = story.pods();
+    scenario.skip(leftMs);
+    const [lost] = scenario.pods();
     if (turn === 1 && lost) {
-      story.node.kube.remove(resourceTypes.pod, lost);
-      assert.equal((await story.pass()).reason, 'Returning');
+      scenario.node.kube.remove(resourceTypes.pod, lost);
+      assert.equal((await scenario.pass()).reason, 'Returning');
     }
-    const told = repairedIn(
-      await story.until(
+    const reported = repairedIn(
+      await scenario.until(
         'a repair is running',
         ({ reason, steps }) => reason === 'Repairing' && !steps.length,
       ),
     );
-    assert.equal(told?.reason, 'Repairing');
-    turns.push(told.message.split(':')[0] ?? '');
+    assert.equal(reported?.reason, 'Repairing');
+    turns.push(reported.message.split(':')[0] ?? '');
   }
   const [one, two, three] = ['example-1', 'example-2', 'example-3'];
   assert.deepEqual(turns, [one, two, three, one, two, three]);
@@ -57,62 +57,62 @@ test('each member is repaired within a week, and none while another is down', as
 });
 
 test('a repair restarts in a recreated pod, and scheduled repairs can be disabled', async () => {
-  const { story } = await begin({ members: 2 });
-  const isAtIt = () => story.pods().some(({ metadata }) => metadata.annotations?.['quorate.io/command']);
-  story.skip(4 * dayMs);
-  await story.until('the repair command is issued', isAtIt);
-  const [first] = story.pods();
-  if (first) story.node.kube.remove(resourceTypes.pod, first);
+  const { scenario } = await begin({ members: 2 });
+  const isAtIt = () => scenario.pods().some(({ metadata }) => metadata.annotations?.['quorate.io/command']);
+  scenario.skip(4 * dayMs);
+  await scenario.until('the repair command is issued', isAtIt);
+  const [first] = scenario.pods();
+  if (first) scenario.node.kube.remove(resourceTypes.pod, first);
   assert.equal(isAtIt(), false);
-  await story.until('the command is reissued', isAtIt);
-  await story.settle();
-  story.edit({ repairEvery: 0 });
-  story.skip(30 * dayMs);
-  const plan = await story.pass();
+  await scenario.until('the command is reissued', isAtIt);
+  await scenario.settle();
+  scenario.edit({ repairEvery: 0 });
+  scenario.skip(30 * dayMs);
+  const plan = await scenario.pass();
   assert.deepEqual([plan.reason, plan.dueAtMs], ['Healthy', undefined]);
   assert.equal(repairedIn(plan)?.reason, 'NotScheduled');
 });
 
 test('a keyspace created during a repair is repaired too', async () => {
-  const { story, simulator } = await begin({ members: 3 });
-  story.skip(3 * dayMs);
-  await story.until('a repair is running', ({ reason, steps }) => reason === 'Repairing' && !steps.length);
+  const { scenario, simulator } = await begin({ members: 3 });
+  scenario.skip(3 * dayMs);
+  await scenario.until('a repair is running', ({ reason, steps }) => reason === 'Repairing' && !steps.length);
   simulator.keyspaces.push('later');
-  await story.until('it is half done', (plan) => /1 of 2/.test(repairedIn(plan)?.message ?? ''));
-  assert.equal(repairedIn(await story.settle())?.status, 'True');
+  await scenario.until('it is half done', (plan) => /1 of 2/.test(repairedIn(plan)?.message ?? ''));
+  assert.equal(repairedIn(await scenario.settle())?.status, 'True');
 });
 
 test('a repair that overruns its window delays no other, and is reported until it completes', async () => {
-  const { story } = await begin({ members: 2 });
+  const { scenario } = await begin({ members: 2 });
   const isAtIt = (name: string) => (plan: Plan) =>
     plan.reason === 'Repairing' && !plan.steps.length && plan.message.startsWith(name);
-  story.skip(4 * dayMs);
-  await story.until('the first member is repairing', isAtIt('example-1'));
-  story.skip(4 * dayMs);
-  await story.until('the second member is repairing', isAtIt('example-2'));
-  const late = repairedIn(await story.settle());
+  scenario.skip(4 * dayMs);
+  await scenario.until('the first member is repairing', isAtIt('example-1'));
+  scenario.skip(4 * dayMs);
+  await scenario.until('the second member is repairing', isAtIt('example-2'));
+  const late = repairedIn(await scenario.settle());
   assert.deepEqual([late?.status, late?.reason], ['False', 'Late']);
   assert.match(late?.message ?? '', /example-1$/);
-  story.skip(4 * dayMs);
-  await story.until('the member gets another window', isAtIt('example-1'));
-  assert.equal(repairedIn(await story.settle())?.status, 'True');
+  scenario.skip(4 * dayMs);
+  await scenario.until('the member gets another window', isAtIt('example-1'));
+  assert.equal(repairedIn(await scenario.settle())?.status, 'True');
 });
 
 test('repairs continue while a decommission is blocked', async () => {
-  const { story } = await begin({ members: 3 }, { mostCopied: { keyspace: 'data', copies: 3 } });
-  story.edit({ members: 2 });
-  const { blocked } = await story.until('the plan is blocked', ({ reason }) => reason === 'Leaving');
+  const { scenario } = await begin({ members: 3 }, { mostCopied: { keyspace: 'data', copies: 3 } });
+  scenario.edit({ members: 2 });
+  const { blocked } = await scenario.until('the plan is blocked', ({ reason }) => reason === 'Leaving');
   assert.match(blocked?.evidence ?? '', /replication factor 3/);
-  story.skip(3 * dayMs);
-  const plan = await story.until('one is repaired', (each) => repairedIn(each)?.reason === 'InTurn');
+  scenario.skip(3 * dayMs);
+  const plan = await scenario.until('one is repaired', (each) => repairedIn(each)?.reason === 'InTurn');
   assert.equal(plan.reason, 'Leaving');
   assert.match(repairedIn(plan)?.message ?? '', /example-1/);
 });
 
 test('an unscheduled repair, such as that of a replacement, reports its progress', async () => {
   const repairing = { keyspace: 'shop', percent: 40 };
-  const { story } = await begin({ members: 1, repairEvery: 0 }, { repairing });
-  const plan = await story.pass();
+  const { scenario } = await begin({ members: 1, repairEvery: 0 }, { repairing });
+  const plan = await scenario.pass();
   assert.equal(repairedIn(plan)?.message, 'example-1: 40% of keyspace shop');
   assert.ok(plan.requeueAfterMs, 'no event signals its end');
 });

@@ -26,7 +26,7 @@ export const cassandraRules: Rules<CassandraSpec, CassandraMemberStatus, Start> 
   isLoaded: true,
   template,
   process,
-  serves: (said) => said.ok,
+  serves: (report) => report.ok,
   // Each token range stays available while a majority of its replicas is up.
   needed: (members) => Math.max(1, members - 1),
   // A password change is applied through CQL.

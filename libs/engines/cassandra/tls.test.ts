@@ -11,19 +11,19 @@ import { cassandraSimulator } from './simulator/simulator.ts';
 async function scenarioOf(given: object) {
   const simulator = cassandraSimulator(() => node.disks());
   const node = simulatedNode('cassandra', simulator);
-  const story = scenarioWith(
+  const scenario = scenarioWith(
     cassandra.connectedTo(simulator.connect) as Engine,
     node,
     cassandraSpec.parse(given),
   );
-  await story.settle();
-  return { ...story, simulator };
+  await scenario.settle();
+  return { ...scenario, simulator };
 }
 
 for (const members of [1, 3])
   test(`${members} members reject no client before the new connection details are published`, async () => {
-    const { simulator, ...story } = await scenarioOf({ members });
-    await assertInTime(story);
+    const { simulator, ...scenario } = await scenarioOf({ members });
+    await assertInTime(scenario);
     assert.deepEqual(simulator.violations, []);
   });
 

@@ -22,7 +22,7 @@ export interface Member {
   name: string;
   ip: string;
   pod: PodFact;
-  said: MemberFact;
+  report: MemberFact;
 }
 
 export interface DeadNode {
@@ -56,7 +56,7 @@ const mebibyte = 2 ** 20;
 
 /** Streaming progress, as a message suffix. Whole percentages limit status writes. */
 export function sentSoFar({ members }: Ring): string {
-  const all = members.flatMap(({ said }) => said.streams ?? []);
+  const all = members.flatMap(({ report }) => report.streams ?? []);
   const streams = all.filter(({ id }) => all.some((other) => other.id === id && !other.isOver));
   const sum = (field: 'bytes' | 'sentBytes') => streams.reduce((total, each) => total + each[field], 0);
   if (sum('bytes') === 0) return '';
@@ -67,20 +67,20 @@ export function sentSoFar({ members }: Ring): string {
 export function ringOf(world: AnyWorld<CassandraSpec, CassandraMemberStatus, State>): Ring {
   const { facts, pods, notes, template } = world;
   const members = pods.flatMap((pod): Member[] => {
-    const said = facts.members[pod.name];
-    return said?.ok && pod.ip !== null ? [{ name: pod.name, ip: pod.ip, pod, said: said.value }] : [];
+    const answer = facts.members[pod.name];
+    return answer?.ok && pod.ip !== null ? [{ name: pod.name, ip: pod.ip, pod, report: answer.value }] : [];
   });
-  const known = Object.assign({}, ...members.map(({ said }) => said.peers)) as Record<string, string>;
+  const known = Object.assign({}, ...members.map(({ report }) => report.peers)) as Record<string, string>;
   const places = Object.entries(notes?.places ?? {});
   const isNoted = ({ name }: PodFact) => places.some(([noted]) => noted === name);
   const lost = Object.entries(known)
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .flatMap(([id, ip]): DeadNode[] => {
-      if (members.some(({ said }) => said.id === id)) return [];
+      if (members.some(({ report }) => report.id === id)) return [];
       const name = places.find(([, noted]) => noted.id === id)?.[0];
       // An unknown host ID may belong to a member that has just joined.
       const isGone = name === undefined ? pods.every(isNoted) : !hasData(world, name);
-      const rack = template.groups && members.map(({ said }) => said.racks[id]).find(Boolean);
+      const rack = template.groups && members.map(({ report }) => report.racks[id]).find(Boolean);
       return isGone ? [{ id, name, ip, rack }] : [];
     });
   return { members, lost };

@@ -13,9 +13,9 @@ export function alarmCauses(world: World): Cause[] {
     const [name] = answers.find(([, { status }]) => status.ok && status.value.memberId === memberId) ?? [];
     return world.pods.find((pod) => pod.name === name);
   };
-  const told = answers.flatMap(([, { status }]) => (status.ok ? status.value.alarms : []));
+  const reported = answers.flatMap(([, { status }]) => (status.ok ? status.value.alarms : []));
   const causesFor = (kind: string, reason: string, say: Diagnose) =>
-    [...new Set(told.filter((alarm) => alarm.kind === kind).map(({ memberId }) => memberId))]
+    [...new Set(reported.filter((alarm) => alarm.kind === kind).map(({ memberId }) => memberId))]
       .map((memberId): Cause => {
         const pod = podOf(memberId);
         const object = memberId === unknownMember ? 'a member' : (pod?.name ?? `member ${memberId}`);

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import type { Problem } from '../../members/facts/facts.ts';
 import type { Plan } from '../../reconciler/contract.ts';
 import type { EtcdAlarm } from './client/messages.ts';
-import { healthy, idOf, planFor, type Sketch, stepsOf, type WorldSketch } from './testing/world.ts';
+import { healthy, idOf, type MemberFixture, planFor, stepsOf, type WorldFixture } from './testing/world.ts';
 
 /** The sketched worlds are 60 s old. */
 const nowMs = 60_000;
@@ -13,17 +13,17 @@ const degraded = ({ status }: Plan) => {
   assert.ok(found);
   return found;
 };
-const hindered = (
+const waitingContainer = (
   number: number,
   reason: Problem['reason'],
   words: string,
   more: Partial<Problem> = {},
-): Sketch => ({
+): MemberFixture => ({
   number,
   silent: true,
   podFact: { nodeName: null, hindrance: { reason, words, sinceMs: 0, runsSinceMs: null, ...more } },
 });
-const withThird = (third: Sketch, more: WorldSketch = {}) =>
+const withThird = (third: MemberFixture, more: WorldFixture = {}) =>
   planFor({ members: [...healthy(1, 2), third], ...more });
 
 test('a cluster without problems is not Degraded', () => {
@@ -55,7 +55,7 @@ test('a pod problem is reported with the Kubernetes message and a remedy', () =>
     ],
   ] as const;
   for (const [reason, words, text] of cases) {
-    const condition = degraded(withThird(hindered(3, reason, words)));
+    const condition = degraded(withThird(waitingContainer(3, reason, words)));
     assert.deepEqual([condition.status, condition.reason], ['True', reason]);
     assert.match(condition.message, /^example-3: /);
     assert.match(condition.message, text);
@@ -63,21 +63,21 @@ test('a pod problem is reported with the Kubernetes message and a remedy', () =>
 });
 
 test('a member that exits on a full disk points to the PVC size field', () => {
-  const full = hindered(3, 'ContainerFailing', 'ended', { lacksRoom: true });
+  const full = waitingContainer(3, 'ContainerFailing', 'ended', { lacksRoom: true });
   const { reason, message } = degraded(withThird(full));
   assert.equal(reason, 'DiskFull');
   assert.match(message, /raise the size in spec\.pod\.persistentVolumeClaimSpec/);
 });
 
 test('problems are also reported during bootstrap, grouped by cause', () => {
-  const members = [1, 2, 3].map((number) => hindered(number, 'Unschedulable', 'no node matches'));
+  const members = [1, 2, 3].map((number) => waitingContainer(number, 'Unschedulable', 'no node matches'));
   const plan = planFor({ members, notes: { formed: false }, services: 'closed' });
   assert.equal(plan.reason, 'Seeding');
   assert.match(degraded(plan).message, /^example-1, example-2, example-3: its pod cannot be scheduled/);
 });
 
 test('a transient problem gets a grace period, and the plan requeues when it ends', () => {
-  const young = hindered(3, 'Unschedulable', 'waits for its claim', { sinceMs: nowMs - 4700 });
+  const young = waitingContainer(3, 'Unschedulable', 'waits for its claim', { sinceMs: nowMs - 4700 });
   const plan = withThird(young);
   assert.equal(degraded(plan).status, 'False');
   assert.equal(plan.requeueAfterMs, 300);
@@ -86,7 +86,8 @@ test('a transient problem gets a grace period, and the plan requeues when it end
 test('a container that has been running again for a while counts as recovered', () => {
   const words = 'ended (exit code 137: )';
   const again = (forMs: number) =>
-    degraded(withThird(hindered(3, 'ContainerFailing', words, { runsSinceMs: nowMs - forMs }))).status;
+    degraded(withThird(waitingContainer(3, 'ContainerFailing', words, { runsSinceMs: nowMs - forMs })))
+      .status;
   assert.deepEqual([again(5_000), again(40_000)], ['True', 'False']);
 });
 
@@ -105,7 +106,10 @@ test('a pod that is unschedulable because of its PVC reports the PVC and its sto
   const words = '0/1 nodes are available: 1 pod has unbound immediate PersistentVolumeClaims.';
   const claimFact = { phase: 'Pending', storageClass: 'nonesuch' };
   const condition = degraded(
-    withThird({ ...hindered(3, 'Unschedulable', words, { lacksVolume: true }), claimFact }, { claims: true }),
+    withThird(
+      { ...waitingContainer(3, 'Unschedulable', words, { lacksVolume: true }), claimFact },
+      { claims: true },
+    ),
   );
   assert.equal(condition.reason, 'ClaimPending');
   assert.match(condition.message, /PVC is Pending \(StorageClass: "nonesuch"\).*unbound immediate/);
@@ -113,13 +117,13 @@ test('a pod that is unschedulable because of its PVC reports the PVC and its sto
 
 test('a PVC that waits for its pod to be scheduled is not the cause', () => {
   const words = "0/1 nodes are available: 1 node(s) didn't match node selector.";
-  const third = { ...hindered(3, 'Unschedulable', words), claimFact: { phase: 'Pending' } };
+  const third = { ...waitingContainer(3, 'Unschedulable', words), claimFact: { phase: 'Pending' } };
   assert.equal(degraded(withThird(third, { claims: true })).reason, 'Unschedulable');
 });
 
 /** All members report these alarms. */
 const alarmed =
-  (...alarms: EtcdAlarm[]): NonNullable<WorldSketch['facts']> =>
+  (...alarms: EtcdAlarm[]): NonNullable<WorldFixture['facts']> =>
   ({ members }) => ({
     members: Object.fromEntries(
       Object.entries(members).map(([name, fact]) => {
@@ -147,8 +151,8 @@ test('a full database is reported immediately, with the affected members and the
 
 test('a larger quota is rolled out although an old etcd is unready while full', () => {
   const members = healthy(1, 2, 3).map((member) => ({ ...member, podFact: { ready: false } }));
-  const sketch = { members, claims: true as const, version: '3.4.10', spec: { version: '3.4.38' } };
-  const planWith = (kind: string) => planFor({ ...sketch, facts: alarmed(alarmOf(1, kind)) });
+  const fixture = { members, claims: true as const, version: '3.4.10', spec: { version: '3.4.38' } };
+  const planWith = (kind: string) => planFor({ ...fixture, facts: alarmed(alarmOf(1, kind)) });
   assert.equal(planWith('CORRUPT').reason, 'MemberNotReady');
   assert.equal(planWith('NOSPACE').reason, 'Upgrading');
 });
@@ -185,9 +189,9 @@ test('enabled authentication is reported as such, not as quorum loss', () => {
   const refused = { ok: false, code: 'ETCD_ASKS_FOR_USER', error: 'user name is empty' } as const;
   // Newer versions also refuse the member list.
   for (const more of [{}, { members: refused }]) {
-    const facts: WorldSketch['facts'] = ({ members }) => ({
+    const facts: WorldFixture['facts'] = ({ members }) => ({
       members: Object.fromEntries(
-        Object.entries(members).map(([name, said]) => [name, { ...said, asksForUser: true, ...more }]),
+        Object.entries(members).map(([name, report]) => [name, { ...report, asksForUser: true, ...more }]),
       ),
     });
     const plan = planFor({ members: healthy(1, 2, 3), facts });
@@ -200,23 +204,23 @@ test('enabled authentication is reported as such, not as quorum loss', () => {
 
 test('without a member list, the status does not claim that all members respond', () => {
   const refused = { ok: false, code: 'ETCD_ASKS_FOR_USER', error: 'user name is empty' } as const;
-  const facts: WorldSketch['facts'] = ({ members }) => ({
+  const facts: WorldFixture['facts'] = ({ members }) => ({
     members: Object.fromEntries(
-      Object.entries(members).map(([name, said]) => [
+      Object.entries(members).map(([name, report]) => [
         name,
-        said.status.ok ? { ...said, asksForUser: true, members: refused } : said,
+        report.status.ok ? { ...report, asksForUser: true, members: refused } : report,
       ]),
     ),
   });
   const { status } = planFor({ members: [...healthy(1, 2), { number: 3, silent: true }], facts });
   assert.deepEqual(status?.['members'], { ready: ['example-1', 'example-2'], unready: ['example-3'] });
-  const told = status?.conditions.filter(({ type }) => type === 'Recovering' || type === 'Scaling');
-  for (const { status: holds, message } of told ?? [])
+  const reported = status?.conditions.filter(({ type }) => type === 'Recovering' || type === 'Scaling');
+  for (const { status: holds, message } of reported ?? [])
     assert.deepEqual([holds, message], ['Unknown', 'unknown: etcd authentication is on']);
-  assert.equal(told?.length, 2);
+  assert.equal(reported?.length, 2);
 });
 
-const lostNode: WorldSketch['facts'] = () => ({
+const lostNode: WorldFixture['facts'] = () => ({
   nodes: { node: { ok: true, value: { ready: false, words: 'NodeStatusUnknown: no reports', sinceMs: 0 } } },
 });
 
@@ -233,19 +237,19 @@ test('a NotReady node is reported while its members still respond', () => {
 });
 
 test('a pod on a deleted node is reported as needing no action', () => {
-  const facts: WorldSketch['facts'] = () => ({ nodes: { node: { ok: true, value: null } } });
+  const facts: WorldFixture['facts'] = () => ({ nodes: { node: { ok: true, value: null } } });
   const { reason, message } = degraded(planFor({ members: healthy(1, 2, 3), facts }));
   assert.equal(reason, 'NodeNotReady');
   assert.match(message, /its node node no longer exists\. What you can do: nothing/);
 });
 
 test('an unreadable node is not a cause, and neither fails the reconcile nor hides another cause', () => {
-  const facts: WorldSketch['facts'] = () => ({ nodes: { node: { ok: false, error: 'forbidden' } } });
+  const facts: WorldFixture['facts'] = () => ({ nodes: { node: { ok: false, error: 'forbidden' } } });
   assert.equal(degraded(planFor({ members: healthy(1, 2, 3), facts })).status, 'False');
 });
 
 test('a pod stuck terminating on a lost node is reported after the node, with recovery options', () => {
-  const third: Sketch = { number: 3, pod: 'deleting', podFact: { endsByMs: 30_000 } };
+  const third: MemberFixture = { number: 3, pod: 'deleting', podFact: { endsByMs: 30_000 } };
   const { reason, message } = degraded(withThird(third, { facts: lostNode }));
   assert.equal(reason, 'NodeNotReady');
   assert.match(
@@ -255,15 +259,15 @@ test('a pod stuck terminating on a lost node is reported after the node, with re
 });
 
 test('a terminating pod within its grace period is not a cause', () => {
-  const third: Sketch = { number: 3, pod: 'deleting', podFact: { endsByMs: nowMs + 20_000 } };
+  const third: MemberFixture = { number: 3, pod: 'deleting', podFact: { endsByMs: nowMs + 20_000 } };
   assert.equal(degraded(withThird(third)).status, 'False');
 });
 
 test('all causes are reported, and the most significant one sets the reason', () => {
   const members = [
     ...healthy(1, 2),
-    hindered(3, 'ImagePull', 'no such image'),
-    hindered(4, 'Unschedulable', 'no room'),
+    waitingContainer(3, 'ImagePull', 'no such image'),
+    waitingContainer(4, 'Unschedulable', 'no room'),
   ];
   const { reason, message } = degraded(planFor({ members }));
   assert.equal(reason, 'Unschedulable');

@@ -52,8 +52,8 @@ test('a member with a PVC that fails on its settings is recreated once they are 
   const corrected = planFor({ members, claims: true });
   assert.deepEqual([corrected.reason, stepsOf(corrected)], ['SettingsCorrected', ['deletePod example-2']]);
   const asBefore = { members, spec: { config: { 'auto-compaction-retention': '30m' } } };
-  for (const sketch of [{ members }, { ...asBefore, claims: true as const }])
-    assert.equal(planFor(sketch).reason, 'MemberUnhealthy');
+  for (const fixture of [{ members }, { ...asBefore, claims: true as const }])
+    assert.equal(planFor(fixture).reason, 'MemberUnhealthy');
 });
 
 test('invalid settings and those managed by Quorate are rejected', () => {
@@ -82,8 +82,8 @@ test('invalid settings and those managed by Quorate are rejected', () => {
   assert.match(refusalOf(inHours, {}, 'v3.2.13')?.[0] ?? '', /must be a number of hours before etcd 3\.3$/);
   const ofRevisions = { ...inHours, 'auto-compaction-mode': 'revision' };
   assert.match(refusalOf(ofRevisions)?.[0] ?? '', /must be a number of revisions$/);
-  const anew = [{ name: 'ETCD_FORCE_NEW_CLUSTER', value: 'true' }];
-  assert.match(refusalOf({}, { etcdEnv: anew })?.[0] ?? '', /members would lose their data/);
+  const reset = [{ name: 'ETCD_FORCE_NEW_CLUSTER', value: 'true' }];
+  assert.match(refusalOf({}, { etcdEnv: reset })?.[0] ?? '', /members would lose their data/);
   const etcdEnv = [{ name: 'ETCD_SNAPSHOT_COUNT', value: '5' }];
   assert.deepEqual(refusalOf({ 'snapshot-count': 5 }, { etcdEnv }), [
     'config.snapshot-count is also set as an environment variable in spec.pod: remove it there',

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { engine as etcd } from './index.ts';
-import { healthy, type WorldSketch, worldOf } from './testing/world.ts';
+import { healthy, type WorldFixture, worldOf } from './testing/world.ts';
 
-const answersIn = (sketch: WorldSketch) => etcd.look?.answers(worldOf(sketch).facts);
+const answersIn = (fixture: WorldFixture) => etcd.look?.answers(worldOf(fixture).facts);
 
 describe('the health poll baseline of etcd', () => {
   test("has each member's address and status in a healthy cluster", () => {
@@ -14,7 +14,7 @@ describe('the health poll baseline of etcd', () => {
     assert.equal(answers?.['example-2']?.answer, facts.members['example-2']);
   });
 
-  const doubtful: Record<string, WorldSketch> = {
+  const doubtful: Record<string, WorldFixture> = {
     'a member does not respond': { members: [...healthy(1, 2), { number: 3, silent: true }] },
     'no member reaches quorum': { members: healthy(1, 2, 3), quorum: false },
     'a pod is terminating': { members: [...healthy(1, 2), { number: 3, pod: 'deleting' }] },
@@ -33,7 +33,7 @@ describe('the health poll baseline of etcd', () => {
       facts: () => ({ budgets: { ok: false, error: '429' } }),
     },
   };
-  for (const [why, sketch] of Object.entries(doubtful)) {
-    test(`is absent if ${why}`, () => assert.equal(answersIn(sketch), undefined));
+  for (const [why, fixture] of Object.entries(doubtful)) {
+    test(`is absent if ${why}`, () => assert.equal(answersIn(fixture), undefined));
   }
 });

@@ -149,17 +149,17 @@ const scenarios: HistoryOptions<EtcdSpec, EtcdScenario> = {
       delete node.disks().get(pod.metadata.name)?.['etcd'];
     },
     /** Like a careful user, not while another member is joining. */
-    memberAddedByHand: (story, pick) =>
-      byHand(story, (client, members) => {
+    memberAddedByHand: (scenario, pick) =>
+      byHand(scenario, (client, members) => {
         if (members.length < 2 || joiningIn(members).length > 0) return undefined;
         return client.addMember([`http://by-hand-${pick}:2380`], { learner: pick % 2 === 0 });
       }),
     /** A careful user checks that the rest keeps quorum. */
-    memberRemovedByHand: (story, pick) =>
-      byHand(story, (client, members) => {
+    memberRemovedByHand: (scenario, pick) =>
+      byHand(scenario, (client, members) => {
         const member = members[pick % members.length];
         const rest = members.filter((other) => other !== member && !other.isLearner).map(nameOf);
-        const present = story.truth.simulator.live().filter((name) => rest.includes(name));
+        const present = scenario.truth.simulator.live().filter((name) => rest.includes(name));
         return member && present.length > rest.length / 2 ? client.removeMember(member.id) : undefined;
       }),
     /** The usual way to force a renewal. */
@@ -173,10 +173,10 @@ const scenarios: HistoryOptions<EtcdSpec, EtcdScenario> = {
       if (pick % 2) simulator.emptyDatabase();
     },
     keysDeleted: ({ truth }) => truth.simulator.emptyDatabase(),
-    leaderMoved: (story, pick) =>
-      byHand(story, (client, members) => {
+    leaderMoved: (scenario, pick) =>
+      byHand(scenario, (client, members) => {
         const voters = members.filter(
-          ({ isLearner, name }) => !isLearner && story.truth.simulator.live().includes(name),
+          ({ isLearner, name }) => !isLearner && scenario.truth.simulator.live().includes(name),
         );
         return client.moveLeader(voters[pick % voters.length]?.id ?? '');
       }),
@@ -192,7 +192,7 @@ const scenarios: HistoryOptions<EtcdSpec, EtcdScenario> = {
     const simulator = etcdSimulator(() => stateOf(node)?.formed === true);
     const node = simulatedNode('etcd', simulator);
     for (const secret of givenSecrets) node.kube.put(resourceTypes.secret, structuredClone(secret));
-    for (const repository of repositories) node.weather.missingImages.add(`${repository}:v${missing}`);
+    for (const repository of repositories) node.disturbances.missingImages.add(`${repository}:v${missing}`);
     const truth: Truth = { node, simulator, isOutdated: false, ending: [] };
     const broken: string[] = [];
     const earlierNotes: string[] = [];
@@ -240,20 +240,20 @@ const scenarios: HistoryOptions<EtcdSpec, EtcdScenario> = {
 
 /** With quorum, a simulation built from the observation must produce the same plan. */
 async function unlikeAhead(engine: Engine, observed: Observed): Promise<string[]> {
-  const told = (facts: unknown) => {
+  const reported = (facts: unknown) => {
     const { reason, message, steps } = decide(engine, { ...observed, deleting: false, facts }).plan;
     return [reason, message, ...steps.map(({ step, subject }) => `${step} ${subject}`)].join('; ');
   };
-  const [now, ahead] = [told(observed.facts), told(await engine.simulate?.(observed)?.facts())];
+  const [now, ahead] = [reported(observed.facts), reported(await engine.simulate?.(observed)?.facts())];
   return now === ahead ? [] : [`the simulation plans "${ahead}", but the real plan is "${now}"`];
 }
 
 /** Searches for a member's plans use these fields, not the message. */
 function namedInWordsAlone({ message, about = [], steps }: Plan): string[] {
-  const told = [...about, ...steps.map(({ subject }) => subject)];
+  const reported = [...about, ...steps.map(({ subject }) => subject)];
   const named = message.match(/example-\d+/g) ?? [];
   return named
-    .filter((name) => !told.includes(name))
+    .filter((name) => !reported.includes(name))
     .map((name) => `${name} appears only in the message: ${message}`);
 }
 

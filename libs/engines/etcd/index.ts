@@ -18,7 +18,7 @@ export const engine = defineEngine({
     pollMembers({
       port: clientPort,
       ask,
-      isWell: ({ status, quorum, members }) => status.ok && quorum.ok && members.ok,
+      isHealthy: ({ status, quorum, members }) => status.ok && quorum.ok && members.ok,
     }),
   steps: etcdSteps,
   simulator: () => etcdSimulator(),

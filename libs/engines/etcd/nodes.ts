@@ -33,13 +33,13 @@ export const switchover: Situation<QuorateWorld> = {
     const { healthy } = world.membership;
     const leader = healthy.find(({ isLeader }) => isLeader);
     const because = whyLeaving(world, leader?.pod);
-    const [heir] = staying(world, healthy);
-    if (!leader || !because || !heir) return undefined;
-    const why = `transferring leadership from ${leader.name} to ${heir.name}, because ${because}`;
+    const [candidate] = staying(world, healthy);
+    if (!leader || !because || !candidate) return undefined;
+    const why = `transferring leadership from ${leader.name} to ${candidate.name}, because ${because}`;
     return {
       message: why,
       about: [leader.name],
-      steps: [moveLeader(leader, heir, why)],
+      steps: [moveLeader(leader, candidate, why)],
       requeueAfterMs: 100,
     };
   },

@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { pdbShape, podDisruptionPdb } from '../../members/objects/pdb.ts';
+import { pdbShape, podDisruptionBudget } from '../../members/objects/pdb.ts';
 import type { SetLabels } from '../../members/steps/objects.ts';
 import type { Plan } from '../../reconciler/contract.ts';
 import { etcdRules } from './rules.ts';
-import { healthy, planFor, type Sketch, type WorldSketch } from './testing/world.ts';
+import { healthy, type MemberFixture, planFor, type WorldFixture } from './testing/world.ts';
 
 /** The plan's steps, with minAvailable for a PDB step. */
-const said = (plan: Plan): string[] =>
+const describe = (plan: Plan): string[] =>
   plan.steps.map(({ step, args }) => {
     const { spec } = (args as { object?: { spec?: { minAvailable?: number } } }).object ?? {};
     return spec?.minAvailable === undefined ? step : `${step} ${spec.minAvailable}`;
   });
 
-const withoutPdb = (sketch: WorldSketch): string[] =>
-  said(planFor({ ...sketch, facts: () => ({ budgets: { ok: true, value: [] } }) }));
+const withoutPdb = (fixture: WorldFixture): string[] =>
+  describe(planFor({ ...fixture, facts: () => ({ budgets: { ok: true, value: [] } }) }));
 
 test('with three or more voters, the PDB allows one eviction', () => {
   assert.deepEqual(withoutPdb({ members: healthy(1) }), ['applyBudget 1']);
@@ -24,12 +24,12 @@ test('with three or more voters, the PDB allows one eviction', () => {
 });
 
 test('a learner raises minAvailable, and never stands in for a voter', () => {
-  const learner: Sketch = { number: 3, learner: true, silent: true };
+  const learner: MemberFixture = { number: 3, learner: true, silent: true };
   assert.deepEqual(withoutPdb({ members: [...healthy(1, 2), learner] }), ['applyBudget 3']);
 });
 
 test('a pod that etcd does not list any more counts until it is gone, because it may still be ready', () => {
-  const stranger: Sketch = { number: 4, unlisted: true };
+  const stranger: MemberFixture = { number: 4, unlisted: true };
   assert.deepEqual(withoutPdb({ size: 3, members: [...healthy(1, 2, 3), stranger] }), [
     'deletePod',
     'applyBudget 3',
@@ -37,22 +37,28 @@ test('a pod that etcd does not list any more counts until it is gone, because it
 });
 
 test('minAvailable is raised before a member is added, because without learners it votes at once', () => {
-  assert.deepEqual(said(planFor({ size: 4, members: healthy(1, 2, 3) })).slice(0, 2), [
+  assert.deepEqual(describe(planFor({ size: 4, members: healthy(1, 2, 3) })).slice(0, 2), [
     'applyBudget 3',
     'addMember',
   ]);
 });
 
 test('minAvailable is raised before the third voter is removed, because the other two must stay', () => {
-  assert.deepEqual(said(planFor({ size: 2, members: healthy(1, 2, 3) })), ['applyBudget 3', 'removeMember']);
-  assert.deepEqual(said(planFor({ size: 4, members: healthy(1, 2, 3, 4, 5) })), ['removeMember']);
+  assert.deepEqual(describe(planFor({ size: 2, members: healthy(1, 2, 3) })), [
+    'applyBudget 3',
+    'removeMember',
+  ]);
+  assert.deepEqual(describe(planFor({ size: 4, members: healthy(1, 2, 3, 4, 5) })), ['removeMember']);
 });
 
 test('no eviction is allowed while a member restarts for an upgrade, even if its pod still looks ready', () => {
   const plan = planFor({ members: healthy(1, 2, 3), spec: { version: '3.5.16' } });
-  assert.deepEqual(said(plan), ['applyBudget 3', 'setImage']);
-  const told: Sketch = { number: 3, podFact: { changedFrom: 'container', containerId: 'container' } };
-  assert.deepEqual(withoutPdb({ members: [...healthy(1, 2), told] }).at(-1), 'applyBudget 3');
+  assert.deepEqual(describe(plan), ['applyBudget 3', 'setImage']);
+  const reported: MemberFixture = {
+    number: 3,
+    podFact: { changedFrom: 'container', containerId: 'container' },
+  };
+  assert.deepEqual(withoutPdb({ members: [...healthy(1, 2), reported] }).at(-1), 'applyBudget 3');
 });
 
 test('a modified PDB is restored last, so that a rejection does not delay recovery', () => {
@@ -71,11 +77,11 @@ test('a modified PDB is restored last, so that a rejection does not delay recove
         : budgets,
     }),
   });
-  assert.deepEqual(said(changed), ['createPod', 'applyBudget 2']);
+  assert.deepEqual(describe(changed), ['createPod', 'applyBudget 2']);
 });
 
 test('a PDB with maxUnavailable is recreated, because the API server rejects both limits together', () => {
-  const edited = podDisruptionPdb(etcdRules, { namespace: 'default', name: 'example', uid: 'uid' }, 2);
+  const edited = podDisruptionBudget(etcdRules, { namespace: 'default', name: 'example', uid: 'uid' }, 2);
   const { selector } = edited['spec'] as { selector: object };
   const shape = pdbShape({ ...edited, spec: { maxUnavailable: 1, selector } });
   const plan = planFor({
@@ -86,12 +92,12 @@ test('a PDB with maxUnavailable is recreated, because the API server rejects bot
         : budgets,
     }),
   });
-  assert.deepEqual(said(plan), ['deleteBudget', 'applyBudget 2']);
+  assert.deepEqual(describe(plan), ['deleteBudget', 'applyBudget 2']);
 });
 
 test('removed labels are restored, and no member is considered lost', () => {
   const unlabelled = { labelled: false };
-  const members: Sketch[] = [
+  const members: MemberFixture[] = [
     { number: 1, podFact: unlabelled },
     { number: 2, claimFact: unlabelled },
     ...healthy(3),

@@ -8,10 +8,10 @@ import type { Voter } from './steps/evidence.ts';
 import {
   firstArgs,
   healthy,
+  type MemberFixture,
   madeFor,
   planFor,
   podFor,
-  type Sketch,
   stepsOf,
   worldOf,
 } from './testing/world.ts';
@@ -21,9 +21,9 @@ const resources = { resources: { limits: { memory: '2Gi' } } };
 const fixed = { podFact: { hasFixedSize: true as const } };
 
 /** Members created before the spec changed. */
-const older = (...numbers: number[]): Sketch[] => numbers.map((number) => madeFor(number, undefined));
+const older = (...numbers: number[]): MemberFixture[] => numbers.map((number) => madeFor(number, undefined));
 
-const planWith = (members: Sketch[], pod: object, claims = true, size = members.length) =>
+const planWith = (members: MemberFixture[], pod: object, claims = true, size = members.length) =>
   planFor({
     members,
     size,
@@ -54,8 +54,8 @@ test('a new repository restarts members in place, one at a time', () => {
   const spec = { repository: 'mirror.example/etcd' };
   assert.deepEqual(stepsOf(planFor({ members: healthy(1, 2, 3), spec })), ['setImage example-2']);
   const podFact = { image: 'mirror.example/etcd:v3.4.23', changedFrom: 'container' };
-  const told = planFor({ members: [...healthy(1), { number: 2, podFact }, ...healthy(3)], spec });
-  assert.deepEqual([told.reason, stepsOf(told)], ['Upgrading', []]);
+  const reported = planFor({ members: [...healthy(1), { number: 2, podFact }, ...healthy(3)], spec });
+  assert.deepEqual([reported.reason, stepsOf(reported)], ['Upgrading', []]);
 });
 
 test('a resource change restarts no member, even a sole one, unless Kubernetes refuses the resize', () => {
@@ -95,7 +95,7 @@ test('with fewer than three members, none is stopped for a change', () => {
 
 test('what admission adds to a pod is not a spec change', () => {
   const { spec } = worldOf({ size: 1, spec: { pod: { etcdEnv: [{ name: 'A', value: '1' }] } } });
-  const members = [1, 2, 3].map((number): Sketch => {
+  const members = [1, 2, 3].map((number): MemberFixture => {
     const object = podFor(spec, number);
     const [container] = (object['spec'] as { containers: { env: object[] }[] }).containers;
     container?.env.unshift({ name: 'AGENT_HOST', value: 'node' });

@@ -7,19 +7,19 @@ import type { QuorateWorld } from './world.ts';
 
 export interface OutdatedMember {
   member: PodMember;
-  renewal: PodUpdate;
+  update: PodUpdate;
 }
 
 export const outdatedMembers = (world: QuorateWorld): OutdatedMember[] =>
   world.membership.voters.flatMap((member) => {
     const { pod, assigned = '' } = member;
-    const renewal = pod && !pod.deleting && pendingUpdateOf(world, { ...pod, version: assigned });
-    return renewal ? [{ member: { ...member, pod }, renewal }] : [];
+    const update = pod && !pod.deleting && pendingUpdateOf(world, { ...pod, version: assigned });
+    return update ? [{ member: { ...member, pod }, update }] : [];
   });
 
 /** The pod must be recreated and has no PVC, so the member must be replaced. */
-export const isReplaced = ({ member, renewal }: OutdatedMember): boolean =>
-  renewal.by === 'pod' && !isKept(member.claim);
+export const isReplaced = ({ member, update }: OutdatedMember): boolean =>
+  update.by === 'pod' && !isKept(member.claim);
 
 /** The PVC is terminating, and lasts only as long as the pod. */
 export const losesPvc = ({ pod, claim }: Member): boolean =>

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { podFact } from '../../members/facts/pod.ts';
 import { etcdRules } from './rules.ts';
-import { madeFor, planFor, type Sketch } from './testing/world.ts';
+import { type MemberFixture, madeFor, planFor } from './testing/world.ts';
 
 const podSpec = {
   labels: { team: 'a' },
@@ -13,7 +13,7 @@ const podSpec = {
   ],
 };
 
-const conditionFor = (members: Sketch[], spec: Record<string, unknown>) =>
+const conditionFor = (members: MemberFixture[], spec: Record<string, unknown>) =>
   planFor({ members, spec }).status?.conditions.find(({ type }) => type === 'SpecApplied');
 
 test('nothing is pending while all pods match the spec', () => {

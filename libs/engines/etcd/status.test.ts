@@ -68,5 +68,5 @@ test("every status matches the CRD's schema", () => {
     { members: healthy(1, 2, 3) },
     { members: [...healthy(1), { number: 2, silent: true as const }] },
   ];
-  for (const sketch of sketches) etcdStatus.parse(planFor(sketch).status);
+  for (const fixture of sketches) etcdStatus.parse(planFor(fixture).status);
 });

@@ -4,7 +4,7 @@ import type { CertificateFact, CertificatesFact, PodFact } from '../../members/f
 import { type MemberTls, ownCertificate } from '../../members/tls/certificates.ts';
 import { type EtcdSpec, etcdResourceType, etcdSpec } from './resource.ts';
 import { clusterOf as simulated } from './testing/cluster.ts';
-import { flagsOf, healthy, planFor, stepsOf, type WorldSketch } from './testing/world.ts';
+import { flagsOf, healthy, planFor, stepsOf, type WorldFixture } from './testing/world.ts';
 
 const dayMs = 24 * 3_600_000;
 const files = ownCertificate('example');
@@ -32,7 +32,7 @@ const speaking = (isOnly: boolean): MemberTls => ({
 });
 
 /** A cluster of three with spec.tls, whose members are in these TLS modes. */
-const clusterOf = (tls: (MemberTls | undefined)[], certificates: CertificatesFact, more: WorldSketch = {}) =>
+const clusterOf = (tls: (MemberTls | undefined)[], certificates: CertificatesFact, more: WorldFixture = {}) =>
   planFor({
     members: healthy(1, 2, 3).map((member, index) => {
       const podFact: Partial<PodFact> = tls[index] ? { tls: tls[index] } : {};
@@ -49,9 +49,9 @@ const degraded = ({ status }: ReturnType<typeof planFor>) =>
   status?.conditions.find(({ type }) => type === 'Degraded');
 
 test('a new cluster gets its certificate first, and then TLS-only members', () => {
-  const sketch: WorldSketch = { members: [], size: 3, notes: null, services: 'none' };
-  assert.deepEqual(stepsOf(clusterOf([], found(null, false), sketch)), ['issueCertificate example-tls']);
-  const flags = flagsOf(clusterOf([], found(ending(89)), sketch), 'example-1');
+  const fixture: WorldFixture = { members: [], size: 3, notes: null, services: 'none' };
+  assert.deepEqual(stepsOf(clusterOf([], found(null, false), fixture)), ['issueCertificate example-tls']);
+  const flags = flagsOf(clusterOf([], found(ending(89)), fixture), 'example-1');
   assert.equal(flags['listen-peer-urls'], 'https://0.0.0.0:2382');
   assert.equal(flags['listen-client-urls'], 'https://0.0.0.0:2379');
   assert.match(flags['initial-cluster'] ?? '', /example-3=https:\/\/example-3\.example\.default\.svc:2382/);
@@ -74,7 +74,7 @@ test('peer URLs switch to https only after all members support TLS and that is r
   assert.deepEqual(stepsOf(moved), ['updateMember example-1']);
 });
 
-const lost: WorldSketch = {
+const lost: WorldFixture = {
   members: [{ number: 1, pod: 'none' }],
   claims: true,
   notes: { tls: files, onlyTls: true },

@@ -28,8 +28,8 @@ async function scenarioOf(given: object) {
   };
   const steps = Object.fromEntries(Object.keys(engine.steps).map((name) => [name, judged(name)]));
   const spec = kafkaSpec.parse({ members: 3, tls: {}, users: [], ...given });
-  const story = scenarioWith({ ...engine, steps }, node, spec);
-  await story.settle();
+  const scenario = scenarioWith({ ...engine, steps }, node, spec);
+  await scenario.settle();
   const services = () =>
     node.kube
       .kept(resourceTypes.service)
@@ -50,7 +50,7 @@ async function scenarioOf(given: object) {
       .running()
       .sort((a, b) => (a.name < b.name ? -1 : 1))
       .map(externalAddress);
-  return { ...story, services, madePods, addresses, refused };
+  return { ...scenario, services, madePods, addresses, refused };
 }
 
 const none = undefined;

@@ -11,14 +11,14 @@ import { kafkaSimulator } from './simulator/simulator.ts';
 async function begun(spec: object) {
   const simulator = kafkaSimulator(() => node.disks());
   const node = simulatedNode('kafka', simulator);
-  const story = scenarioWith(kafka.connectedTo(simulator.connect) as Engine, node, kafkaSpec.parse(spec));
-  await story.settle();
+  const scenario = scenarioWith(kafka.connectedTo(simulator.connect) as Engine, node, kafkaSpec.parse(spec));
+  await scenario.settle();
   const groups = () =>
-    story
+    scenario
       .pods()
       .map(({ metadata }) => `${metadata.name.slice(-1)} ${metadata.labels?.[labels.group]}`)
       .sort();
-  return { ...story, groups, simulator };
+  return { ...scenario, groups, simulator };
 }
 
 const lose = (...objects: KubeObject[]) => {
@@ -39,11 +39,11 @@ test('a change to the controller pods restarts no broker', async () => {
 
 test('without an active controller, a dedicated broker restarts and a voter keeps waiting', async () => {
   const { pods } = await begun({ members: 1, controllers: { members: 1 } });
-  const patience = pods().map(({ metadata, spec }) => [
+  const timeout = pods().map(({ metadata, spec }) => [
     metadata.labels?.[labels.group],
     /registration_timeout_ms=(\d+)/.exec(JSON.stringify(spec))?.[1],
   ]);
-  assert.deepEqual(Object.fromEntries(patience), { controller: '86400000', broker: '120000' });
+  assert.deepEqual(Object.fromEntries(timeout), { controller: '86400000', broker: '120000' });
 });
 
 test('relabelling a member does not change its group', async () => {

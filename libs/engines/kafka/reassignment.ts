@@ -53,11 +53,11 @@ export function nextMoves(partitions: Partition[], members: number[], known: Zon
   for (const partition of ordered) {
     if (changed().length >= maxMovesPerBatch) break;
     for (const number of partition.wanted.filter((each) => !members.includes(each))) {
-      const spread = (heir: number) => zonesIn(replaced(partition, number, heir), zones);
-      const [heir] = byCopies()
+      const spread = (candidate: number) => zonesIn(replaced(partition, number, candidate), zones);
+      const [candidate] = byCopies()
         .filter((each) => !wanted.get(partition)?.includes(each))
         .sort((a, b) => spread(b) - spread(a));
-      if (heir !== undefined) replace(partition, number, heir);
+      if (candidate !== undefined) replace(partition, number, candidate);
     }
   }
 

@@ -8,7 +8,7 @@ export function tie(
   all: Record<string, KafkaMemberStatus>,
 ): ReplicationLink {
   const members = Object.entries(all)
-    .flatMap(([member, said]) => (said.ok ? [{ member, ...said.value }] : []))
+    .flatMap(([member, report]) => (report.ok ? [{ member, ...report.value }] : []))
     .sort((one, other) => (other.quorum?.epoch ?? -1) - (one.quorum?.epoch ?? -1));
   const [leader] = members;
   if (!leader?.quorum) return {};

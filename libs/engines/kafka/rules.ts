@@ -30,10 +30,10 @@ export const kafkaRules: Rules<KafkaSpec, KafkaMemberStatus, Start> = {
   template,
   process,
   takes: (text, before) => withoutVoters(text) === withoutVoters(before),
-  serves: (said) => said.ok,
+  serves: (report) => report.ok,
   needed: majorityOf,
   tie,
-  role: (said) => (said.ok ? said.value.role : undefined),
+  role: (report) => (report.ok ? report.value.role : undefined),
 };
 
 /** The group of the official image's user, so that it can write to a new volume. */

@@ -14,9 +14,9 @@ import { kafkaSimulator } from './simulator/simulator.ts';
 async function scenarioOf(given: object) {
   const simulator = kafkaSimulator(() => node.disks());
   const node = simulatedNode('kafka', simulator);
-  const story = scenarioWith(kafka.connectedTo(simulator.connect) as Engine, node, kafkaSpec.parse(given));
-  await story.settle();
-  return { ...story, simulator };
+  const scenario = scenarioWith(kafka.connectedTo(simulator.connect) as Engine, node, kafkaSpec.parse(given));
+  await scenario.settle();
+  return { ...scenario, simulator };
 }
 
 test('a lost CA is replaced once all pods are deleted, even if they terminate one by one', async () => {
@@ -29,7 +29,7 @@ test('a lost CA is replaced once all pods are deleted, even if they terminate on
   const { status } = await pass();
   assert.match(JSON.stringify(status), /delete all pods of the cluster/);
   // An unscheduled pod stands in for one that cannot start without its certificate.
-  node.weather.unschedulableTicks = 10;
+  node.disturbances.unschedulableTicks = 10;
   for (const pod of pods()) {
     assert.equal(secret('example-tls'), undefined, 'running members trust the lost CA');
     node.kube.remove(resourceTypes.pod, pod);
@@ -51,9 +51,9 @@ test('reports members that still use an old certificate, and a certificate that 
   edit({ paused: true });
   assert.match(`${messageOf(await pass())}`, /no problem found/);
   skip(12 * dayMs);
-  const told =
+  const reported =
     /^example-1, example-2, example-3: it still uses a certificate that expires on .* spec.paused to false/;
-  assert.match(`${messageOf(await pass())}`, told);
+  assert.match(`${messageOf(await pass())}`, reported);
   skip(65 * dayMs);
   assert.match(
     `${messageOf(await pass())}`,
@@ -66,8 +66,8 @@ for (const [what, holds] of Object.entries(renewals))
 
 for (const members of [1, 3])
   test(`${members} members close a port only after the other is published`, async () => {
-    const { simulator, ...story } = await scenarioOf({ members });
-    await assertInTime(story);
+    const { simulator, ...scenario } = await scenarioOf({ members });
+    await assertInTime(scenario);
     assert.deepEqual(simulator.violations, []);
   });
 
@@ -76,11 +76,11 @@ test('members return TLS-only after a full outage', async () => {
 });
 
 test('members also return TLS-only while applications migrate to the SASL port', async () => {
-  const story = await scenarioOf({ members: 3, tls: {} });
-  story.edit({ users: [] });
-  await story.until(
+  const scenario = await scenarioOf({ members: 3, tls: {} });
+  scenario.edit({ users: [] });
+  await scenario.until(
     'the connection details are published',
-    () => entriesOf(story.secret('example-app'))['port'] === '9096',
+    () => entriesOf(scenario.secret('example-app'))['port'] === '9096',
   );
-  await assertReturnsWithTls(story);
+  await assertReturnsWithTls(scenario);
 });

@@ -31,13 +31,13 @@ test('a topic may have the name of an Object property', () => {
 
 test('values that Kafka normalizes compare as equal', () => {
   const config = { 'min.cleanable.dirty.ratio': 1, 'cleanup.policy': 'compact, delete', preallocate: true };
-  const told = {
+  const reported = {
     'min.cleanable.dirty.ratio': '1.0',
     'cleanup.policy': 'compact,delete',
     preallocate: 'true',
   };
   assert.equal(
-    topicsChange(topicsOf({ name: 'a', config }), { a: { partitions: 1, config: told } }),
+    topicsChange(topicsOf({ name: 'a', config }), { a: { partitions: 1, config: reported } }),
     undefined,
   );
 });

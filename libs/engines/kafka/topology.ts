@@ -38,9 +38,9 @@ export interface AdminEndpoints {
 export function overviewOf(facts: KafkaFacts, pods: PodFact[]): Overview | undefined {
   const members = pods
     .flatMap(({ name, ip }) => {
-      const said = facts.members[name];
-      return said?.ok && ip !== null
-        ? [{ ...said.value, ip, number: memberNumber(facts.name, name) ?? 0 }]
+      const answer = facts.members[name];
+      return answer?.ok && ip !== null
+        ? [{ ...answer.value, ip, number: memberNumber(facts.name, name) ?? 0 }]
         : [];
     })
     .sort((a, b) => a.number - b.number);

@@ -10,19 +10,19 @@ import { kafkaSimulator } from './simulator/simulator.ts';
 async function upgrade(loseAt: 'before' | 'meanwhile') {
   const simulator = kafkaSimulator(() => node.disks());
   const node = simulatedNode('kafka', simulator);
-  const story = scenarioWith(
+  const scenario = scenarioWith(
     kafka.connectedTo(simulator.connect) as Engine,
     node,
     kafkaSpec.parse({ version: '4.4.0' }),
   );
-  await story.settle();
+  await scenario.settle();
   if (loseAt === 'before') simulator.loseMetadataVersion();
-  story.edit({ version: '4.4.1' });
+  scenario.edit({ version: '4.4.1' });
   if (loseAt === 'meanwhile') {
-    await story.until('a member gets the new version', ({ reason }) => reason === 'Rolling');
+    await scenario.until('a member gets the new version', ({ reason }) => reason === 'Rolling');
     simulator.loseMetadataVersion();
   }
-  await story.settle();
+  await scenario.settle();
   assert.deepEqual(
     node.running().map(({ image }) => image),
     Array(3).fill('docker.io/apache/kafka:4.4.1'),

@@ -20,7 +20,11 @@ import { aclChange } from './users.ts';
 function scenarioOf(given: object) {
   const simulator = kafkaSimulator(() => node.disks());
   const node = simulatedNode('kafka', simulator);
-  const story = scenarioWith(engine.connectedTo(simulator.connect) as Engine, node, kafkaSpec.parse(given));
+  const scenario = scenarioWith(
+    engine.connectedTo(simulator.connect) as Engine,
+    node,
+    kafkaSpec.parse(given),
+  );
   const put = (password: string) =>
     node.kube.put(resourceTypes.secret, {
       apiVersion: 'v1',
@@ -29,7 +33,7 @@ function scenarioOf(given: object) {
       data: dataOf({ password }),
     });
   put('the first');
-  return { ...story, simulator, put };
+  return { ...scenario, simulator, put };
 }
 
 const shop = { name: 'shop', secret: 'of-shop', writes: ['orders'], reads: ['mail-*'] };
@@ -96,7 +100,7 @@ for (const members of [1, 3])
   test(`${members} TLS members enable and disable users, and always accept the published connection details`, async () => {
     const { node, simulator, edit, pass, settle, secret, nowMs } = scenarioOf({ members, tls: {} });
     await settle();
-    const told = () => entriesOf(secret('example-app')).port ?? '';
+    const reported = () => entriesOf(secret('example-app')).port ?? '';
     const isOpen = (port: string) =>
       node.kube
         .kept(resourceTypes.service)
@@ -113,17 +117,18 @@ for (const members of [1, 3])
       [{ users: [shop] }, '9096'],
       [{ users: undefined }, '9094'],
     ] as const) {
-      const before = told();
-      let toldAtMs = Number.POSITIVE_INFINITY;
+      const before = reported();
+      let publishedAtMs = Number.POSITIVE_INFINITY;
       edit(change);
       for (let isDone = false; !isDone; ) {
         const { reason, steps } = await pass();
-        if (told() === port) toldAtMs = Math.min(toldAtMs, nowMs());
-        assert.ok(takes(told()), `${reason}: clients of ${told()} are rejected`);
-        if (!(nowMs() - toldAtMs >= 100_000)) assert.ok(takes(before), `${reason}: too soon for ${before}`);
+        if (reported() === port) publishedAtMs = Math.min(publishedAtMs, nowMs());
+        assert.ok(takes(reported()), `${reason}: clients of ${reported()} are rejected`);
+        if (!(nowMs() - publishedAtMs >= 100_000))
+          assert.ok(takes(before), `${reason}: too soon for ${before}`);
         isDone = reason === 'Healthy' && steps.length === 0;
       }
-      assert.deepEqual([told(), takes(before)], [port, false]);
+      assert.deepEqual([reported(), takes(before)], [port, false]);
     }
     assert.deepEqual(simulator.violations, []);
   });

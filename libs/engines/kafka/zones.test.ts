@@ -17,18 +17,19 @@ for (const [labels, zone] of [
   test(`members on a node with ${JSON.stringify(labels)} get the zone: ${zone}`, async () => {
     const simulator = kafkaSimulator(() => node.disks());
     const zones = () =>
-      story.pods().map(({ metadata }) => [metadata.name, metadata.annotations?.[zoneAnnotation]]);
+      scenario.pods().map(({ metadata }) => [metadata.name, metadata.annotations?.[zoneAnnotation]]);
     // Like the start script, a member waits for its zone.
-    const isTold = ({ name }: Process) => zones().some(([pod, told]) => pod === name && told !== '');
+    const isReported = ({ name }: Process) =>
+      zones().some(([pod, reported]) => pod === name && reported !== '');
     const node = simulatedNode('kafka', {
       ...simulator,
-      isReady: (process) => isTold(process) && simulator.isReady(process),
+      isReady: (process) => isReported(process) && simulator.isReady(process),
     });
     node.machines.add('node', Object.values(labels)[0]);
-    const story = scenarioWith(kafka.connectedTo(simulator.connect) as Engine, node, kafkaSpec.parse({}));
-    await story.settle();
+    const scenario = scenarioWith(kafka.connectedTo(simulator.connect) as Engine, node, kafkaSpec.parse({}));
+    await scenario.settle();
     assert.deepEqual(
-      zones().map(([, told]) => told),
+      zones().map(([, reported]) => reported),
       [zone, zone, zone],
     );
   });

@@ -24,7 +24,7 @@ export const switchover: Situation<World> = {
     const { primary, members } = world;
     const because = whyLeaving(world, primary?.pod);
     const hasCandidate = staying(world, members).some(
-      ({ name, said }) => said?.isCurrent && electableIn(world).includes(name),
+      ({ name, report }) => report?.isCurrent && electableIn(world).includes(name),
     );
     if (!primary || !because || !hasCandidate || !survives(world, [primary.name]) || primary.pod.deleting)
       return undefined;

@@ -17,11 +17,12 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   firstNumber: 1,
   mostMembers: maxMembers,
   template,
-  listed: (said) => (said.ok && said.value.set ? [...said.value.set.voters, ...said.value.set.others] : []),
-  serves: (said) => said.ok && said.value.isCurrent,
+  listed: (report) =>
+    report.ok && report.value.set ? [...report.value.set.voters, ...report.value.set.others] : [],
+  serves: (report) => report.ok && report.value.isCurrent,
   needed: majorityOf,
   tie,
-  role: (said) => (said.ok ? said.value.state : undefined),
+  role: (report) => (report.ok ? report.value.state : undefined),
   // Only the TLS mode can change without a restart.
   takes: (text, before) =>
     canSwitchOnline(modeIn(before), modeIn(text)) && withoutMode(text) === withoutMode(before),

@@ -75,7 +75,7 @@ const versionOfFirstCorrected: Situation<World> = {
 };
 
 const usersChanged = usersUpdated<World>(({ primary }) => {
-  const { access } = primary?.said ?? {};
+  const { access } = primary?.report ?? {};
   return primary && access && { name: primary.name, access, place: endpointOf(primary) };
 });
 

@@ -14,7 +14,7 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
   const present = members.filter(({ name }) => namesIn(set).includes(name)).length;
   return statusFor(world, reason, decided, {
     // A member that Quorate cannot reach may still be primary.
-    serves: formed && members.some(({ said }) => said?.primary),
+    serves: formed && members.some(({ report }) => report?.primary),
     sentence: 'the primary accepts writes',
     ready,
     unready: members.map(({ name }) => name).filter((name) => !ready.includes(name)),

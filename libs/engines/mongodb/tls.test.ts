@@ -21,9 +21,9 @@ async function gracePeriodMs(tls: object) {
   await until('the connection details are published', ({ steps }) =>
     steps.some(({ step }) => step === 'applyBinding'),
   );
-  const toldMs = node.nowMs();
+  const publishedMs = node.nowMs();
   await until('members require TLS', ({ steps }) => JSON.stringify(steps).includes('requireTLS'));
-  return node.nowMs() - toldMs;
+  return node.nowMs() - publishedMs;
 }
 
 test('applications get two minutes to switch to TLS before it is required', async () => {

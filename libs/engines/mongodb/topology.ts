@@ -15,7 +15,7 @@ import type { MongodbSpec } from './resource.ts';
 export type Member = AnyMember<MemberFact>;
 
 /** A reachable member. */
-export type ReachableMember = Member & { pod: PodFact; said: MemberFact };
+export type ReachableMember = Member & { pod: PodFact; report: MemberFact };
 
 export interface World extends AnyWorld<MongodbSpec, MongodbMemberStatus> {
   /** All members with a pod or PVC, sorted by number. */
@@ -34,15 +34,15 @@ export function see(world: AnyWorld<MongodbSpec, MongodbMemberStatus>): World {
   const { template, wantedVersion } = world;
   const members = membersOf(world);
   // A partitioned member may still consider itself primary.
-  const known = members.filter(isReachable).sort((a, b) => newestFirst(a.said.set, b.said.set));
-  const primary = known.find(({ said }) => said.state === 'primary');
-  const { features = '' } = [primary, ...known].find((each) => each?.said.features)?.said ?? {};
+  const known = members.filter(isReachable).sort((a, b) => newestFirst(a.report.set, b.report.set));
+  const primary = known.find(({ report }) => report.state === 'primary');
+  const { features = '' } = [primary, ...known].find((each) => each?.report.features)?.report ?? {};
   return {
     ...world,
     members,
     primary,
     features,
-    set: known[0]?.said.set ?? undefined,
+    set: known[0]?.report.set ?? undefined,
     askedVersion: wantedVersion,
     wantedVersion: isReadable(world, features) ? wantedVersion : template.version,
   };
@@ -57,7 +57,7 @@ const newestFirst = (one: SetFact | null, other: SetFact | null): number =>
   !one || !other ? Number(!one) - Number(!other) : Number(isNewer(other, one)) - Number(isNewer(one, other));
 
 export const isReachable = (member: Member | undefined): member is ReachableMember =>
-  member?.said !== undefined && member.pod !== undefined;
+  member?.report !== undefined && member.pod !== undefined;
 
 /** A scheduled pod whose PVC was deleted keeps its data until the pod ends. */
 export const hasData = ({ pod, claim }: Member): boolean =>

@@ -39,7 +39,7 @@ test('option values are converted to SQL literals', () => {
 function begin(spec: object = {}) {
   const simulator = mysqlSimulator();
   const node = simulatedNode('mysql', simulator);
-  const story = scenarioWith(mysql.connectedTo(simulator.connect) as Engine, node, {
+  const scenario = scenarioWith(mysql.connectedTo(simulator.connect) as Engine, node, {
     config: { name: 'settings' },
     ...spec,
   });
@@ -57,16 +57,16 @@ function begin(spec: object = {}) {
       data: { 'my.cnf': file },
     });
   };
-  return { ...story, write, remove, uids: () => story.pods().map(({ metadata }) => metadata.uid) };
+  return { ...scenario, write, remove, uids: () => scenario.pods().map(({ metadata }) => metadata.uid) };
 }
 
 test('a static setting takes one restart per member and one switchover', async () => {
-  const story = begin();
-  story.write('max_connections=1');
-  await story.settle();
-  story.write('max_connections=2\nperformance_schema=OFF');
+  const scenario = begin();
+  scenario.write('max_connections=1');
+  await scenario.settle();
+  scenario.write('max_connections=2\nperformance_schema=OFF');
   const done: string[] = [];
-  await story.until('the cluster is healthy', ({ reason, steps }) => {
+  await scenario.until('the cluster is healthy', ({ reason, steps }) => {
     done.push(...steps.filter(({ step }) => /deletePod|handOver/.test(step)).map(({ step }) => step));
     return reason === 'Healthy';
   });
@@ -74,58 +74,60 @@ test('a static setting takes one restart per member and one switchover', async (
 });
 
 test('an edit reverted before the first restart causes no restart', async () => {
-  const story = begin();
-  story.write('performance_schema=OFF');
-  await story.settle();
-  const uids = story.uids();
-  story.write('performance_schema=ON');
-  await story.until(
+  const scenario = begin();
+  scenario.write('performance_schema=OFF');
+  await scenario.settle();
+  const uids = scenario.uids();
+  scenario.write('performance_schema=ON');
+  await scenario.until(
     'all members need a restart',
-    () => JSON.stringify(story.pods()).split('# restarts for').length === 4,
+    () => JSON.stringify(scenario.pods()).split('# restarts for').length === 4,
   );
-  story.write('performance_schema=OFF');
-  await story.settle();
-  assert.deepEqual(story.uids(), uids);
+  scenario.write('performance_schema=OFF');
+  await scenario.settle();
+  assert.deepEqual(scenario.uids(), uids);
 });
 
 test('pods without recorded settings are not restarted for them', async () => {
-  const story = begin();
-  story.write('performance_schema=OFF');
-  await story.settle();
-  const uids = story.uids();
-  for (const { metadata } of story.pods())
+  const scenario = begin();
+  scenario.write('performance_schema=OFF');
+  await scenario.settle();
+  const uids = scenario.uids();
+  for (const { metadata } of scenario.pods())
     Object.assign(metadata.annotations ?? {}, { [configAnnotation]: '' });
-  await story.settle();
-  assert.deepEqual(story.uids(), uids);
+  await scenario.settle();
+  assert.deepEqual(scenario.uids(), uids);
 });
 
 test('without the ConfigMap, no member is created, stopped or changed', async () => {
-  const story = begin();
-  await story.until('it is blocked', ({ blocked }) => /no ConfigMap settings/.test(blocked?.evidence ?? ''));
-  assert.deepEqual(story.uids(), []);
-  story.write('performance_schema=OFF');
-  await story.settle();
-  const before = structuredClone(story.pods());
-  story.remove();
-  story.edit({ pod: { labels: { team: 'shop' } } });
-  for (let count = 0; count < 20; count++) assert.equal((await story.pass()).reason, 'SettingsMissing');
-  assert.deepEqual(story.pods(), before);
+  const scenario = begin();
+  await scenario.until('it is blocked', ({ blocked }) =>
+    /no ConfigMap settings/.test(blocked?.evidence ?? ''),
+  );
+  assert.deepEqual(scenario.uids(), []);
+  scenario.write('performance_schema=OFF');
+  await scenario.settle();
+  const before = structuredClone(scenario.pods());
+  scenario.remove();
+  scenario.edit({ pod: { labels: { team: 'shop' } } });
+  for (let count = 0; count < 20; count++) assert.equal((await scenario.pass()).reason, 'SettingsMissing');
+  assert.deepEqual(scenario.pods(), before);
 });
 
 test('members on the host network still resolve each other by name', async () => {
-  const story = begin({ hostNetwork: true });
-  story.write('');
-  await story.settle();
-  for (const { spec } of story.pods())
+  const scenario = begin({ hostNetwork: true });
+  scenario.write('');
+  await scenario.settle();
+  for (const { spec } of scenario.pods())
     assert.partialDeepStrictEqual(spec, { hostNetwork: true, dnsPolicy: 'ClusterFirstWithHostNet' });
 });
 
 test('a steady cluster is reread if its spec references unwatched objects', async () => {
   const isUnwatched = async (spec: object) => {
-    const story = begin({ config: undefined, ...spec });
-    story.write('');
-    const { engine, node } = story;
-    await story.until('the password is generated', () => story.pods().length > 0);
+    const scenario = begin({ config: undefined, ...spec });
+    scenario.write('');
+    const { engine, node } = scenario;
+    await scenario.until('the password is generated', () => scenario.pods().length > 0);
     const key = { engine: 'mysql', namespace: 'default', name: 'example' };
     const [resource] = node.kube.kept({ ...engine.resource, namespaced: true });
     const { signal } = new AbortController();

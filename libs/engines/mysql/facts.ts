@@ -54,7 +54,7 @@ export const hasMajority = ({ group }: ServerFact): boolean =>
 /**
  * The group has a majority and an ONLINE member. A sole member has just bootstrapped it, and will be ONLINE shortly.
  */
-export const isAlive = (said: ServerFact): boolean =>
-  hasMajority(said) && (said.group.length === 1 || said.group.some(({ isOnline }) => isOnline));
+export const isAlive = (report: ServerFact): boolean =>
+  hasMajority(report) && (report.group.length === 1 || report.group.some(({ isOnline }) => isOnline));
 
-export const isServing = (said: ServerFact): boolean => said.state === 'online' && hasMajority(said);
+export const isServing = (report: ServerFact): boolean => report.state === 'online' && hasMajority(report);

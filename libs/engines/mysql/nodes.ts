@@ -10,7 +10,7 @@ import type { World } from './topology.ts';
 export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
   const { primary, servers } = world;
   if (!primary) return 'no primary is available';
-  if (primary.name === name && !primary.said.isMultiPrimary) return 'it is the primary';
+  if (primary.name === name && !primary.report.isMultiPrimary) return 'it is the primary';
   return whyNoMajority(
     world,
     name,
@@ -23,16 +23,16 @@ export const switchover: Situation<World> = {
   decide(world) {
     const { primary, group } = world;
     const because = whyLeaving(world, primary?.pod);
-    if (!primary || !because || primary.said.isMultiPrimary || primary.pod.deleting) return undefined;
+    if (!primary || !because || primary.report.isMultiPrimary || primary.pod.deleting) return undefined;
     // The group only changes its primary while all members are reachable.
-    const heir =
-      primary.said.group.every(({ isOnline }) => isOnline) && candidateOf(primary, staying(world, group));
-    if (!heir) return undefined;
-    const why = `switchover from ${primary.name} to ${heir.name}, because ${because}`;
+    const candidate =
+      primary.report.group.every(({ isOnline }) => isOnline) && candidateOf(primary, staying(world, group));
+    if (!candidate) return undefined;
+    const why = `switchover from ${primary.name} to ${candidate.name}, because ${because}`;
     return {
       message: why,
       about: [primary.name],
-      steps: [setPrimary(primary, heir, why)],
+      steps: [setPrimary(primary, candidate, why)],
       requeueAfterMs: 100,
     };
   },

@@ -22,14 +22,18 @@ export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
   mostMembers: maxMembers,
   formerLabels: ({ name }) => ({ 'v1alpha1.mysql.oracle.com/cluster': name }),
   template,
-  listed: (said) =>
-    said.ok && hasMajority(said.value) ? said.value.group.map(({ name }) => name) : undefined,
-  serves: (said) => said.ok && isServing(said.value),
+  listed: (report) =>
+    report.ok && hasMajority(report.value) ? report.value.group.map(({ name }) => name) : undefined,
+  serves: (report) => report.ok && isServing(report.value),
   needed: majorityOf,
   tie,
-  lacksRoom: (said) => said.ok && said.value.lacksRoom === true,
-  role: (said) =>
-    said.ok && isServing(said.value) ? (said.value.isPrimary ? roles.primary : roles.replica) : undefined,
+  lacksRoom: (report) => report.ok && report.value.lacksRoom === true,
+  role: (report) =>
+    report.ok && isServing(report.value)
+      ? report.value.isPrimary
+        ? roles.primary
+        : roles.replica
+      : undefined,
   takes: canApplyOnline,
   restoreLogin:
     'each member restores the account at startup. Restart them one at a time: kubectl delete pod POD',

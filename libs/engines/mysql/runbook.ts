@@ -68,7 +68,7 @@ const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
           group.map(({ pod }) => pod),
         ),
         ...group.filter((server) => server !== primary).flatMap(({ pod }) => giveRole(roles.replica, pod)),
-        ...(primary.said.isBeginning
+        ...(primary.report.isBeginning
           ? [
               bootstrapGroup(
                 world,
@@ -86,7 +86,8 @@ const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
   }));
 
 const usersChanged = usersUpdated<World>(
-  ({ primary }) => primary && { name: primary.name, access: primary.said.access, place: processOf(primary) },
+  ({ primary }) =>
+    primary && { name: primary.name, access: primary.report.access, place: processOf(primary) },
 );
 
 const runbook: Situation<World>[] = [

@@ -12,7 +12,9 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
   const lowest = lowestVersion(pods.flatMap(({ version }) => version || [])) ?? template.version;
   const formed = notes?.formed === true;
   // A primary too busy to respond still counts if the other members can reach it.
-  const isLed = group.some(({ said }) => said.group.some(({ isPrimary, isHeard }) => isPrimary && isHeard));
+  const isLed = group.some(({ report }) =>
+    report.group.some(({ isPrimary, isHeard }) => isPrimary && isHeard),
+  );
   const serves = formed && (primary !== undefined || isLed);
   const sentence = 'the primary accepts writes';
   const status = statusFor(world, reason, decided, {

@@ -10,7 +10,7 @@ import { roles } from './rules.ts';
 export type Server = Member<ServerFact>;
 
 /** A server that responds. */
-export type Responding = Server & { pod: PodFact; said: ServerFact };
+export type Responding = Server & { pod: PodFact; report: ServerFact };
 
 export interface World extends AnyWorld<MysqlSpec, MysqlStatus> {
   facts: MysqlFacts;
@@ -27,7 +27,7 @@ export interface World extends AnyWorld<MysqlSpec, MysqlStatus> {
 }
 
 export const isResponding = (server: Server): server is Responding =>
-  server.said !== undefined && server.pod !== undefined;
+  server.report !== undefined && server.pod !== undefined;
 
 /** Has a pod, or a PVC that will get one. */
 export const isExpected = ({ pod, claim }: Server): boolean => pod !== undefined || isKept(claim);
@@ -36,18 +36,18 @@ export function groupOf(
   world: Pick<AnyWorld<MysqlSpec, MysqlStatus>, 'facts' | 'cluster' | 'pods' | 'claims'>,
 ): Pick<World, 'servers' | 'group' | 'primary'> {
   const servers = membersOf(world);
-  const serving = servers.filter(isResponding).filter(({ said }) => isServing(said));
+  const serving = servers.filter(isResponding).filter(({ report }) => isServing(report));
   const group = serving.filter((server) => !serving.some((other) => hasExpelled(other, server)));
   // A member may briefly still report the previous primary.
-  const votes = group.flatMap(({ said }) => said.group.filter(({ isPrimary }) => isPrimary));
+  const votes = group.flatMap(({ report }) => report.group.filter(({ isPrimary }) => isPrimary));
   const votesFor = ({ name }: Server) => votes.filter((peer) => peer.name === name).length;
   const leading = group.filter((server) => votesFor(server) > 0).sort((a, b) => votesFor(b) - votesFor(a));
-  const [primary] = group.every(({ said }) => said.isMultiPrimary) ? leading.sort(byRank) : leading;
+  const [primary] = group.every(({ report }) => report.isMultiPrimary) ? leading.sort(byRank) : leading;
   return { servers, group, primary };
 }
 
-const sees = ({ said }: Responding, { name }: Responding): boolean =>
-  said.group.some((peer) => peer.name === name);
+const sees = ({ report }: Responding, { name }: Responding): boolean =>
+  report.group.some((peer) => peer.name === name);
 
 /** After a partition heals, an expelled member reports itself ONLINE for a few seconds. */
 const hasExpelled = (one: Responding, other: Responding): boolean => sees(other, one) && !sees(one, other);
@@ -56,9 +56,9 @@ const isFound = ({ pod }: Responding): number => Number(pod.role === roles.prima
 
 /** Among several primaries, only those on the lowest version are writable. Prefer the one that clients already use. */
 const byRank = (a: Responding, b: Responding): number =>
-  compareVersions(a.said.version, b.said.version) || isFound(b) - isFound(a) || a.number - b.number;
+  compareVersions(a.report.version, b.report.version) || isFound(b) - isFound(a) || a.number - b.number;
 
 /** In a group that accepts writes, or is about to. */
-export const isGrouped = ({ said }: Responding): boolean => said.state !== 'offline' && isAlive(said);
+export const isGrouped = ({ report }: Responding): boolean => report.state !== 'offline' && isAlive(report);
 
 export const namesOf = (servers: { name: string }[]): string => servers.map(({ name }) => name).join(', ');

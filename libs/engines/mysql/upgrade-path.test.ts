@@ -17,11 +17,11 @@ async function running(crashing = 'none') {
         ? "unknown variable 'mysql_native_password=ON'"
         : simulator.start(process),
   });
-  const story = scenarioWith(mysql.connectedTo(simulator.connect) as Engine, node, { version: '8.4.2' });
-  await story.settle();
+  const scenario = scenarioWith(mysql.connectedTo(simulator.connect) as Engine, node, { version: '8.4.2' });
+  await scenario.settle();
   const versions = () =>
-    story.pods().map(({ metadata }) => metadata.annotations?.[imageAnnotation]?.split(':').at(-1));
-  return { ...story, versions };
+    scenario.pods().map(({ metadata }) => metadata.annotations?.[imageAnnotation]?.split(':').at(-1));
+  return { ...scenario, versions };
 }
 
 test('an upgrade that skips an LTS series is blocked before any member restarts, and works in two steps', async () => {

@@ -16,7 +16,7 @@ const ltsSeries = versions.mysql.series.flatMap((series: Series) => (series.isLt
 export const skippedLts = (from: string, to: string): string | undefined =>
   ltsSeries.find((series) => compareMinors(from, series) < 0 && compareMinors(series, to) < 0);
 
-const saidVersion = RegExp(`${neededVersion}([0-9.]+)`);
+const reportedVersion = RegExp(`${neededVersion}([0-9.]+)`);
 
 /**
  * A crash-looping server has probably not upgraded its data, so a rollback is allowed. If it has, the older version's
@@ -35,7 +35,7 @@ export function versionToRun({ wantedVersion: asked, template, pods, notes }: Wo
 } {
   const ofData = [
     ...pods.filter(mayHaveUpgraded).map(({ version }) => version),
-    ...pods.flatMap(({ trouble }) => saidVersion.exec(trouble ?? '')?.[1] ?? []),
+    ...pods.flatMap(({ trouble }) => reportedVersion.exec(trouble ?? '')?.[1] ?? []),
     ...(notes?.formed ? [template.version] : []),
   ].filter((version) => version !== '');
   const newest = ofData.toSorted(compareVersions).at(-1) ?? asked;

@@ -80,10 +80,10 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
     // After a full disk, the server hangs or keeps JetStream disabled, even once space is free.
     livenessProbe: { ...hasJetStream, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 12 },
   }),
-  listed: (said) => (said.ok ? (said.value.peers ?? []).map(({ name }) => name) : []),
-  serves: (said) => said.ok && said.value.isCurrent,
-  whyNotServing: (said) => (said.ok ? said.value.complaint : undefined),
+  listed: (report) => (report.ok ? (report.value.peers ?? []).map(({ name }) => name) : []),
+  serves: (report) => report.ok && report.value.isCurrent,
+  whyNotServing: (report) => (report.ok ? report.value.complaint : undefined),
   needed: majorityOf,
   tie,
-  role: (said) => (said.ok ? (said.value.peers ? 'leader' : 'follower') : undefined),
+  role: (report) => (report.ok ? (report.value.peers ? 'leader' : 'follower') : undefined),
 };

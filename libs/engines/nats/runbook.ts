@@ -42,7 +42,7 @@ const majorityLost: Situation = {
   decide({ pods, facts }) {
     const voters = Math.max(
       1,
-      ...Object.values(facts.members).map((said) => (said.ok ? said.value.voters : 0)),
+      ...Object.values(facts.members).map((report) => (report.ok ? report.value.voters : 0)),
     );
     if (pods.length * 2 > voters) return undefined;
     const evidence = `${pods.length} members still have their data, which is not a majority of the meta group`;
@@ -66,7 +66,7 @@ const voterGone: Situation = {
   reason: 'VoterGone',
   decide({ pods, facts }) {
     const peers = Object.values(facts.members)
-      .flatMap((said) => (said.ok && said.value.peers) || [])
+      .flatMap((report) => (report.ok && report.value.peers) || [])
       .sort(byName);
     if (
       !pods.every(({ name }) => peers.some((peer) => peer.name === name && peer.silentSinceMs === undefined))
@@ -117,9 +117,12 @@ const restartingAfterRestore: Situation = {
   decide({ notes, pods, facts: { loaders, members } }) {
     const [loader] = loaders?.ok && !notes?.formed ? loaders.value : [];
     const unhealthy = pods.filter(({ name, deleting }) => {
-      const said = members[name];
+      const answer = members[name];
       return (
-        !deleting && said?.ok && !said.value.isCurrent && said.value.startedAtMs < (loader?.endedAtMs ?? 0)
+        !deleting &&
+        answer?.ok &&
+        !answer.value.isCurrent &&
+        answer.value.startedAtMs < (loader?.endedAtMs ?? 0)
       );
     });
     if (unhealthy.length === 0) return undefined;
@@ -131,7 +134,7 @@ const restartingAfterRestore: Situation = {
 
 const storeFull = ({ facts }: World<NatsSpec, Answer<NatsMemberStatus>>): Cause[] =>
   Object.entries(facts.members)
-    .filter(([, said]) => said.ok && said.value.isAtLimit)
+    .filter(([, report]) => report.ok && report.value.isAtLimit)
     .map(([object]) => ({
       reason: 'DiskFull',
       object,

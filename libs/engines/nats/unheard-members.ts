@@ -21,10 +21,10 @@ const ledAfterMs = 60_000;
 
 /** Members that respond to Quorate but to no peer since they started. The longest-running comes first. */
 export function unheardIn(members: Record<string, Answer<NatsMemberStatus>>, nowMs: number): string[] {
-  const answers = Object.entries(members).flatMap(([name, said]) =>
-    said.ok ? [{ name, ...said.value }] : [],
+  const answers = Object.entries(members).flatMap(([name, report]) =>
+    report.ok ? [{ name, ...report.value }] : [],
   );
-  const peers = answers.flatMap((said) => said.peers ?? []);
+  const peers = answers.flatMap((report) => report.peers ?? []);
   // A server that was never heard is not listed as a peer. With clock skew, a contact right at startup may be from the
   // previous process.
   const isUnheard = ({ name, startedAtMs }: (typeof answers)[number]) =>
@@ -39,7 +39,7 @@ export function unheardIn(members: Record<string, Answer<NatsMemberStatus>>, now
         !isLed && nowMs - startedAtMs > ledAfterMs && answers.length * 2 > voters,
     );
   return answers
-    .filter((said) => isLeaderless || isUnheard(said))
+    .filter((report) => isLeaderless || isUnheard(report))
     .sort((a, b) => a.startedAtMs - b.startedAtMs)
     .map(({ name }) => name);
 }
@@ -53,7 +53,7 @@ export const unheard: Situation<World<NatsSpec, Answer<NatsMemberStatus>>> = {
     // Let missing members return first, which may be enough.
     const isAboutToGo = (each: PodFact) => each.ready && isTerminating(each);
     if (!pod || pods.some(isAboutToGo) || pods.length < wantedNames(world).length) return undefined;
-    const isLed = Object.values(facts.members).some((said) => said.ok && said.value.isLed);
+    const isLed = Object.values(facts.members).some((report) => report.ok && report.value.isLed);
     const evidence = isLed
       ? 'it does not respond to the meta leader'
       : 'no meta leader is elected, so its votes may not be reaching its peers';

@@ -11,9 +11,9 @@ test('a hot standby limit stays at the highest value of any member', () => {
   const wanted = configText({ max_connections: 150, work_mem: '1MB' });
   const kept = loweredLimits(wanted, running);
   assert.deepEqual(kept, ["max_connections = '300'"]);
-  const told = `${wanted}${kept.join('\n')}\n`;
-  assert.deepEqual(loweredLimits(wanted, [told]), kept, 'the limit stays');
-  assert.deepEqual(loweredLimits(configText({ max_connections: 400 }), [told]), []);
+  const text = `${wanted}${kept.join('\n')}\n`;
+  assert.deepEqual(loweredLimits(wanted, [text]), kept, 'the limit stays');
+  assert.deepEqual(loweredLimits(configText({ max_connections: 400 }), [text]), []);
   assert.deepEqual(loweredLimits(configText({ max_connections: 50 }), ['']), ["max_connections = '100'"]);
   assert.deepEqual(loweredLimits(wanted, []), [], 'without replicas, any value is allowed');
 });

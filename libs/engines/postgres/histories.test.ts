@@ -68,7 +68,7 @@ const scenarios: HistoryOptions<PostgresSpec> = {
         .kept(resourceTypes.pod)
         .filter(({ metadata }) => !metadata.name.endsWith('-log'))
         .map(({ metadata }) => modeOf(parseMemberTls(metadata.annotations?.[tlsAnnotation])));
-    const isToldOtherwise = () =>
+    const isReconfigured = () =>
       node.kube
         .kept(resourceTypes.secret)
         .some(({ type, data }) => type === 'servicebinding.io/postgres' && !('ca.crt' in (data as object)));
@@ -80,7 +80,7 @@ const scenarios: HistoryOptions<PostgresSpec> = {
       spec,
       violations: () => [
         ...simulator.violations(),
-        ...(modes().includes(onlyTls) && isToldOtherwise()
+        ...(modes().includes(onlyTls) && isReconfigured()
           ? ['plaintext clients are rejected before TLS was published to them']
           : []),
         ...(found().length > 1 ? [`clients find ${found().length} primaries`] : []),

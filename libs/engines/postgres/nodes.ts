@@ -32,9 +32,9 @@ export const switchover: Situation<World> = {
   decide(world) {
     const { primary, notes } = world;
     const because = primary?.pod && whySwitchOver(world, primary.pod, preStopSeconds);
-    const [heir] = staying(world, streamingReplicas(world));
-    if (!because || !heir || !isRunningPrimary(primary) || notes?.successor || !canFailOver(world, []))
+    const [candidate] = staying(world, streamingReplicas(world));
+    if (!because || !candidate || !isRunningPrimary(primary) || notes?.successor || !canFailOver(world, []))
       return undefined;
-    return startSwitchover(world, primary, heir, because);
+    return startSwitchover(world, primary, candidate, because);
   },
 };

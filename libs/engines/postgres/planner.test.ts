@@ -6,17 +6,17 @@ import { scenarioOf } from './testing/scenario.ts';
 
 /** The fault tolerance of a healthy cluster, and its availability after losing the primary and others at once. */
 async function afterLoss(members: number, lost: number) {
-  const story = await scenarioOf({ members });
-  const facts = await story.observe();
+  const scenario = await scenarioOf({ members });
+  const facts = await scenario.observe();
   const roles = planner.roles?.(facts) ?? {};
   const isPrimary = ({ name }: { name: string }) => Number(roles[name] === 'primary');
-  const processes = story.node.running().toSorted((a, b) => isPrimary(b) - isPrimary(a));
+  const processes = scenario.node.running().toSorted((a, b) => isPrimary(b) - isPrimary(a));
   for (const process of processes.slice(0, lost)) process.frozenTicks = Number.POSITIVE_INFINITY;
   for (let count = 0; count < 40; count++) {
-    story.node.tick();
-    await story.pass();
+    scenario.node.tick();
+    await scenario.pass();
   }
-  const after = await story.observe();
+  const after = await scenario.observe();
   const [before, left] = [facts, after].map((each) => spareOf(planner.margin(each) ?? assert.fail()));
   const serves = Object.values(planner.roles?.(after) ?? {}).includes('primary');
   assert.equal(Number(left) >= 0, serves, 'the fault tolerance predicts availability');

@@ -3,13 +3,13 @@ import type { PostgresStatus } from './facts.ts';
 
 /** A replica reports its upstream and whether it is streaming. The primary reports the lag. */
 export function tie(
-  said: PostgresStatus,
+  report: PostgresStatus,
   name: string,
   all: Record<string, PostgresStatus>,
 ): ReplicationLink {
-  if (!said.ok || said.value.isPrimary) return {};
-  const follows = said.value.follows ?? undefined;
-  if (!said.value.isLinked) return { follows, lag: 'cut off' };
+  if (!report.ok || report.value.isPrimary) return {};
+  const follows = report.value.follows ?? undefined;
+  if (!report.value.isLinked) return { follows, lag: 'cut off' };
   const primary = all[follows ?? ''];
   if (!primary?.ok) return { follows };
   const behind = primary.value.behind?.[name];

@@ -23,8 +23,8 @@ export const roles = { primary: 'primary', replica: 'replica' };
 export type Start = 'first' | 'later' | 'successor';
 
 /** Responds, and is not the target of an unfinished major upgrade. */
-const isMember = (said: PostgresStatus): said is Extract<PostgresStatus, { ok: true }> =>
-  said.ok && said.value.uncopied === undefined;
+const isMember = (report: PostgresStatus): report is Extract<PostgresStatus, { ok: true }> =>
+  report.ok && report.value.uncopied === undefined;
 
 export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   name: 'postgres',
@@ -34,10 +34,10 @@ export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   firstNumber: 1,
   mostMembers: maxMembers,
   template,
-  serves: (said) => isMember(said) && (said.value.isPrimary || said.value.isLinked),
+  serves: (report) => isMember(report) && (report.value.isPrimary || report.value.isLinked),
   tie,
-  role: (said) => (isMember(said) ? (said.value.isPrimary ? roles.primary : roles.replica) : undefined),
-  lacksRoom: (said) => said.ok && said.value.lacksRoom === true,
+  role: (report) => (isMember(report) ? (report.value.isPrimary ? roles.primary : roles.replica) : undefined),
+  lacksRoom: (report) => report.ok && report.value.lacksRoom === true,
   restoreLogin: `allow the role postgres to log in on the primary; the readiness probe then restores the role ${ownRole}. As any superuser, run: ALTER ROLE postgres LOGIN`,
   // The server itself reports which settings need a restart.
   takes: () => true,

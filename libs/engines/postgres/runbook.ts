@@ -79,12 +79,12 @@ const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
       const { leader, successor } = world.notes ?? {};
       const isHandingOver = leader?.heir !== undefined || successor?.takingAtMs !== undefined;
       const steps =
-        isRunningPrimary(primary) && primary.said.uncopied === undefined
+        isRunningPrimary(primary) && primary.report.uncopied === undefined
           ? [
               ...takeRole({ ...world, pods: [...pods, ...former.pods] }, roles.primary, [primary.pod]),
               ...(isHandingOver ? [] : giveRole(roles.primary, primary.pod)),
-              ...replicas.flatMap(({ pod, said }) =>
-                pod && said?.isLinked ? giveRole(roles.replica, pod) : [],
+              ...replicas.flatMap(({ pod, report }) =>
+                pod && report?.isLinked ? giveRole(roles.replica, pod) : [],
               ),
             ]
           : [];
@@ -103,7 +103,7 @@ const promoting = [switchingOver, failingOver].map((first) =>
 
 const usersChanged = usersUpdated<World>(({ primary }) =>
   isRunningPrimary(primary)
-    ? { name: primary.name, access: primary.said.access, place: processOf(primary) }
+    ? { name: primary.name, access: primary.report.access, place: processOf(primary) }
     : undefined,
 );
 
@@ -111,12 +111,13 @@ const usersChanged = usersUpdated<World>(({ primary }) =>
 const pausedAfterSwitchover: Situation<World> = {
   reason: paused.reason,
   decide(world) {
-    const rests = paused.decide(world);
-    if (!rests) return undefined;
+    const pause = paused.decide(world);
+    if (!pause) return undefined;
     const { primary } = world;
-    const isFenced = isRunningPrimary(primary) && isDeepStrictEqual(primary.said.confirming, fencingStandbys);
+    const isFenced =
+      isRunningPrimary(primary) && isDeepStrictEqual(primary.report.confirming, fencingStandbys);
     const served = isFenced ? syncStandbysChanged.decide(world) : undefined;
-    return unsubscribing.decide(world) ?? upgradeSwitchover.decide(world) ?? served ?? rests;
+    return unsubscribing.decide(world) ?? upgradeSwitchover.decide(world) ?? served ?? pause;
   },
 };
 

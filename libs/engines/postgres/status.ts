@@ -8,15 +8,15 @@ import { isRunningPrimary, type Server, type World } from './topology.ts';
 /** A PostgreSQL cluster is available while its primary accepts writes. Pure. */
 export function statusOf(world: World, reason: string, decided: Decided): ClusterStatus {
   const { servers, primary, replicas, pods, template, notes, askedVersion } = world;
-  const serves = ({ said, pod }: Server) => pod && said && (said.isPrimary || said.isLinked);
+  const serves = ({ report, pod }: Server) => pod && report && (report.isPrimary || report.isLinked);
   const ready = servers
-    .filter((server) => serves(server) && (server === primary || !server.said?.isPrimary))
+    .filter((server) => serves(server) && (server === primary || !server.report?.isPrimary))
     .map(({ name }) => name);
   const lowest = lowestVersion(pods.flatMap(({ version }) => version || [])) ?? template.version;
   const formed = notes?.formed === true;
   const status = statusFor(world, reason, decided, {
     // A primary that Quorate cannot reach may still serve clients.
-    serves: formed && (isRunningPrimary(primary) || replicas.some(({ said }) => said?.isLinked)),
+    serves: formed && (isRunningPrimary(primary) || replicas.some(({ report }) => report?.isLinked)),
     sentence: 'the primary accepts writes',
     ready,
     unready: servers.map(({ name }) => name).filter((name) => !ready.includes(name)),

@@ -19,8 +19,8 @@ const secretsOf = ({ node: { kube } }: Scenario, ...names: string[]) =>
   kube.kept(resourceTypes.secret).filter(({ metadata }) => names.includes(metadata.name));
 
 test('enabling TLS takes one restart, and rotating the certificate takes none', async () => {
-  const story = await scenarioOf({ members: 3 });
-  const { node, pods, pass } = story;
+  const scenario = await scenarioOf({ members: 3 });
+  const { node, pods, pass } = scenario;
   const { kube } = node;
   const runs = new Set<string | undefined>();
   const until = async (is: () => boolean) => {
@@ -35,38 +35,38 @@ test('enabling TLS takes one restart, and rotating the certificate takes none', 
   assert.ok(resource);
 
   Object.assign(resource['spec'] as object, { tls: {} });
-  await until(areAll(onlyTls, story));
+  await until(areAll(onlyTls, scenario));
   assert.equal(runs.size, 6, 'three old pods and three new ones');
 
-  const certificate = () => secretsOf(story, 'example-tls')[0];
+  const certificate = () => secretsOf(scenario, 'example-tls')[0];
   const before = certificate();
   assert.ok(before);
   kube.remove(resourceTypes.secret, before);
   await until(() => certificate() !== undefined);
   for (let count = 0; count < 20; count++) await pass();
-  await until(areAll(onlyTls, story));
+  await until(areAll(onlyTls, scenario));
   assert.equal(runs.size, 6);
 
   Object.assign(resource['spec'] as object, { tls: undefined });
-  await until(areAll(0, story));
+  await until(areAll(0, scenario));
   assert.equal(runs.size, 9);
 });
 
 test('if the CA is lost, recreated members get a new one', async () => {
-  const story = await scenarioOf({ members: 3, tls: {} });
-  const { node, pods, pass } = story;
-  for (const secret of secretsOf(story, 'example-ca', 'example-tls'))
+  const scenario = await scenarioOf({ members: 3, tls: {} });
+  const { node, pods, pass } = scenario;
+  for (const secret of secretsOf(scenario, 'example-ca', 'example-tls'))
     node.kube.remove(resourceTypes.secret, secret);
   for (let count = 0; count < 20; count++) {
     node.tick();
     await pass();
   }
-  assert.deepEqual(secretsOf(story, 'example-ca', 'example-tls'), []);
+  assert.deepEqual(secretsOf(scenario, 'example-ca', 'example-tls'), []);
   for (const pod of pods()) node.kube.remove(resourceTypes.pod, pod);
   for (let count = 0; (await pass()).reason !== 'Healthy'; count++) {
     assert.ok(count < 200, 'the cluster does not become healthy');
     node.tick();
   }
-  assert.equal(secretsOf(story, 'example-ca', 'example-tls').length, 2);
-  assert.deepEqual(story.simulator.violations(), []);
+  assert.equal(secretsOf(scenario, 'example-ca', 'example-tls').length, 2);
+  assert.deepEqual(scenario.simulator.violations(), []);
 });

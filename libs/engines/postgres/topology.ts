@@ -18,7 +18,7 @@ export type Leader = NonNullable<State['leader']>;
 export type Server = Member<ServerFact>;
 
 /** A server that responds. */
-export type Responding = Server & { pod: PodFact; said: ServerFact };
+export type Responding = Server & { pod: PodFact; report: ServerFact };
 
 export interface World extends AnyWorld<PostgresSpec, PostgresStatus, State> {
   /** Members with a pod or data, sorted by number. */
@@ -67,11 +67,11 @@ export function serversOf(
 }
 
 export const isResponding = (server: Server | undefined): server is Responding =>
-  server?.said !== undefined && server.pod !== undefined;
+  server?.report !== undefined && server.pod !== undefined;
 
 /** Reports itself as primary. */
 export const isRunningPrimary = (server: Server | undefined): server is Responding =>
-  isResponding(server) && server.said.isPrimary;
+  isResponding(server) && server.report.isPrimary;
 
 /** Has a pod, or a PVC that will get one. */
 export const hasReturned = ({ pod, claim }: Server): boolean => pod !== undefined || isKept(claim);
@@ -81,10 +81,10 @@ export const streamingReplicas = ({ primary, replicas }: World): Responding[] =>
   replicas
     .filter(isResponding)
     .filter(
-      ({ said, pod, name }) =>
-        said.isLinked &&
-        said.follows === primary?.name &&
-        primary.said?.copies.includes(name) &&
+      ({ report, pod, name }) =>
+        report.isLinked &&
+        report.follows === primary?.name &&
+        primary.report?.copies.includes(name) &&
         !pod.deleting &&
         !isBeforeChange(pod),
     );

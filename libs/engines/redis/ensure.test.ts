@@ -4,16 +4,16 @@ import { resourceTypes } from '../../kube/object.ts';
 import { pdbShape } from '../../members/objects/pdb.ts';
 import { scenarioOf } from './testing/scenario.ts';
 
-type Told = Awaited<ReturnType<typeof scenarioOf>>;
+type Actions = Awaited<ReturnType<typeof scenarioOf>>;
 
 /** The PDB's minAvailable. */
-const least = ({ node }: Told) =>
+const least = ({ node }: Actions) =>
   node.kube.kept(resourceTypes.budget).map((budget) => pdbShape(budget).minAvailable);
 
 test('the PDB allows an eviction only while every shard has a connected replica', async () => {
   /** A ready, reachable replica whose replication link is down. */
   let cutOff: string | undefined;
-  const story = await scenarioOf(
+  const scenario = await scenarioOf(
     { shards: 3, replicas: 1 },
     {
       speaking: (connect) => (ip, options) => {
@@ -26,13 +26,13 @@ test('the PDB allows an eviction only while every shard has a connected replica'
       },
     },
   );
-  assert.deepEqual(least(story), [5]);
-  cutOff = (await story.facts()).find(({ of }) => of !== null)?.id;
-  await story.live(1);
-  assert.deepEqual(least(story), [6]);
+  assert.deepEqual(least(scenario), [5]);
+  cutOff = (await scenario.facts()).find(({ of }) => of !== null)?.id;
+  await scenario.live(1);
+  assert.deepEqual(least(scenario), [6]);
   cutOff = undefined;
-  await story.live(1);
-  assert.deepEqual(least(story), [5]);
+  await scenario.live(1);
+  assert.deepEqual(least(scenario), [5]);
 });
 
 test('the PDB allows no eviction in a cluster without replicas', async () => {

@@ -8,7 +8,7 @@ import type { Shard, World } from './topology.ts';
  * one.
  */
 function minAvailable({ ring, pods, claims, template }: World): number {
-  const isSpare = ({ replicas }: Shard) => replicas.some((node) => node.said?.isLinked);
+  const isSpare = ({ replicas }: Shard) => replicas.some((node) => node.report?.isLinked);
   return (
     Math.max(pods.length, claims.length, template.members) -
     (ring.isWhole && ring.shards.length > 0 && ring.shards.every(isSpare) ? 1 : 0)

@@ -28,12 +28,12 @@ export const { make: redisError, is: isRedisError } = errorsOf(entries);
 
 /** Maps an ioredis error. `call` names the command and the address. */
 export function errorOf(error: unknown, call: string): QuorateError {
-  const said = messageOf(error);
-  const detail = `${call}: ${said}`;
+  const text = messageOf(error);
+  const detail = `${call}: ${text}`;
   if ((error as Error).name !== 'ReplyError') return redisError('REDIS_UNREACHABLE', detail);
-  if (/^(WRONGPASS|NOAUTH|NOPERM) /.test(said)) return redisError('REDIS_LOGIN_REFUSED', detail);
+  if (/^(WRONGPASS|NOAUTH|NOPERM) /.test(text)) return redisError('REDIS_LOGIN_REFUSED', detail);
   return redisError(
-    /^(BUSY |ERR max number of clients)/.test(said) ? 'REDIS_TOO_BUSY' : 'REDIS_REFUSED',
+    /^(BUSY |ERR max number of clients)/.test(text) ? 'REDIS_TOO_BUSY' : 'REDIS_REFUSED',
     detail,
   );
 }

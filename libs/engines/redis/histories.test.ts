@@ -49,7 +49,9 @@ async function giveUpShard({ engine, node: { kube } }: Scenario<RedisSpec>, pick
   const [resource] = kube.kept(resourceTypeOf(engine.resource));
   const { signal } = new AbortController();
   const { members } = (await engine.observe({ key, kube, resource, signal })) as RedisFacts;
-  const nodes = Object.entries(members).flatMap(([name, said]) => (said.ok ? { name, ...said.value } : []));
+  const nodes = Object.entries(members).flatMap(([name, report]) =>
+    report.ok ? { name, ...report.value } : [],
+  );
   const primaries = nodes.filter(({ of, slots }) => of === null && slots.length > 0);
   const lost = primaries[pick % Math.max(1, primaries.length)];
   if (!resource || !lost) return;

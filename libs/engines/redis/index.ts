@@ -16,10 +16,10 @@ import { redisSteps } from './steps/index.ts';
 /** Falls back to Quorate's own user if the default user is refused. */
 async function ask(connect: Connect, ip: string, signal: AbortSignal): Promise<RedisMemberStatus> {
   const options = { timeoutMs: answerTimeoutMs, signal };
-  const said = await queryOnce(() => connect(ip, options));
-  if (said.ok || said.code !== 'REDIS_LOGIN_REFUSED') return said;
+  const report = await queryOnce(() => connect(ip, options));
+  if (report.ok || report.code !== 'REDIS_LOGIN_REFUSED') return report;
   const again = await queryOnce(() => connect(ip, { ...options, username: ownUser }));
-  return again.ok ? { ok: true, value: { ...again.value, refusesDefault: true } } : said;
+  return again.ok ? { ok: true, value: { ...again.value, refusesDefault: true } } : report;
 }
 
 /** See runbook.ts for Redis Cluster, and primary/runbook.ts for single-primary mode. */

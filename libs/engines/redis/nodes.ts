@@ -9,11 +9,11 @@ import { isReachable, type ReachableNode, type RedisSituation, type Shard, type 
 /** Handles the loss or drain of a Kubernetes node. */
 
 const linkedIn = ({ replicas }: Shard): ReachableNode[] =>
-  replicas.filter(isReachable).filter(({ said, pod }) => said.isLinked && !pod.deleting);
+  replicas.filter(isReachable).filter(({ report, pod }) => report.isLinked && !pod.deleting);
 
 /** A replica is promoted only if a majority of primaries votes for it. */
 export const survives: Survives<World> = ({ ring: { shards, isWhole } }, lost) => {
-  const headless = shards.filter(({ primary }) => !primary.said || lost.includes(primary.name));
+  const headless = shards.filter(({ primary }) => !primary.report || lost.includes(primary.name));
   const hasCandidate = (shard: Shard) => linkedIn(shard).some(({ name }) => !lost.includes(name));
   return isWhole && headless.length * 2 < shards.length && headless.every(hasCandidate);
 };
@@ -22,9 +22,11 @@ export const survives: Survives<World> = ({ ring: { shards, isWhole } }, lost) =
 export const whyIrreplaceable: WhyIrreplaceable<World> = ({ ring, notes }, name) => {
   if (ring.shards.some(({ primary }) => primary.name === name)) return 'it is a primary';
   const isSettled = ring.isWhole && ring.isAgreed && ring.hidden === 0 && notes?.leader?.heir === undefined;
-  const areServing = ring.shards.every(({ primary }) => primary.said?.of === null && !primary.pod?.deleting);
+  const areServing = ring.shards.every(
+    ({ primary }) => primary.report?.of === null && !primary.pod?.deleting,
+  );
   if (!isSettled || !areServing) return 'not all primaries are available';
-  return ring.nodes.some(({ said }) => said?.moving.length) ? 'a slot is migrating' : undefined;
+  return ring.nodes.some(({ report }) => report?.moving.length) ? 'a slot is migrating' : undefined;
 };
 
 export const whySwitchover = (world: World, pod: PodFact): string | undefined =>
@@ -36,10 +38,10 @@ export const switchover: RedisSituation = {
     for (const shard of world.ring.isWhole ? world.ring.shards : []) {
       const { primary } = shard;
       const because = isReachable(primary) && whySwitchover(world, primary.pod);
-      const [heir] = staying(world, linkedIn(shard));
-      if (!because || !heir) continue;
-      const why = `switchover from ${primary.name} to ${heir.name}, because ${because}`;
-      return { message: why, about: [primary.name], steps: [handOver(heir, why)], requeueAfterMs: 300 };
+      const [candidate] = staying(world, linkedIn(shard));
+      if (!because || !candidate) continue;
+      const why = `switchover from ${primary.name} to ${candidate.name}, because ${because}`;
+      return { message: why, about: [primary.name], steps: [handOver(candidate, why)], requeueAfterMs: 300 };
     }
     return undefined;
   },

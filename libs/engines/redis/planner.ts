@@ -24,14 +24,14 @@ function shardsOf(facts: RedisFacts): Shard[] {
 }
 
 /** The replica reports the link status, and the primary reports the lag. */
-function lagOf({ said, pod }: Node, { primary, replicas }: Shard): ReplicationLink {
-  if (said?.isLinked === false) return { lag: 'cut off' };
-  const behind = primary.said?.behind?.[pod?.ip ?? ''];
+function lagOf({ report, pod }: Node, { primary, replicas }: Shard): ReplicationLink {
+  if (report?.isLinked === false) return { lag: 'cut off' };
+  const behind = primary.report?.behind?.[pod?.ip ?? ''];
   if (behind) return { lag: 'behind', behind };
   // In cluster mode the primary lists replicas by source address. Behind a proxy, the lagging one cannot be identified.
-  const late = Object.keys(primary.said?.behind ?? {});
+  const late = Object.keys(primary.report?.behind ?? {});
   const areKnown = late.every((ip) => replicas.some((each) => each.pod?.ip === ip));
-  return said && primary.said && areKnown ? { lag: 'in step' } : {};
+  return report && primary.report && areKnown ? { lag: 'in step' } : {};
 }
 
 /** Replication links, grouped by shard. */
@@ -52,7 +52,9 @@ function ties(facts: RedisFacts): Record<string, ReplicationLink> {
 function margin(facts: RedisFacts): FaultTolerance | undefined {
   const margins = shardsOf(facts).map(({ primary, replicas }): FaultTolerance => {
     const nodes = [primary, ...replicas];
-    const serving = nodes.filter(({ said, of }) => said !== undefined && (of === null || said.isLinked));
+    const serving = nodes.filter(
+      ({ report, of }) => report !== undefined && (of === null || report.isLinked),
+    );
     const away = nodes.filter((node) => !serving.includes(node)).map((node) => node.name);
     return { serving: serving.length, of: nodes.length, needed: 1, away };
   });

@@ -21,9 +21,9 @@ export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   firstNumber: 1,
   mostMembers: maxMembers,
   template,
-  listed: (said) => (said.ok ? said.value.lost.map(({ name }) => name) : []),
-  role: (said) => (said.ok ? (said.value.of === null ? 'primary' : 'replica') : undefined),
-  lacksRoom: (said) => said.ok && said.value.lacksRoom === true,
+  listed: (report) => (report.ok ? report.value.lost.map(({ name }) => name) : []),
+  role: (report) => (report.ok ? (report.value.of === null ? 'primary' : 'replica') : undefined),
+  lacksRoom: (report) => report.ok && report.value.lacksRoom === true,
   restoreLogin:
     'restore the password of the user default; or restart the member with the password from its Secret: kubectl delete pod POD',
   takes: (text, before) => {

@@ -12,7 +12,7 @@ const names = ['cache-1', 'cache-2', 'cache-3'];
 const slots = ['0-5460', '5461-10922', '10923-16383'];
 
 /** The status of a node that reaches both of its peers. */
-function saidBy(name: string, state: string, info = ''): RedisMemberStatus {
+function reportedBy(name: string, state: string, info = ''): RedisMemberStatus {
   const lines = names.map((each, index) => {
     const flags = each === name ? 'myself,master' : 'master';
     return `${'abc'[index]?.repeat(40)} 10.0.0.${index + 1}:6379@16379,${each} ${flags} - 0 0 ${index + 1} connected ${slots[index]}`;
@@ -62,18 +62,21 @@ function statusWhere(members: Record<string, RedisMemberStatus>, wanted = 'Avail
 const silent: RedisMemberStatus = { ok: false, error: 'timed out' };
 
 test('the cluster stays available if only Quorate cannot reach a node', () => {
-  const [first, second] = [saidBy('cache-1', 'ok'), saidBy('cache-2', 'ok')];
+  const [first, second] = [reportedBy('cache-1', 'ok'), reportedBy('cache-2', 'ok')];
   const available = statusWhere({ 'cache-1': first, 'cache-2': second, 'cache-3': silent });
   assert.deepEqual([available?.status, available?.message], ['True', 'all slots are served']);
 });
 
 test('the cluster is unavailable if a reachable node reports unserved slots', () => {
-  const [first, second] = [saidBy('cache-1', 'ok'), saidBy('cache-2', 'fail')];
+  const [first, second] = [reportedBy('cache-1', 'ok'), reportedBy('cache-2', 'fail')];
   assert.equal(statusWhere({ 'cache-1': first, 'cache-2': second, 'cache-3': silent })?.status, 'False');
 });
 
 test('reports a ready node that cannot write its AOF', () => {
-  const [first, second] = [saidBy('cache-1', 'ok'), saidBy('cache-2', 'ok', 'aof_last_write_status:err')];
+  const [first, second] = [
+    reportedBy('cache-1', 'ok'),
+    reportedBy('cache-2', 'ok', 'aof_last_write_status:err'),
+  ];
   const degraded = statusWhere({ 'cache-1': first, 'cache-2': second, 'cache-3': silent }, 'Degraded');
   assert.equal(degraded?.reason, 'DiskFull');
   assert.match(degraded.message, /^cache-2: .*raise the size in spec\.storage/);

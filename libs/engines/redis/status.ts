@@ -12,7 +12,7 @@ import { type Node, type World, wantedNodes } from './topology.ts';
 export function statusOf(world: World, reason: string, decided: Decided): ClusterStatus {
   const { ring, pods, spec, notes, template, wantedVersion } = world;
   const serving = ring.nodes
-    .filter(({ said, of }) => said?.isWhole && (of === null || said.isLinked))
+    .filter(({ report, of }) => report?.isWhole && (of === null || report.isLinked))
     .map(({ name }) => name);
   const names = [...new Set([...pods.map(({ name }) => name), ...ring.nodes.map(({ name }) => name)])].sort();
   const versions = ring.nodes.flatMap(versionOf);
@@ -36,8 +36,8 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
 /**
  * The image tag of a reachable node. An image may contain a different version than its tag, which no upgrade could fix.
  */
-const versionOf = ({ said, pod }: Node): string[] =>
-  said?.version ? [pod?.version && !isBeforeChange(pod) ? pod.version : said.version] : [];
+const versionOf = ({ report, pod }: Node): string[] =>
+  report?.version ? [pod?.version && !isBeforeChange(pod) ? pod.version : report.version] : [];
 
 function sentenceFor(shards: number, { blocked }: Decided): string {
   if (shards === 1) return 'the primary accepts writes';

@@ -69,10 +69,10 @@ function switchTo(
   const { pods, ring } = world;
   const isToTurn = ({ tls, deleting }: PodFact) => !deleting && isRuntimeSwitch(mode, modeOf(tls));
   const tlsSwitchResumed = pods.filter(isToTurn);
-  const servers = ring.nodes.filter(isReachable).flatMap(({ pod, said }) => {
+  const servers = ring.nodes.filter(isReachable).flatMap(({ pod, report }) => {
     if (!pod.tls || pod.ip === null) return [];
     const isWanted = isToTurn(pod) ? mode >= secure : isSecure(pod.tls);
-    return (said.isSecure === true) === isWanted ? [] : [{ ip: pod.ip, isSecure: isWanted }];
+    return (report.isSecure === true) === isWanted ? [] : [{ ip: pod.ip, isSecure: isWanted }];
   });
   if (tlsSwitchResumed.length + servers.length === 0) return undefined;
   const args: TurnTls = {
@@ -126,7 +126,7 @@ export function certificateReloadSteps(world: World): Step[] {
   if (!certificate) return [];
   return world.ring.nodes
     .filter(isReachable)
-    .flatMap(({ pod, said: { certificateFromMs: fromMs } }): Step[] => {
+    .flatMap(({ pod, report: { certificateFromMs: fromMs } }): Step[] => {
       const { name, uid, ip, tls, deleting } = pod;
       if (fromMs === undefined || ip === null || deleting || tls?.members?.trusts !== certificate.trusts)
         return [];

@@ -26,14 +26,14 @@ test('a node that knows a lost primary only from gossip does not mask the loss o
     reaches: [],
     lost: [known],
   });
-  const said = {
+  const report = {
     'cache-1': nodeWith('b', { ...lost, name: 'aaaaaaaaaa', slots: [] }),
     'cache-3': nodeWith('c', lost),
   };
   const members = Object.fromEntries(
-    Object.entries(said).map(([name, value]) => [name, { ok: true, value }]),
+    Object.entries(report).map(([name, value]) => [name, { ok: true, value }]),
   );
-  const pods = Object.keys(said).map((name) => ({ name }));
+  const pods = Object.keys(report).map((name) => ({ name }));
   const seen = { facts: { members } as unknown as RedisFacts, cluster: { name: 'cache' }, pods, claims: [] };
   const { shards } = ringOf(seen as unknown as Parameters<typeof ringOf>[0]);
   assert.deepEqual(

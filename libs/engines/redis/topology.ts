@@ -29,7 +29,7 @@ export interface Node {
   pod: PodFact | undefined;
   claim: PvcFact | undefined;
   /** Its own status. `undefined` if it is unreachable. */
-  said: NodeFact | undefined;
+  report: NodeFact | undefined;
   /** Replica only: the ID of its primary. */
   of: string | null;
   slots: Range[];
@@ -38,7 +38,7 @@ export interface Node {
 }
 
 /** A reachable node. */
-export type ReachableNode = Node & { said: NodeFact; pod: PodFact };
+export type ReachableNode = Node & { report: NodeFact; pod: PodFact };
 
 export interface Shard {
   primary: Node;
@@ -74,7 +74,7 @@ export interface World extends AnyWorld<RedisSpec, RedisMemberStatus> {
 }
 
 export const isReachable = (node: Node): node is ReachableNode =>
-  node.said !== undefined && node.pod !== undefined;
+  node.report !== undefined && node.pod !== undefined;
 
 /** It has a pod, or a PVC that will get one. */
 export const canReturn = ({ pod, claim }: Node): boolean => pod !== undefined || isKept(claim);
@@ -87,9 +87,9 @@ export function ringOf(world: Seen): Ring {
   const nodes = nodesOf(world);
   const living = nodes.filter(isReachable);
   const anchor = living.toSorted((a, b) => countOf(b.slots) - countOf(a.slots) || byNumber(a, b))[0];
-  const reached = new Set(anchor?.said.reaches);
+  const reached = new Set(anchor?.report.reaches);
   const isAt = (node: ReachableNode) =>
-    anchor?.said.lost.some(({ id, ip }) => id === node.id && ip === node.pod.ip) === true;
+    anchor?.report.lost.some(({ id, ip }) => id === node.id && ip === node.pod.ip) === true;
   const primaries = nodes.filter(({ of }) => of === null);
   const isHolder = ({ slots }: Node) => countOf(slots) > 0;
   // Excludes joining nodes, which have not learned the slot map yet.
@@ -114,7 +114,7 @@ export function ringOf(world: Seen): Ring {
     ],
     free,
     isAgreed: free.length === 0 && countOf(claimed) === slotCount,
-    isWhole: serving.length > 0 && serving.every(({ said }) => said.isWhole),
+    isWhole: serving.length > 0 && serving.every(({ report }) => report.isWhole),
     hidden: [...reached].filter((id) => !known.has(id)).length,
   };
 }
@@ -134,8 +134,8 @@ function freeBeside(claimed: Range[]): Range[] {
 function nodesOf(world: Seen): Node[] {
   const { facts, cluster, pods } = world;
   const answers = pods.flatMap(({ name }) => {
-    const said = facts.members[name];
-    return said?.ok ? [{ name, said: said.value }] : [];
+    const answer = facts.members[name];
+    return answer?.ok ? [{ name, report: answer.value }] : [];
   });
   const placed = (name: string) => {
     const number = memberNumber(cluster.name, name);
@@ -146,12 +146,12 @@ function nodesOf(world: Seen): Node[] {
       claim: isOurs ? pvcOf(world, number) : undefined,
     };
   };
-  const nodes = answers.map(({ name, said }): Node => {
-    const { id, of, slots } = said;
-    return { id, name, said, of, slots, isFailed: false, ...placed(name) };
+  const nodes = answers.map(({ name, report }): Node => {
+    const { id, of, slots } = report;
+    return { id, name, report, of, slots, isFailed: false, ...placed(name) };
   });
   const missed = answers
-    .flatMap(({ said }) => said.lost)
+    .flatMap(({ report }) => report.lost)
     .filter(({ id }) => !nodes.some((node) => node.id === id))
     // A peer that knows a lost node only from gossip has neither its name nor its slots.
     .sort((a, b) => Number(a.name === shortId(a.id)) - Number(b.name === shortId(b.id)));
@@ -160,7 +160,7 @@ function nodesOf(world: Seen): Node[] {
   for (const { id, name, of, slots, isFailed } of missed) {
     const before = nodes.find((node) => node.id === id);
     const place = isSucceeded(name) ? { number: undefined, pod: undefined, claim: undefined } : placed(name);
-    if (!before) nodes.push({ id, name, of, slots, isFailed, said: undefined, ...place });
+    if (!before) nodes.push({ id, name, of, slots, isFailed, report: undefined, ...place });
     // Prefer the peer that has seen the failover, after which the failed node owns no slots.
     else if (isFailed && name === before.name && countOf(slots) < countOf(before.slots))
       Object.assign(before, { slots, isFailed });
@@ -171,9 +171,9 @@ function nodesOf(world: Seen): Node[] {
 
 /** Shards whose primary is unreachable and has not been failed over yet. */
 export const shardsWithoutPrimary = ({ shards }: Ring): Shard[] => {
-  const served = shards.filter(({ primary }) => primary.said).flatMap(({ primary }) => primary.slots);
+  const served = shards.filter(({ primary }) => primary.report).flatMap(({ primary }) => primary.slots);
   return shards.filter(
-    ({ primary }) => !primary.said && !primary.slots.every(([first]) => hasSlot(served, first)),
+    ({ primary }) => !primary.report && !primary.slots.every(([first]) => hasSlot(served, first)),
   );
 };
 
@@ -181,7 +181,7 @@ export const shardsWithoutPrimary = ({ shards }: Ring): Shard[] => {
 export const minNeeded = (replicas: Node[]): Node | undefined =>
   replicas.toSorted((a, b) => Number(hasAll(a)) - Number(hasAll(b)) || byNumber(b, a))[0];
 
-const hasAll = ({ said }: Node): boolean => said?.isLinked === true;
+const hasAll = ({ report }: Node): boolean => report?.isLinked === true;
 
 export type RedisSituation = Situation<World>;
 

@@ -6,11 +6,11 @@ import type { ZookeeperMemberStatus } from './facts.ts';
  * in sync.
  */
 export function tie(
-  said: ZookeeperMemberStatus,
+  report: ZookeeperMemberStatus,
   name: string,
   all: Record<string, ZookeeperMemberStatus>,
 ): ReplicationLink {
   const leader = Object.entries(all).find(([, other]) => other.ok && other.value.role === 'leader')?.[0];
-  if (!said.ok) return said.code === 'ZOOKEEPER_LEADERLESS' ? { lag: 'cut off' } : {};
+  if (!report.ok) return report.code === 'ZOOKEEPER_LEADERLESS' ? { lag: 'cut off' } : {};
   return leader === name ? {} : { follows: leader, lag: 'in step' };
 }

@@ -24,11 +24,11 @@ export const zookeeperRules: Rules<ZookeeperSpec, ZookeeperMemberStatus, Start> 
   template,
   process,
   takes: (text, before) => withoutVoters(text) === withoutVoters(before),
-  listed: (said) => (said.ok ? said.value.voters : undefined),
-  serves: (said) => said.ok,
+  listed: (report) => (report.ok ? report.value.voters : undefined),
+  serves: (report) => report.ok,
   needed: majorityOf,
   tie,
-  role: (said) => (said.ok ? said.value.role : undefined),
+  role: (report) => (report.ok ? report.value.role : undefined),
 };
 
 function template(spec: ZookeeperSpec): Template {

@@ -29,7 +29,7 @@ import type { ZookeeperMemberStatus } from './facts.ts';
 import type { ZookeeperSpec } from './resource.ts';
 import { zookeeperRules } from './rules.ts';
 import { dismissing, joining, leaving, scalingOut, votersNoted } from './situations/membership.ts';
-import { correcting, majorityLost, renewingSpared, returning } from './situations/recovery.ts';
+import { correcting, majorityLost, returning, updatingLast } from './situations/recovery.ts';
 import { votingOf, type World } from './topology.ts';
 
 /** A restore bootstraps one member, because two empty ones could outvote it. The others join later. */
@@ -55,7 +55,7 @@ const runbook: Situation<World>[] = [
     majorityLost,
     correcting,
     dismissing,
-    certificateOverdue(renewingSpared),
+    certificateOverdue(updatingLast),
     waiting,
     versionProven,
     votersNoted,

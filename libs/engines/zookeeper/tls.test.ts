@@ -13,13 +13,13 @@ import { zookeeperSimulator } from './simulator/simulator.ts';
 async function scenarioOf(given: object) {
   const simulator = zookeeperSimulator(() => node.disks());
   const node = simulatedNode('zookeeper', simulator);
-  const story = scenarioWith(
+  const scenario = scenarioWith(
     zookeeper.connectedTo(simulator.connect) as Engine,
     node,
     zookeeperSpec.parse(given),
   );
-  await story.settle();
-  return { ...story, simulator };
+  await scenario.settle();
+  return { ...scenario, simulator };
 }
 
 for (const [what, holds] of Object.entries(renewals))
@@ -27,14 +27,14 @@ for (const [what, holds] of Object.entries(renewals))
 
 for (const members of [1, 3])
   test(`${members} members reject no client before the new connection details are published`, async () => {
-    const { simulator, ...story } = await scenarioOf({ members });
-    await assertInTime(story);
+    const { simulator, ...scenario } = await scenarioOf({ members });
+    await assertInTime(scenario);
     assert.deepEqual(simulator.violations(), []);
   });
 
 test('a cert-manager issuer provides the certificate until no member uses TLS', async () => {
-  const { simulator, ...story } = await scenarioOf({ members: 3 });
-  await assertIssuedByAnother(story);
+  const { simulator, ...scenario } = await scenarioOf({ members: 3 });
+  await assertIssuedByAnother(scenario);
   assert.deepEqual(simulator.violations(), []);
 });
 

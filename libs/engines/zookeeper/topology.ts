@@ -20,8 +20,8 @@ export interface Voting {
 /** Uses the newest reported config, because some members may lag briefly. */
 export function votingOf({ facts, pods }: Pick<AnyWorld, 'facts' | 'pods'>): Voting | undefined {
   const answers = pods.flatMap(({ name, ip }) => {
-    const said = facts.members[name] as ZookeeperMemberStatus | undefined;
-    return said?.ok && ip !== null ? [{ ip, ...said.value }] : [];
+    const answer = facts.members[name] as ZookeeperMemberStatus | undefined;
+    return answer?.ok && ip !== null ? [{ ip, ...answer.value }] : [];
   });
   const configuration = answers
     .map((each) => each.configuration)

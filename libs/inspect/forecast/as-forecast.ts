@@ -14,7 +14,7 @@ const maxTries = 5;
 /** Applies an edit only if its forecast is still the one that was shown. Throws PLAN_OUTDATED. */
 export async function applyIfUnchanged(
   kube: Kube,
-  foresee: () => Promise<EditForecast>,
+  forecastEdit: () => Promise<EditForecast>,
   manifest: Manifest,
   shown: EditForecast,
 ): Promise<void> {
@@ -22,8 +22,8 @@ export async function applyIfUnchanged(
   for (let tries = 0; tries < maxTries; tries++) {
     // Read before the forecast, so that the write fails if the resource changes after it.
     const present = await kube.get(resourceTypeOf(engine.resource), key.namespace, key.name);
-    const foreseen = await foresee();
-    if (!isDeepStrictEqual(forecastLines(foreseen, plain), forecastLines(shown, plain))) break;
+    const forecast = await forecastEdit();
+    if (!isDeepStrictEqual(forecastLines(forecast, plain), forecastLines(shown, plain))) break;
     try {
       await writeEdit(kube, manifest, present);
       return;

@@ -16,7 +16,7 @@ import type { Engine } from '../../reconciler/contract.ts';
 import { forecastEdit } from './forecast.ts';
 
 /** The forecast and the number of polls, given the unresponsive members of each poll. */
-async function foreseenOf(...looks: string[][]) {
+async function forecastOf(...looks: string[][]) {
   const { key, node, engine, observe } = await clusterOf();
   const { kube, nowMs: now } = node;
   const { resource: object } = await observe();
@@ -34,19 +34,19 @@ async function foreseenOf(...looks: string[][]) {
 }
 
 test('a member that misses one poll is polled again, and a healthy cluster only once', async () => {
-  assert.deepEqual(await foreseenOf([]), { away: [], notes: [], looked: 1 });
-  assert.deepEqual(await foreseenOf(['example-3'], []), { away: [], notes: [], looked: 2 });
+  assert.deepEqual(await forecastOf([]), { away: [], notes: [], looked: 1 });
+  assert.deepEqual(await forecastOf(['example-3'], []), { away: [], notes: [], looked: 2 });
 });
 
 test('a member that misses two polls is reported as unresponsive', async () => {
-  const { away, notes, looked } = await foreseenOf(['example-3'], ['example-3']);
+  const { away, notes, looked } = await forecastOf(['example-3'], ['example-3']);
   assert.deepEqual([away, looked], [['example-3'], 2]);
   assert.match(notes.join(), /example-3: does not respond/);
 });
 
-type Told = ReturnType<typeof scenarioWith>;
+type Actions = ReturnType<typeof scenarioWith>;
 
-function redisOf(asked: object): Told {
+function redisOf(asked: object): Actions {
   const spec = redisSpec.parse({ version: '7.0.15', ...asked });
   const simulator = spec.shards === 1 ? groupSimulator() : redisSimulator();
   const node = simulatedNode('redis', simulator);
@@ -54,7 +54,7 @@ function redisOf(asked: object): Told {
 }
 
 /** The forecast steps of an edit. The cluster must be healthy before and after. */
-async function stepsFor({ engine, node, nowMs, settle }: Told, edit: object) {
+async function stepsFor({ engine, node, nowMs, settle }: Actions, edit: object) {
   await settle();
   const { kube } = node;
   const type = resourceTypeOf(engine.resource);
@@ -87,13 +87,13 @@ test('Redis: an upgrade switches over each shard once, and new shards get nodes 
 
 test('App: restarts and scale-in start with the last member, and PVCs are expanded', async () => {
   const spec = appSpec.parse({ image: 'nginx:1', members: 3, storage: { size: '1Gi' } });
-  const foreseen = (edit: object) =>
+  const forecast = (edit: object) =>
     stepsFor(scenarioWith(app as Engine, simulatedNode('app', anyProgram()), spec), edit);
   const members = ['example-0', 'example-1', 'example-2'];
-  assert.deepEqual((await foreseen({ image: 'nginx:2' }))('setImage'), members.toReversed());
-  assert.deepEqual((await foreseen({ members: 4 }))('createPod'), ['example-3']);
-  assert.deepEqual((await foreseen({ members: 2 }))('deletePod'), ['example-2']);
-  assert.deepEqual((await foreseen({ storage: { size: '2Gi' } }))('growClaim'), members);
+  assert.deepEqual((await forecast({ image: 'nginx:2' }))('setImage'), members.toReversed());
+  assert.deepEqual((await forecast({ members: 4 }))('createPod'), ['example-3']);
+  assert.deepEqual((await forecast({ members: 2 }))('deletePod'), ['example-2']);
+  assert.deepEqual((await forecast({ storage: { size: '2Gi' } }))('growClaim'), members);
 });
 
 test('App: a command that is only in the edit never runs in a pod', async () => {
@@ -106,8 +106,8 @@ test('App: a command that is only in the edit never runs in a pod', async () => 
         return { exitCode: 0, output: '' };
       },
     });
-    const story = scenarioWith(app as Engine, node, appSpec.parse({ image: 'nginx:1', ...commands }));
-    const steps = await stepsFor(story, { members: 2, role: ['rm', 'this'], leave: ['rm', 'that'] });
+    const scenario = scenarioWith(app as Engine, node, appSpec.parse({ image: 'nginx:1', ...commands }));
+    const steps = await stepsFor(scenario, { members: 2, role: ['rm', 'this'], leave: ['rm', 'that'] });
     assert.deepEqual(steps('deletePod'), ['example-2']);
     assert.deepEqual([...ran], Object.keys(commands));
   }

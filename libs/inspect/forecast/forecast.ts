@@ -118,7 +118,7 @@ async function simulateEdit(looking: ForecastContext, edited: Edit): Promise<Edi
   }
   const found =
     plan.reason === 'InvalidSpec' || plan.reason === presetReasons.refused
-      ? asItIs(plan, engine.margin?.(facts))
+      ? currentState(plan, engine.margin?.(facts))
       : await forecast(engine, { spec, resource, facts, objects, nowMs }, withinLimit(signal));
   if (!found) throw new QuorateError('PLAN_UNFORESEEN', plan.message);
   const { blocked, ...rest } = found;
@@ -174,7 +174,10 @@ function withPresentCommands(
 }
 
 /** The forecast for a plan that never takes a step. */
-function asItIs({ reason, message, status, blocked }: Plan, margin: FaultTolerance | undefined): Forecast {
+function currentState(
+  { reason, message, status, blocked }: Plan,
+  margin: FaultTolerance | undefined,
+): Forecast {
   return {
     margin,
     steps: [],

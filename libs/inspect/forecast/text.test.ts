@@ -11,7 +11,7 @@ const serve = (serving: number, of: number, away: string[] = []) => ({
   away,
 });
 
-const foreseen: EditForecast = {
+const editForecast: EditForecast = {
   key: 'etcd/default/a',
   edit: 'change',
   changes: [{ path: ['spec', 'size'], field: 'spec.size', before: 3, after: 2 }],
@@ -49,7 +49,7 @@ const foreseen: EditForecast = {
 };
 
 test('each step shows the available members, followed by the lowest fault tolerance and the result', () => {
-  assert.deepEqual(forecastLines(foreseen, plain), [
+  assert.deepEqual(forecastLines(editForecast, plain), [
     'etcd/default/a: spec.size 3 → 2',
     'Now: 3 of 3 available, 1 can be lost',
     '',
@@ -63,8 +63,8 @@ test('each step shows the available members, followed by the lowest fault tolera
 
 test('a blocked edit shows the rule, the evidence, the start time and the remedy', () => {
   const blocked = { rule: 'r', evidence: 'e', since: 'once it is applied', action: 'a' };
-  const forecast = { ...foreseen.forecast, steps: [], end: 'blocked' as const, reason: 'VersionChange' };
-  assert.deepEqual(forecastLines({ ...foreseen, forecast, blocked }, plain).slice(2), [
+  const forecast = { ...editForecast.forecast, steps: [], end: 'blocked' as const, reason: 'VersionChange' };
+  assert.deepEqual(forecastLines({ ...editForecast, forecast, blocked }, plain).slice(2), [
     'No step would be taken.',
     'Blocked: VersionChange: healthy; 2 of 2 available, 0 can be lost',
     '  Rule: r',

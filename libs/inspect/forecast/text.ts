@@ -6,15 +6,15 @@ import { align } from '../text/table.ts';
 import type { EditForecast } from './forecast.ts';
 
 /** A forecast as text: each step with the available members, then the result. Pure. */
-export function forecastLines(foreseen: EditForecast, paint: Paint, wantsHash = false): string[] {
-  const { key, edit, changes, notes, forecast, blocked, approval } = foreseen;
+export function forecastLines(editForecast: EditForecast, paint: Paint, wantsHash = false): string[] {
+  const { key, edit, changes, notes, forecast, blocked, approval } = editForecast;
   const { steps, margin, marginAtEnd, reason, message, end } = forecast;
   const what = {
     create: 'is created',
     delete: 'is deleted',
     nothing: 'the edit changes nothing',
     change: changes
-      .map(({ path, before, after }) => `${path.join('.')} ${told(before)} → ${told(after)}`)
+      .map(({ path, before, after }) => `${path.join('.')} ${reported(before)} → ${reported(after)}`)
       .join(', '),
   };
   const narrowest = riskiestStep(forecast);
@@ -56,11 +56,11 @@ const spareIn = (step: ForecastStep | undefined): number =>
   step?.margin ? spareOf(step.margin) : Number.POSITIVE_INFINITY;
 
 /** "2 of 3 available, 0 can be lost (down: example-2)" */
-export function faultToleranceText(margin: FaultTolerance): string {
-  const spare = spareOf(margin);
+export function faultToleranceText(tolerance: FaultTolerance): string {
+  const spare = spareOf(tolerance);
   const rest = spare >= 0 ? `${spare} can be lost` : `${-spare} too few`;
-  const away = margin.away.length > 0 ? ` (down: ${margin.away.join(', ')})` : '';
-  return `${margin.serving} of ${margin.of} available, ${rest}${away}`;
+  const away = tolerance.away.length > 0 ? ` (down: ${tolerance.away.join(', ')})` : '';
+  return `${tolerance.serving} of ${tolerance.of} available, ${rest}${away}`;
 }
 
 function stepLines(steps: readonly ForecastStep[], paint: Paint): string[] {
@@ -70,11 +70,11 @@ function stepLines(steps: readonly ForecastStep[], paint: Paint): string[] {
     margin ? faultToleranceText(margin) : '',
     `${step}: ${why}`,
   ]);
-  return align(rows).map(([number = '', reason = '', margin = '', what = ''], index) => {
+  return align(rows).map(([number = '', reason = '', tolerance = '', what = ''], index) => {
     const spare = spareIn(steps[index]);
     const colour = spare < 0 ? 'red' : spare === 0 ? 'yellow' : 'green';
-    return `  ${number}  ${paint('cyan', reason)}  ${paint(colour, margin)}  ${what}`.trimEnd();
+    return `  ${number}  ${paint('cyan', reason)}  ${paint(colour, tolerance)}  ${what}`.trimEnd();
   });
 }
 
-const told = (value: unknown): string => (value === undefined ? 'unset' : JSON.stringify(value));
+const reported = (value: unknown): string => (value === undefined ? 'unset' : JSON.stringify(value));

@@ -172,8 +172,11 @@ test('an eviction shows the reason that Kubernetes recorded', () => {
     { type: 'DisruptionTarget', status: 'True', reason: 'EvictionByEvictionAPI', message: 'drained' },
   ];
   const deleted = { metadata: { deletionTimestamp: at(5) }, status: { conditions } };
-  const told = lines([event(1, 'added', 'db-1'), event(5, 'modified', 'db-1', deleted)], 'pod/db-1');
-  assert.match(told.join('\n'), /db-1 is being deleted.*\n.*by Kubernetes: EvictionByEvictionAPI: drained/);
+  const reported = lines([event(1, 'added', 'db-1'), event(5, 'modified', 'db-1', deleted)], 'pod/db-1');
+  assert.match(
+    reported.join('\n'),
+    /db-1 is being deleted.*\n.*by Kubernetes: EvictionByEvictionAPI: drained/,
+  );
 });
 
 test('every object that had a name is explained, newest first', () => {
@@ -188,13 +191,13 @@ test('every object that had a name is explained, newest first', () => {
       steps: [{ ...did('createPod', 'db-1'), object: { kind: 'Pod', name: 'db-1', uid: 'uid-later' } }],
     }),
   ];
-  const told = lines(records, 'pod/db-1');
+  const reported = lines(records, 'pod/db-1');
   assert.deepEqual(
-    told.filter((line) => /^pod/.test(line)).map((line) => line.replace(/ at .*uid /, ' ')),
+    reported.filter((line) => /^pod/.test(line)).map((line) => line.replace(/ at .*uid /, ' ')),
     ['pod/db-1 was created uid-later)', 'pod/db-1 was deleted uid-db-1)', 'pod/db-1 was created uid-db-1)'],
   );
   assert.match(
-    told.join('\n'),
+    reported.join('\n'),
     /because Reason: db-1 returns[\s\S]*triggered by: pod\/db-1 was deleted at 2026-01-01 00:00:05/,
   );
 });
@@ -251,11 +254,11 @@ test('a condition is explained by the first reconcile that set it', () => {
     reconcile(6, { message: 'it is still gone', about: ['db-1'], conditions: [failing] }),
     event(7, 'modified', 'db', status('False')),
   ];
-  const told = answerLines(whyCondition(historyOf('db', records), 'Available'), plain);
-  assert.deepEqual(told.slice(0, 3), [
+  const reported = answerLines(whyCondition(historyOf('db', records), 'Available'), plain);
+  assert.deepEqual(reported.slice(0, 3), [
     'Available became False (NoQuorum: one is left) at 2026-01-01 00:00:07.000',
     '└─ reconcile decision at 2026-01-01 00:00:05.000',
     '   ├─ because Reason: one is gone',
   ]);
-  assert.match(told.at(-1) ?? '', /triggered by: pod\/db-1 was deleted at 2026-01-01 00:00:04/);
+  assert.match(reported.at(-1) ?? '', /triggered by: pod\/db-1 was deleted at 2026-01-01 00:00:04/);
 });

@@ -59,8 +59,8 @@ const difference = (path: string[], before: unknown, after: unknown): Difference
 export function readable(value: unknown): unknown {
   if (typeof value === 'string' && value.startsWith('{')) {
     try {
-      const said: unknown = JSON.parse(value);
-      return isTooDeep(said) ? value : said;
+      const report: unknown = JSON.parse(value);
+      return isTooDeep(report) ? value : report;
     } catch {
       // It only looks like JSON.
       return value;

@@ -97,10 +97,10 @@ function reconcileFacts(pass: Reconcile, paint: Paint): string[] {
 
 /** Members that stopped or resumed responding. The second element of a path is the member's name. */
 function answerFacts(saw: readonly Difference[], paint: Paint): string[] {
-  const said = saw.filter(
+  const report = saw.filter(
     ({ path, before, after }) => path[0] === 'members' && before !== undefined && after !== undefined,
   );
-  return [...Map.groupBy(said, ({ path }) => path[1] ?? '')].flatMap(([member, differences]) => {
+  return [...Map.groupBy(report, ({ path }) => path[1] ?? '')].flatMap(([member, differences]) => {
     const name = paint('bold', member);
     const failed = differences.find(({ before, after }) => noAnswer(after) && !noAnswer(before));
     if (failed)

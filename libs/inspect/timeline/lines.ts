@@ -92,15 +92,15 @@ function triggerText({ wokenBy }: Reconcile): string {
     return object ?? 'an expired event';
   });
   const items = [...byObject].map(([name, wakes]) => {
-    const told = wakes.flatMap(({ change, words = [] }) =>
+    const reported = wakes.flatMap(({ change, words = [] }) =>
       change === 'modified'
         ? words.slice(0, 1).map(({ note: _note, ...each }) => phrase(each))
         : (change ?? []),
     );
-    const [first] = told;
+    const [first] = reported;
     return {
       isTold: first !== undefined,
-      text: [name, first, told.length > 1 ? '…' : ''].filter(Boolean).join(' '),
+      text: [name, first, reported.length > 1 ? '…' : ''].filter(Boolean).join(' '),
     };
   });
   const sorted = items.toSorted((a, b) => Number(b.isTold) - Number(a.isTold));
@@ -120,8 +120,9 @@ const marks: Record<StepRecord['outcome'], [Colour, string]> = {
 
 export function stepWords({ step, why, outcome, detail }: StepRecord, paint: Paint): string {
   const [colour, mark] = marks[outcome];
-  const told = outcome === 'done' ? detail && ` (${detail})` : `; ${outcome}${detail ? `: ${detail}` : ''}`;
-  return `${paint(colour, mark)} ${step}: ${why}${told ?? ''}`;
+  const reported =
+    outcome === 'done' ? detail && ` (${detail})` : `; ${outcome}${detail ? `: ${detail}` : ''}`;
+  return `${paint(colour, mark)} ${step}: ${why}${reported ?? ''}`;
 }
 
 /** Collapses consecutive reconciles that changed nothing. */

@@ -112,8 +112,9 @@ function turned(before: Map<string, Condition>, after: Map<string, Condition>): 
     // A new condition that is not True is noise.
     if (derived.has(type) || (was === undefined && status !== 'True')) return [];
     const note = [reason, message].filter(Boolean).join(': ');
-    const told = note === '' ? {} : { note };
-    if (was?.status !== status) return [{ path, ...(was && { before: was.status }), after: status, ...told }];
+    const reported = note === '' ? {} : { note };
+    if (was?.status !== status)
+      return [{ path, ...(was && { before: was.status }), after: status, ...reported }];
     if (was?.reason === reason) return [];
     return [
       { path: [...path, 'reason'], before: was?.reason, after: reason, ...(message && { note: message }) },

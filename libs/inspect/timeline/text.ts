@@ -18,12 +18,14 @@ export const evidenceBeyond = (message: string, { evidence }: { evidence: string
 /** A changed field of a Kubernetes object, e.g. `spec.size 3 → 5`. */
 export function phrase({ path, before, after, note }: Difference): string {
   const place = path.filter((name, index) => index === path.length - 1 || !silent.has(name)).join('.');
-  const told = note === undefined ? '' : ` (${cut(note)})`;
+  const reported = note === undefined ? '' : ` (${cut(note)})`;
   if (Array.isArray(before) && Array.isArray(after)) return `${place} ${members(before, after)}`.trim();
   if (after === undefined) return `− ${place}`;
   if (before === undefined)
-    return typeof after === 'object' ? `+ ${place}${fieldsOf(after)}` : `${place}: ${shown(after)}${told}`;
-  return `${place} ${shown(before)} → ${shown(after)}${told}`;
+    return typeof after === 'object'
+      ? `+ ${place}${fieldsOf(after)}`
+      : `${place}: ${shown(after)}${reported}`;
+  return `${place} ${shown(before)} → ${shown(after)}${reported}`;
 }
 
 const members = (before: unknown[], after: unknown[]): string =>

@@ -77,7 +77,7 @@ const seen = (before: Decision, after: Decision): Difference[] =>
 
 /** Whether both had the same result, and no step was done. */
 function isSame(before: Decision, after: Decision): boolean {
-  const told = ({ plan, approval, steps, error, resource }: Decision) =>
+  const reported = ({ plan, approval, steps, error, resource }: Decision) =>
     JSON.stringify([
       ...[
         plan?.reason,
@@ -89,7 +89,7 @@ function isSame(before: Decision, after: Decision): boolean {
       ],
       steps.map(({ step, why, outcome, detail }) => [step, why, outcome, detail]),
     ]);
-  return after.steps.every(({ outcome }) => outcome !== 'done') && told(before) === told(after);
+  return after.steps.every(({ outcome }) => outcome !== 'done') && reported(before) === reported(after);
 }
 
 function reconcileOf(

@@ -25,9 +25,9 @@ export function answerLines(answer: Answer, paint: Paint): string[] {
 }
 
 export function partBranch({ what, time, uid, causes }: AnswerPart, paint: Paint): Branch {
-  const told = uid === undefined ? '' : paint('dim', `  (uid ${uid})`);
+  const reported = uid === undefined ? '' : paint('dim', `  (uid ${uid})`);
   return {
-    text: `${paint('bold', what)} at ${moment(time)}${told}`,
+    text: `${paint('bold', what)} at ${moment(time)}${reported}`,
     children: causes.flatMap((cause) => branches(shortened(cause), paint)),
   };
 }
@@ -40,14 +40,14 @@ function branches(cause: Cause, paint: Paint): Branch[] {
     const { time, object, change, differences, by, hint } = cause;
     const what = change === 'modified' ? 'changed' : `was ${change}`;
     const words = fold(differences.map(phrase)).join('; ');
-    const told = [
+    const reported = [
       words === '' ? '' : `: ${words}`,
       by === undefined ? '' : `, by ${by}`,
       hint === undefined ? '' : `, ${hint}`,
     ];
     return [
       {
-        text: `${object} ${paint(changeColour[change], what)} at ${moment(time)}${told.join('')}`,
+        text: `${object} ${paint(changeColour[change], what)} at ${moment(time)}${reported.join('')}`,
         link: { object, time },
         children: [],
       },

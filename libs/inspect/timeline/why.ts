@@ -57,22 +57,22 @@ export function whyCondition(history: History, type: string): Answer {
     ({ path }) => path.at(-2) === 'conditions' && path.at(-1) === type,
   );
   if (turn === undefined || difference === undefined) return { about, parts: [] };
-  const said = history.decisions.findLast(
+  const report = history.decisions.findLast(
     (decision) => decision.time <= turn.time && statusOf(decision, type) === difference.after,
   );
   const what = `${type} became ${difference.after}${difference.note === undefined ? '' : ` (${difference.note})`}`;
-  const causes: Cause[] = said
-    ? [causeOf(history, firstInRow(history, said, type), [])]
+  const causes: Cause[] = report
+    ? [causeOf(history, firstInRow(history, report, type), [])]
     : [{ type: 'unknown', words: 'no retained record sets it' }];
   return { about, parts: [{ what, time: turn.time, causes }] };
 }
 
 /** The first of consecutive reconciles that gave the condition this status. */
-function firstInRow(history: History, said: Decision, type: string): Decision {
-  let first = said;
-  for (let index = history.decisions.indexOf(said) - 1; index >= 0; index--) {
+function firstInRow(history: History, report: Decision, type: string): Decision {
+  let first = report;
+  for (let index = history.decisions.indexOf(report) - 1; index >= 0; index--) {
     const earlier = history.decisions[index];
-    if (earlier === undefined || statusOf(earlier, type) !== statusOf(said, type)) break;
+    if (earlier === undefined || statusOf(earlier, type) !== statusOf(report, type)) break;
     first = earlier;
   }
   return first;
@@ -80,11 +80,11 @@ function firstInRow(history: History, said: Decision, type: string): Decision {
 
 /** Expands each reconcile only once, because many chains may lead to it. */
 export function deduplicated({ about, parts }: Answer): Answer {
-  const told = new Set<string>();
+  const reported = new Set<string>();
   const once = (cause: Cause): Cause => {
     if (cause.type !== 'pass') return cause;
-    if (told.has(cause.decision)) return { ...cause, because: [] };
-    told.add(cause.decision);
+    if (reported.has(cause.decision)) return { ...cause, because: [] };
+    reported.add(cause.decision);
     return { ...cause, because: cause.because.map(once) };
   };
   return { about, parts: parts.map((part) => ({ ...part, causes: part.causes.map(once) })) };

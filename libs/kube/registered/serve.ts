@@ -54,7 +54,7 @@ async function serveRegistered(options: ServeOptions): Promise<void> {
   const served = new Map<string, Served>();
   const ending = new Set<Promise<void>>();
   /** The invalid Secrets that were already reported. */
-  let told = new Set<string>();
+  let reported = new Set<string>();
 
   const end = (id: string): Promise<void> | undefined => {
     const before = served.get(id);
@@ -88,8 +88,8 @@ async function serveRegistered(options: ServeOptions): Promise<void> {
     for (const registration of registered.values()) {
       if (served.get(registration.id)?.kubeconfig !== registration.kubeconfig) begin(registration);
     }
-    for (const refusal of refused) if (!told.has(newsOf(refusal))) tell(refusal);
-    told = new Set(refused.map(newsOf));
+    for (const refusal of refused) if (!reported.has(newsOf(refusal))) tell(refusal);
+    reported = new Set(refused.map(newsOf));
   };
 
   const tell = (refusal: Refusal): void => {

@@ -42,7 +42,7 @@ export async function observeWithCredentials<MemberStatus>(
   {
     ask,
     isAnswer,
-  }: { ask(ip: string, signal: AbortSignal): Promise<MemberStatus>; isAnswer(said: MemberStatus): boolean },
+  }: { ask(ip: string, signal: AbortSignal): Promise<MemberStatus>; isAnswer(report: MemberStatus): boolean },
   context: ObserveContext,
   hasPassword: boolean,
 ): Promise<Facts<MemberStatus>> {

@@ -12,7 +12,7 @@ function refusalOf({ facts }: World, name: string): { isBusy: boolean; error: st
 }
 
 /** Evidence that an unresponsive primary is still alive. */
-export function signOfLife(world: World, name: string): string | undefined {
+export function lastContact(world: World, name: string): string | undefined {
   const isRunning = world.pods.some((pod) => pod.name === name && !pod.deleting);
   const refusal = isRunning ? refusalOf(world, name) : undefined;
   return refusal && `${name} is alive, so there is no failover: ${refusal.error}`;

@@ -148,12 +148,12 @@ export function accessChange(
       .filter((name) => !some.some((user) => user.name === name))
       .sort(),
   };
-  const said = [
+  const report = [
     ...change.users.map(({ name }) => `setting the password of user ${name}`),
     ...change.databases.map(({ name, owner }) => `database ${name} is owned by ${owner}`),
     ...change.ended.map((name) => `revoking the login of user ${name}`),
   ];
-  return said.length === 0 ? undefined : { ...change, why: said.join('; ') };
+  return report.length === 0 ? undefined : { ...change, why: report.join('; ') };
 }
 
 /** Referenced Secrets that have no password. */

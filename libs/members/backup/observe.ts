@@ -76,8 +76,8 @@ export async function pollJobPod<MemberStatus>(
   signal: AbortSignal,
 ): Promise<MemberStatus | null> {
   try {
-    const patience = AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs)]);
-    const reply = await fetch(`http://${addressOf(ip, progressPort)}/`, { signal: patience });
+    const timeout = AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs)]);
+    const reply = await fetch(`http://${addressOf(ip, progressPort)}/`, { signal: timeout });
     return schema.safeParse(await reply.json()).data ?? null;
   } catch {
     // The pod has just started or stopped. Progress is optional.

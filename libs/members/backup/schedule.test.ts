@@ -7,7 +7,7 @@ import { backedUp, nextBackupMs, withBackup } from './schedule.ts';
 import { clusterBackup } from './spec.ts';
 
 const at = (time: string): number => Date.parse(`2026-12-${time}Z`);
-const nothing = { message: 'all is well' };
+const nothing = { message: 'healthy' };
 
 function world(
   now: string,
@@ -93,7 +93,7 @@ test('a gap in the archive triggers one extra backup until the next scheduled on
   assert.deepEqual(kept(at('11T02:00:00'), '10T02:10:00'), [], 'one is being made');
   assert.deepEqual(kept(at('11T09:00:00')), [], 'there was one since the last of the schedule');
   const restored = { origin: { restore: 'r', askedAtMs: at('11T10:00:00') } };
-  assert.deepEqual(kept(at('11T09:00:00'), undefined, restored), extra, 'it has begun anew');
+  assert.deepEqual(kept(at('11T09:00:00'), undefined, restored), extra, 'archiving has restarted');
   assert.deepEqual(kept(at('10T02:00:00')), [['orders-20261211-110005', false]]);
 });
 
@@ -110,11 +110,11 @@ test('a cluster that has had no backup yet says so', () => {
 
 test('a backup that is a whole period overdue makes the condition False', () => {
   const lastBackup = { name: 'b', at: '2026-12-12T02:01:00Z', isComplete: true, message: '1 KiB' };
-  const saidAt = (now: string) => {
+  const conditionAt = (now: string) => {
     const given = world(now);
     return backedUp({ ...given, resource: { ...given.resource, lastBackup } }).map(({ reason }) => reason);
   };
-  assert.deepEqual([saidAt('13T02:00:00'), saidAt('14T02:00:00')], [['Complete'], ['Overdue']]);
+  assert.deepEqual([conditionAt('13T02:00:00'), conditionAt('14T02:00:00')], [['Complete'], ['Overdue']]);
 });
 
 test('after a failure, the status still names the last complete backup', () => {

@@ -181,9 +181,9 @@ export function backedUp(world: World): Condition[] {
   const overdue = overdueBackup(world);
   return [
     ...(overdue
-      ? [said('BackedUp', 'Overdue', overdue)]
-      : told('BackedUp', lastBackup, schedule && 'no backup has run yet')),
-    ...told('RestoreProven', lastDrill, drill && 'no restore drill has run yet'),
+      ? [describe('BackedUp', 'Overdue', overdue)]
+      : reported('BackedUp', lastBackup, schedule && 'no backup has run yet')),
+    ...reported('RestoreProven', lastDrill, drill && 'no restore drill has run yet'),
   ];
 }
 
@@ -196,17 +196,17 @@ function overdueBackup({ resource, template, nowMs }: World): string | undefined
   return `a backup was due at ${isoMinutes(dueMs)}, and none has finished since${before}`;
 }
 
-function told(type: string, last: Outcome | undefined, none: string | undefined): Condition[] {
-  if (!last) return none ? [said(type, 'NoneYet', none)] : [];
+function reported(type: string, last: Outcome | undefined, none: string | undefined): Condition[] {
+  if (!last) return none ? [describe(type, 'NoneYet', none)] : [];
   const { isComplete, lastComplete } = last;
   const before = lastComplete ? `. Last complete backup: ${endOf(lastComplete)}` : '';
-  return [said(type, isComplete ? 'Complete' : 'Failed', `${endOf(last)}${before}`)];
+  return [describe(type, isComplete ? 'Complete' : 'Failed', `${endOf(last)}${before}`)];
 }
 
 const endOf = ({ name, at, message }: Pick<Outcome, 'name' | 'at' | 'message'>): string =>
   `${name}, ${at}: ${message}`;
 
-const said = (type: string, reason: string, message: string): Condition => ({
+const describe = (type: string, reason: string, message: string): Condition => ({
   type,
   status: reason === 'Complete' ? 'True' : 'False',
   reason,

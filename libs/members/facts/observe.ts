@@ -21,7 +21,7 @@ export interface MemberQueries<MemberStatus> {
   /** The member's answer, as a fact. Rejects only if the signal was aborted. */
   ask(pod: Pick<PodFact, 'name' | 'tls'> & { ip: string }, context: ObserveContext): Promise<MemberStatus>;
   /** Whether it answered. */
-  isAnswer(said: MemberStatus): boolean;
+  isAnswer(report: MemberStatus): boolean;
   /** The current client password, if any. */
   password?: string | undefined;
   /** The CA of the members' server certificates, in PEM. `undefined` without TLS. */
@@ -58,8 +58,8 @@ export async function observe<MemberStatus>(
   const formerPods = isNew ? await formerPodsOf(rules, context) : undefined;
   const ask = (pods: PodFact[]) => askAll(questions, context, pods);
   const answers = await ask(factsIn(labelledPods));
-  const lists = Object.values(answers).flatMap((said) => {
-    const list = rules.listed?.(said);
+  const lists = Object.values(answers).flatMap((report) => {
+    const list = rules.listed?.(report);
     return list ? [list] : [];
   });
   const left = [...factsIn(labelledPods), ...factsIn(labelledPvcs)].map(({ name }) => name);

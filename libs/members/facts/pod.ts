@@ -67,7 +67,7 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
   const container = status?.containerStatuses?.find(isMember);
   const asked = spec?.containers?.find(isMember);
   const changedFrom = annotations?.[changedFromAnnotation] ?? null;
-  const hindered = beforeMember(status, container);
+  const waitingContainer = beforeMember(status, container);
   const tls = parseMemberTls(annotations?.[tlsAnnotation]);
   const unreadySinceMs = unreadySince(status, container);
   return {
@@ -97,8 +97,8 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
     ...(annotations?.[zoneAnnotation] === '' && { awaitsZone: true }),
     ...(tls && { tls }),
     ...(restores(pod) && { restores: true }),
-    trouble: podTrouble(status, hindered),
-    hindrance: problemOf(status, hindered, timeOf(creationTimestamp), changedFrom),
+    trouble: podTrouble(status, waitingContainer),
+    hindrance: problemOf(status, waitingContainer, timeOf(creationTimestamp), changedFrom),
     ...(annotations?.[fixedSizeAnnotation] !== undefined && { hasFixedSize: true }),
     ...(asked?.lifecycle?.preStop && { hasPreStop: true }),
     endsByMs: deletionTimestamp === undefined ? null : timeOf(deletionTimestamp),

@@ -9,7 +9,7 @@ export interface PollOptions<MemberStatus> {
   /** The answer of the member at `host:port`, in the format of the facts. */
   ask(address: string, signal: AbortSignal): Promise<MemberStatus>;
   /** Whether an answer covers everything relevant about its member. */
-  isWell(said: MemberStatus): boolean;
+  isHealthy(report: MemberStatus): boolean;
   /** Clients find the primary by a label that Quorate moves, so it is polled more often. */
   watchesPrimary?: true;
 }
@@ -18,7 +18,7 @@ export interface PollOptions<MemberStatus> {
 export const pollMembers = <MemberStatus>({
   port,
   ask,
-  isWell,
+  isHealthy,
   watchesPrimary,
 }: PollOptions<MemberStatus>): Poll<Facts<MemberStatus>> => ({
   answers({ pods, claims, services, budgets, password, binding, certificates, loaders, members }) {
@@ -32,7 +32,7 @@ export const pollMembers = <MemberStatus>({
     if (!pods.ok || pods.value.length === 0) return undefined;
     const answers = pods.value.flatMap(({ name, ip, ready, deleting }) => {
       const answer = members[name];
-      if (answer === undefined || !isWell(answer) || ip === null || !ready || deleting) return [];
+      if (answer === undefined || !isHealthy(answer) || ip === null || !ready || deleting) return [];
       return [[name, { address: port === undefined ? ip : addressOf(ip, port), answer }] as const];
     });
     return answers.length === pods.value.length ? Object.fromEntries(answers) : undefined;

@@ -7,8 +7,8 @@ import { type Facts, isTerminating, type PodFact } from './facts.ts';
 
 /** The pod is ready in its intended version, and the member's own answer does not contradict that. */
 export function servesIn({ rules, facts }: { rules: Rules; facts: Facts }, pod: PodFact): boolean {
-  const said = facts.members[pod.name];
-  return pod.ready && !isTerminating(pod) && said !== undefined && (rules.serves?.(said) ?? true);
+  const answer = facts.members[pod.name];
+  return pod.ready && !isTerminating(pod) && answer !== undefined && (rules.serves?.(answer) ?? true);
 }
 
 /** Minimum available members for the database to serve. */

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { queryUnlessUnresponsive } from './silence.ts';
 
 const ask = (question: () => Promise<unknown>) =>
-  queryUnlessUnresponsive('member', question, (said) => said === 'answer');
+  queryUnlessUnresponsive('member', question, (report) => report === 'answer');
 
 test('a member that has timed out is not waited for again, until it has answered', async () => {
   assert.equal(await ask(() => sleep(1100, 'timeout')), 'timeout');

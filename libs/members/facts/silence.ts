@@ -8,25 +8,25 @@ const timeoutMs = 1000;
 const briefMs = 200;
 const rememberedMs = 5000;
 
-const silent = new Map<string, { said: unknown; untilMs: number }>();
+const silent = new Map<string, { report: unknown; untilMs: number }>();
 
 /** `member` names one pod at one address. */
 export async function queryUnlessUnresponsive<MemberStatus>(
   member: string,
   ask: () => Promise<MemberStatus>,
-  isAnswer: (said: MemberStatus) => boolean,
+  isAnswer: (report: MemberStatus) => boolean,
 ): Promise<MemberStatus> {
   const startedMs = performance.now();
   for (const [each, { untilMs }] of silent) if (untilMs < startedMs) silent.delete(each);
   const before = silent.get(member);
-  const asked = ask().then((said) => {
+  const asked = ask().then((report) => {
     const nowMs = performance.now();
-    if (isAnswer(said) || nowMs - startedMs < timeoutMs) silent.delete(member);
-    else silent.set(member, { said, untilMs: nowMs + rememberedMs });
-    return said;
+    if (isAnswer(report) || nowMs - startedMs < timeoutMs) silent.delete(member);
+    else silent.set(member, { report, untilMs: nowMs + rememberedMs });
+    return report;
   });
   if (!before) return asked;
   const { promise: givenUp, resolve } = Promise.withResolvers<MemberStatus>();
-  const timer = setTimeout(resolve, briefMs, before.said as MemberStatus);
+  const timer = setTimeout(resolve, briefMs, before.report as MemberStatus);
   return Promise.race([asked, givenUp]).finally(() => clearTimeout(timer));
 }

@@ -125,8 +125,8 @@ function dueOf(world: World, pod: PodFact): { atMs: number; because: string } | 
 
 /** The kubelet alone may have failed. Kubernetes then marks the pod unready, so the member's own answer counts. */
 function answers({ facts, rules }: World, { name }: PodFact): boolean {
-  const said = facts.members[name];
-  return said !== undefined && (said.ok === true || rules.role?.(said) !== undefined);
+  const answer = facts.members[name];
+  return answer !== undefined && (answer.ok === true || rules.role?.(answer) !== undefined);
 }
 
 /** An available member is removed only from a cluster at full strength. */

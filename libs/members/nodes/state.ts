@@ -47,6 +47,6 @@ export const staying = <Member extends { pod: PodFact | undefined }>(
 
 /** Whether the member reports itself as primary or leader. */
 export function leads({ rules, facts }: Pick<World, 'rules' | 'facts'>, { name }: PodFact): boolean {
-  const said = facts.members[name];
-  return said !== undefined && /^(primary|leader)$/i.test(rules.role?.(said) ?? '');
+  const answer = facts.members[name];
+  return answer !== undefined && /^(primary|leader)$/i.test(rules.role?.(answer) ?? '');
 }

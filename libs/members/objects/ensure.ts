@@ -15,7 +15,7 @@ import { deleteExternalServices, externalServices, isCertified } from './externa
 import { pvcSizeOf } from './made-with.ts';
 import { templateOf } from './member-template.ts';
 import { metadata, ownLabels } from './owned.ts';
-import { pdbShape, podDisruptionPdb } from './pdb.ts';
+import { pdbShape, podDisruptionBudget } from './pdb.ts';
 import {
   clientService,
   externalFact,
@@ -80,7 +80,7 @@ export function ensureServices(world: World, formed: boolean): Step[] {
     const { name } = service.metadata;
     const present = named(world.services, name);
     const isCounted = (present?.lastNumber ?? -1) >= (lastNumberOn(service) ?? -1);
-    if (!needsMending(present, serviceShape(service)) && (isCounted || present?.deleting)) return [];
+    if (!needsUpdate(present, serviceShape(service)) && (isCounted || present?.deleting)) return [];
     const args: ApplyObject = { type: 'service', object: service };
     return [{ step: 'applyService', subject: name, why: `Service ${name}: ${purpose}`, args }];
   });
@@ -96,7 +96,7 @@ function ensureExternalServices(world: World, formed: boolean): Step[] {
     const isSame = type === external?.type && isDeepStrictEqual(annotations, external?.annotations);
     // Clients use the old address until the members can advertise the new one.
     const isOutdated = !isSame && !present?.deleting && isCertified(world);
-    return needsMending(present, serviceShape(service)) || isOutdated;
+    return needsUpdate(present, serviceShape(service)) || isOutdated;
   });
   const steps = missing.map((object): Step => {
     const { name } = object.metadata;
@@ -157,10 +157,10 @@ function ensurePdbs(world: World, least: MinAvailable): Step[] {
 }
 
 function ensurePdb(world: World, least: number, group?: string, exempt?: string[]): Step[] {
-  const budget = podDisruptionPdb(world.rules, world.cluster, least, group, exempt);
+  const budget = podDisruptionBudget(world.rules, world.cluster, least, group, exempt);
   const { name } = budget.metadata;
   const present = named(world.budgets, name);
-  if (!needsMending(present, pdbShape(budget))) return [];
+  if (!needsUpdate(present, pdbShape(budget))) return [];
   // An apply would keep the other limit, and the API server rejects a PDB with both.
   const others = present?.shape.maxUnavailable === undefined ? [] : [present];
   const why = `PDB ${name}: ${least} pods must stay ready during a drain`;
@@ -194,7 +194,7 @@ function growPvcs(world: World): Step[] {
 const named = <Fact extends OwnedFact>(facts: Fact[], name: string): Fact | undefined =>
   facts.find((fact) => fact.name === name);
 
-const needsMending = <Shape>(present: ShapedFact<Shape> | undefined, shape: Shape): boolean =>
+const needsUpdate = <Shape>(present: ShapedFact<Shape> | undefined, shape: Shape): boolean =>
   !present || (!present.deleting && !isDeepStrictEqual(present.shape, shape));
 
 /**

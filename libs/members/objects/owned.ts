@@ -51,7 +51,7 @@ export const metadata = (rules: Rules, cluster: Cluster, name: string, group?: s
 });
 
 /** It belongs to a deleted resource with the same name, so Kubernetes is about to delete it. */
-export function isOfEarlier(object: KubeObject, { kind, name, uid }: Partial<OwnerReference>): boolean {
+export function isOfPredecessor(object: KubeObject, { kind, name, uid }: Partial<OwnerReference>): boolean {
   const owner = controllerOf(object) ?? object.metadata.ownerReferences?.[0];
   return owner?.kind === kind && owner?.name === name && owner?.uid !== uid;
 }

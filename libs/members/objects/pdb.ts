@@ -5,7 +5,7 @@ import type { Rules } from '../rules.ts';
 import { metadata, selector } from './owned.ts';
 
 /** The PodDisruptionBudget of a cluster, or of one group of its members: what `kubectl drain` waits for. It does not cover the members in `exempt`. */
-export function podDisruptionPdb(
+export function podDisruptionBudget(
   rules: Rules,
   cluster: Cluster,
   minAvailable: number,

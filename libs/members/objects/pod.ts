@@ -62,11 +62,11 @@ export const zoneName = 'zone';
 
 /** Mounts annotations as files. */
 function annotationVolume({ takesCommands, learnsZone }: MemberProcess) {
-  const told = {
+  const reported = {
     ...(takesCommands && { [commandName]: commandAnnotation }),
     ...(learnsZone && { [zoneName]: zoneAnnotation }),
   };
-  const items = Object.entries(told).map(([path, annotation]) => ({
+  const items = Object.entries(reported).map(([path, annotation]) => ({
     path,
     fieldRef: { fieldPath: `metadata.annotations['${annotation}']` },
   }));
@@ -109,7 +109,7 @@ export function memberPod<Spec, Start>(
     ...rest
   } = process;
   const { secrets = {}, firstStart, takesCommands: _, learnsZone, hasHostNetwork, ...probes } = rest;
-  const told = annotationVolume(process);
+  const reported = annotationVolume(process);
   const data = { name: 'data', mountPath: dataFolder };
   const folders = Object.entries(secrets).map(([mountPath, secretName], index) => ({
     mount: { name: `secret-${index + 1}`, mountPath, readOnly: true },
@@ -181,7 +181,11 @@ export function memberPod<Spec, Start>(
           volumeMounts: [
             data,
             ...folders.map(({ mount }) => mount),
-            ...told.map(({ name: volume }) => ({ name: volume, mountPath: commandFolder, readOnly: true })),
+            ...reported.map(({ name: volume }) => ({
+              name: volume,
+              mountPath: commandFolder,
+              readOnly: true,
+            })),
           ],
         },
       ],
@@ -191,7 +195,7 @@ export function memberPod<Spec, Start>(
           : { name: 'data', persistentVolumeClaim: { claimName } },
         ...(beginning ? jobVolumes(beginning.origin, cluster.name) : []),
         ...folders.map(({ volume }) => volume),
-        ...told,
+        ...reported,
       ],
     },
   };

@@ -34,8 +34,8 @@ export function memberPvc(
   if (template.claim === undefined) return undefined;
   const name = memberName(cluster.name, number);
   const { ownerReferences: _none, ...own } = metadata(rules, cluster, name, template.group);
-  const outliving = retentionAnnotations(rules, cluster, template, notes);
-  const annotations = Object.entries(outliving).filter(([, value]) => value !== null);
+  const retention = retentionAnnotations(rules, cluster, template, notes);
+  const annotations = Object.entries(retention).filter(([, value]) => value !== null);
   return {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',

@@ -4,7 +4,7 @@
 if [ ! -e "$data_dir" ]; then
   case $SETTINGS in *'# voters'*" $name "*)
     echo "the volume of $name is empty. It has voted, and has forgotten for what, so it does not begin." \
-      "Is its data gone for good? Then delete its claim and its pod, and another member takes its place." >&2
+      "If its data is permanently lost, delete its PVC and its pod to replace the member." >&2
     exit 1 ;;
   esac
 fi

@@ -31,7 +31,7 @@ export interface Process {
   /** The pod's TLS mode when the process started. */
   tls?: MemberTls | undefined;
   /** The pod's command, see `commandAnnotation`. */
-  told?: string | undefined;
+  instruction?: string | undefined;
   /** The volume's content, which lives as long as the volume. */
   disk: Disk;
   /** Its share of the backup to restore into an empty volume. */
@@ -75,10 +75,10 @@ export interface SimulatedNode {
    */
   adopt(object: KubeObject, disk?: Disk): void;
   /** Ongoing external faults. */
-  weather: Weather;
+  disturbances: Disturbances;
 }
 
-export interface Weather {
+export interface Disturbances {
   /** For how many ticks the kubelet does not see that a pod has another image. */
   slowTicks: number;
   /** For how many ticks no pod is scheduled. */
@@ -106,7 +106,7 @@ export function simulatedNode(
   const disks = new Map<string, Disk>();
   /** The images of pods that something outside keeps from running. */
   const stuck = new Map<string, string>();
-  const weather: Weather = { slowTicks: 0, unschedulableTicks: 0, missingImages: new Set() };
+  const disturbances: Disturbances = { slowTicks: 0, unschedulableTicks: 0, missingImages: new Set() };
   const time = () => new Date(nowMs).toISOString();
   const pods = () => kube.kept(podType) as Pod[];
   const pvcOf = (pod: Pod) => kube.kept(pvcType).find(({ metadata }) => metadata.name === pvcName(pod));
@@ -155,7 +155,9 @@ export function simulatedNode(
     const claim = pvcOf(pod);
     const isHeld = pvcName(pod) !== undefined && (!claim || isDeleting(claim));
     const nodeName =
-      isHeld || weather.unschedulableTicks > 0 ? undefined : (pod.spec.nodeName ?? machines.place(claim));
+      isHeld || disturbances.unschedulableTicks > 0
+        ? undefined
+        : (pod.spec.nodeName ?? machines.place(claim));
     if (nodeName === undefined) {
       const message = isHeld ? `persistentvolumeclaim "${pvcName(pod)}" not found` : 'no node takes it';
       const condition = { type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message };
@@ -171,7 +173,7 @@ export function simulatedNode(
     const member = memberOf(pod);
     if (!member) return;
     const { image } = member;
-    if (weather.missingImages.has(image)) {
+    if (disturbances.missingImages.has(image)) {
       const waiting = { reason: 'ImagePullBackOff', message: `Back-off pulling image "${image}"` };
       // The kubelet still reports the previous container, if any.
       const [{ containerID } = {}] = pod.status?.containerStatuses ?? [];
@@ -250,7 +252,7 @@ export function simulatedNode(
         if (simulator.start(process) === undefined) processes.set(uidOf(pod), process);
       } else if (pod.status?.podIP !== undefined) stuck.set(uidOf(pod), memberOf(pod)?.image ?? '');
     },
-    weather,
+    disturbances,
     running: () => [...processes.values()],
     ending: () =>
       pods()
@@ -289,16 +291,16 @@ export function simulatedNode(
         const process = processes.get(uidOf(pod));
         const image = memberOf(pod)?.image;
         if (process?.image === image || stuck.get(uidOf(pod)) === image) continue;
-        if (process && weather.slowTicks > 0) continue;
+        if (process && disturbances.slowTicks > 0) continue;
         processes.delete(uidOf(pod));
         run(pod);
       }
       for (const pod of pods()) {
         const process = processes.get(uidOf(pod));
-        if (process) process.told = pod.metadata.annotations?.[commandAnnotation];
+        if (process) process.instruction = pod.metadata.annotations?.[commandAnnotation];
       }
-      weather.slowTicks = Math.max(0, weather.slowTicks - 1);
-      weather.unschedulableTicks = Math.max(0, weather.unschedulableTicks - 1);
+      disturbances.slowTicks = Math.max(0, disturbances.slowTicks - 1);
+      disturbances.unschedulableTicks = Math.max(0, disturbances.unschedulableTicks - 1);
       simulator.tick([...processes.values()].filter(({ frozenTicks }) => frozenTicks === 0));
       for (const pod of pods()) {
         const process = processes.get(uidOf(pod));

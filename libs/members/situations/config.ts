@@ -38,16 +38,16 @@ export const configReloaded: Situation = {
         canReloadConfig(world, pod),
     );
     if (!config || pods.length === 0) return undefined;
-    const isToldOnly = pods.every((pod) => settingsIn(pod.config ?? '') === settingsIn(config.text));
+    const isConfigOnly = pods.every((pod) => settingsIn(pod.config ?? '') === settingsIn(config.text));
     const steps = pods.map((pod): Step => {
       const { name, uid } = pod;
       const ip = hasExited(pod) ? null : pod.ip;
       const args: ApplyConfig = { name, uid, ip, text: config.text };
       const how = ip === null ? 'for its next start' : 'without a restart';
-      const why = isToldOnly ? 'gets the updated cluster state' : `gets ${config.path} ${how}`;
+      const why = isConfigOnly ? 'gets the updated cluster state' : `gets ${config.path} ${how}`;
       return { step: 'takeConfig', subject: name, why: `pod ${name}: ${why}`, args };
     });
-    const what = isToldOnly ? "the cluster state in the members' configuration" : config.path;
+    const what = isConfigOnly ? "the cluster state in the members' configuration" : config.path;
     return { message: `${what} has changed: applying it to ${pods.length} members`, steps };
   },
 };

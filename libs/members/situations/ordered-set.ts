@@ -87,11 +87,11 @@ function renewed(world: World, pods: PodFact[]): Decided | undefined {
     .sort((a, b) => Number(leads(world, a)) - Number(leads(world, b)) || lastFirst(world)(a, b));
   let held: Decided | undefined;
   for (const pod of ordered) {
-    const renewal = pendingUpdateOf(world, pod);
-    if (!renewal) continue;
-    const blocked = lossBy(world, pod, renewal);
-    const why = `pod ${pod.name}: updated, because ${renewal.because}`;
-    if (!blocked) return { message: why, steps: [updatePod(world, pod, renewal, why)] };
+    const update = pendingUpdateOf(world, pod);
+    if (!update) continue;
+    const blocked = lossBy(world, pod, update);
+    const why = `pod ${pod.name}: updated, because ${update.because}`;
+    if (!blocked) return { message: why, steps: [updatePod(world, pod, update, why)] };
     held ??= { message: blocked.evidence, about: [pod.name], blocked, requeueAfterMs: 10_000 };
   }
   return held;
@@ -115,11 +115,11 @@ export const waiting: Situation = {
     if (silent.length === 0) return undefined;
     const ready = `${presentOf(world).length - silent.length} of ${members} members are ready`;
     // Kubernetes changes trigger a reconcile. Changes that only the member reports do not.
-    const isOnlySaid = world.pods.some((pod) => silent.includes(pod.name) && pod.ready && !pod.deleting);
+    const isStatusOnly = world.pods.some((pod) => silent.includes(pod.name) && pod.ready && !pod.deleting);
     return {
       message: `${ready}; waiting for ${silent.join(', ')}`,
       about: silent,
-      ...(isOnlySaid && { requeueAfterMs: 1000 }),
+      ...(isStatusOnly && { requeueAfterMs: 1000 }),
     };
   },
 };

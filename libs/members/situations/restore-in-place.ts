@@ -53,7 +53,7 @@ export const replacing: Situation = {
       };
     }
     const { backedUpAtMs, drilledAtMs, version = template.version } = notes ?? {};
-    const anew = {
+    const reset = {
       seeds: 0,
       lastNumber: highestNumber(world),
       formed: false,
@@ -63,7 +63,7 @@ export const replacing: Situation = {
     };
     const annotations = { [originAnnotation]: formatOrigin(replacement), [replacementAnnotation]: null };
     // An open Service would indicate a formed cluster.
-    const steps = [...ensureServices(world, false), recordState(world, anew, why, annotations)];
+    const steps = [...ensureServices(world, false), recordState(world, reset, why, annotations)];
     return { message: why, steps, requeueAfterMs: 100 };
   },
 };

@@ -69,9 +69,9 @@ export function degraded(world: World, own: Cause[] = []): { condition: Conditio
 
 /** Quotes the member's answer or refusal, if any. A ready pod's member can still be unavailable. */
 function notServing({ rules, facts }: World, { name, ready }: PodFact): string {
-  const said = facts.members[name];
+  const answer = facts.members[name];
   const why =
-    ready && said !== undefined && ((said as { error?: string }).error ?? rules.whyNotServing?.(said));
+    ready && answer !== undefined && ((answer as { error?: string }).error ?? rules.whyNotServing?.(answer));
   return why ? `${name} (${plain(why)})` : name;
 }
 
@@ -90,10 +90,10 @@ function conditionOf(world: World, causes: Cause[]): Condition {
   // One sentence for all objects with the same problem.
   const same = new Map<string, string[]>();
   for (const { object, problem, action } of causes) {
-    const said = `${problem}. What you can do: ${inNamespace(action, cluster.namespace)}.`;
-    same.set(said, [...(same.get(said) ?? []), object]);
+    const text = `${problem}. What you can do: ${inNamespace(action, cluster.namespace)}.`;
+    same.set(text, [...(same.get(text) ?? []), object]);
   }
-  const message = [...same].map(([said, objects]) => `${objects.join(', ')}: ${said}`).join(' ');
+  const message = [...same].map(([report, objects]) => `${objects.join(', ')}: ${report}`).join(' ');
   return { type: 'Degraded', status: 'True', reason: first.reason, message };
 }
 
@@ -122,7 +122,7 @@ function nodeCause(world: World, pod: PodFact): Cause[] {
   const node = badNode(world, pod);
   if (node === undefined) return [];
   const { name: object, nodeName } = pod;
-  const said =
+  const report =
     node === null
       ? {
           problem: `its node ${nodeName} no longer exists`,
@@ -132,7 +132,7 @@ function nodeCause(world: World, pod: PodFact): Cause[] {
           problem: `its node ${nodeName} is not ready (${plain(node.words)})`,
           action: `bring the node back; if it is permanently lost, kubectl delete node ${nodeName}`,
         };
-  return [{ reason: 'NodeNotReady', object, ...said, sinceMs: node?.sinceMs ?? 0 }];
+  return [{ reason: 'NodeNotReady', object, ...report, sinceMs: node?.sinceMs ?? 0 }];
 }
 
 /** A pod is stuck terminating, so its process may still be running. */
@@ -184,8 +184,8 @@ function podCause(world: World, pod: PodFact): Cause[] {
 
 /** The member is running and ready, but refuses writes. */
 function roomCause(world: World, { name: object }: PodFact): Cause[] {
-  const said = world.facts.members[object];
-  if (said === undefined || !world.rules.lacksRoom?.(said)) return [];
+  const answer = world.facts.members[object];
+  if (answer === undefined || !world.rules.lacksRoom?.(answer)) return [];
   const problem = 'it recently failed to write to its volume, which may be full, and it may refuse writes';
   return [{ reason: 'DiskFull', object, problem, action: makeRoom(world), sinceMs: 0 }];
 }

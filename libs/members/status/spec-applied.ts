@@ -24,14 +24,14 @@ export function specApplied(world: World, advice: string, unused: string[] = [])
       older.set(path, [...(older.get(path) ?? []), pod.name]);
   }
   const type = 'SpecApplied';
-  const said = unused.map((path) => `${path} is accepted for compatibility and has no effect.`);
+  const report = unused.map((path) => `${path} is accepted for compatibility and has no effect.`);
   const growing = world.claims.flatMap(({ name, size, growing: has }) =>
     has ? `PVC ${name} has ${has.capacity} of ${size}` : [],
   );
   if (older.size === 0 && growing.length > 0)
     return { type, status: 'False', reason: 'VolumesGrowing', message: growing.join(', ') };
   if (older.size === 0) {
-    const message = ['all members match the spec.', ...said].join(' ').replace(/\.$/, '');
+    const message = ['all members match the spec.', ...report].join(' ').replace(/\.$/, '');
     return { type, status: 'True', reason: 'AsAsked', message };
   }
   const names = [...new Set([...older.values()].flat())].sort();
@@ -43,7 +43,7 @@ export function specApplied(world: World, advice: string, unused: string[] = [])
     ...[...unreached].map((why) => `External access is pending: ${why}.`),
     ...(paths.includes(claim) ? [`${claim} applies only to new PVCs.`] : []),
   ];
-  const message = [changed, ...how, ...said].join(' ').replace(/\.$/, '');
+  const message = [changed, ...how, ...report].join(' ').replace(/\.$/, '');
   return { type, status: 'False', reason: 'PodsOlder', message };
 }
 

@@ -3,7 +3,7 @@ import { type ResourceDefinition, resourceTypeOf } from '../../kube/definition.t
 import { type KubeObject, type ObjectMeta, resourceTypes } from '../../kube/object.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
 import { dataOf, entriesOf } from '../auth/password.ts';
-import { isMadeFor, isOfEarlier } from '../objects/owned.ts';
+import { isMadeFor, isOfPredecessor } from '../objects/owned.ts';
 import { type IssuerRef, issuerAnnotation } from '../tls/issuer.ts';
 import { createObject, deleteObject, nameTaken, patchSeen } from './objects.ts';
 
@@ -98,7 +98,7 @@ async function caFor(
   const [present, issued] = await Promise.all(
     [metadata, ofMembers].map(async ({ name }) => {
       const secret = await kube.get(resourceTypes.secret, key.namespace, name, signal);
-      return secret && !isOfEarlier(secret, owner ?? {}) ? secret : undefined;
+      return secret && !isOfPredecessor(secret, owner ?? {}) ? secret : undefined;
     }),
   );
   const { 'tls.crt': certificate, 'tls.key': before } = entriesOf(present);

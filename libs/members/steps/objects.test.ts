@@ -75,11 +75,11 @@ test('labels are added only to the observed object', async () => {
 test('only the observed object is deleted', async () => {
   const kube = createMemoryKube();
   const seen = kube.put(resourceTypes.pod, pod).metadata.uid ?? '';
-  const successor = kube.put(resourceTypes.pod, pod).metadata.uid ?? '';
+  const target = kube.put(resourceTypes.pod, pod).metadata.uid ?? '';
   const args = { type: 'pod' as const, name: 'example-1' };
   assert.equal((await deleteObject({ ...args, uid: seen }, contextOf(kube))).outcome, 'moved');
-  assert.equal((await deleteObject({ ...args, uid: successor }, contextOf(kube))).outcome, 'done');
-  assert.equal((await deleteObject({ ...args, uid: successor }, contextOf(kube))).outcome, 'nothing');
+  assert.equal((await deleteObject({ ...args, uid: target }, contextOf(kube))).outcome, 'done');
+  assert.equal((await deleteObject({ ...args, uid: target }, contextOf(kube))).outcome, 'nothing');
 });
 
 test('state is written only to the resource version that was read', async () => {

@@ -2,7 +2,7 @@ import { isError, QuorateError } from '../../errors/catalogue.ts';
 import { controllerOf, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import type { ActContext, StepOutcome } from '../../reconciler/contract.ts';
 import { kindName } from '../names.ts';
-import { isOfEarlier } from '../objects/owned.ts';
+import { isOfPredecessor } from '../objects/owned.ts';
 import { firstStartAnnotation } from '../objects/pod.ts';
 import { annotationsOn } from '../objects/services.ts';
 
@@ -44,7 +44,7 @@ export async function applyObject({ type, object }: ApplyObject, context: ActCon
   const { kube, signal, key } = context;
   if (!present || type !== 'service') return done(await kube.apply(resourceTypes[type], object, signal));
   return done(
-    await kube.patch(resourceTypes.service, key.namespace, name, serviceMending(present, object), signal),
+    await kube.patch(resourceTypes.service, key.namespace, name, servicePatch(present, object), signal),
   );
 }
 
@@ -59,7 +59,7 @@ interface ServiceSpec {
  * A merge patch for the labels, Quorate's annotations and the fields in `serviceShape`. Server-side apply would keep
  * another manager's changed port next to ours under the same name, which the API rejects.
  */
-function serviceMending(present: KubeObject, wanted: KubeObject): object {
+function servicePatch(present: KubeObject, wanted: KubeObject): object {
   const { selector: before = {}, ports: known = [] } = (present['spec'] ?? {}) as ServiceSpec;
   const { type, ports, selector, publishNotReadyAddresses } = (wanted['spec'] ?? {}) as ServiceSpec;
   // External clients depend on the node port.
@@ -113,7 +113,7 @@ export async function createObject(
     if (!isError(error, 'KUBE_EXISTS')) throw error;
   }
   const present = await context.kube.get(resourceTypes[type], namespace, name, context.signal);
-  const isEarlier = present && isOfEarlier(present, controllerOf(object) ?? {});
+  const isEarlier = present && isOfPredecessor(present, controllerOf(object) ?? {});
   if (!present || isEarlier || present.metadata.deletionTimestamp !== undefined) {
     return { outcome: 'moved', detail: `another ${kindName(type)} named ${name} is being deleted` };
   }

@@ -30,13 +30,13 @@ export interface KeepPvc {
   /** The label's value. `null` means indefinitely. */
   until: string | null;
   /** Detaches the PVC from every cluster, including a deleted one. */
-  isNobodys?: true;
+  isUnowned?: true;
 }
 
 /** Sets the PVC's retention time. */
 export function keepPvc(args: KeepPvc, context: ActContext): Promise<StepOutcome> {
-  const { name, uid, until, isNobodys } = args;
-  const annotations = isNobodys ? { [ownerAnnotation]: null } : {};
+  const { name, uid, until, isUnowned } = args;
+  const annotations = isUnowned ? { [ownerAnnotation]: null } : {};
   const metadata = { uid, labels: { [labels.keepUntil]: until }, annotations };
   return patchSeen('claim', name, { metadata }, context);
 }

@@ -9,17 +9,17 @@ import type { KeepPvc } from '../steps/pvcs.ts';
  * quorate.io/keep-until`, and change it. Pure.
  */
 
-/** `untilMs`: `null` retains it until a user deletes it. `isNobodys` detaches it, so that no cluster adopts it. */
-export function keepPvc({ name, uid }: PvcFact, untilMs: number | null, why: string, isNobodys?: true): Step {
+/** `untilMs`: `null` retains it until a user deletes it. `isUnowned` detaches it, so that no cluster adopts it. */
+export function keepPvc({ name, uid }: PvcFact, untilMs: number | null, why: string, isUnowned?: true): Step {
   const until = untilMs === null ? 'forever' : keepUntilText(untilMs);
-  const args: KeepPvc = { name, uid, until, ...(isNobodys && { isNobodys }) };
+  const args: KeepPvc = { name, uid, until, ...(isUnowned && { isUnowned }) };
   const stays = untilMs === null ? 'retained until you delete it' : `retained until ${until}`;
   return { step: 'keepClaim', subject: name, why: `PVC ${name}: ${stays}: ${why}`, args };
 }
 
 /** Detaches the PVC and retains it indefinitely. */
 export function orphanPvc({ name, uid }: PvcFact, why: string): Step {
-  const args: KeepPvc = { name, uid, until: null, isNobodys: true };
+  const args: KeepPvc = { name, uid, until: null, isUnowned: true };
   return { step: 'keepClaim', subject: name, why: `PVC ${name}: ${why}`, args };
 }
 

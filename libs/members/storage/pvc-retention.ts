@@ -39,7 +39,7 @@ export const withState = ({ claims, cluster }: Pick<World, 'claims' | 'cluster'>
 export function stateOn(cluster: string, claims: PvcFact[]): StoredState | undefined {
   const recorded = claims
     .toSorted(byNumber(cluster))
-    .flatMap(({ afterDelete: said }) => (said?.notes.state === 'recorded' ? [said.notes.notes] : []));
+    .flatMap(({ afterDelete: report }) => (report?.notes.state === 'recorded' ? [report.notes.notes] : []));
   return recorded.at(-1);
 }
 
@@ -112,8 +112,8 @@ export function retentionOf(cluster: string, claims: PvcFact[], nowMs: number): 
 }
 
 /** An unreadable retention is no reason to delete data immediately. */
-const keepMsOf = ({ afterDelete: said }: PvcFact): number =>
-  said ? (durationMs(said.keep) ?? durationMs(defaultKeep) ?? 0) : 0;
+const keepMsOf = ({ afterDelete: report }: PvcFact): number =>
+  report ? (durationMs(report.keep) ?? durationMs(defaultKeep) ?? 0) : 0;
 
 const hasData = (claim: PvcFact): boolean => isKept(claim) && claim.phase === 'Bound';
 

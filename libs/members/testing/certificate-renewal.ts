@@ -19,35 +19,35 @@ async function liveWithout(name: string, { node, pods, pass }: Scenario, passes:
 }
 
 /** Three members get a new certificate in time, though a fourth one never starts. */
-async function assertRenewedInTime(story: Scenario): Promise<void> {
-  const [before] = read(story);
-  story.edit({ members: 4 });
-  await liveWithout('example-4', story, 20);
-  story.skip(65 * dayMs);
-  await liveWithout('example-4', story, 20);
-  assert.ok(read(story).has(before), 'at first they wait for it');
-  story.skip(10 * dayMs);
-  await liveWithout('example-4', story, 100);
-  assert.ok(!read(story).has(before), 'then they do not');
-  assert.equal(story.node.running().length, 3);
+async function assertRenewedInTime(scenario: Scenario): Promise<void> {
+  const [before] = read(scenario);
+  scenario.edit({ members: 4 });
+  await liveWithout('example-4', scenario, 20);
+  scenario.skip(65 * dayMs);
+  await liveWithout('example-4', scenario, 20);
+  assert.ok(read(scenario).has(before), 'at first they wait for it');
+  scenario.skip(10 * dayMs);
+  await liveWithout('example-4', scenario, 100);
+  assert.ok(!read(scenario).has(before), 'then they do not');
+  assert.equal(scenario.node.running().length, 3);
 }
 
 /** Where one of three is lost, the others stay as they are for as long as they have valid certificates. */
-async function assertSpared(story: Scenario): Promise<void> {
-  const [lost, ...others] = story.pods();
+async function assertSpared(scenario: Scenario): Promise<void> {
+  const [lost, ...others] = scenario.pods();
   assert.ok(lost);
   const uids = others.map(({ metadata }) => metadata.uid);
-  story.node.kill(lost.metadata.name);
-  story.node.kube.remove(resourceTypes.pod, lost);
-  await liveWithout(lost.metadata.name, story, 20);
+  scenario.node.kill(lost.metadata.name);
+  scenario.node.kube.remove(resourceTypes.pod, lost);
+  await liveWithout(lost.metadata.name, scenario, 20);
   for (const days of [65, 10]) {
-    story.skip(days * dayMs);
-    await liveWithout(lost.metadata.name, story, 20);
+    scenario.skip(days * dayMs);
+    await liveWithout(lost.metadata.name, scenario, 20);
   }
   // No member reports any more which members quorum can spare.
-  for (const process of story.node.running()) process.hiddenTicks = Number.POSITIVE_INFINITY;
-  await liveWithout(lost.metadata.name, story, 20);
-  const left = story.pods().filter(({ metadata }) => metadata.name !== lost.metadata.name);
+  for (const process of scenario.node.running()) process.hiddenTicks = Number.POSITIVE_INFINITY;
+  await liveWithout(lost.metadata.name, scenario, 20);
+  const left = scenario.pods().filter(({ metadata }) => metadata.name !== lost.metadata.name);
   assert.deepEqual(
     left.map(({ metadata }) => metadata.uid),
     uids,
@@ -55,20 +55,20 @@ async function assertSpared(story: Scenario): Promise<void> {
 }
 
 /** Members with expired certificates get new ones, although they are unreachable. */
-async function assertRenewedLate(story: Scenario): Promise<void> {
-  const [before] = read(story);
-  const old = story.node.running();
-  story.edit({ paused: true });
-  story.skip(100 * dayMs);
-  await story.pass();
+async function assertRenewedLate(scenario: Scenario): Promise<void> {
+  const [before] = read(scenario);
+  const old = scenario.node.running();
+  scenario.edit({ paused: true });
+  scenario.skip(100 * dayMs);
+  await scenario.pass();
   for (const process of old) process.hiddenTicks = Number.POSITIVE_INFINITY;
-  story.edit({ paused: false });
-  await story.until('all members have loaded the new certificate', () => !read(story).has(before));
-  await story.settle();
+  scenario.edit({ paused: false });
+  await scenario.until('all members have loaded the new certificate', () => !read(scenario).has(before));
+  await scenario.settle();
 }
 
 /** Shared tests for databases that restart for a new certificate. They take a cluster of three with TLS. */
-export const renewals: Record<string, (story: Scenario) => Promise<void>> = {
+export const renewals: Record<string, (scenario: Scenario) => Promise<void>> = {
   'members restart for a new certificate in time, even if one member never starts': assertRenewedInTime,
   'a member that quorum needs does not restart for a new certificate': assertSpared,
   'members with expired certificates restart for new ones, although they are unreachable': assertRenewedLate,

@@ -72,10 +72,10 @@ export const disturbances: Record<string, (node: SimulatedNode, moment: Moment) 
     for (const budget of node.kube.kept(resourceTypes.budget)) node.kube.remove(resourceTypes.budget, budget);
   },
   imagesNoticedLate(node, { ticks }) {
-    node.weather.slowTicks = ticks;
+    node.disturbances.slowTicks = ticks;
   },
   podsNotScheduled(node, { ticks }) {
-    node.weather.unschedulableTicks = ticks;
+    node.disturbances.unschedulableTicks = ticks;
   },
 };
 

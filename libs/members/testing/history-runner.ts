@@ -56,28 +56,28 @@ function dyingAfter(writes: number, kube: Kube): Kube {
   };
 }
 
-export class HistoryRunner<Spec, Told extends Scenario<Spec>> {
-  readonly stories: HistoryOptions<Spec, Told>;
-  readonly story: Told;
+export class HistoryRunner<Spec, Actions extends Scenario<Spec>> {
+  readonly stories: HistoryOptions<Spec, Actions>;
+  readonly scenario: Actions;
   readonly trace: string[] = [];
   spec: Spec;
   passes = 0;
   /** Which pods got which images since the spec was changed. */
   readonly images = new Set<string>();
 
-  constructor(stories: HistoryOptions<Spec, Told>, spec: Spec) {
-    this.stories = stories;
+  constructor(scenarios: HistoryOptions<Spec, Actions>, spec: Spec) {
+    this.stories = scenarios;
     this.spec = spec;
-    this.story = stories.begin(spec);
-    this.apply(this.story.annotations);
+    this.scenario = scenarios.begin(spec);
+    this.apply(this.scenario.annotations);
   }
 
   /** Creates the resource, or what has the same name. */
   apply(annotations: Scenario<Spec>['annotations'] = {}): void {
-    const type = resourceTypeOf(this.story.engine.resource);
+    const type = resourceTypeOf(this.scenario.engine.resource);
     const { namespace, name } = key;
     const uid = `uid-of-the-resource-${this.passes}`;
-    this.story.node.kube.put(type, {
+    this.scenario.node.kube.put(type, {
       apiVersion: `${type.group}/${type.version}`,
       kind: type.kind,
       metadata: { namespace, name, uid, annotations: { ...annotations } },
@@ -87,8 +87,8 @@ export class HistoryRunner<Spec, Told extends Scenario<Spec>> {
 
   /** As kubectl does, and Kubernetes' garbage collector after it. */
   delete(): void {
-    const { kube } = this.story.node;
-    const type = resourceTypeOf(this.story.engine.resource);
+    const { kube } = this.scenario.node;
+    const type = resourceTypeOf(this.scenario.engine.resource);
     const [resource] = kube.kept(type);
     if (!resource) return;
     kube.remove(type, resource);
@@ -97,7 +97,7 @@ export class HistoryRunner<Spec, Told extends Scenario<Spec>> {
 
   /** Deleted by mistake, and applied again after a while, whatever was done by then: its data is there. */
   async undo(ticks: number): Promise<void> {
-    const { kube } = this.story.node;
+    const { kube } = this.scenario.node;
     // No write is acknowledged before the bootstrap.
     const claims = kube
       .kept(resourceTypes.claim)
@@ -115,15 +115,15 @@ export class HistoryRunner<Spec, Told extends Scenario<Spec>> {
         .some((claim) => claim.metadata.uid === metadata.uid && !claim.metadata.deletionTimestamp);
     if (isUsed && !claims.every(isThere))
       this.fail('the data of a deleted cluster is gone before its retention expired');
-    this.apply(isUsed ? {} : this.story.annotations);
+    this.apply(isUsed ? {} : this.scenario.annotations);
   }
 
   /** Deleted permanently, so it restarts without its data. */
   async forget(): Promise<void> {
-    const { kube } = this.story.node;
+    const { kube } = this.scenario.node;
     const { spec } = this;
     this.spec = { ...spec, storage: { ...(spec as { storage?: object }).storage, keepAfterDelete: 0 } };
-    for (const resource of kube.kept(resourceTypeOf(this.story.engine.resource)))
+    for (const resource of kube.kept(resourceTypeOf(this.scenario.engine.resource)))
       resource['spec'] = structuredClone(this.spec);
     // Pods of an earlier cluster may still be terminating, and PVCs may change while a reconcile annotates them.
     await this.live(6);
@@ -132,19 +132,19 @@ export class HistoryRunner<Spec, Told extends Scenario<Spec>> {
     const left = kube.kept(resourceTypes.claim).filter((claim) => controllerOf(claim));
     if (left.length > 0) this.fail(`${left.length} PVCs are left`);
     this.spec = spec;
-    this.apply(this.story.annotations);
+    this.apply(this.scenario.annotations);
   }
 
   async live(moments: number): Promise<void> {
     for (let count = 0; count < moments; count++) {
-      this.story.node.tick();
+      this.scenario.node.tick();
       await this.pass();
     }
   }
 
   async tell(moment: Moment): Promise<void> {
     const { what, pick } = moment;
-    if (what === 'tick') this.story.node.tick();
+    if (what === 'tick') this.scenario.node.tick();
     else if (what === 'pass') await this.pass();
     else if (what === 'interrupted pass') {
       const count = Math.floor(pick / 2) % 5;
@@ -159,11 +159,11 @@ export class HistoryRunner<Spec, Told extends Scenario<Spec>> {
       // An object without its labels is found by name. Its event triggers a reconcile before the spec changes again.
       if (what === 'labelsTakenOff') await this.pass();
     }
-    this.assertNone(this.story.violations());
+    this.assertNone(this.scenario.violations());
   }
 
   async happen({ what, pick, ticks }: Moment): Promise<void> {
-    const { node, engine } = this.story;
+    const { node, engine } = this.scenario;
     const edit = this.stories.edits[what];
     this.trace.push(`* ${what} ${pick} ${ticks}`);
     // No pod of a deleted cluster ends on a node that is off.
@@ -176,7 +176,7 @@ export class HistoryRunner<Spec, Told extends Scenario<Spec>> {
     if (what === undone && !this.stories.isLostWhenDeleted?.(this.spec)) await this.undo(ticks);
     if (what === forgotten && this.stories.mayBeginEmpty) await this.forget();
     disturbances[what]?.(node, { what, pick, ticks });
-    await this.stories.disturbances?.[what]?.(this.story, pick);
+    await this.stories.disturbances?.[what]?.(this.scenario, pick);
     if (!edit) return;
     this.spec = edit(this.spec, pick);
     this.images.clear();
@@ -189,9 +189,9 @@ export class HistoryRunner<Spec, Told extends Scenario<Spec>> {
   }
 
   async requestReplacement(pick: number): Promise<void> {
-    const { kube } = this.story.node;
+    const { kube } = this.scenario.node;
     const annotations = { [replaceAnnotation]: chosen(kube.kept(resourceTypes.pod), pick)?.metadata.name };
-    await kube.patch(resourceTypeOf(this.story.engine.resource), key.namespace, key.name, {
+    await kube.patch(resourceTypeOf(this.scenario.engine.resource), key.namespace, key.name, {
       metadata: { annotations },
     });
   }
@@ -209,7 +209,7 @@ export class HistoryRunner<Spec, Told extends Scenario<Spec>> {
     /** What happens between the plan and its steps. */
     meanwhile?: () => Promise<void>;
   } = {}): Promise<Plan> {
-    const { engine, node } = this.story;
+    const { engine, node } = this.scenario;
     const { kube } = node;
     const { signal } = new AbortController();
     const ownKey = { ...key, engine: engine.name };
@@ -226,7 +226,7 @@ export class HistoryRunner<Spec, Told extends Scenario<Spec>> {
     // Of a pod that is deleted after the plan was made, the plan could not know.
     const ending = node.ending();
     await meanwhile?.();
-    const { hasAllData = this.story.isRecoverable } = this.story;
+    const { hasAllData = this.scenario.isRecoverable } = this.scenario;
     const mustStayWhole = plan.reason === 'MemberReplaced' && !meanwhile && hasAllData?.();
     for (const { step, subject, why, args } of plan.steps.slice(0, steps)) {
       const action = engine.steps[step];
@@ -259,9 +259,9 @@ export class HistoryRunner<Spec, Told extends Scenario<Spec>> {
 
   /** Nothing more happens from outside. Nodes stay as they are. */
   async end(): Promise<void> {
-    const { node, isAtGoal, isRecoverable, violations } = this.story;
+    const { node, isAtGoal, isRecoverable, violations } = this.scenario;
     this.trace.push('* calm');
-    Object.assign(node.weather, { slowTicks: 0, unschedulableTicks: 0, missingImages: new Set() });
+    Object.assign(node.disturbances, { slowTicks: 0, unschedulableTicks: 0, missingImages: new Set() });
     for (const process of node.running()) Object.assign(process, { frozenTicks: 0, hiddenTicks: 0 });
     for (let count = 0, blocked = 0; count < reconcilesToGoal; count++) {
       node.tick();
@@ -286,7 +286,7 @@ export class HistoryRunner<Spec, Told extends Scenario<Spec>> {
   }
 
   assertBound(): void {
-    const secrets = this.story.node.kube.kept(resourceTypes.secret);
+    const secrets = this.scenario.node.kube.kept(resourceTypes.secret);
     if (!secrets.some(({ metadata }) => metadata.name === bindingSecretName(key.name)))
       this.fail('the binding Secret is missing');
   }

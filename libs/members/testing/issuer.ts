@@ -22,51 +22,53 @@ const degradedIn = ({ status }: Plan): string =>
   status?.conditions.find(({ type, status: is }) => type === 'Degraded' && is === 'True')?.message ?? '';
 
 /** A running cluster uses an issuer, then switches to Quorate's own CA by disabling TLS in between. */
-export async function assertIssuedByAnother(story: ReturnType<typeof scenarioWith>): Promise<void> {
-  const { kube } = story.node;
+export async function assertIssuedByAnother(scenario: ReturnType<typeof scenarioWith>): Promise<void> {
+  const { kube } = scenario.node;
   const asked = () => kube.kept(resourceTypes.certificate)[0];
-  const uids = () => story.pods().map(({ metadata }) => metadata.uid);
+  const uids = () => scenario.pods().map(({ metadata }) => metadata.uid);
   const allIn = (mode: number) => () =>
-    story.tls().length > 0 && story.tls().every((tls) => modeOf(tls) === mode);
-  const caIn = () => entriesOf(story.secret('example-tls'))['ca.crt'];
+    scenario.tls().length > 0 && scenario.tls().every((tls) => modeOf(tls) === mode);
+  const caIn = () => entriesOf(scenario.secret('example-tls'))['ca.crt'];
 
   const before = uids();
-  story.edit({ tls: { issuerRef: { name: 'ours' } } });
-  await story.until('the status reports the missing certificate', (plan) =>
+  scenario.edit({ tls: { issuerRef: { name: 'ours' } } });
+  await scenario.until('the status reports the missing certificate', (plan) =>
     /Issuer ours has not issued/.test(degradedIn(plan)),
   );
   assert.deepEqual(uids(), before, 'no member restarts for a missing certificate');
 
-  const authority = await createCa('ours', yearFrom(new Date(story.nowMs())));
+  const authority = await createCa('ours', yearFrom(new Date(scenario.nowMs())));
   const certificate = asked();
   assert.ok(certificate);
   const { 'ca.crt': unknown, ...public_ } = await issuedFor(certificate, authority);
   const give = (entries: Record<string, string>) => {
-    const secret = story.secret('example-tls');
+    const secret = scenario.secret('example-tls');
     assert.ok(secret);
     secret['data'] = dataOf(entries);
   };
   give(public_);
-  await story.until('the status reports the missing CA', (plan) => /without ca\.crt/.test(degradedIn(plan)));
+  await scenario.until('the status reports the missing CA', (plan) =>
+    /without ca\.crt/.test(degradedIn(plan)),
+  );
   give({ ...public_, 'ca.crt': unknown ?? '' });
-  await story.until('all members accept only TLS', allIn(onlyTls));
-  await story.settle();
+  await scenario.until('all members accept only TLS', allIn(onlyTls));
+  await scenario.settle();
 
-  story.edit({ tls: {} });
-  const refused = await story.until('it is refused', (plan) => degradedIn(plan) !== '');
+  scenario.edit({ tls: {} });
+  const refused = await scenario.until('it is refused', (plan) => degradedIn(plan) !== '');
   assert.match(degradedIn(refused), /it stays with Issuer ours.* remove spec\.tls/);
-  await story.settle();
+  await scenario.settle();
   assert.equal(caIn(), authority.certificate);
   assert.ok(asked());
 
-  story.edit({ tls: undefined });
-  await story.until('no member uses TLS', allIn(0));
-  await story.settle();
+  scenario.edit({ tls: undefined });
+  await scenario.until('no member uses TLS', allIn(0));
+  await scenario.settle();
   assert.equal(asked(), undefined, 'the Certificate is deleted');
   assert.equal(caIn(), '');
 
-  story.edit({ tls: {} });
-  await story.until('all members use TLS again', allIn(onlyTls));
-  await story.settle();
+  scenario.edit({ tls: {} });
+  await scenario.until('all members use TLS again', allIn(onlyTls));
+  await scenario.settle();
   assert.notEqual(caIn(), authority.certificate);
 }

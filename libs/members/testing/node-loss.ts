@@ -17,30 +17,30 @@ const roundsToDrain = 100;
  * The status says what the loss of each node would do. If it says that the cluster survives, the cluster must return to full strength
  * although the node never comes back, and a drain must end.
  */
-export async function survivesAsForecast<Spec, Told extends Scenario<Spec>>(
-  told: HistoryRunner<Spec, Told>,
+export async function survivesAsForecast<Spec, Actions extends Scenario<Spec>>(
+  runner: HistoryRunner<Spec, Actions>,
   hasLocalVolumes: boolean,
   what: string,
   pick: number,
 ): Promise<void> {
-  const { node, engine } = told.story;
+  const { node, engine } = runner.scenario;
   addNodes(node, hasLocalVolumes);
-  await told.end();
-  const { status } = await told.pass();
+  await runner.end();
+  const { status } = await runner.pass();
   const place = chosen((status?.['placement'] as Placement | undefined)?.nodes ?? [], pick);
   if (!place || place.loss === 'Stopped') return;
-  told.trace.push(`* ${what} ${place.name}, with ${hasLocalVolumes ? 'local' : 'network'} volumes`);
+  runner.trace.push(`* ${what} ${place.name}, with ${hasLocalVolumes ? 'local' : 'network'} volumes`);
   if (what === 'nodeDrained') {
     if (place.drain === 'Waits') return;
     for (let round = 0; !drain(node, place.name); round++) {
-      if (round === roundsToDrain) told.fail('the drain does not end');
-      await told.live(1);
-      told.assertNone(told.story.violations());
+      if (round === roundsToDrain) runner.fail('the drain does not end');
+      await runner.live(1);
+      runner.assertNone(runner.scenario.violations());
     }
     node.machines.restoreAll();
   } else if (canReplace(engine)) nodeDisturbances[what]?.(node, place.name);
   node.tick();
-  await told.end();
-  const { blocked } = await told.pass();
-  if (blocked) told.fail(`it is blocked: ${blocked.evidence}`);
+  await runner.end();
+  const { blocked } = await runner.pass();
+  if (blocked) runner.fail(`it is blocked: ${blocked.evidence}`);
 }

@@ -30,10 +30,10 @@ export interface Scenario<Spec> {
   hasAllData?(): boolean;
 }
 
-export interface HistoryOptions<Spec, Told extends Scenario<Spec> = Scenario<Spec>> {
+export interface HistoryOptions<Spec, Actions extends Scenario<Spec> = Scenario<Spec>> {
   /** The test file, for the rerun command. */
   file: string;
-  begin(spec: Spec): Told;
+  begin(spec: Spec): Actions;
   spec: fc.Arbitrary<Spec>;
   /** Edits of a spec, as people make them. */
   edits: Record<string, (spec: Spec, pick: number) => Spec>;
@@ -44,12 +44,12 @@ export interface HistoryOptions<Spec, Told extends Scenario<Spec> = Scenario<Spe
   /** Things also happen between a plan and its steps. */
   hasSurprises?: true;
   /** What else can happen, to this database alone. */
-  disturbances?: Record<string, (story: Told, pick: number) => void | Promise<void>>;
+  disturbances?: Record<string, (scenario: Actions, pick: number) => void | Promise<void>>;
 }
 
 /** Runs histories until one breaks an invariant or does not converge, and then prints its rerun command. */
-export async function runHistories<Spec, Told extends Scenario<Spec>>(
-  stories: HistoryOptions<Spec, Told>,
+export async function runHistories<Spec, Actions extends Scenario<Spec>>(
+  scenarios: HistoryOptions<Spec, Actions>,
   defaultRuns: number,
 ): Promise<void> {
   const seed = Number(process.env['SEED'] ?? 1);
@@ -60,8 +60,8 @@ export async function runHistories<Spec, Told extends Scenario<Spec>>(
     [replaced]: {},
     ...disturbances,
     ...nodeDisturbances,
-    ...stories.edits,
-    ...stories.disturbances,
+    ...scenarios.edits,
+    ...scenarios.disturbances,
   });
   const moment: fc.Arbitrary<Moment> = fc.record({
     what: fc.oneof(
@@ -69,13 +69,13 @@ export async function runHistories<Spec, Told extends Scenario<Spec>>(
       { weight: 4, arbitrary: fc.constant('tick') },
       { weight: 5, arbitrary: fc.constant('pass') },
       { weight: 1, arbitrary: fc.constant('interrupted pass') },
-      { weight: stories.hasSurprises ? 1 : 0, arbitrary: fc.constant('surprised pass') },
+      { weight: scenarios.hasSurprises ? 1 : 0, arbitrary: fc.constant('surprised pass') },
     ),
     pick: fc.nat(1000),
     ticks: fc.integer({ min: 1, max: 8 }),
   });
-  const story = fc.record({
-    spec: stories.spec,
+  const scenario = fc.record({
+    spec: scenarios.spec,
     hasLocalVolumes: fc.boolean(),
     /** Ticks and reconciles before the first fault. */
     head: fc.integer({ min: 0, max: 20 }),
@@ -83,20 +83,20 @@ export async function runHistories<Spec, Told extends Scenario<Spec>>(
   });
   const report = <Input>(result: fc.RunDetails<Input>) => {
     if (!result.failed) return;
-    const rerun = `SEED=${seed} RUNS=${numRuns} npx node --test ${stories.file}`;
+    const rerun = `SEED=${seed} RUNS=${numRuns} npx node --test ${scenarios.file}`;
     throw new Error(
       `${messageOf(result.errorInstance)}\n${fc.defaultReportMessage(result)}\nRun it again: ${rerun}`,
     );
   };
   await fc.assert(
-    fc.asyncProperty(story, async ({ spec, hasLocalVolumes, head, moments }) => {
-      const told = new HistoryRunner(stories, spec);
-      addNodes(told.story.node, hasLocalVolumes);
+    fc.asyncProperty(scenario, async ({ spec, hasLocalVolumes, head, moments }) => {
+      const runner = new HistoryRunner(scenarios, spec);
+      addNodes(runner.scenario.node, hasLocalVolumes);
       for (let count = 0; count < head; count++)
-        await told.tell({ what: count % 2 ? 'tick' : 'pass', pick: 0, ticks: 0 });
-      for (const each of moments) await told.tell(each);
-      told.story.node.machines.restoreAll();
-      await told.end();
+        await runner.tell({ what: count % 2 ? 'tick' : 'pass', pick: 0, ticks: 0 });
+      for (const each of moments) await runner.tell(each);
+      runner.scenario.node.machines.restoreAll();
+      await runner.end();
     }),
     {
       seed,
@@ -107,8 +107,8 @@ export async function runHistories<Spec, Told extends Scenario<Spec>>(
   );
   const fault = fc.constantFrom('nodeDeleted', 'nodeOffForAnHour', 'nodeDrained');
   await fc.assert(
-    fc.asyncProperty(stories.spec, fc.boolean(), fault, fc.nat(3), (spec, isLocal, what, pick) =>
-      survivesAsForecast(new HistoryRunner(stories, spec), isLocal, what, pick),
+    fc.asyncProperty(scenarios.spec, fc.boolean(), fault, fc.nat(3), (spec, isLocal, what, pick) =>
+      survivesAsForecast(new HistoryRunner(scenarios, spec), isLocal, what, pick),
     ),
     { seed, numRuns: Math.ceil(numRuns / 6), reporter: report, endOnFailure: true },
   );

@@ -25,13 +25,13 @@ export function scenarioWith(engine: Engine, node: SimulatedNode, spec: object) 
   apply('uid-of-the-resource', spec);
   let skippedMs = 0;
 
-  const story = {
+  const scenario = {
     engine,
     node,
     pods: () => kube.kept(resourceTypes.pod),
     /** How each member speaks TLS, by what its pod says. */
     tls: (): (MemberTls | undefined)[] =>
-      story.pods().map(({ metadata }) => parseMemberTls(metadata.annotations?.[tlsAnnotation])),
+      scenario.pods().map(({ metadata }) => parseMemberTls(metadata.annotations?.[tlsAnnotation])),
     secret: (wanted: string): KubeObject | undefined =>
       kube.kept(resourceTypes.secret).find(({ metadata }) => metadata.name === wanted),
     nowMs: () => node.nowMs() + skippedMs,
@@ -48,14 +48,14 @@ export function scenarioWith(engine: Engine, node: SimulatedNode, spec: object) 
       assert.ok(resource);
       kube.remove(type, resource);
       collectGarbage(kube, resource);
-      await story.until('its pods are gone', () => story.pods().length === 0);
+      await scenario.until('its pods are gone', () => scenario.pods().length === 0);
       apply(`${resource.metadata.uid}-again`, resource['spec']);
     },
     async pass(): Promise<Plan> {
       node.tick();
       const resource = await kube.get(type, namespace, name);
       const facts = JSON.parse(JSON.stringify(await engine.observe({ key, kube, resource, signal })));
-      const given = { spec: resource?.['spec'], deleting: false, facts, nowMs: story.nowMs() };
+      const given = { spec: resource?.['spec'], deleting: false, facts, nowMs: scenario.nowMs() };
       const { plan } = decide(engine, given);
       for (const { step, args } of plan.steps) {
         const done = await engine.steps[step]?.(args, { key, kube, signal });
@@ -66,13 +66,13 @@ export function scenarioWith(engine: Engine, node: SimulatedNode, spec: object) 
     /** Time passes until this is so. */
     async until(what: string, isSo: (plan: Plan) => boolean): Promise<Plan> {
       for (let count = 0; ; count++) {
-        const plan = await story.pass();
+        const plan = await scenario.pass();
         if (isSo(plan)) return plan;
         assert.ok(count < 1000, `it never happens: ${what}; ${plan.reason}: ${plan.message}`);
       }
     },
     settle: () =>
-      story.until('it is healthy', ({ reason, steps }) => reason === 'Healthy' && steps.length === 0),
+      scenario.until('it is healthy', ({ reason, steps }) => reason === 'Healthy' && steps.length === 0),
   };
-  return story;
+  return scenario;
 }

@@ -14,11 +14,11 @@ const key = { engine: 'db', namespace: cluster.namespace, name: cluster.name };
 const { signal } = new AbortController();
 
 /** A world with a Secret that this is said of. */
-function worldWith(said: ObjectMeta) {
+function worldWith(report: ObjectMeta) {
   const kube = createMemoryKube();
   const resource: KubeObject = { apiVersion: 'v1', kind: 'Database', metadata: cluster };
   const data = dataOf({ 'tls.crt': 'a', 'tls.key': 'b' });
-  const secret = kube.put(resourceTypes.secret, { apiVersion: 'v1', kind: 'Secret', metadata: said, data });
+  const secret = kube.put(resourceTypes.secret, { apiVersion: 'v1', kind: 'Secret', metadata: report, data });
   return { kube, secret, read: secretReader(rules, { key, kube, resource, signal }) };
 }
 

@@ -7,7 +7,7 @@ import { entriesOf } from '../auth/password.ts';
 import type { CertificateFact, CertificatesFact, IssuanceFact, PeriodFact } from '../facts/facts.ts';
 import { shapedFact, timeOf } from '../facts/objects.ts';
 import { answer } from '../facts/observe.ts';
-import { isMadeFor, isOfEarlier } from '../objects/owned.ts';
+import { isMadeFor, isOfPredecessor } from '../objects/owned.ts';
 import type { Rules } from '../rules.ts';
 import { type CertificateFiles, caSecretName, ownCertificate } from './certificates.ts';
 import { issuerAnnotation } from './issuer.ts';
@@ -27,7 +27,7 @@ export function secretReader(rules: Rules, { key, kube, resource, signal }: Obse
     const known = read.get(name) ?? kube.get(resourceTypes.secret, key.namespace, name, signal);
     read.set(name, known);
     const secret = await known;
-    return secret && secret.metadata.deletionTimestamp === undefined && !isOfEarlier(secret, owner)
+    return secret && secret.metadata.deletionTimestamp === undefined && !isOfPredecessor(secret, owner)
       ? secret
       : undefined;
   }

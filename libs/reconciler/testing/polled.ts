@@ -50,14 +50,14 @@ export const engine: Engine = {
       return hidden ? undefined : Object.fromEntries(answers);
     },
     async ask(address) {
-      const said = says.get(address);
-      if (said === undefined) throw new Error('no answer');
-      return said;
+      const report = says.get(address);
+      if (report === undefined) throw new Error('no answer');
+      return report;
     },
   },
 };
 
-export const calm = { a: 'leads', b: 'follows' };
+export const steady = { a: 'leads', b: 'follows' };
 
 /** The record of a reconcile with these facts. */
 export function reconcile(facts: Facts, change: Partial<Decision> = {}): Decision {

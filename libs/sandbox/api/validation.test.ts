@@ -21,7 +21,7 @@ const validate = compileSchema({
   },
 });
 
-const said = (spec: unknown): string[] =>
+const describe = (spec: unknown): string[] =>
   validate({ spec }).map((cause) => `${cause.field}: ${cause.message}`);
 
 // Each message is what a real API server answered to the same object.
@@ -48,6 +48,6 @@ const cases: [spec: object, messages: string[]][] = [
 
 for (const [spec, messages] of cases) {
   test(`${JSON.stringify(spec)} → ${messages.join('; ') || 'valid'}`, () => {
-    assert.deepEqual(said(spec), messages);
+    assert.deepEqual(describe(spec), messages);
   });
 }

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import type { WatchFault } from '../faults.ts';
 import { disturbed } from './watch-faults.ts';
 
-const told = (fault: WatchFault | undefined, changes: number[]): number[] => {
+const reported = (fault: WatchFault | undefined, changes: number[]): number[] => {
   const seen: number[] = [];
   const watch = disturbed<number>(
     () => fault,
@@ -15,10 +15,10 @@ const told = (fault: WatchFault | undefined, changes: number[]): number[] => {
 };
 
 test('events are delivered unchanged, dropped, duplicated or reordered', () => {
-  assert.deepEqual(told(undefined, [1, 2, 3]), [1, 2, 3]);
-  assert.deepEqual(told({ events: 'dropped' }, [1, 2, 3]), []);
-  assert.deepEqual(told({ events: 'doubled' }, [1, 2]), [1, 1, 2, 2]);
-  assert.deepEqual(told({ events: 'reordered' }, [1, 2, 3, 4]), [2, 1, 4, 3]);
+  assert.deepEqual(reported(undefined, [1, 2, 3]), [1, 2, 3]);
+  assert.deepEqual(reported({ events: 'dropped' }, [1, 2, 3]), []);
+  assert.deepEqual(reported({ events: 'doubled' }, [1, 2]), [1, 1, 2, 2]);
+  assert.deepEqual(reported({ events: 'reordered' }, [1, 2, 3, 4]), [2, 1, 4, 3]);
 });
 
 test('a held event that nothing overtakes arrives late, as does every event of a slow watch', (t) => {

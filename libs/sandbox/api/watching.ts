@@ -69,9 +69,9 @@ export function watchObjects(context: ApiContext, request: ResourceRequest, resp
     return;
   }
 
-  const told = disturbed(() => context.faults.ofWatch(target), forward);
+  const reported = disturbed(() => context.faults.ofWatch(target), forward);
   const unsubscribe = context.store.watch((change) => {
-    if (isSameResource(change.resource, type)) told.tell(change);
+    if (isSameResource(change.resource, type)) reported.tell(change);
   });
   const forget = context.faults.onEndWatch(target, () => response.end());
   const bookmarks =
@@ -84,7 +84,7 @@ export function watchObjects(context: ApiContext, request: ResourceRequest, resp
   }, timeoutMs);
   response.on('close', () => {
     unsubscribe();
-    told.close();
+    reported.close();
     forget();
     clearTimeout(timeout);
     clearInterval(bookmarks);

@@ -58,15 +58,15 @@ function tell(records: readonly RecordingEntry[]): TimelineEntry[] {
 
 test('every event and reconcile appears once, each reconcile after its triggers, in any read order', () => {
   // Each stream is read in its own order, and any of them first.
-  const told = tell(entries.toSorted((a, b) => Number('event' in a) - Number('event' in b)));
-  assert.deepEqual(told, tell(entries));
-  const changes = told.flatMap((entry) => (entry.type === 'change' ? [entry.event] : []));
+  const reported = tell(entries.toSorted((a, b) => Number('event' in a) - Number('event' in b)));
+  assert.deepEqual(reported, tell(entries));
+  const changes = reported.flatMap((entry) => (entry.type === 'change' ? [entry.event] : []));
   assert.equal(changes.length, entries.filter((entry) => 'event' in entry).length);
   assert.equal(new Set(changes).size, changes.length);
-  assert.equal(told.length, entries.length);
+  assert.equal(reported.length, entries.length);
   const place = (event: string) =>
-    told.findIndex((entry) => entry.type === 'change' && entry.event === event);
-  for (const [index, entry] of told.entries()) {
+    reported.findIndex((entry) => entry.type === 'change' && entry.event === event);
+  for (const [index, entry] of reported.entries()) {
     if (entry.type !== 'pass') continue;
     for (const { event, object } of entry.wokenBy) if (object !== undefined) assert.ok(place(event) < index);
   }

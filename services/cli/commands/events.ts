@@ -96,9 +96,9 @@ async function fromFile(
     return command.error(`error: name one of the clusters of ${path}: ${header.keys.join(', ')}`);
   const since = options.since ?? (header.since === null ? undefined : new Date(header.since));
   const kept = header.keptSince === null ? undefined : new Date(header.keptSince);
-  const story = timelineTo(process.stdout, { key, form: formOf(options), since, kept });
-  story.tell(entries.filter((entry) => keyOf(entry) === key));
-  story.end();
+  const scenario = timelineTo(process.stdout, { key, form: formOf(options), since, kept });
+  scenario.tell(entries.filter((entry) => keyOf(entry) === key));
+  scenario.end();
 }
 
 async function fromBus(key: ClusterKey, options: EventsOptions): Promise<void> {
@@ -115,14 +115,14 @@ async function fromBus(key: ClusterKey, options: EventsOptions): Promise<void> {
     const records = await readRecords(bus, wanted);
     if (options.export !== undefined)
       return exportRecords(options.export, { kube, key, since, kept, until: begunAt }, records);
-    const story = timelineTo(process.stdout, { key: formatKey(key), form: formOf(options), since, kept });
-    story.tell(records);
+    const scenario = timelineTo(process.stdout, { key: formatKey(key), form: formOf(options), since, kept });
+    scenario.tell(records);
     // Entries that were stored during the initial read arrive twice.
     const known = new Set(records.map(idOf));
     const tellNew = (entries: RecordingEntry[]) =>
-      story.tell(entries.filter((entry) => !known.has(idOf(entry))));
+      scenario.tell(entries.filter((entry) => !known.has(idOf(entry))));
     if (options.follow) await follow(bus, { ...wanted, from: begunAt }, tellNew);
-    story.end();
+    scenario.end();
   });
 }
 
@@ -137,9 +137,9 @@ async function follow(
     const ordered = inOrder(waiting.map(({ entry }) => entry));
     const settled = new Set(waiting.filter(({ atMs }) => atMs < untilMs).map(({ entry }) => entry));
     // Includes newer arrivals that sort before a settled entry.
-    const told = ordered.slice(0, ordered.findLastIndex((entry) => settled.has(entry)) + 1);
-    waiting = waiting.filter(({ entry }) => !told.includes(entry));
-    if (told.length > 0) tell(told);
+    const reported = ordered.slice(0, ordered.findLastIndex((entry) => settled.has(entry)) + 1);
+    waiting = waiting.filter(({ entry }) => !reported.includes(entry));
+    if (reported.length > 0) tell(reported);
   };
   const timer = setInterval(() => tellSettled(performance.now() - settleMs), tickMs);
   try {

@@ -83,20 +83,20 @@ async function plan(options: PlanOptions, command: Command): Promise<void> {
   const dryKube = connectKube({ id, kubeconfigPath, dryRun: true, isStrict: true });
   const looking: ForecastContext = { kube, dryKube, now: Date.now, signal: new AbortController().signal };
   try {
-    const foreseen: EditForecast[] = [];
+    const forecast: EditForecast[] = [];
     const key = await onlyKey(keys, async ({ engine, namespace, name }) => {
       const type = engineOf(engine)?.resource;
       return type !== undefined && (await kube.get(resourceTypeOf(type), namespace, name)) !== undefined;
     });
     const deleted = key && engineOf(key.engine);
-    if (key && deleted) foreseen.push(await planDeletion(looking, deleted, key));
+    if (key && deleted) forecast.push(await planDeletion(looking, deleted, key));
     if (options.file !== undefined) {
       const namespace = namespaceFrom(options.namespace);
       const { manifests, others } = await readManifests(options.file, namespace, engines);
       if (others.length > 0) openScreen(process.stderr).line(`Skipped, not clusters: ${others.join(', ')}`);
-      for (const manifest of manifests) foreseen.push(await planEdit(looking, manifest));
+      for (const manifest of manifests) forecast.push(await planEdit(looking, manifest));
     }
-    show(foreseen, options);
+    show(forecast, options);
   } finally {
     await Promise.all([kube.close(), dryKube.close()]);
   }
@@ -135,14 +135,14 @@ async function refuseUnknown(kube: Kube, outage: Outage): Promise<void> {
   if (nodes && !nodes.items.some(isIt)) throw new QuorateError('KUBE_REFUSED', `there is no ${what} ${name}`);
 }
 
-function show(foreseen: readonly EditForecast[], { json, approve }: PlanOptions): void {
+function show(forecast: readonly EditForecast[], { json, approve }: PlanOptions): void {
   const screen = openScreen(process.stdout);
   if (json) {
-    screen.line(JSON.stringify(foreseen, undefined, 2));
+    screen.line(JSON.stringify(forecast, undefined, 2));
     return;
   }
   const paint = paintFor(process.stdout);
-  for (const [index, each] of foreseen.entries()) {
+  for (const [index, each] of forecast.entries()) {
     if (index > 0) screen.line('');
     for (const line of forecastLines(each, paint, approve)) screen.line(line);
   }

@@ -139,7 +139,7 @@ async function begin(
   return made.at(-1) as KubeObject;
 }
 
-interface Told {
+interface Actions {
   state?: string;
   conditions?: { type: string; status: string; message: string }[];
 }
@@ -151,7 +151,7 @@ async function follow(kube: Kube, { metadata }: KubeObject, screen: Screen): Pro
   for (let last = ''; ; await wait(500, signal)) {
     const restore = await kube.get(restoreType, namespace, name);
     if (!restore) throw new QuorateError('KUBE_REFUSED', `restore ${name} was deleted`);
-    const { conditions = [], state } = (restore['status'] ?? {}) as Told;
+    const { conditions = [], state } = (restore['status'] ?? {}) as Actions;
     const complete = conditions.find(({ type }) => type === 'Complete');
     if (complete && complete.message !== last) screen.line(complete.message);
     last = complete?.message ?? last;

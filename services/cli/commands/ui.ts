@@ -96,7 +96,7 @@ async function showLive(place: Endpoints, options: UiOptions, signal: AbortSigna
   await runConsole({
     place: options.namespace === undefined ? place : { ...place, namespaces: [options.namespace] },
     kubesNamespace: config.QUORATE_KUBES_NAMESPACE,
-    foreseeThere: (id) => (id === place.kube ? release?.foresee : undefined),
+    forecastInCluster: (id) => (id === place.kube ? release?.forecastEdit : undefined),
     mayApply: options.allowApply === true,
     listening: (port) => announce(`http://127.0.0.1:${port}/#token=${token}`, options),
     token,

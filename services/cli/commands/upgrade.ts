@@ -151,15 +151,15 @@ async function forecastAll(
   for (const [index, cluster] of clusters.entries()) {
     const { namespace = '', name } = cluster.metadata;
     const key = { engine: engine.name, namespace, name };
-    const foreseen = await planEdit(looking, { engine, key, object: editedTo(cluster, to) });
-    const { steps, end, reason } = foreseen.forecast;
+    const forecast = await planEdit(looking, { engine, key, object: editedTo(cluster, to) });
+    const { steps, end, reason } = forecast.forecast;
     const wave = ends.findIndex((last) => index < last) + 1;
     const how = `${steps.length} ${steps.length === 1 ? 'step' : 'steps'}, then ${reason}`;
     const way = `${versionOf(cluster)} → ${versionOf(editedTo(cluster, to))}`;
-    printLines(`Wave ${wave}  ${foreseen.key}  ${way}  ${how}`);
+    printLines(`Wave ${wave}  ${forecast.key}  ${way}  ${how}`);
     if (end === 'rests') continue;
     isClear = false;
-    printLines(['', ...forecastLines(foreseen, paintFor(process.stdout)), ''].join('\n'));
+    printLines(['', ...forecastLines(forecast, paintFor(process.stdout)), ''].join('\n'));
   }
   return isClear;
 }

@@ -27,8 +27,8 @@ export async function applyFile(
       maxBuffer: 64 << 20,
     }));
   } catch (error) {
-    const said = (error as { stderr?: string }).stderr?.trim() || messageOf(error);
-    throw new QuorateError('KUBECTL_FAILED', `${file}: ${said}`);
+    const text = (error as { stderr?: string }).stderr?.trim() || messageOf(error);
+    throw new QuorateError('KUBECTL_FAILED', `${file}: ${text}`);
   }
   const applied = JSON.parse(stdout) as KubeObject & { items?: KubeObject[] };
   const objects = applied.kind === 'List' ? (applied.items ?? []) : [applied];

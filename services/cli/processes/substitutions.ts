@@ -22,13 +22,13 @@ export async function reportSubstitutions(
   watch: Omit<WatchOptions, 'type'>,
   say: (text: string) => void,
 ): Promise<void> {
-  const said = new Set<string>();
+  const report = new Set<string>();
   for await (const change of watchObjects({ ...watch, type: resourceTypes.pod })) {
     if (change.type === 'listing') continue;
     for (const pod of change.type === 'listed' ? change.items : [change.object]) {
       const notice = substitutionOf(pod);
-      if (notice === undefined || said.has(notice)) continue;
-      said.add(notice);
+      if (notice === undefined || report.has(notice)) continue;
+      report.add(notice);
       say(notice);
     }
   }

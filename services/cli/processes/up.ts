@@ -104,11 +104,11 @@ async function askForSudo(packages: string[]): Promise<boolean> {
 
 /** A terminal shows it in place. A log gets a line now and then. */
 function downloadProgress(screen: Screen, say: (text: string) => void): (text: string) => void {
-  let saidMs = performance.now();
+  let printedMs = performance.now();
   return (text) => {
     if (screen.isTerminal) return screen.region(text === '' ? [] : [text]);
-    if (text === '' || performance.now() - saidMs < 10_000) return;
-    saidMs = performance.now();
+    if (text === '' || performance.now() - printedMs < 10_000) return;
+    printedMs = performance.now();
     say(text);
   };
 }

@@ -30,7 +30,7 @@ async function thereOrHere(
   here: () => Promise<EditForecast>,
 ): Promise<EditForecast> {
   const there = await installed()
-    ?.foresee(asked, signal)
+    ?.forecastEdit(asked, signal)
     .catch((error: unknown) => {
       if (!isError(error, 'KUBE_FORBIDDEN')) throw error;
     });

@@ -22,7 +22,7 @@ export interface Installed {
    * because they use that container's memory. An aborted call that has not started is skipped. Throws KUBE_FORBIDDEN
    * without the permission `pods/exec`.
    */
-  foresee(asked: Manifest | ClusterKey, signal: AbortSignal): Promise<EditForecast>;
+  forecastEdit(asked: Manifest | ClusterKey, signal: AbortSignal): Promise<EditForecast>;
 }
 
 interface Container {
@@ -92,7 +92,7 @@ export async function findInstalled(
       return `nats://127.0.0.1:${await forwardPort(findPod, natsPort, { log, signal: lasting })}`;
     },
     // A started forecast is not aborted: it would continue in the pod, beside the next one.
-    foresee: (asked, wanted) =>
+    forecastEdit: (asked, wanted) =>
       inTurn(async () => {
         const { pod, container } = (await find(isWorker)) ?? first;
         const [args, input] =
@@ -106,10 +106,10 @@ export async function findInstalled(
             ]
           )[0];
         } catch (error) {
-          const said = (error as { stderr?: string }).stderr?.split('\n')[0] || messageOf(error);
+          const text = (error as { stderr?: string }).stderr?.split('\n')[0] || messageOf(error);
           throw new QuorateError(
-            /forbidden.*pods\/exec/i.test(said) ? 'KUBE_FORBIDDEN' : 'PLAN_UNFORESEEN',
-            said,
+            /forbidden.*pods\/exec/i.test(text) ? 'KUBE_FORBIDDEN' : 'PLAN_UNFORESEEN',
+            text,
           );
         }
       }, wanted),

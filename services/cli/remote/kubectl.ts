@@ -77,8 +77,8 @@ export async function forwardPort(
       hasListened = true;
       listening.resolve(port);
     });
-    const [said] = await Promise.all([text(child.stderr), once(child, 'exit')]);
-    return said.trim();
+    const [report] = await Promise.all([text(child.stderr), once(child, 'exit')]);
+    return report.trim();
   };
   const keep = async (): Promise<void> => {
     for (let last = ''; !signal.aborted; await wait(1000, signal)) {

@@ -14,7 +14,7 @@ export function changeLines(before: readonly ClusterView[], after: readonly Clus
 
 /** As `changeLines`, with only ready members, Blocked and Available. Pure. */
 export function milestoneLines(before: readonly ClusterView[], after: readonly ClusterView[]): string[] {
-  const told = (cluster: ClusterView | undefined): string | undefined => {
+  const reported = (cluster: ClusterView | undefined): string | undefined => {
     if (!cluster) return undefined;
     const ready = cluster.members.filter((member) => member.ready).length;
     const blocked = cluster.notes.find(({ type }) => type === 'Blocked');
@@ -23,8 +23,8 @@ export function milestoneLines(before: readonly ClusterView[], after: readonly C
     return ready > 0 ? `${ready} ready` : 'starting';
   };
   return after
-    .filter((cluster) => told(cluster) !== told(before.find(({ key }) => key === cluster.key)))
-    .map((cluster) => `${cluster.key}: ${told(cluster)}`);
+    .filter((cluster) => reported(cluster) !== reported(before.find(({ key }) => key === cluster.key)))
+    .map((cluster) => `${cluster.key}: ${reported(cluster)}`);
 }
 
 function clusterChanges(before: ClusterView | undefined, after: ClusterView): string[] {

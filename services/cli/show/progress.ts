@@ -94,21 +94,21 @@ export function showProgress(options: ProgressOptions): Progress {
   return {
     ended,
     async untilEnded(keys) {
-      let patience: NodeJS.Timeout | undefined;
+      let timeout: NodeJS.Timeout | undefined;
       const end = await new Promise<End | undefined>((resolve) => {
         look = (views) => {
           const ends = keys.map((key) => views.filter((view) => view.key === key).map(endOf)[0]);
           if (ends.every((each) => each === 'settled')) resolve('settled');
-          else if (!ends.includes(undefined)) patience ??= setTimeout(resolve, blockedMs, 'blocked');
+          else if (!ends.includes(undefined)) timeout ??= setTimeout(resolve, blockedMs, 'blocked');
           else {
-            clearTimeout(patience);
-            patience = undefined;
+            clearTimeout(timeout);
+            timeout = undefined;
           }
         };
         signal.addEventListener('abort', () => resolve(undefined));
         look(shown);
       });
-      clearTimeout(patience);
+      clearTimeout(timeout);
       look = () => {};
       screen.region([]);
       if (isLive) for (const line of clusterLines(shown, paint)) screen.line(line);

@@ -68,7 +68,7 @@ export function timelineTo(
 
   return {
     tell(entries) {
-      for (const entry of inOrder(entries)) for (const told of timelineOf(entry)) show(told);
+      for (const entry of inOrder(entries)) for (const reported of timelineOf(entry)) show(reported);
       screen.region(sameLines(same, paint));
     },
     end() {

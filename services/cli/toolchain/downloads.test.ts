@@ -34,12 +34,12 @@ test('a download fails at once on a 404 or a wrong checksum, and after its last 
 test('files that have arrived are kept through a failure, and progress counts them', async (t) => {
   const [one, other] = [await serving(t, 200), (await serving(t, 404, 200)).replace('a.jar', 'b.jar')];
   const [lines, kept] = [[one, other].map((address) => `${sha256}  ${address}`), freshFolder(t)];
-  const told: object[] = [];
+  const reported: object[] = [];
   await assert.rejects(
-    fetchFiles(lines, kept, (progress) => told.push(progress)),
+    fetchFiles(lines, kept, (progress) => reported.push(progress)),
     /status 404/,
   );
   // The first server has no answer left.
-  assert.equal((await fetchFiles(lines, kept, (progress) => told.push(progress))).length, 2);
-  assert.deepEqual(told.at(-1), { done: 2, of: 2, bytes: 10 });
+  assert.equal((await fetchFiles(lines, kept, (progress) => reported.push(progress))).length, 2);
+  assert.deepEqual(reported.at(-1), { done: 2, of: 2, bytes: 10 });
 });

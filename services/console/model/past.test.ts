@@ -22,9 +22,9 @@ test('late and duplicate records give the same history', () => {
 
 test('a single record is rendered as in the full timeline', () => {
   const tell = createTimeline();
-  for (const [moment, told] of inOrder(entries).flatMap(tell).entries()) {
+  for (const [moment, reported] of inOrder(entries).flatMap(tell).entries()) {
     // The chain of causes shows a reconcile's triggers.
-    assert.deepEqual({ ...timelineAt(past, moment), wokenBy: [] }, { ...told, wokenBy: [] });
+    assert.deepEqual({ ...timelineAt(past, moment), wokenBy: [] }, { ...reported, wokenBy: [] });
   }
 });
 

@@ -95,7 +95,7 @@ export function clusterAt(past: RecordHistory, moment: number): KnownCluster | u
   };
 }
 
-const told = new WeakMap<
+const reported = new WeakMap<
   RecordingEntry,
   { before: RecordingEntry | undefined; entry: TimelineEntry | undefined }
 >();
@@ -107,13 +107,13 @@ export function timelineAt({ records }: RecordHistory, moment: number): Timeline
   let earlier = moment - 1;
   while (earlier >= 0 && subjectOf(records[earlier] ?? record) !== subjectOf(record)) earlier--;
   const before = records[earlier];
-  const known = told.get(record);
+  const known = reported.get(record);
   if (known && known.before === before) return known.entry;
   const tell = createTimeline();
   if (before) tell(before);
   const [entry] = tell(record);
   // The records between the two were skipped, not lost.
   if (entry?.type === 'pass') delete entry.missing;
-  told.set(record, { before, entry });
+  reported.set(record, { before, entry });
   return entry;
 }

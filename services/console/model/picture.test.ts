@@ -68,14 +68,14 @@ for (const [name, spec] of databases) {
 
 test('postgres: a replica shows its source, a broken link and its lag', () => {
   const behind = { over: 10, unit: 'seconds' };
-  const said = (follows: string | null, isLinked: boolean) => ({
+  const describe = (follows: string | null, isLinked: boolean) => ({
     ok: true,
     value: { isPrimary: follows === null, follows, isLinked, copies: ['b'], behind: { b: behind } },
   });
   const members = {
-    a: said(null, false),
-    b: said('a', true),
-    c: said('a', false),
+    a: describe(null, false),
+    b: describe('a', true),
+    c: describe('a', false),
     d: { ok: false, error: 'silent' },
   };
   assert.deepEqual(engineOf('postgres')?.ties?.({ pods: { ok: true, value: [] }, members }), {

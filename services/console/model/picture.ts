@@ -82,9 +82,9 @@ export function needOf(resource: KubeObject): Need {
   const { phase, conditions = [], blocked } = statusOf(resource);
   const find = (type: string, status: string) =>
     conditions.find((each) => each.type === type && each.status === status);
-  const told = (tone: Tone, word: string, condition: Condition | undefined): Need | undefined =>
+  const reported = (tone: Tone, word: string, condition: Condition | undefined): Need | undefined =>
     condition && { tone, word, message: condition.message ?? '' };
-  const holds = (tone: Tone, type: string) => told(tone, type, find(type, 'True'));
+  const holds = (tone: Tone, type: string) => reported(tone, type, find(type, 'True'));
   if (resource.metadata.deletionTimestamp)
     return { tone: 'busy', word: 'Deleting', message: 'it is being deleted' };
   const isNew = phase === 'Creating';
@@ -94,17 +94,17 @@ export function needOf(resource: KubeObject): Need {
   );
   const isPaused = (resource['spec'] as { paused?: unknown } | undefined)?.paused === true;
   const needs: (Need | undefined | false)[] = [
-    !isNew && told('bad', 'Unavailable', find('Available', 'False')),
+    !isNew && reported('bad', 'Unavailable', find('Available', 'False')),
     blocked && { tone: 'bad', word: 'Blocked', message: blocked.evidence },
     holds('bad', 'Blocked'),
     holds('warning', 'Recovering'),
     holds('warning', 'Degraded'),
-    told('warning', 'Backup at risk', unsafe),
+    reported('warning', 'Backup at risk', unsafe),
     isPaused && { tone: 'idle', word: 'Paused', message: 'reconciliation is paused' },
-    told('busy', 'Creating', find('Available', 'False')),
+    reported('busy', 'Creating', find('Available', 'False')),
     holds('busy', 'Upgrading'),
     holds('busy', 'Scaling'),
-    told('good', 'Healthy', find('Available', 'True')),
+    reported('good', 'Healthy', find('Available', 'True')),
   ];
   return (
     needs.find((need) => !!need) ?? {

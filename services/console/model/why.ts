@@ -22,8 +22,8 @@ const nothing: Answer = { about: '', parts: [] };
 function answerTo(past: RecordHistory, moment: number, about: About | undefined): Answer {
   if (about && 'object' in about) return whyThere(past, moment, about.object);
   if (about && 'condition' in about) return whyTurned(past, moment, about.condition);
-  const [record, told] = [past.records[moment], timelineAt(past, moment)];
-  if (told?.type === 'change') return whyChanged(past, moment, told);
+  const [record, reported] = [past.records[moment], timelineAt(past, moment)];
+  if (reported?.type === 'change') return whyChanged(past, moment, reported);
   if (!record || !('decision' in record)) return nothing;
   const { decision } = record;
   const step = about && decision.steps[about.step];
@@ -67,8 +67,9 @@ function whyThere(past: RecordHistory, moment: number, object: string): Answer {
   const first = past.records.findIndex((entry) => objectIn(entry)?.metadata?.uid === uid);
   const partsAt = (around: number) =>
     whyObject(historyAround(past, around), object).parts.filter((part) => part.uid === uid);
-  const told = timelineAt(past, last);
-  const isGoing = deletionTimestamp !== undefined || (told?.type === 'change' && told.change === 'deleted');
+  const reported = timelineAt(past, last);
+  const isGoing =
+    deletionTimestamp !== undefined || (reported?.type === 'change' && reported.change === 'deleted');
   return {
     about: object,
     parts: [...(isGoing ? partsAt(last).slice(0, -1) : []), ...partsAt(first).slice(-1)],

@@ -24,7 +24,7 @@ export interface Sources {
   /** How a user connects to a Kubernetes cluster. `undefined` for an unknown one. */
   reach(kube: string, user: User): ConnectOptions | undefined;
   /** Runs forecasts remotely, if this process cannot reach the members. */
-  foreseeThere?:
+  forecastInCluster?:
     | ((kube: string) => ((manifest: Manifest, signal: AbortSignal) => Promise<EditForecast>) | undefined)
     | undefined;
   mayApply: boolean;
@@ -163,11 +163,11 @@ async function editing<Result>(
     connectKube({ ...reach, dryRun: true, isStrict: true }),
   ];
   const { signal } = asked;
-  const there = sources.foreseeThere?.(asked.kube);
-  const foresee = (manifest: Manifest) =>
+  const there = sources.forecastInCluster?.(asked.kube);
+  const forecast = (manifest: Manifest) =>
     there ? there(manifest, signal) : forecastEdit({ kube, dryKube, now: Date.now, signal }, manifest);
   try {
-    return await work({ engine, key, kube, foresee }, user);
+    return await work({ engine, key, kube, forecastEdit: forecast }, user);
   } finally {
     await Promise.all([kube.close(), dryKube.close()]);
   }

@@ -11,7 +11,7 @@ import { serveConsole } from './http.ts';
 import { readPage } from './page.ts';
 import { kubernetesUsers, owner } from './users.ts';
 
-export interface ConsoleOptions extends Pick<Sources, 'mayApply' | 'foreseeThere'> {
+export interface ConsoleOptions extends Pick<Sources, 'mayApply' | 'forecastInCluster'> {
   place: Endpoints;
   /** The namespace of the Secrets that register other Kubernetes clusters. */
   kubesNamespace: string | undefined;

@@ -23,7 +23,7 @@ export interface Editing {
   engine: Engine;
   key: ClusterKey;
   kube: Kube;
-  foresee(manifest: Manifest): Promise<EditForecast>;
+  forecastEdit(manifest: Manifest): Promise<EditForecast>;
 }
 
 const digestKey = randomBytes(32).toString('hex');
@@ -45,12 +45,12 @@ export async function resourceText(editing: Editing): Promise<string> {
 /** What the edit would do. Throws MANIFEST_INVALID, and what `quorate plan` does. */
 export function planEdit(editing: Editing, text: string): Promise<Planned> {
   return withEdit(editing, text, async (manifest, hide) => {
-    const foreseen = await editing.foresee(manifest);
-    const told = JSON.stringify(
-      { ...foreseen, changes: foreseen.changes.map(hiddenChange) },
+    const forecast = await editing.forecastEdit(manifest);
+    const reported = JSON.stringify(
+      { ...forecast, changes: forecast.changes.map(hiddenChange) },
       (field, value) => (quoting.includes(field) && typeof value === 'string' ? hide(value) : value),
     );
-    return { foreseen: JSON.parse(told) as EditForecast, digest: digestOf(foreseen) };
+    return { foreseen: JSON.parse(reported) as EditForecast, digest: digestOf(forecast) };
   });
 }
 
@@ -60,16 +60,16 @@ const quoting = ['message', 'why', 'evidence'];
 /** Applies the edit, if it would still do what was shown. Throws PLAN_OUTDATED. */
 export function applyEdit(editing: Editing, text: string, digest: string): Promise<void> {
   return withEdit(editing, text, async (manifest) => {
-    const foresee = () => editing.foresee(manifest);
-    const shown = await foresee();
+    const forecastEdit = () => editing.forecastEdit(manifest);
+    const shown = await forecastEdit();
     if (digestOf(shown) !== digest) throw new QuorateError('PLAN_OUTDATED', shown.key);
     if (shown.forecast.end === 'blocked') throw new QuorateError('PLAN_BLOCKED', shown.key);
-    await applyIfUnchanged(editing.kube, foresee, manifest, shown);
+    await applyIfUnchanged(editing.kube, forecastEdit, manifest, shown);
   });
 }
 
-const digestOf = (foreseen: EditForecast): string =>
-  createHmac('sha256', digestKey).update(forecastLines(foreseen, plain).join('\n')).digest('hex');
+const digestOf = (forecast: EditForecast): string =>
+  createHmac('sha256', digestKey).update(forecastLines(forecast, plain).join('\n')).digest('hex');
 
 /**
  * Secrets are recognized by position, which a change has only in its path. So every change in a list of variables is

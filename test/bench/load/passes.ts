@@ -85,13 +85,13 @@ async function keepWaiting(stand: Stand, clusters: readonly Cluster[], signal: A
     const { waiting } = await stand.tasks.counts();
     if (waiting >= enough) await sleep(10);
     else {
-      const woken = Array.from({ length: Math.min(batch, clusters.length) }, (_, index) => {
+      const triggered = Array.from({ length: Math.min(batch, clusters.length) }, (_, index) => {
         const { key } = clusters[(next + index) % clusters.length] as Cluster;
         return stand.tasks.wake(key, { eventId: 'resync/bench' });
       });
-      next += woken.length;
+      next += triggered.length;
       // Some triggers may time out in Redis on an overloaded machine; the others suffice.
-      await Promise.allSettled(woken);
+      await Promise.allSettled(triggered);
     }
   }
 }

@@ -38,7 +38,7 @@ export function chosenLifecycles(named = process.env['LIFE']?.split(',')): [stri
 }
 
 /** The same lifecycle on the version whose image the CI gate has. */
-export const inGate = (life: Lifecycle): Lifecycle => ({
-  ...life,
-  spec: mergePatch(life.spec, life.inGate ?? life.upgrade.spec) as object,
+export const inGate = (lifecycle: Lifecycle): Lifecycle => ({
+  ...lifecycle,
+  spec: mergePatch(lifecycle.spec, lifecycle.inGate ?? lifecycle.upgrade.spec) as object,
 });

@@ -38,7 +38,7 @@ export const createBackupPvc = ({ seen, name }: RunningCluster): Promise<string>
  * to the current time (PITR).
  */
 export async function backUp(living: RunningCluster, isContinuous = false): Promise<CompletedBackup> {
-  const { life, seen, name, writers, until } = living;
+  const { lifecycle, seen, name, writers, until } = living;
   const { backup, again, claim } = backupNames(name);
   const complete = async (kind: string, spec: object) => {
     await seen.stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name: backup }, spec });
@@ -48,13 +48,13 @@ export async function backUp(living: RunningCluster, isContinuous = false): Prom
   if (isContinuous) await until('it has a backup, and archives since', isArchived).then(living.servesAll);
   else await createBackupPvc(living);
   const promised = [...writers].map(([member, writer]) => ({ member, verify: writer.remember() }));
-  const cluster = { kind: engineOf(life.engine)?.resource.kind, name };
+  const cluster = { kind: engineOf(lifecycle.engine)?.resource.kind, name };
   // Binlog timestamps have a resolution of one second.
   const source = isContinuous ? { of: cluster, at: new Date(Date.now() + 2000).toISOString() } : { backup };
   if (!isContinuous) await complete('Backup', { cluster, to: { claim: { name: claim } } });
   return {
     async restore() {
-      await complete('Restore', { ...source, cluster: { name: again, spec: life.copy.spec } });
+      await complete('Restore', { ...source, cluster: { name: again, spec: lifecycle.copy.spec } });
       return copyOf(living, promised);
     },
   };
@@ -65,7 +65,7 @@ export const restoreCopy = async (living: RunningCluster): Promise<RestoredClust
   (await backUp(living)).restore();
 
 function copyOf(
-  { life: { copy, port }, seen, name, until }: RunningCluster,
+  { lifecycle: { copy, port }, seen, name, until }: RunningCluster,
   promised: { member: string; verify(endpoints: string[]): Promise<unknown> }[],
 ): RestoredCluster {
   const { again } = backupNames(name);
@@ -91,7 +91,7 @@ export async function restoresBackup(living: RunningCluster): Promise<void> {
   const { name: again, verify } = await restoreCopy(living);
   const { backup } = backupNames(living.name);
   await verify();
-  if (living.life.isEachAlone) await isNotReplaced(living, { backup, again });
+  if (living.lifecycle.isEachAlone) await isNotReplaced(living, { backup, again });
   else {
     await isReplaced(living, { backup, again });
     await verify();

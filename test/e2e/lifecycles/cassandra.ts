@@ -100,15 +100,17 @@ function hasRacks(wanted: string) {
   return async ({ seen, name, pods, until }: RunningCluster): Promise<void> => {
     await until(`members are in the racks ${wanted}`, () => {
       const { name: first = '', labels: own } = pods()[0]?.metadata ?? {};
-      const said = (seen.watched.decisions(name).at(-1)?.facts as Facts<CassandraMemberStatus> | undefined)
+      const report = (seen.watched.decisions(name).at(-1)?.facts as Facts<CassandraMemberStatus> | undefined)
         ?.members[first];
-      return said?.ok && [own?.[labels.group], ...Object.values(said.value.racks)].sort().join() === wanted;
+      return (
+        report?.ok && [own?.[labels.group], ...Object.values(report.value.racks)].sort().join() === wanted
+      );
     });
   };
 }
 
 /** The default password is rejected, and the password is rotated while clients write. */
-async function hasPasswords({ seen, until, pods, rests }: RunningCluster): Promise<void> {
+async function hasPasswords({ seen, until, pods, settles }: RunningCluster): Promise<void> {
   const [endpoint = ''] = addressesOf(pods().slice(-1), cassandraLifecycle.port);
   const { hostname, port } = new URL(`tcp://${endpoint}`);
   const comes = (name: string, its: string) =>
@@ -130,26 +132,26 @@ async function hasPasswords({ seen, until, pods, rests }: RunningCluster): Promi
   await seen.stage.apply(secretWith(secret, next));
   await until('the new password opens', () => comes('app', next));
   password = next;
-  await rests(pods().length);
+  await settles(pods().length);
   assert.deepEqual(uidsOf(pods()), uids);
 }
 
 /** Uses a far shorter repair interval than production would. */
-async function isRepaired({ patch, until, resource, pods, rests }: RunningCluster): Promise<void> {
+async function isRepaired({ patch, until, resource, pods, settles }: RunningCluster): Promise<void> {
   await patch({ repairEvery: '1m' });
-  const told = () => conditionOf(resource(), 'Repaired')?.message ?? '';
-  await until('a member is repaired, and it is the turn of the next one', () => /-2: /.test(told()));
+  const reported = () => conditionOf(resource(), 'Repaired')?.message ?? '';
+  await until('a member is repaired, and it is the turn of the next one', () => /-2: /.test(reported()));
   await patch({ repairEvery: 0 });
-  await rests(pods().length);
+  await settles(pods().length);
 }
 
 /** No member is decommissioned if the others cannot take its replicas. */
-async function keepsReplicas({ patch, until, resource, rests }: RunningCluster): Promise<void> {
+async function keepsReplicas({ patch, until, resource, settles }: RunningCluster): Promise<void> {
   await patch({ members: 2 });
-  const told = () => conditionOf(resource(), 'Blocked')?.message ?? '';
-  await until('it says why', () => told().includes('keyspace life has replication factor 3'));
+  const reported = () => conditionOf(resource(), 'Blocked')?.message ?? '';
+  await until('it says why', () => reported().includes('keyspace life has replication factor 3'));
   await patch({ members: 3 });
-  await rests(3);
+  await settles(3);
 }
 
 /** Queries a member as Quorate does, retrying while it is busy. Returns the rows of the last statement. */

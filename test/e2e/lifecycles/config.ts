@@ -10,20 +10,20 @@ export interface ConfigChange {
 
 /** The phase for engines with `spec.config`: each member must report the new settings. */
 export async function appliesConfig({
-  life,
+  lifecycle,
   patch,
   pods,
-  rests,
+  settles,
   until,
   oneByOne,
 }: RunningCluster): Promise<void> {
-  const { config, isIn } = life.configChange ?? assert.fail('there is no setting to change');
+  const { config, isIn } = lifecycle.configChange ?? assert.fail('there is no setting to change');
   const count = pods().length;
   const having = new Set<string>();
   const ask = async () => {
     // A restarting member does not respond.
     for (const pod of pods())
-      for (const endpoint of addressesOf([pod], life.port))
+      for (const endpoint of addressesOf([pod], lifecycle.port))
         if (await isIn(endpoint).catch(() => false)) having.add(pod.metadata.name);
     return having.size;
   };
@@ -33,5 +33,5 @@ export async function appliesConfig({
     until('each member says that it has them', async () => (await ask()) === count),
     oneByOne('has the new settings', ({ metadata }) => having.has(metadata.name)),
   ]);
-  await rests(count);
+  await settles(count);
 }

@@ -41,7 +41,7 @@ export const imageChecks: Record<string, { title: string; run(cluster: RunningCl
       await cluster.until('its container is restarted', isRestarted);
       const log = await cluster.seen.stage.kubectl('logs', member.metadata.name, '--previous');
       assert.match(log, /Terminating due to java.lang.OutOfMemoryError/);
-      await cluster.rests(3);
+      await cluster.settles(3);
     },
   },
 

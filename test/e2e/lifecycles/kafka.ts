@@ -133,12 +133,12 @@ export const membersOf = (pods: KubeObject[]): Map<number, string> =>
 
 /** The brokers' status from the last reconcile that reached them. */
 export function brokersFactOf({ seen, name }: RunningCluster): BrokersFact | undefined {
-  const told = ({ facts }: Decision) =>
+  const reported = ({ facts }: Decision) =>
     Object.values((facts as KafkaFacts | undefined)?.members ?? {}).flatMap(
-      (said) => (said.ok && said.value.ofBrokers) || [],
+      (report) => (report.ok && report.value.ofBrokers) || [],
     )[0];
-  const last = seen.watched.decisions(name).findLast(told);
-  return last && told(last);
+  const last = seen.watched.decisions(name).findLast(reported);
+  return last && reported(last);
 }
 
 function streamOf({ pods, trusted }: RunningCluster) {
@@ -162,18 +162,18 @@ function streamOf({ pods, trusted }: RunningCluster) {
 
 /** Features are upgraded only after their delay. From then on, a downgrade is refused. */
 async function hasFeaturesLast(living: RunningCluster): Promise<void> {
-  const { patch, until, resource, rests } = living;
+  const { patch, until, resource, settles } = living;
   const held = () => Object.keys(brokersFactOf(living)?.held ?? {});
   assert.deepEqual(held(), ['metadata.version']);
   await patch({ featuresAfter: '5s' });
   await until('its features are used', () => held().length === 0);
-  await rests(3);
+  await settles(3);
   await patch({ version: older });
   await until('there is no way back', () =>
     conditionOf(resource(), 'Blocked')?.message.includes('does not support them'),
   );
   await patch({ version: newer });
-  await rests(3);
+  await settles(3);
 }
 
 /** External clients get the external advertised names, whichever member they bootstrap from. */
@@ -186,8 +186,8 @@ async function sendsOutside({ seen, name, pods, until, trusted }: RunningCluster
   for (const { metadata, spec } of services as (KubeObject & { spec: { clusterIP: string } })[])
     await until(`${metadata.name} sends clients to ${wanted}`, async () => {
       // A Service may exist before it has endpoints.
-      const told = await brokersAt(spec.clusterIP, trusted()).catch(() => []);
-      return told.sort().join() === wanted.sort().join();
+      const reported = await brokersAt(spec.clusterIP, trusted()).catch(() => []);
+      return reported.sort().join() === wanted.sort().join();
     });
 }
 

@@ -4,7 +4,7 @@ import type { Facts } from '../../../libs/members/facts/facts.ts';
 import type { RunningCluster } from './running-cluster.ts';
 
 /** During the upgrade, no leader was restarted while another member still ran the old version. */
-export function hadLeaderLast({ seen, name, life }: RunningCluster): void {
+export function hadLeaderLast({ seen, name, lifecycle }: RunningCluster): void {
   const restarts = seen.watched.decisions(name).flatMap(({ facts, plan, steps }) => {
     const step = steps.find(
       (each) => ['setImage', 'deletePod'].includes(each.step) && each.outcome === 'done',
@@ -15,9 +15,9 @@ export function hadLeaderLast({ seen, name, life }: RunningCluster): void {
   });
   assert.ok(restarts.length > 1);
   for (const { facts, member } of restarts) {
-    if (engineOf(life.engine)?.roles?.(facts)[member] !== life.leader) continue;
+    if (engineOf(lifecycle.engine)?.roles?.(facts)[member] !== lifecycle.leader) continue;
     const older = (facts.pods.ok ? facts.pods.value : []).filter(
-      ({ version }) => version !== life.upgrade.version,
+      ({ version }) => version !== lifecycle.upgrade.version,
     );
     assert.deepEqual(
       older.map((pod) => pod.name),

@@ -73,67 +73,67 @@ const labelled = { pod: { labels: { team: 'shop' } } };
 const hasLabel = ({ metadata }: KubeObject) => metadata.labels?.['team'] === 'shop';
 
 export const phases = {
-  async 'it is created'({ life, apply, rests, seen }: RunningCluster) {
-    for (const object of life.needs ?? []) await seen.stage.apply(object);
-    await apply(life.spec);
-    await rests(life.members);
+  async 'it is created'({ lifecycle, apply, settles, seen }: RunningCluster) {
+    for (const object of lifecycle.needs ?? []) await seen.stage.apply(object);
+    await apply(lifecycle.spec);
+    await settles(lifecycle.members);
   },
 
-  async 'it scales out'({ life: { growth }, patch, rests }: RunningCluster) {
+  async 'it scales out'({ lifecycle: { growth }, patch, settles }: RunningCluster) {
     await patch(growth.spec);
-    await rests(growth.members);
+    await settles(growth.members);
   },
 
   async 'a process is killed: it is started again in its pod'(living: RunningCluster) {
-    const { until, leader, pod, pods, rests, seen } = living;
+    const { until, leader, pod, pods, settles, seen } = living;
     const [name, uids] = [leader(), uidsOf(pods())];
     const container = containerOf(pod(name));
     const isSent = async () => (await seen.stage.node.signal([pod(name)], 'SIGKILL')) > 0;
     await until(`${name} has a process to kill`, isSent);
     await until(`${name} is started again`, () => containerOf(pod(name)) !== container);
-    await rests(uids.length);
+    await settles(uids.length);
     assert.deepEqual(uidsOf(pods()), uids);
   },
 
-  async 'a pod is lost: it returns with its data'({ leader, pods, loses, rests }: RunningCluster) {
+  async 'a pod is lost: it returns with its data'({ leader, pods, loses, settles }: RunningCluster) {
     const before = pods();
     await loses(`pod/${leader()}`);
-    await rests(before.length);
+    await settles(before.length);
     assert.equal(namesOf(pods()), namesOf(before));
   },
 
   async 'a pod and its PVC are lost: the member is replaced'(living: RunningCluster) {
-    const { leader, pods, loses, rests, renewWriter } = living;
+    const { leader, pods, loses, settles, renewWriter } = living;
     const [name, count] = [leader(), pods().length];
     await renewWriter(name, () => loses(`pvc/${name}`, `pod/${name}`));
-    await rests(count);
+    await settles(count);
   },
 
-  async 'it scales in'({ life: { growth, members }, patch, rests }: RunningCluster) {
+  async 'it scales in'({ lifecycle: { growth, members }, patch, settles }: RunningCluster) {
     await patch(growth.back);
-    await rests(members);
+    await settles(members);
   },
 
   async 'spec.pod changes: a rolling update applies it'(living: RunningCluster) {
-    const { patch, pods, rests, oneByOne } = living;
+    const { patch, pods, settles, oneByOne } = living;
     const count = pods().length;
     await patch(labelled);
     await oneByOne('has its new label', hasLabel);
-    await rests(count);
+    await settles(count);
   },
 
   'spec.config changes: every member applies it': appliesConfig,
 
   async 'it is upgraded, one member after another'(living: RunningCluster) {
-    const { patch, pods, rests, oneByOne, resource } = living;
-    const { upgrade, isSlow } = living.life;
+    const { patch, pods, settles, oneByOne, resource } = living;
+    const { upgrade, isSlow } = living.lifecycle;
     const count = pods().length;
     await patch({ ...upgrade.spec, ...(isSlow && labelled) });
     await oneByOne(
       `runs ${upgrade.version}`,
       (pod) => imageOf(pod).includes(upgrade.version) && (!isSlow || hasLabel(pod)),
     );
-    await rests(count);
+    await settles(count);
     assert.match(String(statusOf(resource())['currentVersion']), RegExp(`${upgrade.version}$`));
   },
 
@@ -146,11 +146,11 @@ export const phases = {
   'TLS is enabled without downtime': enablesTls,
 
   async 'all pods and services are lost at once: it returns with its data'(living: RunningCluster) {
-    const { pods, loses, rests, seen, name } = living;
+    const { pods, loses, settles, seen, name } = living;
     const before = pods();
     const services = seen.watched.services(name);
     await loses(...before.map(podName), ...services.map(({ metadata }) => `service/${metadata.name}`));
-    await rests(before.length);
+    await settles(before.length);
     assert.equal(namesOf(pods()), namesOf(before));
   },
 
@@ -158,8 +158,8 @@ export const phases = {
 } satisfies Record<string, (living: RunningCluster) => Promise<void>>;
 
 /** Whether an engine has no such phase. */
-function isLeftOut(chapter: Phase, { configChange, changeAs, hasTls, isSlow }: Lifecycle): boolean {
-  switch (chapter) {
+function isLeftOut(phase: Phase, { configChange, changeAs, hasTls, isSlow }: Lifecycle): boolean {
+  switch (phase) {
     case 'spec.config changes: every member applies it':
       return !configChange;
     case 'it gets users and databases':
@@ -174,27 +174,27 @@ function isLeftOut(chapter: Phase, { configChange, changeAs, hasTls, isSlow }: L
 }
 
 /** Runs the phases in order, skipping the rest after a failure. Returns which phases have passed so far. */
-export function lifecycleTest(seen: Seen, name: string, life: Lifecycle): Results {
+export function lifecycleTest(seen: Seen, name: string, lifecycle: Lifecycle): Results {
   const passed: Results = {};
-  const cluster = runningCluster(seen, name, life);
+  const cluster = runningCluster(seen, name, lifecycle);
   const tell = sequentialPhases();
   let clients: ReturnType<NonNullable<Lifecycle['beside']>> | undefined;
   after(() => clients?.stop());
   after(cluster.remove);
-  for (const [chapter, happens] of Object.entries(phases)) {
-    if (isLeftOut(chapter as Phase, life)) continue;
-    passed[chapter as Phase] = false;
-    tell(chapter, async (t) => {
+  for (const [phase, happens] of Object.entries(phases)) {
+    if (isLeftOut(phase as Phase, lifecycle)) continue;
+    passed[phase as Phase] = false;
+    tell(phase, async (t) => {
       const begun = seen.watched.decisions(name).length;
       await happens(cluster);
       await cluster.servesAll();
       t.diagnostic(cluster.takePause());
-      clients ??= life.beside?.(cluster);
+      clients ??= lifecycle.beside?.(cluster);
       if (clients) t.diagnostic(await clients.verify());
-      await life.also?.[chapter as Phase]?.(cluster, (step) =>
+      await lifecycle.also?.[phase as Phase]?.(cluster, (step) =>
         doneTo(step, seen.watched.decisions(name).slice(begun)),
       );
-      passed[chapter as Phase] = true;
+      passed[phase as Phase] = true;
     });
   }
   tell('it is deleted with all its objects when retention is off', async () => {
@@ -202,7 +202,7 @@ export function lifecycleTest(seen: Seen, name: string, life: Lifecycle): Result
     await clients?.stop();
     await cluster.patch({ storage: { keepAfterDelete: 0 } });
     await cluster.until('that is seen', () => /"keepAfterDelete":0/.test(JSON.stringify(cluster.resource())));
-    await cluster.rests(cluster.pods().length);
+    await cluster.settles(cluster.pods().length);
     await seen.stage.kubectl('delete', cluster.kind, name, '--wait=false');
     const { pods, claims, services } = seen.watched;
     await cluster.until('nothing is left', () =>

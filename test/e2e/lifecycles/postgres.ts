@@ -59,7 +59,7 @@ export const postgresLifecycle: Lifecycle = {
 };
 
 /** A deleted certificate is reissued, and the servers load the new one without a restart. */
-async function readsAnotherCertificate({ seen, name, pods, until, rests }: RunningCluster): Promise<void> {
+async function readsAnotherCertificate({ seen, name, pods, until, settles }: RunningCluster): Promise<void> {
   const runs = pods().map(containerOf);
   const authority = entriesOf(await seen.stage.get('secret', `${name}-app`))['ca.crt'] ?? '';
   const shown = () => Promise.all(addressesOf(pods(), 5432).map((each) => certificateAt(each, authority)));
@@ -71,7 +71,7 @@ async function readsAnotherCertificate({ seen, name, pods, until, rests }: Runni
       () => false,
     ),
   );
-  await rests(runs.length);
+  await settles(runs.length);
   assert.deepEqual(pods().map(containerOf), runs, 'none was started again');
 }
 

@@ -24,7 +24,7 @@ export const columns: Record<string, Phase[]> = {
 /** The README with a new row for this engine. A column has its mark if each of its phases passed in each lifecycle. Pure. */
 export function withRow(readme: string, engine: string, lives: Results[], where: string): string {
   const marks = Object.values(columns).map((phases) => {
-    const results = lives.flatMap((life) => phases.map((phase) => life[phase]));
+    const results = lives.flatMap((lifecycle) => phases.map((phase) => lifecycle[phase]));
     if (results.includes(false)) return '**failed**';
     return results.every(Boolean) ? '✓' : '–';
   });

@@ -7,14 +7,16 @@ export async function changesPassword(
   living: RunningCluster,
   tell: (password: string) => void,
 ): Promise<void> {
-  const { seen, name, life, patch, until, pods, rests, servesAll, trusted } = living;
+  const { seen, name, lifecycle, patch, until, pods, settles, servesAll, trusted } = living;
   const count = pods().length;
   const allAnswer = async (password: string | undefined, answer: RegExp) => {
     const coming = { timeoutMs: 3000, tls: trusted(), password };
-    const asked = addressesOf(pods(), life.port).map((each) => askServer(each, coming, 'PING').catch(String));
+    const asked = addressesOf(pods(), lifecycle.port).map((each) =>
+      askServer(each, coming, 'PING').catch(String),
+    );
     return (await Promise.all(asked)).filter((each) => answer.test(String(each))).length === count;
   };
-  const told = async () => entriesOf(await seen.stage.get('secret', `${name}-app`))['password'];
+  const reported = async () => entriesOf(await seen.stage.get('secret', `${name}-app`))['password'];
 
   let before: string | undefined;
   for (const turn of ['first', 'second']) {
@@ -26,11 +28,11 @@ export async function changesPassword(
       stringData: { password },
     });
     await patch({ password: { secret } });
-    await until(`applications are told the ${turn} password`, async () => (await told()) === password);
+    await until(`applications are told the ${turn} password`, async () => (await reported()) === password);
     tell(password);
     await until(`each member takes the ${turn} password`, () => allAnswer(password, /^PONG$/));
     await until('each member refuses who comes as before', () => allAnswer(before, /NOAUTH|WRONGPASS/));
-    await rests(count);
+    await settles(count);
     await servesAll();
     before = password;
   }

@@ -35,8 +35,8 @@ export const redisLifecycle: Lifecycle = {
   configChange: {
     config: { 'maxmemory-policy': 'volatile-ttl' },
     async isIn(endpoint) {
-      const said = await askServer(endpoint, { timeoutMs: 3000 }, 'INFO', 'memory');
-      return String(said).includes('maxmemory_policy:volatile-ttl');
+      const report = await askServer(endpoint, { timeoutMs: 3000 }, 'INFO', 'memory');
+      return String(report).includes('maxmemory_policy:volatile-ttl');
     },
   },
   port: 6379,
@@ -47,16 +47,16 @@ export const redisLifecycle: Lifecycle = {
   also: {
     ...sparesClients('handOver', 3),
     // Shards have been added and removed. Now do the same with replicas.
-    async 'it scales in'({ patch, rests, servesAll }) {
+    async 'it scales in'({ patch, settles, servesAll }) {
       for (const replicas of [2, 1]) {
         await patch({ replicas });
-        await rests(3 * (1 + replicas));
+        await settles(3 * (1 + replicas));
         await servesAll();
       }
     },
     'it is deleted by mistake and applied again: it has its data': (living) =>
-      changesPassword(living, (told) => {
-        password = told;
+      changesPassword(living, (reported) => {
+        password = reported;
       }),
   },
 };

@@ -21,10 +21,10 @@ const timeoutMs = 900_000;
 export type RunningCluster = ReturnType<typeof runningCluster>;
 
 /** The actions and observations that the phases use. Starts the writers. */
-export function runningCluster(seen: Seen, name: string, life: Lifecycle, hasWriters = true) {
+export function runningCluster(seen: Seen, name: string, lifecycle: Lifecycle, hasWriters = true) {
   const { stage, watched } = seen;
-  const engine = engineOf(life.engine);
-  if (!engine) throw new Error(`there is no engine ${life.engine}`);
+  const engine = engineOf(lifecycle.engine);
+  if (!engine) throw new Error(`there is no engine ${lifecycle.engine}`);
   const { group, version, kind, plural } = engine.resource;
   const resource = () => watched.resource(name);
   const pods = () => watched.pods(name);
@@ -51,7 +51,7 @@ export function runningCluster(seen: Seen, name: string, life: Lifecycle, hasWri
     const odd = doubts.filter((type) => conditionOf(resource(), type)?.status === 'True');
     if (pods().length !== members || !pods().every((each) => isReady(each) && !isDeleting(each)))
       return 'its pods';
-    if (watched.services(name).length !== (life.services?.(members, resource()?.['spec'] ?? {}) ?? 2))
+    if (watched.services(name).length !== (lifecycle.services?.(members, resource()?.['spec'] ?? {}) ?? 2))
       return 'its services';
     if (status.observedGeneration !== resource()?.metadata.generation)
       return 'its status is of an older spec';
@@ -65,20 +65,21 @@ export function runningCluster(seen: Seen, name: string, life: Lifecycle, hasWri
   const writers = new Map<string, Writer>();
   const endpointsOf = (member: string) => {
     const wanted = pods().filter(({ metadata }) => member === '' || metadata.name === member);
-    return addressesOf(wanted, life.port);
+    return addressesOf(wanted, lifecycle.port);
   };
   let begun = 0;
   let trusted: TrustedName | undefined;
   const write = (member: string) => {
-    const connect: ConnectStore = (endpoint, options) => life.connect(endpoint, { ...options, tls: trusted });
+    const connect: ConnectStore = (endpoint, options) =>
+      lifecycle.connect(endpoint, { ...options, tls: trusted });
     const place = { endpoints: () => endpointsOf(member), connect };
     writers.set(
       member,
       startWriter({ ...place, prefix: `${name}/${++begun}/`, betweenWritesMs: 100, afterFailureMs: 150 }),
     );
   };
-  const numbers = Array.from({ length: life.members }, (_, index) => `${name}-${index}`);
-  if (hasWriters) for (const member of life.isEachAlone ? numbers : ['']) write(member);
+  const numbers = Array.from({ length: lifecycle.members }, (_, index) => `${name}-${index}`);
+  if (hasWriters) for (const member of lifecycle.isEachAlone ? numbers : ['']) write(member);
   const stop = () => Promise.all([...writers.values()].map((writer) => writer.stop()));
   after(stop);
 
@@ -94,7 +95,7 @@ export function runningCluster(seen: Seen, name: string, life: Lifecycle, hasWri
   return {
     seen,
     name,
-    life,
+    lifecycle,
     kind: `${plural}.${group}`,
     resource,
     pods,
@@ -126,7 +127,7 @@ export function runningCluster(seen: Seen, name: string, life: Lifecycle, hasWri
       stage.kubectl('patch', `${plural}.${group}`, name, '--type=merge', '-p', JSON.stringify({ spec })),
 
     /** Waits until the cluster has this many members and nothing is left to do. */
-    async rests(members: number) {
+    async settles(members: number) {
       let obstacle: string | undefined;
       const isAtRest = () => {
         obstacle = obstacleTo(members);
@@ -141,10 +142,10 @@ export function runningCluster(seen: Seen, name: string, life: Lifecycle, hasWri
     leader(): string {
       const passes = watched.decisions(name).filter(({ facts }) => facts);
       const leaderIn = ({ facts }: Decision) =>
-        pods().find(({ metadata }) => engine.roles?.(facts)[metadata.name] === life.leader);
-      const pass = life.leader ? passes.findLast(leaderIn) : undefined;
-      const first = life.leader ? pass && leaderIn(pass) : pods()[0];
-      if (!first) throw new Error(`nobody was ever ${life.leader}: ${namesOf(pods())}`);
+        pods().find(({ metadata }) => engine.roles?.(facts)[metadata.name] === lifecycle.leader);
+      const pass = lifecycle.leader ? passes.findLast(leaderIn) : undefined;
+      const first = lifecycle.leader ? pass && leaderIn(pass) : pods()[0];
+      if (!first) throw new Error(`no member was ever ${lifecycle.leader}: ${namesOf(pods())}`);
       return first.metadata.name;
     },
 
@@ -189,14 +190,14 @@ export function runningCluster(seen: Seen, name: string, life: Lifecycle, hasWri
       await servesAll();
       await stop();
       for (const [member, writer] of writers) await writer.verify(endpointsOf(member));
-      if (!life.isEachAlone) checkNumbers(watched, name);
+      if (!lifecycle.isEachAlone) checkNumbers(watched, name);
     },
   };
 }
 
 /** The same for a scenario with its own clients. */
-export const watchedCluster = (seen: Seen, name: string, life: Lifecycle): RunningCluster =>
-  runningCluster(seen, name, life, false);
+export const watchedCluster = (seen: Seen, name: string, lifecycle: Lifecycle): RunningCluster =>
+  runningCluster(seen, name, lifecycle, false);
 
 export const addressesOf = (pods: KubeObject[], port: number): string[] =>
   pods.flatMap((each) => {

@@ -6,9 +6,9 @@ import { type Lifecycle, phases, sequentialPhases } from './lifecycle.ts';
 import { runningCluster } from './running-cluster.ts';
 
 /** Create, failover, backup and restore of one cluster. Clients write all the time, and no acknowledged write may be missing. */
-export function smokeTest(seen: Seen, name: string, life: Lifecycle): void {
-  describe(`${name} (${life.engine})`, { concurrency: 1 }, () => {
-    const cluster = runningCluster(seen, name, life);
+export function smokeTest(seen: Seen, name: string, lifecycle: Lifecycle): void {
+  describe(`${name} (${lifecycle.engine})`, { concurrency: 1 }, () => {
+    const cluster = runningCluster(seen, name, lifecycle);
     const phase = sequentialPhases();
     after(cluster.remove);
 

@@ -5,21 +5,21 @@ const quickTls = { clientGracePeriod: '10s' };
 
 /** The phase for engines with TLS support: enables TLS while clients write. Clients switch when the binding says so. */
 export async function enablesTls(living: RunningCluster): Promise<void> {
-  const { life, patch, until, readBinding, rests, pods } = living;
-  await patch({ tls: quickTls, ...life.withTls });
+  const { lifecycle, patch, until, readBinding, settles, pods } = living;
+  await patch({ tls: quickTls, ...lifecycle.withTls });
   await until('applications are told to come with TLS', readBinding);
-  await rests(pods().length);
+  await settles(pods().length);
   /** Some members accept no clients, with or without TLS. */
   const isTaken = (endpoint: string) => {
-    const client = life.connect(endpoint, { timeoutMs: 2000 });
+    const client = lifecycle.connect(endpoint, { timeoutMs: 2000 });
     const range = client.range('none').then(
       () => true,
       () => false,
     );
     return range.finally(() => client.close());
   };
-  await until('nobody comes without TLS any more', async () => {
-    const taken = await Promise.all(addressesOf(pods(), life.port).map(isTaken));
+  await until('plaintext connections are refused', async () => {
+    const taken = await Promise.all(addressesOf(pods(), lifecycle.port).map(isTaken));
     return !taken.includes(true);
   });
 }

@@ -13,7 +13,7 @@ const takesOnlyTls = ({ metadata }: KubeObject) =>
 
 /** The resource is deleted by mistake and applied again. */
 export async function survivesDeletion(living: RunningCluster): Promise<void> {
-  const { pods, claims, kind, name, resource, rests, apply, until, seen, readBinding } = living;
+  const { pods, claims, kind, name, resource, settles, apply, until, seen, readBinding } = living;
   const [before, uids] = [pods(), uidsOf(claims())];
   const { spec = {} } = resource() as { spec?: object };
   await seen.stage.kubectl('delete', kind, name);
@@ -23,7 +23,7 @@ export async function survivesDeletion(living: RunningCluster): Promise<void> {
   await until('its pods are back', () => pods().length === before.length);
   if (before.every(takesOnlyTls))
     assert.ok(pods().every(takesOnlyTls), 'no member takes a client without TLS');
-  await rests(before.length);
+  await settles(before.length);
   // Its CA, if any, was deleted with it.
   await readBinding();
   assert.equal(namesOf(pods()), namesOf(before));

@@ -12,7 +12,7 @@ export interface User {
 
 /** Creates a user with a database, changes the password, and revokes the login. */
 export async function hasUsers(living: RunningCluster): Promise<void> {
-  const { life, name, patch, until, pod, leader, seen, rests, pods } = living;
+  const { lifecycle, name, patch, until, pod, leader, seen, settles, pods } = living;
   const secret = `${name}-reports`;
   const set = (password: string) =>
     seen.stage.apply({
@@ -23,9 +23,9 @@ export async function hasUsers(living: RunningCluster): Promise<void> {
     });
   /** Whether the user can write to the database. */
   const comes = async (password: string) => {
-    const [endpoint = ''] = addressesOf([pod(leader())], life.port);
+    const [endpoint = ''] = addressesOf([pod(leader())], lifecycle.port);
     const user = { name: 'reports', password, database: 'shop' };
-    return life.changeAs?.(endpoint, user).then(
+    return lifecycle.changeAs?.(endpoint, user).then(
       () => true,
       () => false,
     );
@@ -39,5 +39,5 @@ export async function hasUsers(living: RunningCluster): Promise<void> {
   assert.equal(await comes('the first'), false);
   await patch({ users: [], databases: [] });
   await until('it does not come any more', async () => !(await comes('the second')));
-  await rests(pods().length);
+  await settles(pods().length);
 }

@@ -18,7 +18,7 @@ export async function secretIsDeleted(cluster: RunningCluster): Promise<void> {
   await stage.kubectl('delete', 'secret', name);
   await says(cluster, 'Blocked', /^PasswordMissing: .*is gone/);
   await stage.apply({ ...secret, metadata: { name, labels: metadata.labels ?? {} } });
-  await cluster.rests(cluster.life.members);
+  await cluster.settles(cluster.lifecycle.members);
   assert.deepEqual(cluster.pods().map(containerOf), containers);
 }
 
@@ -26,27 +26,27 @@ export async function secretIsDeleted(cluster: RunningCluster): Promise<void> {
 export async function settingIsRefused(
   cluster: RunningCluster,
   spoil: () => Promise<unknown>,
-  mend: () => Promise<unknown>,
+  revert: () => Promise<unknown>,
 ): Promise<void> {
-  const { name, life, pods, until } = cluster;
+  const { name, lifecycle, pods, until } = cluster;
   const isRolledBack = () =>
-    pods().filter(isReady).length === life.members &&
+    pods().filter(isReady).length === lifecycle.members &&
     watched.decisions(name).at(-1)?.plan?.reason === 'SettingsRefused';
   await spoil();
   await until('it is rolled back', isRolledBack);
   await cluster.loses(`pod/${cluster.leader()}`);
   await until('a new pod starts with the settings that worked', isRolledBack);
   await says(cluster, 'SpecApplied', /^SettingsRefused/);
-  await mend();
-  await cluster.rests(life.members);
+  await revert();
+  await cluster.settles(lifecycle.members);
 }
 
 /** Clients exhaust the leader's connections for longer than a probe and a poll take. */
 export async function connectionsAreTaken(cluster: RunningCluster, count: number): Promise<void> {
-  const { life, pods, pod, resource } = cluster;
+  const { lifecycle, pods, pod, resource } = cluster;
   const [leader, containers] = [cluster.leader(), pods().map(containerOf)];
   const open = () =>
-    connect(life.port, ipOf(pod(leader)))
+    connect(lifecycle.port, ipOf(pod(leader)))
       .on('error', () => undefined)
       .resume();
   let sockets = Array.from({ length: count }, open);
@@ -56,24 +56,24 @@ export async function connectionsAreTaken(cluster: RunningCluster, count: number
       sockets = sockets.map((socket) => (socket.closed ? open() : socket));
     }
     assert.ok(pods().every(isReady), 'no probe fails');
-    if (statusOf(resource()).readyMembers !== life.members)
+    if (statusOf(resource()).readyMembers !== lifecycle.members)
       assert.match(conditionOf(resource(), 'Degraded')?.message ?? '', RegExp(leader));
   } finally {
     for (const socket of sockets) socket.destroy();
   }
-  await cluster.rests(life.members);
+  await cluster.settles(lifecycle.members);
   assert.deepEqual([cluster.leader(), pods().map(containerOf)], [leader, containers]);
 }
 
 /** As with a slow disk. The database may elect another leader, but neither Quorate nor a probe restarts or replaces the member. */
 export async function memberStalls(cluster: RunningCluster): Promise<void> {
-  const { life, pods, pod } = cluster;
+  const { lifecycle, pods, pod } = cluster;
   const [stalled, containers] = [pod(cluster.leader()), pods().map(containerOf)];
   assert.ok((await stage.node.signal([stalled], 'SIGSTOP')) > 0);
   await sleep(15_000);
   await stage.node.signal([stalled], 'SIGCONT');
   await cluster.servesAll();
-  await cluster.rests(life.members);
+  await cluster.settles(lifecycle.members);
   assert.deepEqual(pods().map(containerOf), containers);
 }
 

@@ -11,8 +11,8 @@ import { ipOf, isReal, says, scenario, stage, watched } from './scenario.ts';
 /** What users report of StatefulSets. The numbers are issues of kubernetes/kubernetes. */
 
 scenario('app', {}, (cluster, phase) => {
-  const { pods, rests, patch, life, until } = cluster;
-  const { image, command } = life.spec as { image: string; command: string[] };
+  const { pods, settles, patch, lifecycle, until } = cluster;
+  const { image, command } = lifecycle.spec as { image: string; command: string[] };
 
   /** Only the last member gets the edit, the status names the cause, and reverting the edit is enough. */
   async function isTakenBack(bad: object, cause: RegExp, good: object): Promise<void> {
@@ -21,14 +21,14 @@ scenario('app', {}, (cluster, phase) => {
     await says(cluster, 'Degraded', cause);
     assert.deepEqual(uidsOf(pods().filter(isReady)), others);
     await patch(good);
-    await rests(3);
+    await settles(3);
   }
 
   phase('a member stalls for 15 s', () => memberStalls(cluster));
 
   phase("binary data is restored from a backup, each member's to that member", async () => {
     const on = <Result>(member: KubeObject | undefined, run: (client: Redis) => Promise<Result>) => {
-      const client = new Redis(life.port, ipOf(member ?? assert.fail()));
+      const client = new Redis(lifecycle.port, ipOf(member ?? assert.fail()));
       return run(client).finally(() => client.disconnect());
     };
     const key = 'données 数据\r\n\0';
@@ -54,9 +54,9 @@ scenario('app', {}, (cluster, phase) => {
     await patch({ command: ['false'] });
     await says(cluster, 'Degraded', /^ContainerFailing: app-2/);
     await patch({ members: 2, command });
-    await rests(2);
+    await settles(2);
     await patch({ members: 3 });
-    await rests(3);
+    await settles(3);
   });
 
   phase('members that are only ready together all return after an outage', async () => {
@@ -64,7 +64,7 @@ scenario('app', {}, (cluster, phase) => {
     await patch({ ready: { tcpSocket: null, exec: { command: ['sh', '-c', others] } } });
     await cluster.oneByOne('has the probe', (pod) => JSON.stringify(pod['spec']).includes('PONG'));
     await cluster.loses(...pods().map(({ metadata }) => `pod/${metadata.name}`));
-    await rests(3);
+    await settles(3);
   });
 
   if (isReal)
@@ -73,6 +73,6 @@ scenario('app', {}, (cluster, phase) => {
       await until('all have grown', () =>
         cluster.claims().every(({ status }) => JSON.stringify(status).includes('1200Mi')),
       );
-      await rests(3);
+      await settles(3);
     });
 });

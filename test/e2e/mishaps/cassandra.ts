@@ -15,7 +15,7 @@ scenario(
   'cassandra',
   { spec: { racks: null, config: { native_transport_max_concurrent_connections: 20 } } },
   (cluster, phase) => {
-    const { pods, rests, patch, until } = cluster;
+    const { pods, settles, patch, until } = cluster;
     const first = () => pods()[0]?.metadata.name ?? '';
     const ask = (...statements: string[]) => queryRunnerOf(cluster)(first(), ...statements);
     const hasRow = async () =>
@@ -35,7 +35,7 @@ scenario(
         const replication =
           "SELECT toJson(replication) FROM system_schema.keyspaces WHERE keyspace_name = 'system_auth'";
         await until('it is back', async () => textOf((await ask(replication))[0]?.[0]).includes('"50"'));
-        await rests(3);
+        await settles(3);
         assert.equal(
           (await ask("SELECT role FROM system_auth.roles WHERE role IN ('team', 'team:readers')")).length,
           2,
@@ -84,7 +84,7 @@ scenario(
         JSON.stringify(pods()).includes('"quorate.io/command":"decommission'),
       );
       await patch({ members: 3 });
-      await rests(3);
+      await settles(3);
       await hasRow();
     });
 
@@ -98,7 +98,7 @@ scenario(
         await says(cluster, 'Degraded', RegExp(`^ContainerFailing: ${damaged}.*quorate replace`, 's'));
         await fromLaptop(stage, 'replace', damaged, '--yes', '--namespace', stage.namespace);
         await until('it is gone', () => first() !== damaged);
-        await rests(3);
+        await settles(3);
         await hasRow();
       },
     );

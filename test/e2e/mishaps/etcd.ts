@@ -49,7 +49,7 @@ scenario('etcd', { copy: { spec: { size: 3 }, members: 3 } }, (cluster, phase) =
     await onLeader('auth', 'enable');
     await says(cluster, 'Degraded', /etcdctl.* auth disable/);
     await onLeader('--user=root:secret', 'auth', 'disable');
-    await cluster.rests(3);
+    await cluster.settles(3);
     assert.deepEqual(cluster.pods().map(containerOf), containers);
   });
 });

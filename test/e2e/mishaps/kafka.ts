@@ -16,13 +16,13 @@ scenario(
   'kafka',
   { spec: { members: 1, config: { 'max.connections': 50 } }, members: 1 },
   (cluster, phase) => {
-    const { pods, patch, until, rests, life } = cluster;
+    const { pods, patch, until, settles, lifecycle } = cluster;
     const retention = () =>
       connectorFor(
         ipOf(pods()[0] ?? assert.fail()),
         AbortSignal.timeout(5000),
         undefined,
-      )(life.port, async (connection, kafka) => {
+      )(lifecycle.port, async (connection, kafka) => {
         const asked = [
           { resourceType: topicResource, resourceName: 'orders', configurationKeys: ['retention.ms'] },
         ];
@@ -42,7 +42,7 @@ scenario(
 
     phase('a setting removed from the spec returns to its default', async () => {
       await patch({ topics: [{ name: 'orders', partitions: 2 }] });
-      await rests(1);
+      await settles(1);
       assert.equal(await retention(), String(7 * 86_400_000));
     });
 
@@ -53,7 +53,7 @@ scenario(
       const odd = Buffer.from([0, 255, 10]);
       const config = { 'cleanup.policy': 'compact', 'max.message.bytes': 8_000_000 };
       await patch({ topics: [{ name: topic, partitions: 1, config }] });
-      await rests(1);
+      await settles(1);
       const at = (member: KubeObject) => connectorFor(ipOf(member), AbortSignal.timeout(20_000), undefined);
       const records = [
         { key: odd, value: Buffer.alloc(0), timestamp: 1n },
@@ -66,7 +66,7 @@ scenario(
         { key: Buffer.from('deleted'), value: null as unknown as Buffer },
       ];
       const contentOf = (member: KubeObject) =>
-        at(member)(life.port, async (connection) => {
+        at(member)(lifecycle.port, async (connection) => {
           // The old timestamp rolls the segment, and a fetch reads only one.
           const fetches = [];
           for (const offset of records.keys())
@@ -75,7 +75,7 @@ scenario(
         });
       const first = pods()[0] ?? assert.fail();
       for (const record of records)
-        await at(first)(life.port, (connection) =>
+        await at(first)(lifecycle.port, (connection) =>
           produceV9.api.async(connection, -1, 5000, [{ topic, partition: 0, ...record }]),
         );
       const before = await contentOf(first);
@@ -90,7 +90,7 @@ scenario(
     phase('its Secret is deleted: a new password is set and published', async () => {
       await patch({ tls: {}, users: [] });
       await until('it has a Secret', () => stage.get('secret', `${cluster.name}-password`));
-      await rests(1);
+      await settles(1);
       const passwordIn = async (secret: string) =>
         entriesOf(await stage.get('secret', `${cluster.name}-${secret}`))['password'];
       const [before, containers] = [await passwordIn('app'), pods().map(containerOf)];
@@ -99,7 +99,7 @@ scenario(
         'the binding Secret has a new password',
         async () => ![before, undefined].includes(await passwordIn('app')),
       );
-      await rests(1);
+      await settles(1);
       assert.equal(await passwordIn('app'), await passwordIn('password'));
       assert.deepEqual(pods().map(containerOf), containers);
     });

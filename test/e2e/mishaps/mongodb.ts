@@ -12,7 +12,7 @@ scenario(
   'mongodb',
   { spec: { config: { ...ownFolder, net: { maxIncomingConnections: 100 } } } },
   (cluster, phase) => {
-    const { pod, leader, patch, rests } = cluster;
+    const { pod, leader, patch, settles } = cluster;
     async function on<Result>(
       member: KubeObject,
       run: (client: MongoClient) => Promise<Result>,
@@ -118,7 +118,7 @@ scenario(
         watched.decisions('mongodb').every(({ steps }) => steps.every(({ step }) => step !== 'handOver')),
       );
       await givePriority(1);
-      await rests(3);
+      await settles(3);
     });
   },
 );

@@ -27,7 +27,7 @@ scenario(
     copy: { spec: { members: 2 }, members: 2 },
   },
   (cluster, phase) => {
-    const { pods, pod, leader, until, rests } = cluster;
+    const { pods, pod, leader, until, settles } = cluster;
     const asRoot = (on: KubeObject) =>
       createConnection({
         host: ipOf(on),
@@ -50,7 +50,7 @@ scenario(
       await until('it is back', async () =>
         JSON.stringify(await sql(`SELECT user FROM mysql.user`)).includes('quorate'),
       );
-      await rests(1);
+      await settles(1);
       assert.deepEqual(pods().map(containerOf), containers);
     });
 

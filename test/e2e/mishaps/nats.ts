@@ -28,7 +28,7 @@ async function on<Result>(
 }
 
 scenario('nats', { spec: { storage: { size: '320Mi' } } }, (cluster, phase) => {
-  const { pods, rests, patch, until } = cluster;
+  const { pods, settles, patch, until } = cluster;
   const onFirst: <Result>(run: Parameters<typeof on<Result>>[1]) => Promise<Result> = (run) =>
     on(pods()[0], run);
   const messagesIn = (name: string) =>
@@ -36,7 +36,7 @@ scenario('nats', { spec: { storage: { size: '320Mi' } } }, (cluster, phase) => {
   async function restartAll(turn: string): Promise<void> {
     await patch({ pod: { labels: { turn } } });
     await cluster.oneByOne('has restarted', ({ metadata }) => metadata.labels?.['turn'] === turn);
-    await rests(3);
+    await settles(3);
   }
 
   phase('a stream in memory survives a rolling restart (nats-io/k8s 614)', async () => {
@@ -56,7 +56,7 @@ scenario('nats', { spec: { storage: { size: '320Mi' } } }, (cluster, phase) => {
   phase('a lost volume leaves no replica offline (nats-io/nack 64)', async () => {
     const { name } = pods()[0]?.metadata ?? assert.fail();
     await cluster.loses(`pvc/${name}`, `pod/${name}`);
-    await rests(3);
+    await settles(3);
     await until('all replicas are current', () =>
       onFirst(
         async (manager) =>
@@ -160,6 +160,6 @@ scenario('nats', { spec: { storage: { size: '320Mi' } } }, (cluster, phase) => {
     await assert.rejects(fill(200));
     await says(cluster, 'Degraded', /^DiskFull: .*max_file_store/);
     await onFirst((manager) => manager.streams.delete('large'));
-    await rests(3);
+    await settles(3);
   });
 });

@@ -11,7 +11,7 @@ scenario(
   'postgres',
   { spec: { version: allLifecycles['postgres']?.upgrade.version, config: { wal_level: 'logical' } } },
   (cluster, phase) => {
-    const { leader, pods, pod, rests, patch, until, loses, life } = cluster;
+    const { leader, pods, pod, settles, patch, until, loses, lifecycle } = cluster;
     const sql = (statement: string, on = leader()) =>
       shell(on, 'printf %s "$1" | psql -qtAX -v ON_ERROR_STOP=1', statement);
     const replica = () => pods().find(({ metadata }) => metadata.name !== leader())?.metadata.name ?? '';
@@ -48,7 +48,7 @@ scenario(
           await sql(harm);
           await until('it is back', async () => (await sql(isBack)).trim() === 't');
         }
-        await rests(3);
+        await settles(3);
         assert.equal(leader(), before);
       },
     );
@@ -63,7 +63,7 @@ scenario(
       await cluster.servesAll();
       await until('another member is the primary', () => leader() !== before);
       await patch({ backup: null });
-      await rests(3);
+      await settles(3);
     });
 
     phase('a refused setting reaches no pod that restarts', async () => {
@@ -90,7 +90,7 @@ scenario(
           'my.pattern': '^\\d+$',
         },
       });
-      await rests(3);
+      await settles(3);
       assert.equal(
         await sql('SHOW timezone; SHOW log_line_prefix; SHOW my.pattern'),
         'Europe/Berlin\n%m \\\n^\\d+$\n',
@@ -124,12 +124,12 @@ scenario(
         'echo copy >/data/anew; chmod 666 /data/anew; kill -9 "$(head -n 1 /data/db/postmaster.pid)"',
       ).catch(() => undefined);
       await until(`${name} starts again`, () => containerOf(pod(name)) !== container);
-      await rests(3);
+      await settles(3);
       assert.deepEqual(await dumpOf(name), dump);
     });
 
     phase('and a major upgrade carries it', async () => {
-      const { version } = life.inGate as { version: string };
+      const { version } = lifecycle.inGate as { version: string };
       await patch({ version });
       await until(
         `all run ${version}`,
@@ -137,7 +137,7 @@ scenario(
           pods().length === 3 &&
           pods().every((each) => JSON.stringify(each['spec']).includes(`:${version}"`)),
       );
-      await rests(3);
+      await settles(3);
       // Another pg_dump sets other things first, says who has granted a role, and spells ALTER otherwise.
       const essence = (lines: string[]) =>
         lines
@@ -170,7 +170,7 @@ scenario(
       await sql(`SELECT pg_drop_replication_slot('cdc')`);
       for (const { metadata } of pods())
         await until(`${metadata.name} has no slot left`, async () => (await slots(metadata.name)) === '');
-      await rests(3);
+      await settles(3);
     });
 
     if (isReal)
@@ -185,7 +185,7 @@ scenario(
         );
         await says(cluster, 'Degraded', RegExp(`^DiskFull: ${name}`));
         await patch({ storage: { size: '2Gi' } });
-        await rests(3);
+        await settles(3);
       });
   },
 );

@@ -22,7 +22,7 @@ scenario(
   'session',
   { needs: [withLineBreak], spec: { password: { secret: 'by-echo' }, config: { 'syslog-ident': 'my app' } } },
   (cluster, phase) => {
-    const { leader, pod, rests } = cluster;
+    const { leader, pod, settles } = cluster;
     async function on<Result>(member: KubeObject, run: (redis: Redis) => Promise<Result>): Promise<Result> {
       const redis = new Redis({ host: ipOf(member), password: 's3cret\n', retryStrategy: () => null });
       redis.on('error', () => undefined);
@@ -50,7 +50,7 @@ scenario(
         onPrimary((redis) => redis.eval(script, 0)),
         says(cluster, 'Degraded', /^MemberBusy: .*BUSY/),
       ]);
-      await rests(2);
+      await settles(2);
       assert.deepEqual(
         [await onPrimary((redis) => redis.mget('first', 'last')), failovers()],
         [['1', '1'], 0],
@@ -63,7 +63,7 @@ scenario(
         await says(cluster, 'Degraded', /^MemberBusy: .*max number of clients/);
         await redis.config('SET', 'maxclients', '1000');
       });
-      await rests(2);
+      await settles(2);
       assert.equal(failovers(), 0);
     });
 
@@ -75,7 +75,7 @@ scenario(
           onPrimary((redis) => redis.info('server')).catch(() => undefined),
         );
       }
-      await rests(2);
+      await settles(2);
       assert.deepEqual([failovers(), cluster.pods().map(containerOf)], [0, containers]);
     });
 
@@ -86,7 +86,7 @@ scenario(
         await says(cluster, 'Degraded', /^LoginRefused: .*WRONGPASS/);
         await redis.config('SET', 'requirepass', 's3cret\n');
       });
-      await rests(2);
+      await settles(2);
       assert.equal(failovers(), 0);
     });
 

@@ -39,7 +39,7 @@ export function scenario(
     const cluster = open(
       seen,
       name,
-      mergePatch(isUpgrade ? older : inGate(older), change) as RunningCluster['life'],
+      mergePatch(isUpgrade ? older : inGate(older), change) as RunningCluster['lifecycle'],
     );
     const phase = sequentialPhases();
     after(cluster.remove);

@@ -35,7 +35,7 @@ scenario('zookeeper', { spec: { config: { maxCnxns: 30 } } }, (cluster, phase) =
       );
     });
     await cluster.servesAll();
-    await cluster.rests(3);
+    await cluster.settles(3);
     assert.equal(cluster.leader(), primary);
   });
 
@@ -46,7 +46,7 @@ scenario('zookeeper', { spec: { config: { maxCnxns: 30 } } }, (cluster, phase) =
     const password = async () => entriesOf(await stage.get('secret', name))['password'];
     const before = await password();
     await stage.kubectl('delete', 'secret', name);
-    const after = await cluster.until('the Secret is back', password);
+    const after = String(await cluster.until('the Secret is back', password));
     assert.notEqual(after, before);
     // Only the superuser may read a node that another user owns.
     const path = text('/private');
@@ -65,7 +65,7 @@ scenario('zookeeper', { spec: { config: { maxCnxns: 30 } } }, (cluster, phase) =
       const accepted = await Promise.all(cluster.pods().map((pod) => isSuperuser(pod).catch(() => false)));
       return accepted.filter(Boolean).length === 3;
     });
-    await cluster.rests(3);
+    await cluster.settles(3);
   });
 
   phase('a setting with which ZooKeeper does not start is rolled back', () =>

@@ -6,11 +6,11 @@ import { allLifecycles } from '../lifecycles/all.ts';
 /** `inside-writer.ts CLUSTER ENDPOINT…` writes until its standard input ends, and then reads back from the endpoints named there. */
 
 const [name = '', ...endpoints] = process.argv.slice(2);
-const life = allLifecycles[name];
-if (!life) throw new Error(`there is no cluster ${name}`);
+const lifecycle = allLifecycles[name];
+if (!lifecycle) throw new Error(`there is no cluster ${name}`);
 const writer = startWriter({
   endpoints: () => endpoints,
-  connect: life.connect,
+  connect: lifecycle.connect,
   prefix: `${name}/inside/`,
   betweenWritesMs: 100,
   afterFailureMs: 500,

@@ -52,10 +52,10 @@ export function leaderNode(cluster: RunningCluster): string {
 
 /** The node that the test's clients depend on. For Kafka that has the leader of their partition, which alone takes their writes. */
 export async function writingNode(cluster: RunningCluster): Promise<string> {
-  const { life, pods, until } = cluster;
-  if (life.engine !== 'kafka') return leaderNode(cluster);
+  const { lifecycle, pods, until } = cluster;
+  if (lifecycle.engine !== 'kafka') return leaderNode(cluster);
   const ifItWrites = async (pod: KubeObject) => {
-    const client = life.connect(addressesOf([pod], life.port).join(), { timeoutMs: 5000 });
+    const client = lifecycle.connect(addressesOf([pod], lifecycle.port).join(), { timeoutMs: 5000 });
     await client.put('probe', '').finally(client.close);
     return nodeOf(pod);
   };
@@ -66,7 +66,7 @@ export async function writingNode(cluster: RunningCluster): Promise<string> {
 
 /** All members are up, and the cluster would survive the loss of any node. */
 export async function isSpread(cluster: RunningCluster): Promise<void> {
-  await cluster.rests(cluster.life.members);
+  await cluster.settles(cluster.lifecycle.members);
   await cluster.until(
     'it survives any node',
     () => conditionOf(cluster.resource(), 'SurvivesNodeLoss')?.status === 'True',
@@ -83,11 +83,12 @@ export interface Application {
 }
 
 /** A client that uses the primary's Service if there is one, and otherwise tries the members in turn. */
-export function startApplication({ seen, name, life, pods, until }: RunningCluster): Application {
+export function startApplication({ seen, name, lifecycle, pods, until }: RunningCluster): Application {
   const service = seen.watched.services(name).find(({ metadata }) => metadata.name === `${name}-primary`);
   const { clusterIP } = (service?.['spec'] ?? {}) as { clusterIP?: string };
-  const endpoints = () => (clusterIP ? [`${clusterIP}:${life.port}`] : addressesOf(pods(), life.port));
-  const connect = life.connectAlone ?? life.connect;
+  const endpoints = () =>
+    clusterIP ? [`${clusterIP}:${lifecycle.port}`] : addressesOf(pods(), lifecycle.port);
+  const connect = lifecycle.connectAlone ?? lifecycle.connect;
   const writer = startWriter({
     endpoints,
     connect,
@@ -100,7 +101,7 @@ export function startApplication({ seen, name, life, pods, until }: RunningClust
       return until('writes go on', () => writer.acknowledged() > before + 3);
     },
     takePause: () => (writer.takePauseMs() / 1000).toFixed(1),
-    verify: async () => (life.connectAlone ? undefined : writer.verify(endpoints())),
+    verify: async () => (lifecycle.connectAlone ? undefined : writer.verify(endpoints())),
     stop: writer.stop,
   };
 }
@@ -110,10 +111,10 @@ export function startApplication({ seen, name, life, pods, until }: RunningClust
  * acknowledged writes.
  */
 export async function writeInside(node: string, cluster: RunningCluster): Promise<() => Promise<void>> {
-  const { name, life, pods } = cluster;
+  const { name, lifecycle, pods } = cluster;
   const there = addressesOf(
     pods().filter((pod) => nodeOf(pod) === node),
-    life.port,
+    lifecycle.port,
   );
   const program = [process.execPath, join(import.meta.dirname, 'inside-writer.ts'), name, ...there];
   const child = spawn(nodeScript(), ['run', numberOf(node), ...program], {
@@ -122,7 +123,7 @@ export async function writeInside(node: string, cluster: RunningCluster): Promis
   const exited = once(child, 'exit');
   await Promise.race([once(child.stdout, 'data'), exited]);
   return async () => {
-    child.stdin.end(addressesOf(pods(), life.port).join());
+    child.stdin.end(addressesOf(pods(), lifecycle.port).join());
     const [code] = await exited;
     if (code !== 0) throw new Error(`${name}: the client inside ${node} misses writes, see above`);
   };

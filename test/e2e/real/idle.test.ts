@@ -34,7 +34,9 @@ async function cpuOf({ pods }: RunningCluster): Promise<{ usedMs: number; atMs: 
 }
 
 test('idle members', { timeout: 1_800_000 }, async (context) => {
-  const clusters = chosenLifecycles().map(([name, life]) => watchedCluster(seen, name, inGate(life)));
+  const clusters = chosenLifecycles().map(([name, lifecycle]) =>
+    watchedCluster(seen, name, inGate(lifecycle)),
+  );
   context.after(() => Promise.all(clusters.map(({ remove }) => remove())));
   await Promise.all(clusters.map(phases['it is created']));
   await sleep(warmUpMs);

@@ -36,7 +36,7 @@ for (const name of ['local', 'network'])
     `storageclass.kubernetes.io/is-default-class=${name === STORAGE}`,
   );
 
-const clusters = chosenLifecycles().map(([name, life]) => runningCluster(seen, name, inGate(life)));
+const clusters = chosenLifecycles().map(([name, lifecycle]) => runningCluster(seen, name, inGate(lifecycle)));
 /** An App has none: each of its members has its own data, and the lost one's client has to wait for it. */
 const applications = new Map<RunningCluster, Application>();
 after(() => Promise.all([...applications.values()].map(({ stop }) => stop())));
@@ -76,7 +76,7 @@ async function strikeLeaders(what: string, [begin, end]: ['off', 'on'] | ['cut',
     const [node = ''] = nodes;
     const led = left.filter((_, index) => nodes[index] === node);
     const hit = clusters.filter(hasMemberOn(node));
-    const inside = begin === 'cut' ? led.filter(({ life }) => !life.isEachAlone) : [];
+    const inside = begin === 'cut' ? led.filter(({ lifecycle }) => !lifecycle.isEachAlone) : [];
     const verifiers = await Promise.all(inside.map((cluster) => writeInside(node, cluster)));
     const withQuorate = node === (await quorateNode()) ? ", Quorate's too" : '';
     printPauses('', []);
@@ -85,7 +85,7 @@ async function strikeLeaders(what: string, [begin, end]: ['off', 'on'] | ['cut',
       await forAll(async (cluster) => {
         await cluster.until(
           'its status says that a member is missing',
-          () => (statusOf(cluster.resource()).readyMembers ?? 0) < cluster.life.members,
+          () => (statusOf(cluster.resource()).readyMembers ?? 0) < cluster.lifecycle.members,
         );
         await writesAgain(cluster);
       }, hit);
@@ -128,14 +128,14 @@ async function loseForGood(giveUp: NodeAction, takeBack?: NodeAction): Promise<v
     await giveUp(node);
     await Promise.all(
       before.map(async ({ cluster, lost, kept }) => {
-        const { life, resource, pods, until } = cluster;
+        const { lifecycle, resource, pods, until } = cluster;
         await until('no pod is on that node', () => pods().every((pod) => nodeOf(pod) !== node));
-        if (life.isEachAlone && STORAGE === 'local' && lost.length > 0)
+        if (lifecycle.isEachAlone && STORAGE === 'local' && lost.length > 0)
           return until(
             'its status names the node',
             () => conditionOf(resource(), 'Degraded')?.reason === 'VolumeNodeUnavailable',
           );
-        await cluster.rests(life.members);
+        await cluster.settles(lifecycle.members);
         assert.deepEqual(keptPvcs(cluster), [...kept, ...(STORAGE === 'local' ? lost : [])].sort());
         return cluster.servesAll();
       }),
@@ -189,11 +189,11 @@ const faults: Record<string, () => Promise<void>> = {
     await forAll(async (cluster) => {
       const [member, kept] = [cluster.leader(), keptPvcs(cluster)];
       const request = fromLaptop(stage, 'replace', member, '--yes', '--namespace', stage.namespace);
-      if (cluster.life.isEachAlone)
+      if (cluster.lifecycle.isEachAlone)
         return assert.rejects(request, /no other member is known to have the data/);
       await request;
       await cluster.until(`${member} is gone`, () => !namesOf(cluster.pods()).includes(member));
-      await cluster.rests(cluster.life.members);
+      await cluster.settles(cluster.lifecycle.members);
       return assert.deepEqual(keptPvcs(cluster), [...kept, member].sort());
     });
     printPauses('replacement of the leader', clusters);
@@ -207,7 +207,7 @@ describe(`nodes fail, with ${STORAGE} volumes`, { concurrency: 1 }, () => {
   phase('the clusters are spread', async () => {
     await forAll(phases['it is created']);
     for (const cluster of clusters)
-      if (!cluster.life.isEachAlone) applications.set(cluster, startApplication(cluster));
+      if (!cluster.lifecycle.isEachAlone) applications.set(cluster, startApplication(cluster));
     await forAll(writesAgain);
     await allIsHealthy();
   });

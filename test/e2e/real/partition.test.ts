@@ -18,7 +18,7 @@ console.log(`To cut in the same way again: SEED=${seed} PARTITIONS=${rounds} npm
 const seen = await openStage();
 const { stage } = seen;
 const cluster = runningCluster(seen, 'partition', postgresLifecycle);
-const { life, pod, pods, leader, until } = cluster;
+const { lifecycle, pod, pods, leader, until } = cluster;
 const tell = sequentialPhases();
 
 /** Prints each acknowledged key. A hanging commit is not cancelled, because PostgreSQL would then report success. */
@@ -48,7 +48,7 @@ function writeBeside(member: string, prefix: string): () => Promise<string[]> {
 
 /** The member's keys, or `undefined` if it does not acknowledge writes. */
 async function keysAt(member: string, prefix: string): Promise<string[] | undefined> {
-  const [endpoint = ''] = addressesOf([pod(member)], life.port);
+  const [endpoint = ''] = addressesOf([pod(member)], lifecycle.port);
   const client = connectServer(endpoint, { timeoutMs: 1000 });
   const rows = await client.range(prefix).catch(() => undefined);
   client.close();
@@ -62,9 +62,9 @@ function passes(ms: number): Promise<unknown> {
 }
 
 tell('a cluster of three takes writes', async () => {
-  for (const object of life.needs ?? []) await stage.apply(object);
-  await cluster.apply(life.spec);
-  await cluster.rests(life.members);
+  for (const object of lifecycle.needs ?? []) await stage.apply(object);
+  await cluster.apply(lifecycle.spec);
+  await cluster.settles(lifecycle.members);
   await cluster.servesAll();
 });
 
@@ -84,13 +84,13 @@ for (let round = 1; round <= rounds; round++) {
 
     const heal = await stage.node.cutOff(pod(old));
     const cutMs = performance.now();
-    let told = `healed after ${healsAfterMs} ms`;
+    let text = `healed after ${healsAfterMs} ms`;
     if (healsAfterMs !== undefined) await passes(healsAfterMs);
     else {
       await until('another member confirms writes', async () =>
         (await Promise.all(others.map((member) => keysAt(member, 'none')))).some(Boolean),
       );
-      told = `another member confirmed a write after ${Math.round(performance.now() - cutMs)} ms`;
+      text = `another member confirmed a write after ${Math.round(performance.now() - cutMs)} ms`;
       const leads = `psql app -tAc 'SELECT NOT pg_is_in_recovery()'`;
       const answers = await inPod(old, `${leads}; ${writeOne}; write "$1" || :`, `${prefix}/late`);
       assert.equal(answers.trim(), 't', 'the old primary takes itself for one, and confirms nothing');
@@ -101,7 +101,7 @@ for (let round = 1; round <= rounds; round++) {
     // By then, anything in progress when the partition healed has finished.
     await cluster.servesAll();
     const confirmed = await stopWriting();
-    await cluster.rests(life.members);
+    await cluster.settles(lifecycle.members);
     await cluster.servesAll();
     let kept: string[] | undefined;
     await until('the primary is read', async () => (kept = await keysAt(leader(), `${prefix}/`)));
@@ -111,7 +111,7 @@ for (let round = 1; round <= rounds; round++) {
       [],
     );
     const outside = cluster.writers.get('')?.acknowledged();
-    console.log(`cut ${round}: ${told}; confirmed: ${confirmed.length} inside, ${outside} outside so far`);
+    console.log(`cut ${round}: ${text}; confirmed: ${confirmed.length} inside, ${outside} outside so far`);
   });
 }
 

@@ -29,7 +29,7 @@ const isFirst = fromRelease === 'f25e926';
 const long = { timeout: 3_600_000 };
 const hasArchive = ({ engine }: Lifecycle) => ['postgres', 'mysql'].includes(engine);
 
-function forRelease(name: string, life: Lifecycle): Lifecycle {
+function forRelease(name: string, lifecycle: Lifecycle): Lifecycle {
   const backup = {
     continuous: true,
     schedule: '0 3 1 1 *',
@@ -37,12 +37,12 @@ function forRelease(name: string, life: Lifecycle): Lifecycle {
   };
   // Without this, the MongoDB of 69c6756e does not start on Linux 6.19 and later.
   const env = [...canaryEnvironment, { name: 'GLIBC_TUNABLES', value: 'glibc.pthread.rseq=1' }];
-  const more = hasArchive(life) ? { backup } : life.engine === 'mongodb' ? { pod: { env } } : {};
-  return { ...life, spec: mergePatch(life.spec, more) as object };
+  const more = hasArchive(lifecycle) ? { backup } : lifecycle.engine === 'mongodb' ? { pod: { env } } : {};
+  return { ...lifecycle, spec: mergePatch(lifecycle.spec, more) as object };
 }
 
-const clusters = chosenLifecycles(isFirst ? ['etcd'] : undefined).map(([name, life]) =>
-  runningCluster(seen, name, forRelease(name, inGate(life))),
+const clusters = chosenLifecycles(isFirst ? ['etcd'] : undefined).map(([name, lifecycle]) =>
+  runningCluster(seen, name, forRelease(name, inGate(lifecycle))),
 );
 const [first = assert.fail('no engine is chosen')] = clusters;
 const guarded = isFirst ? runningCluster(seen, 'guarded', inGate(etcdLifecycle)) : undefined;
@@ -69,10 +69,10 @@ const isHeld = (cluster: RunningCluster) =>
   conditionOf(cluster.resource(), 'Blocked')?.reason === 'ApprovalRequired';
 
 forEach(`${fromRelease} creates a cluster and backs it up`, 3, async (cluster) => {
-  if (hasArchive(cluster.life)) await createBackupPvc(cluster);
+  if (hasArchive(cluster.lifecycle)) await createBackupPvc(cluster);
   await phases['it is created'](cluster);
   await cluster.servesAll();
-  if (!isFirst) backups.set(cluster.name, await backUp(cluster, hasArchive(cluster.life)));
+  if (!isFirst) backups.set(cluster.name, await backUp(cluster, hasArchive(cluster.lifecycle)));
 });
 
 if (guarded)
@@ -87,7 +87,7 @@ if (guarded)
     await guarded.until('the edit is held', () => isHeld(guarded));
     for (const size of [4, 3]) {
       await first.patch({ size });
-      await first.rests(size);
+      await first.settles(size);
     }
   });
 
@@ -97,7 +97,7 @@ if (process.env['SAVE_FIXTURES'])
   });
 
 step('helm upgrade', async () => {
-  for (const cluster of clusters) await cluster.rests(cluster.life.members);
+  for (const cluster of clusters) await cluster.settles(cluster.lifecycle.members);
   for (const { name } of all) fingerprints.set(name, await fingerprint(stage, name));
   const here = ['--namespace', operatorNamespace, '--wait', '--timeout', '4m'];
   await helmOf(stage.bench)('upgrade', releaseName, 'deploy/helm/quorate', '--reset-values', ...here);
@@ -112,7 +112,7 @@ step('helm upgrade', async () => {
 });
 
 forEach('no member has restarted, and no write is lost', 3, async (cluster) => {
-  await cluster.rests(cluster.life.members);
+  await cluster.settles(cluster.lifecycle.members);
   assert.equal(conditionOf(cluster.resource(), 'SpecApplied')?.status, 'True');
   await cluster.servesAll();
   await assertUntouched(stage, cluster.name, fingerprints.get(cluster.name) ?? []);
@@ -120,8 +120,8 @@ forEach('no member has restarted, and no write is lost', 3, async (cluster) => {
 });
 
 step('the history of the earlier release is read, with nothing but a kubeconfig', async () => {
-  for (const { name, life } of clusters)
-    assert.match(await fromLaptop(stage, 'events', `${life.engine}/${name}`), /✔ createPod/);
+  for (const { name, lifecycle } of clusters)
+    assert.match(await fromLaptop(stage, 'events', `${lifecycle.engine}/${name}`), /✔ createPod/);
   assert.match(await fromLaptop(stage, 'why', `pod/${first.pods()[0]?.metadata.name}`), /did createPod/);
   // Exits with 1 if this version decides differently.
   const { counts } = JSON.parse(
@@ -148,14 +148,14 @@ if (guarded) {
       await fromLaptop({ ...stage, input: edited }, 'plan', '-f', '-', '-o', 'json'),
     );
     await stage.kubectl(...approval.command.split(' ').slice(1));
-    await guarded.rests(1);
+    await guarded.settles(1);
     await guarded.finish();
   });
 
   step('spec.pod reaches the old pods, and no member number is given twice', async () => {
     await phases['spec.pod changes: a rolling update applies it'](first);
     await first.patch({ size: 4 });
-    await first.rests(4);
+    await first.settles(4);
     assert.match(namesOf(first.pods()), /etcd-5/);
     await first.finish();
   });

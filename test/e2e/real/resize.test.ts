@@ -16,7 +16,7 @@ const members = 2;
 async function createApp(name: string, spec: object): Promise<RunningCluster> {
   const app = runningCluster(seen, name, { ...appLifecycle, members });
   await app.apply({ ...appLifecycle.spec, members, ...spec });
-  await app.rests(members);
+  await app.settles(members);
   return app;
 }
 
@@ -77,28 +77,28 @@ describe('running members', { concurrency: 3 }, () => {
     await app.patch({ storage: { size: '2Gi' } });
     await app.until('each claim asks for more', () => sizesOf(app).every((size) => size === '2Gi'));
     await turnsOf(app, 'growClaim');
-    await app.rests(members);
+    await app.settles(members);
     assert.deepEqual([uidsOf(app.claims()), processesOf(app)], before);
     await app.finish();
   });
 
   test('a StorageClass without expansion is reported, and does not block another change', async (t) => {
     const app = await createApp('fixed', { storage: { size: '1Gi', class: await createClass(t, false) } });
-    const isTold = () => {
+    const isReported = () => {
       const { status, reason, message = '' } = conditionOf(app.resource(), 'Blocked') ?? {};
       return status === 'True' && reason === 'AdmissionRefused' && /must support resize/.test(message);
     };
     await app.patch({ storage: { size: '2Gi' } });
-    await app.until('the refusal is told in the words of Kubernetes', isTold);
+    await app.until('the refusal is told in the words of Kubernetes', isReported);
 
     await app.patch({ pod: { labels: { team: 'shop' } } });
     await app.oneByOne('has its new label', ({ metadata }) => metadata.labels?.['team'] === 'shop');
     await app.servesAll();
-    await app.until('the refusal is still told', isTold);
+    await app.until('the refusal is still told', isReported);
     assert.deepEqual(sizesOf(app), ['1Gi', '1Gi']);
 
     await app.patch({ storage: { size: '1Gi' } });
-    await app.rests(members);
+    await app.settles(members);
     await app.finish();
   });
 
@@ -119,7 +119,7 @@ describe('running members', { concurrency: 3 }, () => {
       (pod) => (canResize ? cpuGivenTo : cpuAskedBy)(pod) === '20m',
     );
     const turns = await turnsOf(app, canResize ? 'resizePod' : 'deletePod');
-    await app.rests(members);
+    await app.settles(members);
     assert.deepEqual(turns, ['resized-1', 'resized-0']);
     const untouched = processesOf(app).filter((each) => before.includes(each));
     assert.deepEqual(untouched, canResize ? before : []);

@@ -48,7 +48,7 @@ const remembers = (workload: string) =>
           stage.namespace,
         )
         .then(
-          (told) => /did createPod/.test(told),
+          (reported) => /did createPod/.test(reported),
           () => false,
         ),
     60_000,

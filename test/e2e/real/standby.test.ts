@@ -31,14 +31,14 @@ const isStandbyActive = async () =>
 
 describe("Quorate's own node", { concurrency: 1 }, async () => {
   const [own, other] = [await nodeWith('operator,nats'), await nodeWith('standby')];
-  const life = inGate(postgresLifecycle);
+  const lifecycle = inGate(postgresLifecycle);
   const preference = { matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: [own] }] };
   const affinity = {
     nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference }] },
   };
   const cluster = runningCluster(seen, 'postgres', {
-    ...life,
-    spec: { ...life.spec, pod: { affinity, antiAffinity: true } },
+    ...lifecycle,
+    spec: { ...lifecycle.spec, pod: { affinity, antiAffinity: true } },
   });
   const quorate = (...args: string[]) => fromLaptop(stage, ...args, '--namespace', stage.namespace);
   const phase = sequentialPhases();

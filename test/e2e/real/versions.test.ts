@@ -23,7 +23,7 @@ const current: Record<string, Record<string, object>> = {
 };
 
 describe('current versions', { concurrency: 3 }, () => {
-  for (const [of, life] of chosenLifecycles())
+  for (const [of, lifecycle] of chosenLifecycles())
     for (const [name, spec] of Object.entries(current[of] ?? {}))
-      smokeTest(seen, name, { ...life, spec: { ...life.spec, ...spec } });
+      smokeTest(seen, name, { ...lifecycle, spec: { ...lifecycle.spec, ...spec } });
 });

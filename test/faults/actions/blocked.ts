@@ -7,12 +7,12 @@ import { action } from '../vocabulary.ts';
 export const blocked = action(
   z.strictObject({ name: z.string().default(onlyCluster), reason: z.string(), naming: z.string() }),
   async (scene, { name, reason, naming }) => {
-    const isTold = () => {
+    const isReported = () => {
       const condition = conditionOf(scene.watched.resource(name), 'Blocked');
       return (
         condition?.status === 'True' && condition.reason === reason && condition.message.includes(naming)
       );
     };
-    await subjectOf(scene, name).cluster.until(`it says ${reason}`, isTold);
+    await subjectOf(scene, name).cluster.until(`it says ${reason}`, isReported);
   },
 );

@@ -80,8 +80,8 @@ export function followWrites({ folder, worker }: Pick<HookOptions, 'folder' | 'w
     if (call === undefined || numbers.has(stream)) return;
     // The gRPC status is in the trailers, or in the headers of a trailers-only response.
     let answer: string | undefined;
-    const hear = (said: IncomingHttpHeaders) => {
-      answer = said['grpc-status'] === undefined ? answer : `gRPC status ${said['grpc-status']}`;
+    const hear = (report: IncomingHttpHeaders) => {
+      answer = report['grpc-status'] === undefined ? answer : `gRPC status ${report['grpc-status']}`;
     };
     stream.on('response', hear);
     stream.on('trailers', hear);

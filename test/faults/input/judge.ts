@@ -20,10 +20,10 @@ export type Outcome =
 
 /** What is wrong with the API's response, if anything. Pure. */
 export function faultOfAnswer(given: Case, { status, body, warnings }: Answer): string | undefined {
-  const said = `${status} ${body.slice(0, 600)}`;
-  if (status >= 500) return `the API broke: ${said}`;
+  const text = `${status} ${body.slice(0, 600)}`;
+  if (status >= 500) return `the API broke: ${text}`;
   if (status >= 400) {
-    if (given.expected === 'accepted') return `it was refused, and is right: ${said}`;
+    if (given.expected === 'accepted') return `it was refused, and is right: ${text}`;
     // A JSON syntax error names no field, and a conflict concerns the whole object.
     const isNamed =
       status === 409 || given.textEdit !== undefined || given.edits.some(({ value }) => value instanceof Raw);
@@ -31,10 +31,10 @@ export function faultOfAnswer(given: Case, { status, body, warnings }: Answer): 
     const within = given.edits.flatMap(({ value }) => fieldsIn(value)).filter((name) => name !== '');
     const names = [...namesOf(given), ...within.map((name) => `\\"${name}\\"`)];
     if (!isNamed && !names.some((name) => body.toLowerCase().includes(name.toLowerCase())))
-      return `the refusal names no field: ${said}`;
+      return `the refusal names no field: ${text}`;
     return undefined;
   }
-  if (given.expected === 'refused') return `it was accepted, and is wrong: ${said}`;
+  if (given.expected === 'refused') return `it was accepted, and is wrong: ${text}`;
   const stored = JSON.parse(body) as KubeObject;
   const lost = given.edits.filter(
     ({ path, value }) =>
@@ -108,8 +108,8 @@ export function stateOf(resource: KubeObject | undefined): 'blocked' | 'paused' 
   if (holds('Blocked')) return 'blocked';
   if (status['controlPaused'] === true) return 'paused';
   const { size } = resource['spec'] as { size: number };
-  const rests = !holds('Scaling') && !holds('Recovering') && !holds('Upgrading') && holds('Available');
-  return rests && status.phase === 'Running' && status.readyMembers === size ? 'settled' : undefined;
+  const settles = !holds('Scaling') && !holds('Recovering') && !holds('Upgrading') && holds('Available');
+  return settles && status.phase === 'Running' && status.readyMembers === size ? 'settled' : undefined;
 }
 
 /** Whether a condition names the field, e.g. because it waits for new pods. Pure. */

@@ -63,8 +63,8 @@ export async function openLane(
     await cluster.until('a pass has read it', hasRead, timeoutMs);
     const isSeen = () =>
       Number(watched.resource(cluster.name)?.metadata.resourceVersion) >= Number(resourceVersion);
-    const rests = () => isSeen() && stateOf(watched.resource(cluster.name)) !== undefined;
-    await cluster.until('it rests, or says why not', rests, timeoutMs);
+    const settles = () => isSeen() && stateOf(watched.resource(cluster.name)) !== undefined;
+    await cluster.until('it rests, or says why not', settles, timeoutMs);
     const resource = watched.resource(cluster.name);
     if (!resource) throw new Error('the resource is gone');
     return resource;
@@ -124,9 +124,9 @@ export async function openLane(
   ];
 
   async function judge(given: Case, before: KubeObject, stored: KubeObject): Promise<Outcome> {
-    const told = stored.metadata;
+    const reported = stored.metadata;
     const changed = changedFields(before['spec'], stored['spec']);
-    const after = await rested(told);
+    const after = await rested(reported);
     const { status, message = '' } = conditionOf(after, 'Blocked') ?? {};
     if (status === 'True' && names(given).some((part) => message.includes(part))) return 'reported';
     // The first reconcile only issues the certificate. Then members get TLS, or a condition says why they cannot.
@@ -209,7 +209,7 @@ function untouched(before: Map<string, string>, after: Map<string, string>, size
     sizeMayDiffer ? after.has(name) && after.get(name) !== process : after.get(name) !== process,
   );
   const added = [...after.keys()].filter((name) => !before.has(name));
-  const told = harmed.map(([name, process]) => `${name}: ${process} → ${after.get(name)}`);
-  if (harmed.length > 0) throw new Error(`harmed members: ${told.join(', ')}`);
-  if (added.length > 0 && !sizeMayDiffer) throw new Error(`members nobody asked for: ${added.join(', ')}`);
+  const reported = harmed.map(([name, process]) => `${name}: ${process} → ${after.get(name)}`);
+  if (harmed.length > 0) throw new Error(`harmed members: ${reported.join(', ')}`);
+  if (added.length > 0 && !sizeMayDiffer) throw new Error(`unexpected members: ${added.join(', ')}`);
 }

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 const fullRunCount = 2000;
 
 /** Runs the bad input of a full run. Returns whether it passed, and its section of the report. */
-export function runInput(seed: number): { isWell: boolean; section: string[] } {
+export function runInput(seed: number): { isHealthy: boolean; section: string[] } {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-input-'));
   const reportPath = join(folder, 'report.md');
   try {
@@ -19,13 +19,13 @@ export function runInput(seed: number): { isWell: boolean; section: string[] } {
     };
     const args = ['--test', '--test-timeout=1800000', 'test/faults/input/input.test.ts'];
     const { status } = spawnSync(process.execPath, args, { stdio: 'inherit', env });
-    const isWell = status === 0;
+    const isHealthy = status === 0;
     const counts = readFileSync(reportPath, 'utf8').trimEnd().split('\n');
-    const outcome = `**${isWell ? 'holds' : 'FAILED'}** (${fullRunCount} cases a definition, seed ${seed})`;
-    return { isWell, section: ['## Bad input', '', outcome, '', ...counts, ''] };
+    const outcome = `**${isHealthy ? 'holds' : 'FAILED'}** (${fullRunCount} cases a definition, seed ${seed})`;
+    return { isHealthy, section: ['## Bad input', '', outcome, '', ...counts, ''] };
   } catch {
     // It exited before writing its counts, and has printed why.
-    return { isWell: false, section: ['## Bad input', '', '**FAILED**', ''] };
+    return { isHealthy: false, section: ['## Bad input', '', '**FAILED**', ''] };
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

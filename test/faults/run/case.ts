@@ -67,7 +67,7 @@ export async function runCase(
       isUndisturbed,
       struck,
       random: createRandom(seed, name),
-      afterwards: (mend) => ends.push(mend),
+      afterwards: (repair) => ends.push(repair),
       remark: (line) => remarks.push(line),
     };
     beginJournal(lane.hookFolder, undefined);

@@ -6,7 +6,7 @@ import type { Case } from './sweep.ts';
 /** The lanes of a run, each started when it is first needed. */
 export interface Lanes {
   /** Runs the cases, one per lane at a time, and calls `told` with each result. */
-  run(cases: readonly Case[], told: (result: CaseResult) => void): Promise<CaseResult[]>;
+  run(cases: readonly Case[], reported: (result: CaseResult) => void): Promise<CaseResult[]>;
   /** Which writes each scenario of a sweep has, by plan and scenario. */
   readonly writes: Map<string, Map<string, string[]>>;
   /** Stops everything, even in the middle of a case. */
@@ -41,7 +41,7 @@ export function openLanes(programs: ProgramPaths, count: number, seed: number): 
   }
 
   return {
-    async run(cases, told) {
+    async run(cases, reported) {
       const results: CaseResult[] = [];
       const waiting = cases.values();
       const runWaiting = async (slot: Slot) => {
@@ -49,7 +49,7 @@ export function openLanes(programs: ProgramPaths, count: number, seed: number): 
           if (stopped) return;
           const result = await runOn(slot, each);
           results.push(result);
-          told(result);
+          reported(result);
         }
       };
       await Promise.all(slots.slice(0, cases.length).map(runWaiting));

@@ -23,7 +23,7 @@ export interface Scene {
   /** The outcome of each strike, for the report. */
   readonly struck: Struck[];
   /** Registers a cleanup that undoes a fault. Cleanups always run at the end of the case, in reverse order. */
-  afterwards(mend: () => Promise<void>): void;
+  afterwards(repair: () => Promise<void>): void;
   /** Adds a line to the report. */
   remark(line: string): void;
 }

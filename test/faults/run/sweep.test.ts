@@ -52,7 +52,7 @@ test('each scenario is struck at its own n-th write, and its end state is compar
 test('an error in a plan names the action or check', () => {
   const wrong = { name: 'walk', about: 'a test', steps: [{ scale: { size: 9 } }, 'jump'] };
   const { error } = planSchema.safeParse(wrong);
-  const said = error?.issues.map(({ message }) => message).join('\n') ?? '';
-  assert.match(said, /scale: .*size/s);
-  assert.match(said, /"jump" is not one action; there are create,/);
+  const report = error?.issues.map(({ message }) => message).join('\n') ?? '';
+  assert.match(report, /scale: .*size/s);
+  assert.match(report, /"jump" is not one action; there are create,/);
 });

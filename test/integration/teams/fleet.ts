@@ -104,8 +104,8 @@ export async function openFleet() {
     /** Waits until a condition of the resource holds, and returns its message. */
     async holds(type: ResourceType, namespace: string, name: string, condition: string) {
       const found = async () => {
-        const said = conditionOf(await kube.get(type, namespace, name), condition);
-        return said?.status === 'True' && said;
+        const report = conditionOf(await kube.get(type, namespace, name), condition);
+        return report?.status === 'True' && report;
       };
       return (await until(`${name} is ${condition}`, found, limitMs)).message ?? '';
     },

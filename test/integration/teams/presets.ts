@@ -25,8 +25,8 @@ export function presets({ dir, kube, create, holds, quorate }: Fleet): void {
     await create(presetType, { namespace: 'shop', name: 'small' }, small);
     const written = await quorate('new', 'app', 'app10', '--preset', 'small');
     await writeFile(join(dir, 'new.yaml'), written);
-    const foreseen = await quorate('plan', '--file', join(dir, 'new.yaml'), '--namespace', 'shop');
-    assert.match(foreseen, /Note: preset small sets .*spec\.members[\s\S]*Healthy: 1 members/);
+    const forecast = await quorate('plan', '--file', join(dir, 'new.yaml'), '--namespace', 'shop');
+    assert.match(forecast, /Note: preset small sets .*spec\.members[\s\S]*Healthy: 1 members/);
 
     const spec = { ...parse(written).spec, image: 'script:1' };
     for (const cluster of clusters) await create(appType, cluster, spec);

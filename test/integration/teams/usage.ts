@@ -67,7 +67,7 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
       'there is a sample',
       () =>
         run('--since', '30d', '--by', 'namespace').then(
-          (told) => told.stderr.includes('not measured') && told,
+          (reported) => reported.stderr.includes('not measured') && reported,
         ),
       limitMs,
     );
@@ -113,8 +113,8 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
       until(
         'all claims are measured',
         async () => {
-          const told = await report(new Date().toISOString(), ...args);
-          return !/no samples|storage usage/.test(told.gaps) && told;
+          const reported = await report(new Date().toISOString(), ...args);
+          return !/no samples|storage usage/.test(reported.gaps) && reported;
         },
         limitMs,
       );
@@ -125,8 +125,8 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
       const text = await until(
         'a sample has the file',
         async () => {
-          const { text: said = '' } = (await worker.get('/metrics')) ?? {};
-          return read(said, 'bytes', 'storageUsed', '"app10"') >= 2 ** 23 && said;
+          const { text = '' } = (await worker.get('/metrics')) ?? {};
+          return read(text, 'bytes', 'storageUsed', '"app10"') >= 2 ** 23 && text;
         },
         limitMs,
       );

@@ -15,7 +15,7 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
   const statusOf = async (name: string) =>
     ((await upgrade(name))?.['status'] ?? {}) as Record<string, string>;
 
-  for (const [what, to, selector, said] of [
+  for (const [what, to, selector, report] of [
     ['cannot be pulled', '3', { [upgradesByLabel]: 'shop' }, /Degraded: app30-0: its image cannot be pulled/],
     // Without a probe it is briefly ready, so the failure can be detected in several ways.
     ['crashes', '4', {}, /Degraded: app30-0.*exit code 1|briefly unhealthy|Recovering|is unavailable/],
@@ -29,9 +29,9 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
         { namespace: 'shop', name },
         { kind: 'App', to, selector, allowMajor: true, wellFor: '2s' },
       );
-      const told = await holds(upgradeType, 'shop', name, 'Blocked');
-      assert.match(told, /stops permanently at its first failure.* mail\/app30: /);
-      assert.match(told, said);
+      const reported = await holds(upgradeType, 'shop', name, 'Blocked');
+      assert.match(reported, /stops permanently at its first failure.* mail\/app30: /);
+      assert.match(reported, report);
       assert.equal((await running(`script:${to}`)).length, 1);
 
       await kube.patch(appType, 'mail', 'app30', { spec: { image: 'script:1' } });
@@ -48,14 +48,14 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
   /** Pauses the upgrade until the next wave is overdue, then resumes it. */
   async function pauseAndResume(name: string): Promise<void> {
     const edit = (patch: object) => kube.patch(upgradeType, 'shop', name, patch);
-    const told = async () =>
+    const reported = async () =>
       (await kube.list(appType)).items.filter(({ spec }) => (spec as { image: string }).image === 'script:2');
     await edit({ spec: { paused: true } });
     await until('it is paused', async () => (await statusOf(name))['state'] === 'Paused', limitMs);
-    const { length: count } = await told();
+    const { length: count } = await reported();
     const runsIt = ({ status }: KubeObject) =>
       (status as { currentVersion?: string }).currentVersion === 'script:2';
-    await until('those that have begun go on', async () => (await told()).every(runsIt), limitMs);
+    await until('those that have begun go on', async () => (await reported()).every(runsIt), limitMs);
 
     const overdueMs = Date.now() + 2500;
     await until(
@@ -67,7 +67,7 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
       },
       limitMs,
     );
-    assert.equal((await told()).length, count);
+    assert.equal((await reported()).length, count);
     await edit({ spec: { paused: false } });
   }
 
@@ -87,11 +87,11 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
       code: 1,
       stdout: /--allow-major[\s\S]*No upgrade was started/,
     });
-    const foreseen = await quorate('upgrade', 'app', '--to', '2', '--allow-major', ...options);
+    const forecast = await quorate('upgrade', 'app', '--to', '2', '--allow-major', ...options);
     const sizes = [1, 2, 3, 4].map(
-      (wave) => foreseen.match(RegExp(`^Wave ${wave} .* 1 → 2 .* Healthy$`, 'gm'))?.length,
+      (wave) => forecast.match(RegExp(`^Wave ${wave} .* 1 → 2 .* Healthy$`, 'gm'))?.length,
     );
-    assert.deepEqual(sizes, [1, 2, 12, 15], foreseen);
+    assert.deepEqual(sizes, [1, 2, 12, 15], forecast);
 
     await until('it has begun', async () => (await running('script:2')).length > 0, limitMs);
     await pauseAndResume('good');
@@ -100,8 +100,8 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
     const isOver = async () => ['Complete', 'Stopped'].includes((await statusOf('good'))['state'] ?? '');
     await until('it is over', isOver, limitMs);
     const { state, wave, upgraded } = await statusOf('good');
-    const said = conditionOf(await upgrade('good'), 'Complete')?.message;
-    assert.deepEqual([state, wave, upgraded], ['Complete', '4 of 4', '30 of 30'], said);
+    const report = conditionOf(await upgrade('good'), 'Complete')?.message;
+    assert.deepEqual([state, wave, upgraded], ['Complete', '4 of 4', '30 of 30'], report);
     assert.equal((await running('script:2')).length, 30);
 
     // According to the clusters' own records, none saw the new version before all earlier waves ran it.
@@ -113,9 +113,9 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
       ofApps.find((each) => each.key === key && (!reason || each.plan?.reason === reason))?.nowMs ??
       Number.NaN;
     for (const end of [1, 3, 15]) {
-      const wellMs = Math.max(...order.slice(0, end).map((key) => firstMs(key, 'Healthy')));
+      const healthyMs = Math.max(...order.slice(0, end).map((key) => firstMs(key, 'Healthy')));
       assert.ok(
-        order.slice(end).every((key) => firstMs(key) >= wellMs + 1000),
+        order.slice(end).every((key) => firstMs(key) >= healthyMs + 1000),
         `after ${end}`,
       );
     }

@@ -35,7 +35,7 @@ export async function observe({ key, kube, resource, signal }: ObserveContext): 
     }),
     memberUrl === undefined
       ? null
-      : answer(() => askMember(memberUrl, signal)).then((said) => ({ url: memberUrl, answer: said })),
+      : answer(() => askMember(memberUrl, signal)).then((report) => ({ url: memberUrl, answer: report })),
   ]);
   const { namespace, name } = key;
   return { namespace, name, owner: resource?.metadata.uid ?? null, configMaps, member };

@@ -37,13 +37,13 @@ export function plan(spec: ToySpec | undefined, facts: ToyFacts): Plan {
     return { ...unavailable('MemberSilent', member.answer.error), requeueAfterMs: spec.lookAgainMs };
   }
   const message = `the ConfigMap ${name} is as wanted`;
-  const said = member?.answer.ok ? { member: member.answer.value } : {};
+  const report = member?.answer.ok ? { member: member.answer.value } : {};
   const available: Condition = { type: 'Available', status: 'True', reason: 'Stable', message };
   return {
     reason: 'Stable',
     message,
     steps: [],
-    status: { value: spec.value, ...said, conditions: [available] },
+    status: { value: spec.value, ...report, conditions: [available] },
     ...(member && { requeueAfterMs: spec.lookAgainMs }),
   };
 }

@@ -32,11 +32,11 @@ export const backupDriver: BackupDriver = {
     const { save, members = 0, image = '', pod } = appSpec.safeParse(spec).data ?? {};
     if (!save) return undefined;
     const secrets = (pod?.env ?? []).flatMap((variable) => fromSecret.safeParse(variable).data ?? []);
-    const told: Saving = { save, members, image, secrets: secrets.map(({ name }) => name) };
+    const reported: Saving = { save, members, image, secrets: secrets.map(({ name }) => name) };
     // Must come first, or Kubernetes would expand the Secret values into it.
     return {
       name: save[0] ?? '',
-      variables: [{ name: savingVariable, value: JSON.stringify(told) }, ...secrets],
+      variables: [{ name: savingVariable, value: JSON.stringify(reported) }, ...secrets],
     };
   },
 
@@ -47,18 +47,18 @@ export const backupDriver: BackupDriver = {
         'CONFIG_INVALID',
         'the App has no spec.save, the command that writes its backup',
       );
-    const told = saving.parse(JSON.parse(text));
-    const parts = Array.from({ length: told.members }, (_, number) => {
+    const reported = saving.parse(JSON.parse(text));
+    const parts = Array.from({ length: reported.members }, (_, number) => {
       const host = hosts.find((each) => each.split('.')[0]?.endsWith(`-${number}`));
       if (host === undefined)
         throw new Error(`member ${number} is not ready, and no other member has its data`);
       return {
         name: fileOf(number),
-        open: () => Readable.from(saved(told, host, signal), { objectMode: false }),
+        open: () => Readable.from(saved(reported, host, signal), { objectMode: false }),
       };
     });
     return {
-      version: told.image,
+      version: reported.image,
       from: 'each member',
       parts,
       counts: async () => ({ members: parts.length }),

@@ -27,6 +27,6 @@ export async function observeApp(context: ObserveContext): Promise<Facts<AppStat
   const facts = await observe(appRules, { ask, isAnswer: () => true }, context);
   const leaver = spec?.leave && nextToStop(spec, facts);
   if (!leaver || !spec?.leave) return facts;
-  const said = { ...facts.members[leaver], leave: await run(leaver, spec.leave) };
-  return { ...facts, members: { ...facts.members, [leaver]: said } };
+  const report = { ...facts.members[leaver], leave: await run(leaver, spec.leave) };
+  return { ...facts, members: { ...facts.members, [leaver]: report } };
 }

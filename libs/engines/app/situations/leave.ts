@@ -32,11 +32,11 @@ export const withLeaveCheck = (situations: Situation<World>[]): Situation<World>
       if (!decided || !name) return decided;
       const reply = world.facts.members[name]?.leave;
       if (reply?.ok && reply.value.exitCode === 0) return decided;
-      const said = reply?.ok
+      const report = reply?.ok
         ? `spec.leave does not allow it to stop yet (${reply.value.words || `exit code ${reply.value.exitCode}`})`
         : `cannot run spec.leave (${reply?.error})`;
       return {
-        message: `${decided.message}: ${said}`,
+        message: `${decided.message}: ${report}`,
         about: [name],
         requeueAfterMs: retryMs,
         ...(reply?.ok === false && reply.code === 'KUBE_FORBIDDEN' && { blocked: notAllowed(name) }),

@@ -44,9 +44,10 @@ export async function openAgent(
   socket.write(`${JSON.stringify({ ...request, password })}\n`);
   archive?.on('error', (error) => socket.destroy(error)).pipe(socket, { end: false });
   try {
-    const said = answer.parse(JSON.parse(await firstLineOf(socket)));
-    if (said.error !== undefined) throw cassandraError('CASSANDRA_AGENT_FAILED', `${host}: ${said.error}`);
-    return { ...said, rest: socket };
+    const report = answer.parse(JSON.parse(await firstLineOf(socket)));
+    if (report.error !== undefined)
+      throw cassandraError('CASSANDRA_AGENT_FAILED', `${host}: ${report.error}`);
+    return { ...report, rest: socket };
   } catch (error) {
     socket.destroy();
     throw error;
@@ -55,9 +56,9 @@ export async function openAgent(
 
 /** For responses without trailing data. */
 export async function askAgent(...asked: Parameters<typeof openAgent>): Promise<Answer> {
-  const { rest, ...said } = await openAgent(...asked);
+  const { rest, ...report } = await openAgent(...asked);
   rest.destroy();
-  return said;
+  return report;
 }
 
 async function firstLineOf(socket: Socket): Promise<string> {

@@ -85,8 +85,8 @@ async function* archiveOf(
   let blocks: AsyncIterator<Buffer> | undefined;
   async function next(): Promise<Buffer> {
     if (!blocks) {
-      const { rest, ...said } = await openAgent(host, access, { do: 'read', tag, table, offset });
-      if (said.sizeBytes !== sizeBytes) {
+      const { rest, ...report } = await openAgent(host, access, { do: 'read', tag, table, offset });
+      if (report.sizeBytes !== sizeBytes) {
         rest.destroy();
         throw cassandraError('CASSANDRA_AGENT_FAILED', `${host}: files of snapshot ${tag} are gone`);
       }

@@ -66,9 +66,9 @@ export function accessKeeper(inSession: (run: (session: Session) => Promise<void
         await query(`CREATE ROLE IF NOT EXISTS ${quoted(name)} WITH LOGIN = true`);
         await query(`ALTER ROLE ${quoted(name)} WITH PASSWORD = ${textIn(password)}`);
         if (name === app) await query(`GRANT CREATE ON ALL KEYSPACES TO ${quoted(name)}`);
-        const told = `${name}:${version}`;
-        await query(`CREATE ROLE IF NOT EXISTS ${quoted(told)}`);
-        await drop(session, (role) => markerIn(role)?.[0] === name && role !== told);
+        const text = `${name}:${version}`;
+        await query(`CREATE ROLE IF NOT EXISTS ${quoted(text)}`);
+        await drop(session, (role) => markerIn(role)?.[0] === name && role !== text);
       }),
     // A keyspace belongs to the user who creates it.
     keepDatabase: async () => undefined,

@@ -19,7 +19,7 @@ export CASSANDRA_HOME=/opt/cassandra CASSANDRA_CONF=/data/conf PATH="/opt/cassan
 
 if [ -n "$2" ] || [ -e joined ]; then others="$POD_IP $others"; fi
 if [ -z "$others" ]; then
-  echo "the volume of this member is empty, and it has begun before. Delete its claim and its pod, and another member takes its place" >&2
+  echo "the volume of this member is empty, but the member has bootstrapped before. Delete its PVC and its pod to replace it" >&2
   exit 1
 fi
 # Cassandra never resolves a seed again if it fails at first, and would start alone. All seeds may be down, so the wait is limited.

@@ -52,8 +52,8 @@ test('if the disk is full during certificate renewal, the member keeps the old c
   });
   await until('writing the new certificate fails', () => words.includes('No space left'));
   write(commandFile, 'flush');
-  const told = () => existsSync(here('/told')) && readFileSync(here('/told'), 'utf8');
-  await until('the member runs the command', () => told() && `${told()}`.includes('flush'), 10_000);
+  const reported = () => existsSync(here('/told')) && readFileSync(here('/told'), 'utf8');
+  await until('the member runs the command', () => reported() && `${reported()}`.includes('flush'), 10_000);
   assert.equal(readFileSync(here(tlsPair), 'utf8'), 'key\nfirst certificate\n');
 
   // Roles may have changed on other members meanwhile.
@@ -67,7 +67,7 @@ test('if the disk is full during certificate renewal, the member keeps the old c
   rmSync(here(`${dataFolder}/joined`));
   await until(
     'the member repairs system_auth',
-    () => `${told()}`.includes('repair -full system_auth'),
+    () => `${reported()}`.includes('repair -full system_auth'),
     10_000,
   );
 
@@ -75,18 +75,18 @@ test('if the disk is full during certificate renewal, the member keeps the old c
   const failsOnce = `[ "$1" != cleanup ] || ! mkdir ${here('/failed')}`;
   program('nodetool', `echo "$@" >>${here('/told')}; ${failsOnce}`);
   write(commandFile, 'cleanup 1000004');
-  await until('the cleanup marker is set', () => `${told()}`.includes(`${leaveMark} 1000004`), 10_000);
-  assert.match(`${told()}`, RegExp(`^cleanup\ncleanup\n${leaveMark} `, 'm'));
+  await until('the cleanup marker is set', () => `${reported()}`.includes(`${leaveMark} 1000004`), 10_000);
+  assert.match(`${reported()}`, RegExp(`^cleanup\ncleanup\n${leaveMark} `, 'm'));
 
   // Keyspaces may have been created meanwhile.
   write(commandFile, 'repair -full -pr');
-  await until('the repair runs again', () => `${told()}`.split('repair -full -pr').length > 2, 10_000);
+  await until('the repair runs again', () => `${reported()}`.split('repair -full -pr').length > 2, 10_000);
 
   // A repair takes hours, so other commands must not wait for it.
   program('nodetool', `echo "$@" >>${here('/told')}; [ "$1" != repair ] || exec /bin/sleep 600`);
   for (const command of ['repair -full -pr', 'removenode 1']) {
     write(commandFile, command);
-    await until(`the member runs ${command}`, () => `${told()}`.endsWith(`${command}\n`), 10_000);
+    await until(`the member runs ${command}`, () => `${reported()}`.endsWith(`${command}\n`), 10_000);
   }
   assert.ok(
     !existsSync(here(`${dataFolder}/joined`)),

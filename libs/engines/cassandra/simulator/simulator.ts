@@ -156,8 +156,8 @@ export function cassandraSimulator(
   }
 
   /** Repeats while the command is set. New keyspaces wait for the next run. */
-  function repair(data: Data, told = ''): void {
-    if (!told.startsWith('repair')) {
+  function repair(data: Data, text = ''): void {
+    if (!text.startsWith('repair')) {
       delete data.repair;
       return;
     }
@@ -174,9 +174,9 @@ export function cassandraSimulator(
   }
 
   function runCommand({ data, process }: Server): void {
-    repair(data, process.told);
+    repair(data, process.instruction);
     if (!areAlike()) return;
-    const [what, id = ''] = process.told?.split(' ') ?? [];
+    const [what, id = ''] = process.instruction?.split(' ') ?? [];
     if (what === 'cleanup') data.cleanedAfter = Number(id) - markOf(0);
     if (what === 'decommission' && data.state === 'joined' && areAllUp() && ring.size > 1) {
       const before = [...ring.keys()];
@@ -268,16 +268,16 @@ export function cassandraSimulator(
       }
     },
     diskOf(name, answers) {
-      const said = answers[name];
-      if (!said?.ok) return undefined;
-      for (const [id, ip] of Object.entries(said.value.peers)) if (!ring.has(id)) ring.set(id, ip);
-      for (const [id, rack] of Object.entries(said.value.racks)) racks.set(id, rack);
+      const answer = answers[name];
+      if (!answer?.ok) return undefined;
+      for (const [id, ip] of Object.entries(answer.value.peers)) if (!ring.has(id)) ring.set(id, ip);
+      for (const [id, rack] of Object.entries(answer.value.racks)) racks.set(id, rack);
       const data: Data = {
-        id: said.value.id,
+        id: answer.value.id,
         state: 'joined',
         replaces: '',
         parts: {},
-        ...(said.value.users && { users: { ...said.value.users } }),
+        ...(answer.value.users && { users: { ...answer.value.users } }),
       };
       return { data };
     },

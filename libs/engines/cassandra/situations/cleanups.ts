@@ -15,7 +15,8 @@ export function cleanupDue(world: World): Pick<State, 'cleanup'> {
   const { ring, notes } = world;
   const joined = ring.members.filter(({ name }) => notes?.places?.[name] === undefined);
   const isShared = ring.members.some(
-    ({ said }) => said.fewestCopies !== undefined && said.fewestCopies <= Object.keys(said.peers).length,
+    ({ report }) =>
+      report.fewestCopies !== undefined && report.fewestCopies <= Object.keys(report.peers).length,
   );
   if (joined.length === 0 || !isShared) return {};
   return { cleanup: { after: Math.max(...joined.map(({ name }) => numberIn(world, name))), done: 0 } };
@@ -40,19 +41,19 @@ export const cleaningUp: Situation<World> = {
       const why = 'cleanup has finished on all members';
       return { message: why, steps: [recordState(world, rest, why)], requeueAfterMs: 100 };
     }
-    const { name, number, pod, said } = member;
+    const { name, number, pod, report } = member;
     // Cleanups can take days in total, so repairs take priority. A pod runs one command at a time.
     const repair = repairing.decide(world);
     if (repair?.steps?.length || repair?.about?.includes(name)) return repair;
-    if (said.cleanedAfter === cleanup.after) {
+    if (report.cleanedAfter === cleanup.after) {
       const why = `${name}: cleanup has finished`;
       const { steps = [] } = command(pod, '', why);
       const noted = recordState(world, { ...rest, cleanup: { ...cleanup, done: number } }, why);
       return { message: why, steps: [...steps, noted], requeueAfterMs: 100 };
     }
     const turn = `member ${older.indexOf(member) + 1} of ${older.length}`;
-    const far = said.cleaning
-      ? `; ${said.cleaning.percent}% of an SSTable of ${said.cleaning.table}`
+    const far = report.cleaning
+      ? `; ${report.cleaning.percent}% of an SSTable of ${report.cleaning.table}`
       : '. If no progress appears, check its log';
     return command(
       pod,

@@ -86,8 +86,8 @@ export const joinerHeldUp: Situation<World> = {
     if (!joiner || (!lost && !isRackOverfull(world, joiner.name))) return undefined;
     // It may have just joined, and hold the only replica of some data.
     const places = Object.values(notes?.places ?? {}).map(({ id }) => id);
-    const known = ring.members.flatMap(({ said }) => Object.keys(said.peers));
-    const isJoined = ({ said }: Member) => !places.includes(said.id);
+    const known = ring.members.flatMap(({ report }) => Object.keys(report.peers));
+    const isJoined = ({ report }: Member) => !places.includes(report.id);
     if (known.some((id) => !places.includes(id)) || ring.members.some(isJoined)) return undefined;
     const why = lost
       ? `${joiner.name}: cannot join, because ${lost.name ?? lost.ip} has lost its data`

@@ -52,14 +52,14 @@ function underWay(world: World) {
   const { repair: last } = notes ?? {};
   const member = ring.members.find(({ name }) => name === last?.name);
   if (!last || last.isOver || !member) return undefined;
-  const beganMs = Object.values(member.said.repaired ?? {});
+  const beganMs = Object.values(member.report.repaired ?? {});
   const sinceMs = last.atMs - (windowMs(world) ?? 0) / 2;
   const done = beganMs.filter((ms) => ms >= sinceMs).length;
   const far = [`${done} of ${beganMs.length} keyspaces`, ...atWork(member)].join(' and ');
   return { member, last, isDone: done === beganMs.length, far };
 }
 
-const atWork = ({ said: { repairing: its } }: Member): string[] =>
+const atWork = ({ report: { repairing: its } }: Member): string[] =>
   its ? [`${its.percent}% of keyspace ${its.keyspace}`] : [];
 
 export const repairing: Situation<World> = {
@@ -102,7 +102,7 @@ export const healthyUntilRepair: Situation<World> = {
   decide(world) {
     const decided = healthy.decide(world);
     const due = dueMs(world);
-    const isRepairing = world.ring.members.some(({ said }) => said.repairing);
+    const isRepairing = world.ring.members.some(({ report }) => report.repairing);
     const soon = isRepairing && { requeueAfterMs: 5000 };
     return decided && { ...decided, ...soon, ...(due !== undefined && { dueAtMs: due }) };
   },

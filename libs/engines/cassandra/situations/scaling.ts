@@ -25,13 +25,13 @@ export const ringNoted: Situation<World> = {
     const { ring, notes } = world;
     if (!notes || ring.members.length === 0) return undefined;
     const { leaving: leaver, ...rest } = notes;
-    const isKnown = (id: string) => ring.members.some(({ said }) => said.id === id || id in said.peers);
+    const isKnown = (id: string) => ring.members.some(({ report }) => report.id === id || id in report.peers);
     const kept = Object.entries(notes.places ?? {}).filter(
       ([name, { id }]) => isKnown(id) || hasData(world, name),
     );
     const places = {
       ...Object.fromEntries(kept),
-      ...Object.fromEntries(ring.members.map(({ name, said }) => [name, { id: said.id }])),
+      ...Object.fromEntries(ring.members.map(({ name, report }) => [name, { id: report.id }])),
     };
     const isLeaving = leaver !== undefined && hasData(world, leaver);
     const now: State = { ...rest, places, ...cleanupDue(world), ...(isLeaving && { leaving: leaver }) };
@@ -91,7 +91,7 @@ export const leaving: Situation<World> = {
     if (!notes || !last || left < template.members) return undefined;
     const why = `${last.name}: ${left + 1} members, ${template.members} desired; decommissioning it`;
     const [most] = ring.members
-      .flatMap(({ said }) => said.mostCopied ?? [])
+      .flatMap(({ report }) => report.mostCopied ?? [])
       .sort((a, b) => b.copies - a.copies);
     if (!most || most.copies <= left) {
       const steps = [recordState(world, { ...notes, leaving: last.name }, why)];
@@ -125,7 +125,7 @@ export const left: Situation<World> = {
     const evidence = { id, others: others.map(({ ip }) => ip) };
     const isHeldUp = ring.lost.length > 0;
     const isWanted = !isRackOverfull(world, pod.name);
-    if (notes && answers && (isHeldUp || isWanted) && others.every(({ said }) => id in said.peers)) {
+    if (notes && answers && (isHeldUp || isWanted) && others.every(({ report }) => id in report.peers)) {
       const because = isHeldUp ? 'another member has lost its data' : 'the spec needs it again';
       const why = `${pod.name}: cancelling the decommission, because ${because}`;
       // Only a restart aborts the command.
@@ -140,7 +140,7 @@ export const left: Situation<World> = {
         requeueAfterMs: 500,
       };
     }
-    if (answers || others.length === 0 || others.some(({ said }) => id in said.peers))
+    if (answers || others.length === 0 || others.some(({ report }) => id in report.peers))
       return command(pod, decommission, `${pod.name}: decommissioning${sentSoFar(ring)}`);
     const why = `${pod.name}: decommissioned`;
     return { message: why, steps: dismiss(world, pod, why, { left: evidence }), requeueAfterMs: 500 };

@@ -17,7 +17,7 @@ function setPassword({ name, ip }: Member, version: string): Step {
 export const securingSuperuser: Situation<World> = {
   reason: 'Guarding',
   decide(world) {
-    const open = world.ring.members.find(({ said }) => said.users === undefined);
+    const open = world.ring.members.find(({ report }) => report.users === undefined);
     const version = versionIn(world);
     if (!open || version === undefined) return undefined;
     const why = `${open.name}: disabling the default superuser`;
@@ -31,7 +31,7 @@ export const passwordSet: Situation<World> = {
   reason: 'PasswordSet',
   decide(world) {
     const version = versionIn(world);
-    const late = world.ring.members.find(({ said }) => said.users?.[app] !== version);
+    const late = world.ring.members.find(({ report }) => report.users?.[app] !== version);
     if (!late || version === undefined) return undefined;
     const step = setPassword(late, version);
     return { message: step.why, steps: [step], requeueAfterMs: 200 };
@@ -41,6 +41,6 @@ export const passwordSet: Situation<World> = {
 export const usersChanged = usersUpdated<World>(({ ring: { members } }) => {
   const [first] = members;
   if (!first) return undefined;
-  const { [app]: _, ...users } = first.said.users ?? {};
+  const { [app]: _, ...users } = first.report.users ?? {};
   return { name: first.name, access: { users, databases: {} }, place: { ip: first.ip } satisfies Endpoint };
 });

@@ -15,11 +15,11 @@ export const queryMember =
     const client = connect(endpoint, { timeoutMs: queryTimeoutMs, signal });
     try {
       const status = await answer(async () => {
-        const said = await client.status();
-        const { memberId, clusterId, leaderId, version, isLearner, alarms } = said;
-        const database = { sizeBytes: said.dbSizeBytes, inUseBytes: said.dbSizeInUseBytes };
-        const applied = Number(said.raftAppliedIndex);
-        const behind = applied > 0 && behindBy(Number(said.raftIndex) - applied, 'entries');
+        const report = await client.status();
+        const { memberId, clusterId, leaderId, version, isLearner, alarms } = report;
+        const database = { sizeBytes: report.dbSizeBytes, inUseBytes: report.dbSizeInUseBytes };
+        const applied = Number(report.raftAppliedIndex);
+        const behind = applied > 0 && behindBy(Number(report.raftIndex) - applied, 'entries');
         return {
           memberId,
           clusterId,
@@ -27,7 +27,7 @@ export const queryMember =
           version,
           isLearner,
           alarms,
-          ...(leaderId === '0' && { changes: said.raftIndex }),
+          ...(leaderId === '0' && { changes: report.raftIndex }),
           ...(behind && { behind }),
           ...(isFragmented(database) && { isFragmented: true as const }),
           ...(alarms.some(({ kind }) => kind === 'NOSPACE') && { database }),

@@ -76,8 +76,8 @@ test("the pod backs up the endpoints to the exact path, and the status uses the 
   assert.deepEqual(to, { s3: { bucket: 'backups', secret: 'aws', forcePathStyle: false } });
   const done = planFor(once, 10, { notes: notedBy(begins), pods: [pod] });
   assert.deepEqual(stepsOf(done), ['recordNotes']);
-  const { conditions, ...said } = planFor(once, 11, { notes: notedBy(done) }).status ?? {};
-  assert.deepEqual(said, {
+  const { conditions, ...report } = planFor(once, 11, { notes: notedBy(done) }).status ?? {};
+  assert.deepEqual(report, {
     succeeded: true,
     etcdVersion: '3.4.23',
     etcdRevision: 42,
@@ -103,8 +103,8 @@ test('a periodic backup runs at each interval, and always reports the last one',
   const first = planFor(periodic, 125);
   assert.deepEqual([jobOf(first).isDated, jobOf(first).keep], [true, 4]);
   const notes = notedBy(planFor(periodic, 130, { notes: notedBy(first), pods: [pod] }));
-  const rests = planFor(periodic, 140, { notes, pods: [pod] });
-  assert.deepEqual([stepsOf(rests), rests.requeueAfterMs], [['deletePod'], 115_000]);
+  const idle = planFor(periodic, 140, { notes, pods: [pod] });
+  assert.deepEqual([stepsOf(idle), idle.requeueAfterMs], [['deletePod'], 115_000]);
   assert.deepEqual(planFor(periodic, 255, { notes, pods: [{ ...pod, deleting: true }] }).steps, []);
   const second = planFor(periodic, 255, { notes });
   assert.deepEqual(stepsOf(second), ['recordNotes', 'createPod']);
@@ -113,8 +113,8 @@ test('a periodic backup runs at each interval, and always reports the last one',
   const refused = { ...pod, phase: 'Failed', taken: null, failed };
   const over = notedBy(planFor(periodic, 260, { notes: notedBy(second), pods: [refused] }));
   const { status } = planFor(periodic, 261, { notes: over });
-  const said = ['succeeded', 'Reason', 'lastSuccessDate'].map((field) => status?.[field]);
-  assert.deepEqual(said, [false, 'no', '2026-12-17T03:02:10Z']);
+  const report = ['succeeded', 'Reason', 'lastSuccessDate'].map((field) => status?.[field]);
+  assert.deepEqual(report, [false, 'no', '2026-12-17T03:02:10Z']);
 });
 
 test('each storage type resolves to the same location as in the old operator', () => {

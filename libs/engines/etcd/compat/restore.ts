@@ -94,11 +94,11 @@ function plan(spec: EtcdRestoreSpec | undefined, facts: EtcdRestoreFacts, nowMs:
   const { conditions = [] } = planned.status ?? {};
   const evidence =
     planned.blocked?.evidence ?? (planned.status?.['state'] === 'Failed' ? planned.message : undefined);
-  const said = {
+  const report = {
     succeeded: resource.isDone && !resource.failed,
     ...(evidence !== undefined && { reason: evidence }),
   };
-  return { ...planned, status: { ...said, conditions } };
+  return { ...planned, status: { ...report, conditions } };
 }
 
 /** Increment the version whenever the same facts lead to a different plan. */

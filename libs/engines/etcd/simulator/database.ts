@@ -42,12 +42,12 @@ export class Databases {
   }
 
   statusOf(member: Member): Pick<EtcdStatus, 'alarms' | 'dbSizeBytes' | 'dbSizeInUseBytes'> {
-    const isTold = compareVersions(member.version, '3.4.0') >= 0;
+    const isReported = compareVersions(member.version, '3.4.0') >= 0;
     const alarms = this.full.map((memberId): EtcdAlarm => ({ memberId, kind: 'NOSPACE' }));
     return {
-      alarms: isTold ? alarms : [],
+      alarms: isReported ? alarms : [],
       dbSizeBytes: this.fileOf(member).sizeBytes,
-      dbSizeInUseBytes: isTold ? this.inUseBytes : 0,
+      dbSizeInUseBytes: isReported ? this.inUseBytes : 0,
     };
   }
 

@@ -307,7 +307,7 @@ export function etcdSimulator(hasClients: () => boolean = () => true): EtcdSimul
     diskOf(name, answers) {
       const all = Object.values(answers);
       const lists = [...all.filter(({ quorum }) => quorum.ok), ...all];
-      const members = lists.flatMap((said) => (said.members.ok ? [said.members.value] : []))[0] ?? [];
+      const members = lists.flatMap((report) => (report.members.ok ? [report.members.value] : []))[0] ?? [];
       const status = answers[name]?.status;
       if (!status?.ok) {
         const isBeginning = members.some((each) => nameOf(each) === name && each.clientUrls.length === 0);

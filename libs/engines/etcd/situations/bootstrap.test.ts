@@ -10,12 +10,12 @@ import {
   firstArgs,
   flagsOf,
   healthy,
+  type MemberFixture,
   planFor,
-  type Sketch,
   stepsOf,
   strayPvc,
   uid,
-  type WorldSketch,
+  type WorldFixture,
   worldOf,
 } from '../testing/world.ts';
 
@@ -80,11 +80,11 @@ test('when all seeds reach quorum, that is recorded before clients get their ser
 
 test('one late seed is waited for at first, and after a while a quorum of seeds is enough', () => {
   const members = [...healthy(1, 2), { number: 3, unstarted: true as const }];
-  const sketch = { members, notes: { formed: false }, services: 'closed' as const };
-  const early = planFor({ ...sketch, ageSeconds: 5 });
+  const fixture = { members, notes: { formed: false }, services: 'closed' as const };
+  const early = planFor({ ...fixture, ageSeconds: 5 });
   assert.deepEqual([early.reason, stepsOf(early)], ['Seeding', []]);
   assert.match(early.message, /2 of 3 seeds reach quorum; waiting for example-3/);
-  assert.equal(stepsOf(planFor({ ...sketch, ageSeconds: 30 }))[0], 'recordNotes formed 3');
+  assert.equal(stepsOf(planFor({ ...fixture, ageSeconds: 30 }))[0], 'recordNotes formed 3');
 });
 
 test('a seed that joined and lost its data is not restarted, because the others still know it', () => {
@@ -125,7 +125,7 @@ test('a removed annotation is restored without a bootstrap, because members exis
 });
 
 test('the version is restored from the oldest member, because a newer one may not run', () => {
-  const tried: Sketch = { number: 1, version: '3.5.99', trouble: 'ImagePullBackOff' };
+  const tried: MemberFixture = { number: 1, version: '3.5.99', trouble: 'ImagePullBackOff' };
   const plan = planFor({ members: [tried, ...healthy(2, 3)], version: '3.4.23', notes: null });
   assert.equal(firstArgs<{ notes: State }>(plan).notes.version, '3.4.23');
 });
@@ -212,7 +212,7 @@ test('an object that carries the labels but has no owner blocks, because it is n
 test('outdated pre-bootstrap state is corrected, and no second cluster is seeded', () => {
   const unformed = { formed: false, seeds: 5, lastNumber: 1 };
   const members = healthy(1, 2, 3);
-  const evidences: [evidence: RegExp, sketch: WorldSketch][] = [
+  const evidences: [evidence: RegExp, sketch: WorldFixture][] = [
     [/Service example-client selects its members/, { members }],
     [
       /Service example-client selects its members/,
@@ -224,8 +224,8 @@ test('outdated pre-bootstrap state is corrected, and no second cluster is seeded
       { members, facts: () => ({ services: { ok: true, value: [] }, budgets: { ok: true, value: [] } }) },
     ],
   ];
-  for (const [evidence, sketch] of evidences) {
-    const plan = planFor({ ...sketch, notes: unformed });
+  for (const [evidence, fixture] of evidences) {
+    const plan = planFor({ ...fixture, notes: unformed });
     assert.equal(plan.reason, 'NotesOutdated');
     assert.match(plan.message, evidence);
     assert.deepEqual(

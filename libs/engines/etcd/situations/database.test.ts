@@ -2,15 +2,15 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Plan } from '../../../reconciler/contract.ts';
 import type { DatabaseFile } from '../database.ts';
-import { healthy, idOf, planFor, type Sketch, stepsOf, type WorldSketch } from '../testing/world.ts';
+import { healthy, idOf, type MemberFixture, planFor, stepsOf, type WorldFixture } from '../testing/world.ts';
 
 const quota = 2 ** 31;
 const [large, small] = [quota, quota / 4];
 
 /** Members with these file sizes. Defaults to three members, with the first as leader. */
-function planWith(sizes: number[], { inUse = small, alarm = true, ...sketch }: Asked = {}): Plan {
-  const members: Sketch[] = sketch.members ?? healthy(...sizes.map((_, index) => index + 1));
-  const facts: WorldSketch['facts'] = ({ members: answers }) => ({
+function planWith(sizes: number[], { inUse = small, alarm = true, ...fixture }: Asked = {}): Plan {
+  const members: MemberFixture[] = fixture.members ?? healthy(...sizes.map((_, index) => index + 1));
+  const facts: WorldFixture['facts'] = ({ members: answers }) => ({
     members: Object.fromEntries(
       Object.entries(answers).map(([name, answer], index) => {
         if (!answer.status.ok) return [name, answer];
@@ -28,10 +28,10 @@ function planWith(sizes: number[], { inUse = small, alarm = true, ...sketch }: A
       }),
     ),
   });
-  return planFor({ ...sketch, members, facts });
+  return planFor({ ...fixture, members, facts });
 }
 
-type Asked = Omit<WorldSketch, 'facts'> & { inUse?: number | number[]; alarm?: boolean };
+type Asked = Omit<WorldFixture, 'facts'> & { inUse?: number | number[]; alarm?: boolean };
 
 test('members defragment one at a time, the leader last and after a leader transfer', () => {
   for (const alarm of [true, false]) {
@@ -90,12 +90,15 @@ test('a file that did not shrink is reported, and not retried for hours', () => 
       ageSeconds: hours * hour,
       notes: { defragmented: { name: 'example-2', atMs: 0 } },
     });
-  const told = ({ status }: Plan) =>
+  const reported = ({ status }: Plan) =>
     status?.conditions.find(({ type }) => type === 'Degraded')?.message ?? '';
   for (const alarm of [true, false]) {
     const early = planAfter(1, [large, large, large], alarm);
     assert.deepEqual(stepsOf(early), []);
-    assert.match(told(early), /example-2: defragmentation did not shrink.*retries after 1970-01-01T06:00/);
+    assert.match(
+      reported(early),
+      /example-2: defragmentation did not shrink.*retries after 1970-01-01T06:00/,
+    );
     assert.equal(planAfter(7, [large, large, large], alarm).steps[0]?.subject, 'example-2');
     assert.equal(planAfter(1, [large, small, large], alarm).reason, 'DatabaseShrunk');
   }

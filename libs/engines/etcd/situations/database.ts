@@ -22,10 +22,10 @@ function defragmented(world: QuorateWorld, members: Member[], goal: string): Dec
   const member = members.find(({ isLeader }) => !isLeader) ?? members[0];
   if (!member || !notes || notShrunk(world)) return undefined;
   if (voters.some(({ healthy, pod }) => !healthy || !pod || pod.deleting)) return undefined;
-  const heir = member.isLeader ? voters.find(({ id }) => id !== member.id) : undefined;
-  if (heir) {
-    const why = `transferring leadership from ${member.name} to ${heir.name} before defragmenting the last member`;
-    const step = moveLeader(member, heir, why);
+  const candidate = member.isLeader ? voters.find(({ id }) => id !== member.id) : undefined;
+  if (candidate) {
+    const why = `transferring leadership from ${member.name} to ${candidate.name} before defragmenting the last member`;
+    const step = moveLeader(member, candidate, why);
     return { message: `${goal}: ${why}`, about: [member.name], steps: [step], requeueAfterMs: 100 };
   }
   const why = `member ${member.name}: defragmenting, because ${goal}`;

@@ -55,7 +55,7 @@ test('an orphaned cluster keeps its PVCs, like its other objects', () => {
   const planned = plan(undefined, { ...gone(facts), pods: { ok: true, value: pods } }, 0);
   assert.deepEqual(
     planned.steps.map(({ args }) => args),
-    [{ name: 'example-1', uid: 'claim-1', until: null, isNobodys: true }],
+    [{ name: 'example-1', uid: 'claim-1', until: null, isUnowned: true }],
   );
 });
 

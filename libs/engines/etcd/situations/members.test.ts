@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { firstArgs, flagsOf, healthy, idOf, planFor, type Sketch, stepsOf } from '../testing/world.ts';
+import { firstArgs, flagsOf, healthy, idOf, type MemberFixture, planFor, stepsOf } from '../testing/world.ts';
 
 test('a deleted pod with a PVC is recreated with its name and data', () => {
   const plan = planFor({ members: [...healthy(1, 2), { number: 3, pod: 'none' }], claims: true });
@@ -182,7 +182,7 @@ test('an unstarted voter is removed on scale-in, or when another member is lost'
 });
 
 test('a member with a terminating PVC is removed only once its replacement has the data', () => {
-  const going: Sketch = { number: 3, claim: 'deleting' };
+  const going: MemberFixture = { number: 3, claim: 'deleting' };
   const before = planFor({ members: [...healthy(1, 2), going], claims: true });
   assert.equal(before.reason, 'ClaimGoing');
   assert.deepEqual(stepsOf(before).slice(0, 1), ['addMember example-4']);
@@ -191,7 +191,7 @@ test('a member with a terminating PVC is removed only once its replacement has t
 });
 
 test('if all PVCs are terminating, a replacement is added first, so that one more failure is tolerated', () => {
-  const members: Sketch[] = [1, 2, 3].map((number) => ({ number, claim: 'deleting' }));
+  const members: MemberFixture[] = [1, 2, 3].map((number) => ({ number, claim: 'deleting' }));
   const plan = planFor({ members, claims: true });
   assert.deepEqual(stepsOf(plan).slice(0, 1), ['addMember example-4']);
 });

@@ -55,11 +55,11 @@ const learner: MemberSituation = {
     if (!member) return undefined;
     const surplus = membership.voters.length >= maxVoters(world);
     const lost = !member.pod && !mayStart(member);
-    const hinders = !member.healthy && membership.voters.some((voter) => !hasData(voter));
-    if (surplus || lost || hinders || !hasData(member)) {
+    const blocksRepair = !member.healthy && membership.voters.some((voter) => !hasData(voter));
+    if (surplus || lost || blocksRepair || !hasData(member)) {
       const why = surplus
         ? `there are ${membership.voters.length} voting members and ${spec.size} are wanted`
-        : hinders
+        : blocksRepair
           ? 'it does not respond, and a lost member must be replaced first'
           : 'it lost its data before promotion';
       return removal(membership, member, `learner ${member.name}: ${why}`);
@@ -103,8 +103,8 @@ const memberStarting: MemberSituation = {
     const member = membership.voters.find((voter) => !voter.started && voter.pod && hasData(voter));
     if (!member) return undefined;
     const surplus = membership.voters.length > maxVoters(world);
-    const hinders = membership.voters.some((voter) => !hasData(voter));
-    if ((surplus || hinders) && mayRemove(membership, member)) {
+    const blocksRepair = membership.voters.some((voter) => !hasData(voter));
+    if ((surplus || blocksRepair) && mayRemove(membership, member)) {
       const why = surplus
         ? `there are ${membership.voters.length} voting members and ${spec.size} are wanted`
         : 'it has not started, and a lost member must be replaced first';
@@ -204,16 +204,16 @@ export function removal(membership: Membership, member: Member, why: string): De
   if (!member.isLeader) {
     return { message: why, steps: [removeMember(membership, member, why)], requeueAfterMs: 300 };
   }
-  const heir = membership.healthy.find((voter) => voter.id !== member.id);
-  if (!heir || !member.answering) {
+  const candidate = membership.healthy.find((voter) => voter.id !== member.id);
+  if (!candidate || !member.answering) {
     const message = `${why}; it is still the leader, waiting for a new one`;
     return { message, about: [member.name], requeueAfterMs: 500 };
   }
-  const handover = `transferring leadership from ${member.name} to ${heir.name} before the removal: ${why}`;
+  const handover = `transferring leadership from ${member.name} to ${candidate.name} before the removal: ${why}`;
   return {
     message: why,
     about: [member.name],
-    steps: [moveLeader(member, heir, handover)],
+    steps: [moveLeader(member, candidate, handover)],
     requeueAfterMs: 100,
   };
 }

@@ -35,9 +35,9 @@ const outdated = (world: World): Step[] =>
   world.pods
     .filter((pod) => hasExited(pod) && !pod.deleting && isKept(pvcNamed(world, pod.claimName)))
     .flatMap((pod) => {
-      const renewal = pendingUpdateOf(world, pod, pod.version);
-      if (renewal?.by !== 'pod') return [];
-      return deletePod(pod, `pod ${pod.name}: not running; recreating it, because ${renewal.because}`);
+      const update = pendingUpdateOf(world, pod, pod.version);
+      if (update?.by !== 'pod') return [];
+      return deletePod(pod, `pod ${pod.name}: not running; recreating it, because ${update.because}`);
     });
 
 /** Reverts failing members to the recorded version, which is known to run. */

@@ -25,8 +25,8 @@ test('an ordinal is never reused, even if nothing of its member is left', () => 
 
 test('an ordinal is never reused, even after older stored state is restored', () => {
   const later = worldOf({ size: 3, members: healthy(1, 2), notes: { lastNumber: 9 } }).facts;
-  const sketch = { size: 3, members: healthy(1, 2), facts: () => ({ services: later.services }) };
-  const plan = planFor(sketch);
+  const fixture = { size: 3, members: healthy(1, 2), facts: () => ({ services: later.services }) };
+  const plan = planFor(fixture);
   assert.deepEqual([plan.reason, stepsOf(plan)], ['NotesOutdated', ['recordNotes formed 9']]);
 });
 

@@ -5,15 +5,22 @@ import type { SetImage } from '../../../members/steps/image.ts';
 import type { DeleteObject } from '../../../members/steps/objects.ts';
 import { etcdSpec } from '../resource.ts';
 import { etcdRules } from '../rules.ts';
-import { firstArgs, healthy, planFor, type Sketch, stepsOf, type WorldSketch } from '../testing/world.ts';
+import {
+  firstArgs,
+  healthy,
+  type MemberFixture,
+  planFor,
+  stepsOf,
+  type WorldFixture,
+} from '../testing/world.ts';
 
 const unformed = { notes: { formed: false }, services: 'closed' } as const;
-const notRun = (number: number, podFact: Sketch['podFact'] = {}): Sketch => ({
+const notRun = (number: number, podFact: MemberFixture['podFact'] = {}): MemberFixture => ({
   number,
   silent: true,
   podFact: { hasRun: false, ...podFact },
 });
-const corrected = (more: Partial<WorldSketch>) =>
+const corrected = (more: Partial<WorldFixture>) =>
   planFor({ members: [1, 2, 3].map((n) => notRun(n)), ...unformed, ...more });
 
 test('the version may be corrected as long as no seed has run, and is recorded before any pod gets it', () => {
@@ -29,7 +36,7 @@ test('once a seed has run, a version change is no longer a correction', () => {
 });
 
 test('if a seed started on the previous version, that version is recorded again and applied to the others', () => {
-  const before: Sketch = notRun(1, { hasRun: true, version: '3.4.23' });
+  const before: MemberFixture = notRun(1, { hasRun: true, version: '3.4.23' });
   const more = { ...unformed, spec: { version: '3.5.16' } };
   const plan = planFor({ members: [before, notRun(2), notRun(3)], ...more, version: '3.5.16' });
   assert.deepEqual([plan.reason, stepsOf(plan)], ['VersionCorrected', ['recordNotes unformed 3']]);
@@ -46,7 +53,7 @@ test('a pod that has never run gets a corrected image in place, also when joinin
     [seeds.reason, stepsOf(seeds)],
     ['ImageCorrected', ['setImage example-1', 'setImage example-2', 'setImage example-3']],
   );
-  const newcomer: Sketch = { ...notRun(4), learner: true };
+  const newcomer: MemberFixture = { ...notRun(4), learner: true };
   const formed = planFor({ members: [...healthy(1, 2, 3), newcomer], spec: { repository: image } });
   assert.deepEqual(stepsOf(formed), ['setImage example-4']);
   assert.deepEqual(firstArgs(formed), {
@@ -61,7 +68,7 @@ test('a pod that has never run gets a corrected image in place, also when joinin
 test('a member whose new image cannot be pulled gets the corrected repository', () => {
   const hindrance = { reason: 'ImagePull', words: 'ErrImagePull', sinceMs: 0, runsSinceMs: null } as const;
   const podFact = { hindrance, image: 'typo.example/etcd:v3.5.16' };
-  const tried: Sketch = { number: 2, version: '3.5.16', trouble: 'ErrImagePull', podFact };
+  const tried: MemberFixture = { number: 2, version: '3.5.16', trouble: 'ErrImagePull', podFact };
   const members = [...healthy(1), tried, ...healthy(3)];
   const plan = planFor({ members, spec: { version: '3.5.16', repository: 'r.example/etcd' } });
   assert.deepEqual([plan.reason, stepsOf(plan)], ['ImageCorrected', ['setImage example-2']]);

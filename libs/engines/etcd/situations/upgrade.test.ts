@@ -5,19 +5,26 @@ import type { SetImage } from '../../../members/steps/image.ts';
 import type { Plan } from '../../../reconciler/contract.ts';
 import type { State } from '../state.ts';
 import type { Voter } from '../steps/evidence.ts';
-import { firstArgs, healthy, planFor, type Sketch, stepsOf, type WorldSketch } from '../testing/world.ts';
+import {
+  firstArgs,
+  healthy,
+  type MemberFixture,
+  planFor,
+  stepsOf,
+  type WorldFixture,
+} from '../testing/world.ts';
 
-const leader = (number: number, version?: string): Sketch => ({
+const leader = (number: number, version?: string): MemberFixture => ({
   number,
   leads: true,
   ...(version && { version }),
 });
-const at = (version: string, ...numbers: number[]): Sketch[] =>
+const at = (version: string, ...numbers: number[]): MemberFixture[] =>
   numbers.map((number) => ({ number, version }));
 
 /** The plan for an upgrade from 3.4.23 to 3.5.16. */
-const upgradeOf = (members: Sketch[], sketch: WorldSketch = {}): Plan =>
-  planFor({ members, spec: { version: '3.5.16' }, ...sketch });
+const upgradeOf = (members: MemberFixture[], fixture: WorldFixture = {}): Plan =>
+  planFor({ members, spec: { version: '3.5.16' }, ...fixture });
 
 const underWay: Partial<State> = { version: '3.5.16', upgradingFrom: '3.4.23' };
 const recorded = (plan: Plan): State => firstArgs<{ notes: State }>(plan).notes;
@@ -54,13 +61,13 @@ test('while a member restarts, the others wait and the cluster is not Recovering
 
 test('an upgraded member is not done until Kubernetes reports its new container', () => {
   const before = { changedFrom: 'container' };
-  const told = { changedFrom: 'container', containerId: 'the next container' };
+  const reported = { changedFrom: 'container', containerId: 'the next container' };
   const planWith = (podFact: Partial<PodFact>) =>
     upgradeOf([leader(1), { number: 2, version: '3.5.16', podFact }, ...healthy(3)], { notes: underWay });
   const waits = planWith(before);
   assert.match(waits.message, /example-2 is restarting/);
   assert.ok(!stepsOf(waits).some((step) => step.startsWith('setImage')), stepsOf(waits).join());
-  assert.deepEqual(stepsOf(planWith(told)), ['setImage example-3']);
+  assert.deepEqual(stepsOf(planWith(reported)), ['setImage example-3']);
 });
 
 test('a member that cannot start blocks the upgrade, with rollback advice', () => {
@@ -82,7 +89,7 @@ test('a version that cannot start is corrected where it was tried, also when no 
 });
 
 test('a slow member is not restarted while another one restarts', () => {
-  const members: Sketch[] = [
+  const members: MemberFixture[] = [
     ...[
       { ...leader(1), version: '3.5.16' },
       { number: 2, version: '3.5.17', silent: true as const },
@@ -162,7 +169,7 @@ test('after a scale-in during an upgrade, the advice names the pre-upgrade versi
 });
 
 test('versions that etcd does not allow are refused with rule, evidence and what to do', () => {
-  const refused = (members: Sketch[], version: string, action: RegExp, notes?: Partial<State>) => {
+  const refused = (members: MemberFixture[], version: string, action: RegExp, notes?: Partial<State>) => {
     const plan = planFor({ members, spec: { version }, ...(notes && { notes }) });
     assert.deepEqual([plan.reason, plan.steps], ['VersionRefused', []], version);
     assert.match(plan.blocked?.action ?? '', action);
@@ -178,8 +185,8 @@ test('versions that etcd does not allow are refused with rule, evidence and what
   // During an upgrade, the cluster version is that of the oldest member.
   refused([...at('3.5.16', 1, 2), ...healthy(3)], '3.6.1', /3\.5 first/, underWay);
   // The last member's image has changed, so the cluster may become 3.5 at any moment.
-  const told = { number: 3, version: '3.5.16', runs: '3.4.23', changing: true as const };
-  refused([...at('3.5.16', 1, 2), told], '3.4.23', /3\.5\.16/, underWay);
+  const reported = { number: 3, version: '3.5.16', runs: '3.4.23', changing: true as const };
+  refused([...at('3.5.16', 1, 2), reported], '3.4.23', /3\.5\.16/, underWay);
 });
 
 test('the upgrade to 3.6 or 3.7 starts from the patch release that prepares for it', () => {
@@ -221,7 +228,7 @@ test('an image that holds another version than its tag says stops the upgrade', 
 });
 
 test('where every tag holds the same etcd, the version that is recorded is not refused', () => {
-  const as = (version: string, ...numbers: number[]): Sketch[] =>
+  const as = (version: string, ...numbers: number[]): MemberFixture[] =>
     numbers.map((number) => ({ number, version, runs: '3.4.23' }));
   const [notes, spec] = [{ version: '3.2.13' }, { version: '3.2.13' }];
   assert.equal(planFor({ members: as('3.2.13', 1, 2, 3), notes, spec }).reason, 'Healthy');

@@ -128,12 +128,12 @@ const settingsCorrected: UpgradeSituation = {
       .filter(hasPod)
       .filter((each) => !each.answering && !each.pod.deleting && hasExited(each.pod) && mayReturn(each));
     for (const member of stopped) {
-      const renewal = pendingUpdateOf(world, member.pod, member.pod.version);
-      if (renewal?.by !== 'pod') continue;
-      const why = `member ${member.name}: not running; recreating its pod, because ${renewal.because}`;
+      const update = pendingUpdateOf(world, member.pod, member.pod.version);
+      if (update?.by !== 'pod') continue;
+      const why = `member ${member.name}: not running; recreating its pod, because ${update.because}`;
       const step = member.isLearner
         ? deletePod(member.pod, why)
-        : updateMemberPod(world, { member, renewal }, why);
+        : updateMemberPod(world, { member, update }, why);
       return { message: why, steps: [step], requeueAfterMs: 300 };
     }
     return undefined;
@@ -229,22 +229,27 @@ function nextMember(world: QuorateWorld, behind: OutdatedMember[]): Decided | un
   const { membership, wantedVersion } = world;
   const next = behind.find(({ member }) => !member.isLeader) ?? behind[0];
   if (!next) return undefined;
-  const { member, renewal } = next;
+  const { member, update } = next;
   const about = [member.name];
-  const [goal, { because }] = [reached(world), renewal];
+  const [goal, { because }] = [reached(world), update];
   if (isReplaced(next)) {
     return addOneMember(world, `${goal} (${because}); replacing the others, because they have no PVCs`);
   }
-  if (member.isLeader && renewal.by !== 'resources') {
-    const heir = membership.healthy.find(({ id }) => behind.every((each) => each.member.id !== id));
-    if (!heir)
+  if (member.isLeader && update.by !== 'resources') {
+    const candidate = membership.healthy.find(({ id }) => behind.every((each) => each.member.id !== id));
+    if (!candidate)
       return {
         message: `${goal}: ${member.name} is the leader, and there is no candidate for a leader transfer`,
         about,
         requeueAfterMs: 500,
       };
-    const why = `transferring leadership from ${member.name} to the updated ${heir.name} before restarting the last member`;
-    return { message: `${goal}: ${why}`, about, steps: [moveLeader(member, heir, why)], requeueAfterMs: 100 };
+    const why = `transferring leadership from ${member.name} to the updated ${candidate.name} before restarting the last member`;
+    return {
+      message: `${goal}: ${why}`,
+      about,
+      steps: [moveLeader(member, candidate, why)],
+      requeueAfterMs: 100,
+    };
   }
   const isOther = !isAssigned(member, wantedVersion);
   const what = isOther ? `from ${member.assigned} to ${wantedVersion}` : `updating, because ${because}`;
@@ -270,7 +275,7 @@ const nextUpdate: UpgradeSituation = {
     const mayGo = world.membership.voters.length >= 3;
     return nextMember(
       world,
-      outdatedMembers(world).filter(({ renewal }) => mayGo || renewal.by === 'resources'),
+      outdatedMembers(world).filter(({ update }) => mayGo || update.by === 'resources'),
     );
   },
 };
@@ -283,11 +288,11 @@ const releasingBackup: UpgradeSituation = {
     const next = outdatedMembers(world).find(
       (each) => mountsBackup(world, each.member.pod) && !isReplaced(each),
     );
-    if (next?.renewal.by !== 'pod') return undefined;
+    if (next?.update.by !== 'pod') return undefined;
     const why = `restarting ${next.member.name} to release the backup's PVC`;
     return {
       message: why,
-      steps: [updatePod(world, next.member.pod, next.renewal, why)],
+      steps: [updatePod(world, next.member.pod, next.update, why)],
       requeueAfterMs: 300,
     };
   },

@@ -66,10 +66,10 @@ export function restartAs(world: QuorateWorld, member: PodMember, version: strin
 }
 
 /** Updates a member to the current spec, while the others keep quorum. */
-export function updateMemberPod(world: QuorateWorld, { member, renewal }: OutdatedMember, why: string): Step {
-  const isAway = renewal.by !== 'resources';
+export function updateMemberPod(world: QuorateWorld, { member, update }: OutdatedMember, why: string): Step {
+  const isAway = update.by !== 'resources';
   const evidence = isAway ? { voter: voterOf(world.membership, member) } : {};
-  return updatePod(world, member.pod, renewal, why, evidence);
+  return updatePod(world, member.pod, update, why, evidence);
 }
 
 export function defragment(membership: Membership, member: Member, why: string): Step {

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../../kube/object.ts';
 import type { PdbShape, PodFact, PvcFact, ServiceFact, ShapedFact } from '../../../members/facts/facts.ts';
 import { podFact } from '../../../members/facts/pod.ts';
 import { memberName } from '../../../members/names.ts';
-import { pdbShape, podDisruptionPdb } from '../../../members/objects/pdb.ts';
+import { pdbShape, podDisruptionBudget } from '../../../members/objects/pdb.ts';
 import { firstStartAnnotation, memberPod } from '../../../members/objects/pod.ts';
 import { clientService, headlessService, serviceShape } from '../../../members/objects/services.ts';
 import { formatState, parseState, type StateFact } from '../../../members/state.ts';
@@ -17,7 +17,7 @@ import { etcdState } from '../state.ts';
 import { quorumOf } from '../topology.ts';
 
 /** A member fixture. By default a healthy, started voter. */
-export interface Sketch {
+export interface MemberFixture {
   number: number;
   pod?: 'none' | 'deleting' | 'ended';
   /** The kubelet's error. Such a member does not respond. */
@@ -43,7 +43,7 @@ export interface Sketch {
   changing?: true;
 }
 
-export interface WorldSketch {
+export interface WorldFixture {
   size?: number;
   spec?: Record<string, unknown>;
   claims?: true;
@@ -52,7 +52,7 @@ export interface WorldSketch {
   version?: string;
   /** `null` for no stored state, or a string for the raw annotation. */
   notes?: Partial<State> | string | null;
-  members?: Sketch[];
+  members?: MemberFixture[];
   /** The members respond without quorum. By default a responding majority has it. */
   quorum?: false;
   /** `closed`: the client Service selects no pods yet. */
@@ -66,19 +66,19 @@ export interface WorldSketch {
 export const uid = 'uid-of-the-resource';
 const cluster = { namespace: 'default', name: 'example', uid };
 
-export const healthy = (...numbers: number[]): Sketch[] => numbers.map((number) => ({ number }));
+export const healthy = (...numbers: number[]): MemberFixture[] => numbers.map((number) => ({ number }));
 
-export function planFor(sketch: WorldSketch): Plan {
-  const { spec, facts, nowMs } = worldOf(sketch);
+export function planFor(fixture: WorldFixture): Plan {
+  const { spec, facts, nowMs } = worldOf(fixture);
   return plan(spec, facts, nowMs);
 }
 
 /** Spec, facts and time of a sketched world: 60 s old, of the size of its members. */
-export function worldOf(sketch: WorldSketch): { spec: EtcdSpec; facts: EtcdFacts; nowMs: number } {
-  const { members = [], version = '3.4.23', size = members.length, ageSeconds = 60 } = sketch;
-  const pod = sketch.claims ? { pod: { persistentVolumeClaimSpec: {} } } : {};
-  const spec = etcdSpec.parse({ size, version, ...pod, ...sketch.spec });
-  const notes = parseState(annotationOf(sketch, version), maxMembers, etcdState);
+export function worldOf(fixture: WorldFixture): { spec: EtcdSpec; facts: EtcdFacts; nowMs: number } {
+  const { members = [], version = '3.4.23', size = members.length, ageSeconds = 60 } = fixture;
+  const pod = fixture.claims ? { pod: { persistentVolumeClaimSpec: {} } } : {};
+  const spec = etcdSpec.parse({ size, version, ...pod, ...fixture.spec });
+  const notes = parseState(annotationOf(fixture, version), maxMembers, etcdState);
   const facts: EtcdFacts = {
     namespace: cluster.namespace,
     name: cluster.name,
@@ -90,30 +90,30 @@ export function worldOf(sketch: WorldSketch): { spec: EtcdSpec; facts: EtcdFacts
       orphaning: false,
       notes,
     },
-    pods: { ok: true, value: members.flatMap((member) => podOf(member, sketch, version)) },
-    claims: { ok: true, value: members.flatMap((member) => pvcOf(member, sketch, notes)) },
-    services: { ok: true, value: servicesOf(sketch, notes) },
-    budgets: { ok: true, value: sketch.services === undefined ? [pdbOf(members)] : [] },
+    pods: { ok: true, value: members.flatMap((member) => podOf(member, fixture, version)) },
+    claims: { ok: true, value: members.flatMap((member) => pvcOf(member, fixture, notes)) },
+    services: { ok: true, value: servicesOf(fixture, notes) },
+    budgets: { ok: true, value: fixture.services === undefined ? [pdbOf(members)] : [] },
     nodes: {},
     members: Object.fromEntries(
       members
         .filter((member) => member.pod !== 'none' && member.pod !== 'ended')
-        .map((member) => [nameOf(member), answersOf(member, members, sketch, spec)]),
+        .map((member) => [nameOf(member), answersOf(member, members, fixture, spec)]),
     ),
   };
-  return { spec, facts: { ...facts, ...sketch.facts?.(facts) }, nowMs: ageSeconds * 1000 };
+  return { spec, facts: { ...facts, ...fixture.facts?.(facts) }, nowMs: ageSeconds * 1000 };
 }
 
-const nameOf = ({ number }: Sketch): string => memberName(cluster.name, number);
+const nameOf = ({ number }: MemberFixture): string => memberName(cluster.name, number);
 
-function annotationOf({ notes, members = [] }: WorldSketch, version: string): string | undefined {
+function annotationOf({ notes, members = [] }: WorldFixture, version: string): string | undefined {
   if (notes === null) return undefined;
   if (typeof notes === 'string') return notes;
   const lastNumber = Math.max(0, ...members.map(({ number }) => number));
   return formatState({ seeds: members.length, lastNumber, formed: true, version, ...notes });
 }
 
-function podOf(member: Sketch, { claims }: WorldSketch, version: string): PodFact[] {
+function podOf(member: MemberFixture, { claims }: WorldFixture, version: string): PodFact[] {
   if (member.pod === 'none') return [];
   const name = nameOf(member);
   return [
@@ -144,7 +144,7 @@ function podOf(member: Sketch, { claims }: WorldSketch, version: string): PodFac
   ];
 }
 
-function pvcOf(member: Sketch, { claims, keep = '1d' }: WorldSketch, notes: StateFact): PvcFact[] {
+function pvcOf(member: MemberFixture, { claims, keep = '1d' }: WorldFixture, notes: StateFact): PvcFact[] {
   const { claim = claims ? 'kept' : 'none', number } = member;
   if (claim === 'none') return [];
   const phase = claim === 'lost' ? 'Lost' : 'Bound';
@@ -182,16 +182,16 @@ export const strayPvc: PvcFact = {
 };
 
 /** The expected PDB for these members. */
-function pdbOf(members: Sketch[]): ShapedFact<PdbShape> {
+function pdbOf(members: MemberFixture[]): ShapedFact<PdbShape> {
   const voters = members.filter((member) => !member.learner && !member.unlisted).length;
   const lettingGo = voters >= 3 && !members.some((member) => member.changing);
-  const budget = podDisruptionPdb(etcdRules, cluster, members.length - (lettingGo ? 1 : 0));
+  const budget = podDisruptionBudget(etcdRules, cluster, members.length - (lettingGo ? 1 : 0));
   const shape = pdbShape(budget);
   return { name: cluster.name, uid: 'budget', ownerUid: uid, deleting: false, labelled: true, shape };
 }
 
-function servicesOf(sketch: WorldSketch, notes: StateFact): ServiceFact[] {
-  const { services } = sketch;
+function servicesOf(fixture: WorldFixture, notes: StateFact): ServiceFact[] {
+  const { services } = fixture;
   if (services === 'none') return [];
   const lastNumber = notes.state === 'recorded' ? notes.notes.lastNumber : undefined;
   const template = etcdRules.template(etcdSpec.parse({ size: 1 }));
@@ -206,10 +206,15 @@ function servicesOf(sketch: WorldSketch, notes: StateFact): ServiceFact[] {
   });
 }
 
-const answers = ({ pod, silent, unstarted, unlisted, trouble }: Sketch): boolean =>
+const answers = ({ pod, silent, unstarted, unlisted, trouble }: MemberFixture): boolean =>
   pod === undefined && !silent && !unstarted && !unlisted && trouble === undefined;
 
-function answersOf(member: Sketch, all: Sketch[], sketch: WorldSketch, spec: EtcdSpec): MemberFact {
+function answersOf(
+  member: MemberFixture,
+  all: MemberFixture[],
+  fixture: WorldFixture,
+  spec: EtcdSpec,
+): MemberFact {
   if (!answers(member)) {
     const silence = { ok: false as const, error: 'the etcd member could not be reached' };
     return { status: silence, quorum: silence, members: silence };
@@ -217,13 +222,13 @@ function answersOf(member: Sketch, all: Sketch[], sketch: WorldSketch, spec: Etc
   const listed = all.filter((other) => !other.unlisted);
   const voters = listed.filter((other) => !other.learner);
   const answering = voters.filter(answers);
-  const hasQuorum = sketch.quorum !== false && answering.length >= quorumOf(voters.length);
+  const hasQuorum = fixture.quorum !== false && answering.length >= quorumOf(voters.length);
   const leader = answering.find((other) => other.leads) ?? answering[0];
   const status = {
     memberId: idOf(member),
     clusterId: 'c',
     leaderId: hasQuorum && leader ? idOf(leader) : '0',
-    version: member.runs ?? member.version ?? sketch.version ?? '3.4.23',
+    version: member.runs ?? member.version ?? fixture.version ?? '3.4.23',
     isLearner: member.learner === true,
     alarms: [],
   };
@@ -242,7 +247,7 @@ function answersOf(member: Sketch, all: Sketch[], sketch: WorldSketch, spec: Etc
   };
 }
 
-export const idOf = ({ number }: Pick<Sketch, 'number'>): string => `a${number}`;
+export const idOf = ({ number }: Pick<MemberFixture, 'number'>): string => `a${number}`;
 
 /** The pod of a returning member without a PVC. */
 export const podFor = (spec: EtcdSpec, number: number): KubeObject =>
@@ -256,21 +261,25 @@ export const podFor = (spec: EtcdSpec, number: number): KubeObject =>
   });
 
 /** A member whose pod records that it was created with this `spec.pod`. */
-export function madeFor(number: number, pod: EtcdSpec['pod'], sketch: Partial<Sketch> = {}): Sketch {
+export function madeFor(
+  number: number,
+  pod: EtcdSpec['pod'],
+  fixture: Partial<MemberFixture> = {},
+): MemberFixture {
   const spec = { ...worldOf({ size: 1 }).spec, ...(pod && { pod }) };
   const { madeWith, image } = podFact(etcdRules, podFor(spec, number));
-  return { number, ...sketch, podFact: { madeWith, image, ...sketch.podFact } };
+  return { number, ...fixture, podFact: { madeWith, image, ...fixture.podFact } };
 }
 
 /** Step names and subjects. Omits the PDB, which has its own tests. */
 export function stepsOf(plan: Plan): string[] {
-  return withoutPdb(plan).map((step) => `${step.step} ${toldOf(step)}`.trim());
+  return withoutPdb(plan).map((step) => `${step.step} ${reportOf(step)}`.trim());
 }
 
 const withoutPdb = ({ steps }: Plan): Step[] => steps.filter(({ step }) => step !== 'applyBudget');
 
 /** The subject, or for a step on the resource, the state that it records. */
-function toldOf({ subject, args }: Step): string {
+function reportOf({ subject, args }: Step): string {
   const { notes } = args as { notes?: State };
   return subject ?? (notes ? `${notes.formed ? 'formed' : 'unformed'} ${notes.lastNumber}` : '');
 }

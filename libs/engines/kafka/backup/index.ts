@@ -136,9 +136,9 @@ const readPositions: Use<Position[]> = async (connection, kafka) => {
   const asked = groups.flatMap(({ groupId, protocolType }) =>
     protocolType === 'share' ? [] : { groupId, memberEpoch: -1, topics: null },
   );
-  const told =
+  const reported =
     asked.length === 0 ? [] : (await kafka.offsetFetchV8.api.async(connection, asked, false)).groups;
-  return told.flatMap(({ groupId: group, topics }) =>
+  return reported.flatMap(({ groupId: group, topics }) =>
     topics.flatMap(({ name: topic, partitions }) =>
       partitions.flatMap(({ partitionIndex: partition, committedOffset: offset, metadata = null }) =>
         offset < 0n ? [] : { group, topic, partition, offset, metadata, read: 0 },

@@ -32,11 +32,11 @@ export async function quorumOf(
   kafka: typeof Kafka,
 ): Promise<QuorumFact | undefined> {
   const asked = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
-  const said = await kafka.describeQuorumV2.api.async(connection, asked).catch((error: unknown) => {
+  const report = await kafka.describeQuorumV2.api.async(connection, asked).catch((error: unknown) => {
     if (!isRefusal(error, 'NOT_LEADER_OR_FOLLOWER')) throw error;
   });
-  const quorum = said?.topics[0]?.partitions[0];
-  if (!said || !quorum) return undefined;
+  const quorum = report?.topics[0]?.partitions[0];
+  if (!report || !quorum) return undefined;
   const { leaderEpoch: epoch, currentVoters, observers } = quorum;
   const latest = Math.max(...currentVoters.map(({ lastCaughtUpTimestamp }) => Number(lastCaughtUpTimestamp)));
   const controllers = (some: typeof observers) =>
@@ -51,7 +51,7 @@ export async function quorumOf(
     voters: controllers(currentVoters),
     observers: controllers(observers),
     listeners: Object.fromEntries(
-      said.nodes.map(({ nodeId, listeners }) => [nodeId, listeners.map(({ name }) => name).sort()]),
+      report.nodes.map(({ nodeId, listeners }) => [nodeId, listeners.map(({ name }) => name).sort()]),
     ),
   };
 }

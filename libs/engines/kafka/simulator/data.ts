@@ -58,11 +58,11 @@ export const levelOf = ({ image }: Process): number =>
 
 /** Reconstructs an observed member's volume from the status of all members. */
 export function diskFrom(name: string, answers: Record<string, KafkaMemberStatus>): Disk | undefined {
-  const said = answers[name];
+  const answer = answers[name];
   const all = Object.values(answers).flatMap((each) => (each.ok ? each.value : []));
   const quorum = all.find((each) => each.quorum)?.quorum;
   const held = all.find((each) => each.ofBrokers)?.ofBrokers?.held;
-  if (!said?.ok || !quorum || !held) return undefined;
+  if (!answer?.ok || !quorum || !held) return undefined;
   const number = Number(name.slice(name.lastIndexOf('-') + 1));
   const known = [...quorum.voters, ...quorum.observers].find((each) => each.number === number);
   // The facts have partition counts but no assignments.
@@ -70,5 +70,5 @@ export function diskFrom(name: string, answers: Record<string, KafkaMemberStatus
   const features = held[metadataVersion]?.[0] ?? firstLevel;
   const metadata: Metadata = { number: 0, voters, partitions: [], least: 1, features };
   const data: Data = { number, directory: known?.directory ?? name, metadata, logs: {} };
-  return { data, leads: said.value.role === 'leader' };
+  return { data, leads: answer.value.role === 'leader' };
 }

@@ -216,7 +216,7 @@ export function kafkaSimulator(
       );
     },
     listeners: () => clientListeners(servers),
-    users: users.said,
+    users: users.report,
     loseMetadataVersion: () =>
       agree((metadata) => {
         metadata.features = 1;

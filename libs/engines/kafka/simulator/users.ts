@@ -5,32 +5,32 @@ import { app, type UsersStatus } from '../users.ts';
 
 /** Simulated users, shared by all members. */
 export function usersSimulator(
-  said: UsersStatus = { app: null, access: { users: {}, databases: {} }, rights: [] },
+  report: UsersStatus = { app: null, access: { users: {}, databases: {} }, rights: [] },
 ) {
   const isOf = (name: string) => (right: string) => right.startsWith(`${name} `);
   return {
-    said: () => said,
+    report: () => report,
     keeperAt(find: () => Process): UserKeeper {
       const asked = () => {
         if (!find().command[2]?.includes('authorizer.class.name='))
           throw kafkaError('KAFKA_REFUSED', 'SECURITY_DISABLED');
-        return said;
+        return report;
       };
       return {
         read: async () => structuredClone(asked()),
         async keepUser(name, _password, version) {
           const { access } = asked();
-          if (name === app) said.app = version;
+          if (name === app) report.app = version;
           else access.users[name] = version;
         },
         keepDatabase: async () => undefined,
         async endUser(name) {
           const { access, rights } = asked();
           delete access.users[name];
-          said.rights = rights.filter((right) => !isOf(name)(right));
+          report.rights = rights.filter((right) => !isOf(name)(right));
         },
         async changeRights({ given, taken }) {
-          said.rights = [...asked().rights.filter((right) => !taken.includes(right)), ...given].sort();
+          report.rights = [...asked().rights.filter((right) => !taken.includes(right)), ...given].sort();
         },
       };
     },

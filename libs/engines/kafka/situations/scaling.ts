@@ -151,8 +151,8 @@ export const leaving: Situation<World> = {
     const why = `${pod.name}: ${countOf(world, groupOf(world, last))}`;
     const others = brokersIn(world).filter((number) => number !== last);
     // Do not move replicas to a broker that is removed next.
-    const heirs = others.slice(0, Math.max(spec.members, overview.partitions.mostCopies));
-    const emptied = brokersIn(world).includes(last) && draining(world, overview, heirs, why);
+    const candidates = others.slice(0, Math.max(spec.members, overview.partitions.mostCopies));
+    const emptied = brokersIn(world).includes(last) && draining(world, overview, candidates, why);
     if (emptied) return emptied;
     const voter = overview.voters.find(({ number }) => number === last);
     if (voter)
@@ -173,8 +173,8 @@ export const voteTaken: Situation<World> = {
     const wanted = controllersWanted(world);
     if (!overview || overview.voters.length <= votersFor(wanted)) return undefined;
     const leads = ({ number }: Voter) => {
-      const said = facts.members[nameIn(world, number)];
-      return said?.ok === true && said.value.role === 'leader';
+      const answer = facts.members[nameIn(world, number)];
+      return answer?.ok === true && answer.value.role === 'leader';
     };
     const voter = overview.voters.filter((each) => !leads(each)).sort((a, b) => b.number - a.number)[0];
     if (!voter) return undefined;

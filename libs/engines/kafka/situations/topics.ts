@@ -51,8 +51,8 @@ export const topicsChanged: Situation<World> = {
     const change = overview && topics?.ok ? topicsChange(spec.topics ?? [], topics.value) : undefined;
     if (!overview || !change) return undefined;
     if (remembered) return remembered;
-    const { why, ...told } = change;
-    const args: ChangeTopics = { ...overview.place, ...told };
+    const { why, ...reported } = change;
+    const args: ChangeTopics = { ...overview.place, ...reported };
     return { message: why, steps: [{ step: 'changeTopics', why, args }], requeueAfterMs: 5000 };
   },
 };

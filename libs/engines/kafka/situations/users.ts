@@ -35,9 +35,9 @@ export const passwordSet: Situation<World> = {
   reason: 'PasswordSet',
   decide(world) {
     const { overview, facts } = world;
-    const said = usersIn(world);
+    const report = usersIn(world);
     const version = facts.password?.ok ? facts.password.value?.version : undefined;
-    if (!overview || !said || version === undefined || said.app === version) return undefined;
+    if (!overview || !report || version === undefined || report.app === version) return undefined;
     const why = `setting the current password for user "${app}"`;
     const args: SetPassword = { ...overview.place, version };
     return { message: why, steps: [{ step: 'setPassword', why, args }], requeueAfterMs: 200 };
@@ -45,8 +45,8 @@ export const passwordSet: Situation<World> = {
 };
 
 export const usersChanged = usersUpdated<World>((world) => {
-  const said = usersIn(world);
-  return said && world.overview && { name: 'users', access: said.access, place: world.overview.place };
+  const report = usersIn(world);
+  return report && world.overview && { name: 'users', access: report.access, place: world.overview.place };
 });
 
 /** All members are up to date, so the query should work. Poll, because no event signals when it does. */
@@ -63,8 +63,8 @@ export const aclsChanged: Situation<World> = {
   reason: 'RightsChanged',
   decide(world) {
     const { overview, spec } = world;
-    const said = usersIn(world);
-    const change = said && aclChange(spec.users ?? [], said);
+    const report = usersIn(world);
+    const change = report && aclChange(spec.users ?? [], report);
     if (!overview || !change) return undefined;
     const names = [...change.given, ...change.taken].map((right) => right.replace(/ .*/, ''));
     const why = `updating the ACLs of ${[...new Set(names)].sort().join(', ')} to match the spec`;

@@ -70,13 +70,13 @@ export function kafkaSteps(
       overview: OverviewFact,
     ) => Promise<StepOutcome>,
   ): Promise<StepOutcome> {
-    const patience = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]);
-    const leader = connect(place.ip, patience);
-    const broker = place.broker ? connect(place.broker.ip, patience) : leader;
-    const said = await leader.look();
-    const { quorum } = said;
+    const timeout = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]);
+    const leader = connect(place.ip, timeout);
+    const broker = place.broker ? connect(place.broker.ip, timeout) : leader;
+    const report = await leader.look();
+    const { quorum } = report;
     if (!quorum) return moved('the active controller has changed');
-    const { ofBrokers } = place.broker ? await broker.look() : said;
+    const { ofBrokers } = place.broker ? await broker.look() : report;
     if (!ofBrokers || (place.broker && !isCurrent(quorum, place.broker.number)))
       return moved('the broker no longer has current partition metadata');
     return run({ leader, broker }, { ...quorum, ...ofBrokers });

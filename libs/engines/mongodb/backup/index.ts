@@ -15,7 +15,7 @@ const answerTimeoutMs = 5000;
 
 interface Server {
   host: string;
-  said: MemberFact;
+  report: MemberFact;
 }
 
 /** Dumps a secondary that has all acknowledged writes, plus the oplog written during the dump. */
@@ -25,23 +25,23 @@ export const backupDriver: BackupDriver = {
 
   async copy(hosts, access) {
     const asked = await Promise.allSettled(
-      hosts.map((host) => at(host, access, async (member) => ({ host, said: await member.look() }))),
+      hosts.map((host) => at(host, access, async (member) => ({ host, report: await member.look() }))),
     );
     const servers = asked.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
-    const primary = servers.find(({ said }) => said.state === 'primary');
+    const primary = servers.find(({ report }) => report.state === 'primary');
     if (!primary) {
       const why = asked.flatMap((each) => (each.status === 'rejected' ? [messageOf(each.reason)] : []));
       throw mongoError('MONGODB_UNREACHABLE', ['no reachable member is primary', ...why].join('; '));
     }
     // A member at this cluster time has all earlier acknowledged writes.
     const reached = await at(primary.host, access, (member) => member.confirm());
-    const spare = servers.find(({ said }) => said.state === 'secondary' && said.isCurrent);
+    const spare = servers.find(({ report }) => report.state === 'secondary' && report.isCurrent);
     return copyOf(spare ?? primary, access, reached);
   },
 
   async copyOf(host, access) {
-    const said = await at(host, access, (member) => member.look());
-    return copyOf({ host, said }, access);
+    const report = await at(host, access, (member) => member.look());
+    return copyOf({ host, report }, access);
   },
 
   hasBegun: (folder) => existsSync(join(folder, 'db')),

@@ -242,13 +242,15 @@ export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map(
       },
       async handOver() {
         const server = await atPrimary();
-        const heir = votersUp(server.data.config).find((each) => each !== server && !isBehind(each, server));
-        if (!heir) throw mongoError('MONGODB_BUSY', 'no secondary has caught up');
+        const candidate = votersUp(server.data.config).find(
+          (each) => each !== server && !isBehind(each, server),
+        );
+        if (!candidate) throw mongoError('MONGODB_BUSY', 'no secondary has caught up');
         const { config } = server.data;
         Object.assign(server, { isPrimary: false });
-        heir.data.votedIn = Math.max(heir.data.votedIn, config.term) + 1;
-        heir.data.config = { ...structuredClone(config), term: heir.data.votedIn };
-        heir.isPrimary = true;
+        candidate.data.votedIn = Math.max(candidate.data.votedIn, config.term) + 1;
+        candidate.data.config = { ...structuredClone(config), term: candidate.data.votedIn };
+        candidate.isPrimary = true;
       },
       async stepUp() {
         if (!stand(await at())) throw mongoError('MONGODB_BUSY', `${ip} was not elected`);
@@ -306,9 +308,9 @@ export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map(
       return undefined;
     },
     diskOf(name, answers) {
-      const said = answers[name];
-      if (!said?.ok) return undefined;
-      return { data: dataFrom(said.value), isPrimary: said.value.state === 'primary' };
+      const answer = answers[name];
+      if (!answer?.ok) return undefined;
+      return { data: dataFrom(answer.value), isPrimary: answer.value.state === 'primary' };
     },
     isReady: ({ name }) => servers.has(name),
     tick(running) {

@@ -22,11 +22,11 @@ export const bootstrapping: Situation<World> = {
       const why = 'bootstrapping the replica set';
       return { message: `starting ${name}: ${why}`, steps: createMember(world, number, undefined, why) };
     }
-    if (isReachable(first) && first.said.state === 'new') {
+    if (isReachable(first) && first.report.state === 'new') {
       const why = `${name}: initiating a single-member replica set for the others to join`;
       return { message: why, steps: [initiate(world, first, why)], requeueAfterMs: 200 };
     }
-    if (!isReachable(first) || first.said.state !== 'primary')
+    if (!isReachable(first) || first.report.state !== 'primary')
       return {
         message: `waiting for ${name} to become primary`,
         about: [name],

@@ -28,7 +28,7 @@ export const majorityLost: Situation<World> = {
     const { set, members, primary } = world;
     const voters = set?.voters ?? [];
     // A member that has not joined has no data.
-    const left = members.filter((member) => hasData(member) && member.said?.state !== 'new');
+    const left = members.filter((member) => hasData(member) && member.report?.state !== 'new');
     const voting = left.filter(({ name }) => voters.includes(name));
     const isLost = set ? voting.length * 2 <= voters.length : left.length === 0;
     if (primary || !isLost) return undefined;
@@ -65,8 +65,8 @@ export const allApart: Situation<World> = {
   reason: 'AllApart',
   decide(world) {
     // A member that has not joined cannot contact them.
-    const known = world.members.filter(isReachable).filter(({ said }) => said.state !== 'new');
-    if (known.length === 0 || known.some(({ said }) => said.state !== 'apart')) return undefined;
+    const known = world.members.filter(isReachable).filter(({ report }) => report.state !== 'new');
+    if (known.length === 0 || known.some(({ report }) => report.state !== 'apart')) return undefined;
     const why = 'restarting it, because no member could resolve its own host name at startup';
     const pods = known.map(({ pod }) => pod).filter(({ deleting }) => !deleting);
     return {
@@ -87,7 +87,7 @@ export const electing: Situation<World> = {
   decide(world) {
     const { primary, members, set, pods } = world;
     if (primary) return undefined;
-    const before = members.find(({ said }) => said?.primary)?.said?.primary ?? null;
+    const before = members.find(({ report }) => report?.primary)?.report?.primary ?? null;
     const about = members.map(({ name }) => name);
     const { steps = [] } = correctingDown.decide(world) ?? {};
     const waits = { about, steps, requeueAfterMs: 500 };
@@ -97,7 +97,7 @@ export const electing: Situation<World> = {
         message: `${before} does not respond, but the other members still see it as primary`,
       };
     const voters = members.filter(isReachable).filter(({ name }) => set?.voters.includes(name));
-    const able = voters.filter(({ said, pod }) => said.state === 'secondary' && !pod.deleting);
+    const able = voters.filter(({ report, pod }) => report.state === 'secondary' && !pod.deleting);
     if (able.length === 0 || !set || voters.length * 2 <= set.voters.length)
       return { ...waits, message: 'no primary: waiting for an election' };
     const why = `${before ?? 'no member'} is${before ? ' no longer' : ''} primary: stepping up a secondary that has all data`;
@@ -131,8 +131,8 @@ export const staleReplaced: Situation<World> = {
   reason: 'MemberStale',
   decide(world) {
     const { members, primary, pods } = world;
-    const [member, ...more] = members.filter(({ said }) => said?.state === 'stale');
-    if (!primary || !member || members.filter(({ said }) => said?.isCurrent).length < 2) return undefined;
+    const [member, ...more] = members.filter(({ report }) => report?.state === 'stale');
+    if (!primary || !member || members.filter(({ report }) => report?.isCurrent).length < 2) return undefined;
     const others = unavailableIn(world).filter(
       (name) => ![member, ...more].some((each) => each.name === name),
     );
@@ -151,7 +151,7 @@ export const leaving: Situation<World> = {
     const { set, members, primary, template, pods } = world;
     if (!primary || members.length <= template.members) return undefined;
     const isIn = ({ name }: Member) => namesIn(set).includes(name);
-    const serves = ({ said }: Member) => said?.isCurrent === true;
+    const serves = ({ report }: Member) => report?.isCurrent === true;
     const [member] = members.toSorted(
       (a, b) =>
         Number(isIn(a)) - Number(isIn(b)) || Number(serves(a)) - Number(serves(b)) || b.number - a.number,
@@ -177,8 +177,8 @@ export const scalingOut: Situation<World> = {
   decide(world) {
     const { members, template } = world;
     const isAlone =
-      members.some(({ said }) => said?.state === 'stale') &&
-      members.filter(({ said }) => said?.isCurrent).length < 2;
+      members.some(({ report }) => report?.state === 'stale') &&
+      members.filter(({ report }) => report?.isCurrent).length < 2;
     const missing = template.members + Number(isAlone) - members.length;
     if (missing <= 0) return undefined;
     const last = highestNumber(world);
@@ -203,7 +203,7 @@ export const joining: Situation<World> = {
     const { set, members, primary } = world;
     if (!primary || !set) return undefined;
     const isIn = ({ name }: Member) => namesIn(set).includes(name);
-    const isDone = ({ said }: Member) => said?.isCurrent || said?.state === 'stale';
+    const isDone = ({ report }: Member) => report?.isCurrent || report?.state === 'stale';
     if (members.some((member) => isIn(member) && !isDone(member))) return undefined;
     const next = members.filter(isReachable).find((member) => !isIn(member) && !member.pod.deleting);
     if (!next) return undefined;
@@ -223,7 +223,7 @@ export const voting: Situation<World> = {
     if (!primary || !set || set.voters.length >= maxVoters) return undefined;
     const next = members
       .filter(isReachable)
-      .find(({ name, said, pod }) => set.others.includes(name) && said.isCurrent && !pod.deleting);
+      .find(({ name, report, pod }) => set.others.includes(name) && report.isCurrent && !pod.deleting);
     if (!next) return undefined;
     const why = `${next.name}: synced; making it a voting member`;
     return { message: why, steps: [giveVote(world, primary, next, why)], requeueAfterMs: 200 };

@@ -35,7 +35,7 @@ export const rolling: Situation<World> = {
 export const featuresBetween: Situation<World> = {
   reason: 'FeaturesChanging',
   decide({ primary, spec }) {
-    const next = primary?.said.nextFeatures;
+    const next = primary?.report.nextFeatures;
     if (!primary || next === undefined) return undefined;
     const wanted = spec.featureCompatibilityVersion ?? next;
     const why = `the change to FCV ${wanted} has not completed on all members`;

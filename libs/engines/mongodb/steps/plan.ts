@@ -75,7 +75,7 @@ export function setFeatures(primary: ReachableMember, version: string, why: stri
 /** Sets the application user's password if it is outdated. */
 export function setPassword({ facts }: World, primary: ReachableMember): Step[] {
   const version = facts.password?.ok ? facts.password.value?.version : undefined;
-  if (version === undefined || primary.said.password === version) return [];
+  if (version === undefined || primary.report.password === version) return [];
   const args: SetPassword = { ...endpointOf(primary), version };
   return [{ step: 'setPassword', why: 'setting the current password for user "app"', args }];
 }

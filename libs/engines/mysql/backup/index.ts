@@ -22,7 +22,7 @@ const fileName = 'databases.sql.gz';
 
 interface Server {
   host: string;
-  said: ServerFact;
+  report: ServerFact;
 }
 
 /** Dumps a replica that has every acknowledged write, or else the primary. */
@@ -67,7 +67,10 @@ export const backupDriver: BackupDriver = {
   },
 };
 
-const originOf = ({ host, said }: Server) => ({ version: said.version, from: host.split('.')[0] ?? host });
+const originOf = ({ host, report }: Server) => ({
+  version: report.version,
+  from: host.split('.')[0] ?? host,
+});
 
 const copyOf = async (server: Server, access: BackupAccess): Promise<OpenBackup> => ({
   ...originOf(server),
@@ -81,8 +84,8 @@ async function servingOf(
 ): Promise<{ primary: Server; replicas: Server[] }> {
   const asked = await Promise.allSettled(hosts.map((host) => serverAt(host, access)));
   const servers = asked.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
-  const serving = servers.filter(({ said }) => isServing(said));
-  const primary = serving.find(({ said }) => said.isPrimary);
+  const serving = servers.filter(({ report }) => isServing(report));
+  const primary = serving.find(({ report }) => report.isPrimary);
   if (primary) return { primary, replicas: serving.filter((server) => server !== primary) };
   const why = asked.flatMap((each) => (each.status === 'rejected' ? [messageOf(each.reason)] : []));
   throw mysqlError('MYSQL_UNREACHABLE', ['none of the responding members is the primary', ...why].join('; '));
@@ -95,7 +98,7 @@ async function caughtUp(replicas: Server[], access: BackupAccess): Promise<Serve
 
 async function serverAt(host: string, { password, signal }: BackupAccess): Promise<Server> {
   const server = connectMysql(host, { timeoutMs: queryTimeoutMs, signal, password });
-  return { host, said: await server.look().finally(() => server.close()) };
+  return { host, report: await server.look().finally(() => server.close()) };
 }
 
 /** Whether the replica catches up in time. A read with consistency BEFORE waits for all earlier commits. */

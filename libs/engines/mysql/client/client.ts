@@ -168,8 +168,10 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
   const server: MysqlServer = {
     async look() {
       const [row] = await ask<{ said: MemberStatus | string }>(statusQuery);
-      const said = row?.said;
-      return factOf(typeof said === 'string' ? (JSON.parse(said) as MemberStatus) : (said as MemberStatus));
+      const report = row?.said;
+      return factOf(
+        typeof report === 'string' ? (JSON.parse(report) as MemberStatus) : (report as MemberStatus),
+      );
     },
 
     async begin(isMultiPrimary) {

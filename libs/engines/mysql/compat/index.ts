@@ -107,18 +107,18 @@ const mysqlRestore = (mysql: Engine): Engine<MysqlRestoreSpec, MysqlRestoreFacts
 
 async function fileOf(name: string, { key, kube, resource, signal }: ObserveContext) {
   const found = await kube.get(backupType, key.namespace, name, signal);
-  const [said, action] = [
+  const [report, action] = [
     `Backup ${name}`,
     'choose a Backup that has a location in "kubectl get mysqlbackups"',
   ];
-  if (!found) return { missing: `there is no ${said}`, action };
+  if (!found) return { missing: `there is no ${report}`, action };
   const { data: spec, error } = mysqlBackupSpec.safeParse(found['spec']);
-  if (!spec) return { missing: `the spec of ${said} is invalid: ${error.issues[0]?.message}`, action };
+  if (!spec) return { missing: `the spec of ${report} is invalid: ${error.issues[0]?.message}`, action };
   const notes = backupStateOf(found);
   const isEarlier = !notes && Boolean(spec.scheduledMember);
-  if (!isEarlier && !notes?.ended) return { awaited: `${said} is not complete yet` };
+  if (!isEarlier && !notes?.ended) return { awaited: `${report} is not complete yet` };
   const folder = isEarlier ? locationOf(found) : notes?.ended?.complete && notes.folder;
-  if (!folder) return { missing: `${said} failed`, action };
+  if (!folder) return { missing: `${report} failed`, action };
   const { uid = '', creationTimestamp } = resource?.metadata ?? {};
   const asked = { restore: uid, askedAtMs: timeOf(creationTimestamp), image: ownImage() };
   return {

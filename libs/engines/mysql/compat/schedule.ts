@@ -111,18 +111,18 @@ function statusOf(
   last: { hasEnded: boolean; failure?: string } | null,
   dueMs: number,
 ): Plan['status'] {
-  const said = (status: 'True' | 'False' | 'Unknown', reason: string, message: string) => ({
+  const describe = (status: 'True' | 'False' | 'Unknown', reason: string, message: string) => ({
     conditions: [{ type: 'BackedUp', status, reason, message }],
     ...(notes && { lastBackup: isoSeconds(notes.dueMs) }),
   });
-  if (!notes) return said('False', 'NoneYet', 'no backup has run yet');
-  if (!last) return said('Unknown', 'Deleted', `${notes.name} was deleted`);
+  if (!notes) return describe('False', 'NoneYet', 'no backup has run yet');
+  if (!last) return describe('Unknown', 'Deleted', `${notes.name} was deleted`);
   if (!last.hasEnded && dueMs > notes.dueMs)
-    return said('False', 'Overdue', `${notes.name} has not finished, and the next backup is due`);
-  if (!last.hasEnded) return said('Unknown', 'UnderWay', `${notes.name} has not finished`);
+    return describe('False', 'Overdue', `${notes.name} has not finished, and the next backup is due`);
+  if (!last.hasEnded) return describe('Unknown', 'UnderWay', `${notes.name} has not finished`);
   return last.failure === undefined
-    ? said('True', 'Complete', `${notes.name} is complete`)
-    : said('False', 'Failed', `${notes.name}: ${last.failure}`);
+    ? describe('True', 'Complete', `${notes.name} is complete`)
+    : describe('False', 'Failed', `${notes.name}: ${last.failure}`);
 }
 
 /** Increment the version whenever the same facts lead to a different plan. */

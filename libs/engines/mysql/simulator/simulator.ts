@@ -203,10 +203,10 @@ export function mysqlSimulator({
       },
       async handOver(id) {
         const { group } = await at();
-        const heir = all().find(({ data }) => data.id === id);
-        if (!group || heir?.group !== group)
+        const candidate = all().find(({ data }) => data.id === id);
+        if (!group || candidate?.group !== group)
           throw mysqlError('MYSQL_REFUSED', 'the candidate is not in the group');
-        group.primary = heir.process.name;
+        group.primary = candidate.process.name;
       },
       async changeMode(isMultiPrimary) {
         const { group, process } = await at();
@@ -258,18 +258,18 @@ export function mysqlSimulator({
       if (compareVersions(data.version, version) > 0) return `${neededVersion}${data.version}`;
       if (skippedLts(data.version, version)) return `Invalid MySQL server upgrade from ${data.version}`;
       data.version = version;
-      const said = disk['group'] as Peer[] | undefined;
+      const report = disk['group'] as Peer[] | undefined;
       delete disk['group'];
-      const group = said && observedGroup(said);
+      const group = report && observedGroup(report);
       servers.set(name, { process, data, group, received: [], recovering: 0 });
       return undefined;
     },
     diskOf(name, answers) {
-      const said = answers[name];
-      if (!said?.ok) return undefined;
-      const { id, version, group, access } = said.value;
-      const data: Data = { id, version, access, writes: said.value.has === '' ? [] : [1] };
-      return { data, ...(isServing(said.value) && { group }) };
+      const answer = answers[name];
+      if (!answer?.ok) return undefined;
+      const { id, version, group, access } = answer.value;
+      const data: Data = { id, version, access, writes: answer.value.has === '' ? [] : [1] };
+      return { data, ...(isServing(answer.value) && { group }) };
     },
     isReady({ name }) {
       const server = servers.get(name);

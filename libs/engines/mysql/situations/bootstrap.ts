@@ -27,14 +27,14 @@ export const bootstrapping: Situation<World> = {
       return { message: `starting ${name}: ${why}`, steps: createMember(world, number, undefined, why) };
     }
     const services = ensureUnformed(world);
-    if (!isResponding(first) || first.said.isBusy)
+    if (!isResponding(first) || first.report.isBusy)
       return {
         message: `waiting for ${name} to respond`,
         about: [name],
         steps: services,
         requeueAfterMs: 500,
       };
-    if (!isServing(first.said)) {
+    if (!isServing(first.report)) {
       const why = `bootstrapping the group on ${name}`;
       return {
         message: why,
@@ -85,20 +85,20 @@ export const joining: Situation<World> = {
     const { servers, primary, template } = world;
     if (!primary) return undefined;
     const living = servers.filter(isResponding);
-    if (living.some(({ said }) => said.isBusy || said.state === 'recovering')) return undefined;
+    if (living.some(({ report }) => report.isBusy || report.state === 'recovering')) return undefined;
     const isSurplus = servers.length > template.members;
     // Members with data go first: they have less to recover.
     const able = living
-      .filter(({ said }) => said.state === 'offline')
+      .filter(({ report }) => report.state === 'offline')
       // A terminating member would become unreachable, which could cost the group its majority.
       .filter(({ pod }) => !isTerminating(pod))
-      .filter(({ said }) => said.has !== '' || !isSurplus)
+      .filter(({ report }) => report.has !== '' || !isSurplus)
       // Until the member's previous incarnation is expelled, the group may still lose its majority.
-      .filter(({ name }) => !primary.said.group.some((peer) => peer.name === name))
-      .sort((a, b) => Number(a.said.has === '') - Number(b.said.has === ''));
+      .filter(({ name }) => !primary.report.group.some((peer) => peer.name === name))
+      .sort((a, b) => Number(a.report.has === '') - Number(b.report.has === ''));
     const server = able[Math.floor(world.nowMs / joinAttemptMs) % able.length];
     if (!server) return undefined;
-    const why = `${server.name}: joining the group of ${primary.name}${server.said.has === '' ? ' and copying its data' : ''}`;
+    const why = `${server.name}: joining the group of ${primary.name}${server.report.has === '' ? ' and copying its data' : ''}`;
     return { message: why, steps: [joinGroup(world, server, primary, why)], requeueAfterMs: 500 };
   },
 };

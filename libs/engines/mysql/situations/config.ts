@@ -80,7 +80,7 @@ export const modeChanged: Situation<World> = {
   reason: 'ModeChanged',
   decide({ spec, primary }) {
     const isMultiPrimary = spec.multiMaster === true;
-    if (!primary || primary.said.isMultiPrimary === isMultiPrimary) return undefined;
+    if (!primary || primary.report.isMultiPrimary === isMultiPrimary) return undefined;
     const why = `switching to ${isMultiPrimary ? 'multi-primary mode' : `single-primary mode on ${primary.name}`}, because spec.multiMaster changed`;
     const args: ChangeMode = { ...processOf(primary), isMultiPrimary };
     const step = { step: 'changeMode', subject: primary.name, why, args };

@@ -33,9 +33,9 @@ export const groupLost: Situation<World> = {
     if (!notes?.formed || living.some(isGrouped)) return undefined;
     const silent = servers.filter((server) => !isResponding(server) && isExpected(server));
     if (silent.length > 0) return awaited(world, silent);
-    const busy = living.filter(({ said }) => said.isBusy);
+    const busy = living.filter(({ report }) => report.isBusy);
     if (busy.length > 0) return { message: `waiting for ${namesOf(busy)}`, about: [], requeueAfterMs: 500 };
-    const left = living.filter(({ said }) => said.state !== 'offline');
+    const left = living.filter(({ report }) => report.state !== 'offline');
     if (left.length > 0) return dissolved(living, left);
     return rebootstrapped(world, living);
   },
@@ -48,8 +48,8 @@ export const groupLost: Situation<World> = {
 export const splitBrain: Situation<World> = {
   reason: 'GroupsApart',
   decide({ group }) {
-    const lists = ({ said }: Responding, { name }: Responding) =>
-      said.group.some((peer) => peer.name === name);
+    const lists = ({ report }: Responding, { name }: Responding) =>
+      report.group.some((peer) => peer.name === name);
     const apart = (one: Responding) => group.find((other) => !lists(one, other) && !lists(other, one));
     const one = group.find(apart);
     const other = one && apart(one);
@@ -104,8 +104,8 @@ function isNodeLost({ facts }: World, { nodeName }: PodFact): boolean {
  */
 function dissolved(living: Responding[], left: Responding[]): Decided {
   const isOut = (name: string) => !left.some((server) => server.name === name);
-  const missing = left.flatMap(({ said }) => said.group.filter(({ isHeard }) => !isHeard));
-  const isWithoutData = left.every(({ said }) => said.state === 'recovering');
+  const missing = left.flatMap(({ report }) => report.group.filter(({ isHeard }) => !isHeard));
+  const isWithoutData = left.every(({ report }) => report.state === 'recovering');
   if (!isWithoutData && !missing.some(({ name }) => isOut(name)))
     return { message: `${namesOf(left)} cannot reach each other`, about: [], requeueAfterMs: 1000 };
   const why = `${namesOf(left)}: leaving the group, which has lost its majority; all ${living.length} members are accounted for`;
@@ -123,8 +123,8 @@ function rebootstrapped(world: World, living: Responding[]): Decided | undefined
   // A member that was never in the group has stale data or none.
   const isCurrent = ({ name, claim, pod }: Responding) =>
     noted[name] === (claim?.uid ?? '') || pod.role === roles.primary;
-  const best = living.find(({ said }) =>
-    living.every((other) => includes(said.has ?? '', other.said.has ?? '')),
+  const best = living.find(({ report }) =>
+    living.every((other) => includes(report.has ?? '', other.report.has ?? '')),
   );
   if (best && living.some(isCurrent)) {
     const why = `bootstrapping the group again on ${best.name}, which has every transaction of the other members`;

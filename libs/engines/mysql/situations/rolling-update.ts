@@ -14,10 +14,10 @@ export const unready: Situation<World> = {
     const away = servers.filter((server) => !group.some(({ name }) => name === server.name));
     const names = [...away, ...pods.filter((pod) => !pod.ready || pod.deleting)].map(({ name }) => name);
     // A lost member counts until the group has expelled it.
-    const unheard = group.flatMap(({ said }) => said.group.filter(({ isOnline }) => !isOnline));
+    const unheard = group.flatMap(({ report }) => report.group.filter(({ isOnline }) => !isOnline));
     if (names.length + unheard.length === 0 && primary) return undefined;
     const who = [...new Set([...names, ...unheard.map(({ name }) => name)])].sort();
-    const trouble = pods.flatMap(({ name, trouble: said }) => (said ? [`${name}: ${said}`] : []));
+    const trouble = pods.flatMap(({ name, trouble: report }) => (report ? [`${name}: ${report}`] : []));
     const why = primary ? `waiting for ${who.join(', ')}` : 'waiting for the group to elect a primary';
     const because = trouble.length > 0 ? ` (${trouble.join('; ')})` : '';
     return { message: `${why}${because}`, about: who, requeueAfterMs: primary ? 1000 : 300 };
@@ -32,25 +32,26 @@ export const rolling: Situation<World> = {
     if (!primary) return undefined;
     const replicas = group.filter((server) => server !== primary);
     for (const server of [...replicas, primary]) {
-      const renewal = pendingUpdateOf(world, server.pod);
-      if (!renewal) continue;
-      const { because } = renewal;
-      if (renewal.by === 'resources') {
+      const update = pendingUpdateOf(world, server.pod);
+      if (!update) continue;
+      const { because } = update;
+      if (update.by === 'resources') {
         const why = `${server.name}: resizing, because ${because}`;
-        return { message: why, steps: [updatePod(world, server.pod, renewal, why)], requeueAfterMs: 500 };
+        return { message: why, steps: [updatePod(world, server.pod, update, why)], requeueAfterMs: 500 };
       }
-      const heir = server === primary && !primary.said.isMultiPrimary && candidateOf(primary, replicas);
-      if (heir) {
-        const why = `switchover from ${server.name} to ${heir.name}, because ${because}`;
-        return { message: why, steps: [setPrimary(server, heir, why)], requeueAfterMs: 100 };
+      const candidate =
+        server === primary && !primary.report.isMultiPrimary && candidateOf(primary, replicas);
+      if (candidate) {
+        const why = `switchover from ${server.name} to ${candidate.name}, because ${because}`;
+        return { message: why, steps: [setPrimary(server, candidate, why)], requeueAfterMs: 100 };
       }
-      const blocked = replicas.length === 0 && lossBy(world, server.pod, renewal);
+      const blocked = replicas.length === 0 && lossBy(world, server.pod, update);
       if (blocked)
         return { message: blocked.evidence, about: [server.name], blocked, requeueAfterMs: 10_000 };
       const why = `${server.name}: updating, because ${because}`;
       return {
         message: why,
-        steps: [leaveGroup(server, false, why), updatePod(world, server.pod, renewal, why)],
+        steps: [leaveGroup(server, false, why), updatePod(world, server.pod, update, why)],
         requeueAfterMs: 200,
       };
     }
@@ -63,7 +64,7 @@ export const rolling: Situation<World> = {
  * elects one.
  */
 export const candidateOf = (primary: Responding, replicas: Responding[]): Responding | undefined =>
-  replicas.find(({ said }) => compareVersions(said.version, primary.said.version) <= 0);
+  replicas.find(({ report }) => compareVersions(report.version, primary.report.version) <= 0);
 
 /**
  * Members outside the group go first. That is safe: the group has every acknowledged write, and a member with errant
@@ -81,7 +82,7 @@ export const scalingIn: Situation<World> = {
     // One at a time, and no ONLINE member while the group is missing another.
     if (!server || pods.some((pod) => pod !== server.pod && pod.deleting)) return undefined;
     const isWhole = group.every(
-      ({ said, pod: of }) => of.ready && said.group.every(({ isOnline }) => isOnline),
+      ({ report, pod: of }) => of.ready && report.group.every(({ isOnline }) => isOnline),
     );
     if (isIn(server) && !isWhole) return undefined;
     const { name, pod, claim } = server;

@@ -57,12 +57,12 @@ export function mysqlSteps(
   async function at(
     { ip, id }: Process,
     { signal }: Pick<ActContext, 'signal'>,
-    run: (server: MysqlServer, said: ServerFact) => Promise<StepOutcome>,
+    run: (server: MysqlServer, report: ServerFact) => Promise<StepOutcome>,
   ): Promise<StepOutcome> {
     const server = connect(ip, { timeoutMs, signal });
     try {
-      const said = await server.look();
-      return said.id === id ? await run(server, said) : moved('a different server now has this address');
+      const report = await server.look();
+      return report.id === id ? await run(server, report) : moved('a different server now has this address');
     } finally {
       server.close();
     }
@@ -89,11 +89,11 @@ export function mysqlSteps(
         );
         if (outcome === 'moved') return moved(`${other.name} has joined a group or was replaced`);
       }
-      return at(args, context, async (server, said) => {
-        if (said.isBusy) return moved('the member is already joining a group');
+      return at(args, context, async (server, report) => {
+        if (report.isBusy) return moved('the member is already joining a group');
         // An earlier bootstrap may have been interrupted.
-        if (said.state !== 'offline' && !said.isBeginning) return moved('the member has joined a group');
-        if (said.state === 'offline' && said.has !== has) return moved('the GTID set has changed');
+        if (report.state !== 'offline' && !report.isBeginning) return moved('the member has joined a group');
+        if (report.state === 'offline' && report.has !== has) return moved('the GTID set has changed');
         await server.begin(isMultiPrimary);
         return done;
       });
@@ -113,9 +113,9 @@ export function mysqlSteps(
       }),
 
     leaveGroup: ({ isLost, ...args }: LeaveGroup, context) =>
-      at(args, context, async (server, said) => {
-        if (said.state === 'offline') return { outcome: 'nothing', detail: 'not in a group' };
-        if (isLost === isAlive(said))
+      at(args, context, async (server, report) => {
+        if (report.state === 'offline') return { outcome: 'nothing', detail: 'not in a group' };
+        if (isLost === isAlive(report))
           return moved(isLost ? 'the group has regained its majority' : 'the group has lost its majority');
         return (await server.leave()) ? done : moved('the member is still leaving');
       }),
@@ -128,9 +128,9 @@ export function mysqlSteps(
       }),
 
     changeMode: ({ isMultiPrimary, ...args }: ChangeMode, context) =>
-      at(args, context, async (server, said) => {
-        if (!said.isPrimary) return moved('the member is no longer primary');
-        if (said.isMultiPrimary === isMultiPrimary)
+      at(args, context, async (server, report) => {
+        if (!report.isPrimary) return moved('the member is no longer primary');
+        if (report.isMultiPrimary === isMultiPrimary)
           return { outcome: 'nothing', detail: 'already in this mode' };
         await server.changeMode(isMultiPrimary);
         return done;

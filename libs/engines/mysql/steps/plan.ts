@@ -7,17 +7,17 @@ import type { BootstrapGroup, JoinGroup, LeaveGroup, Process, SetPrimary } from 
 
 /** Builds the plan steps for the group. Pure. */
 
-export const processOf = ({ name, pod, said }: Responding): Process => ({
+export const processOf = ({ name, pod, report }: Responding): Process => ({
   name,
   ip: pod.ip ?? '',
-  id: said.id,
+  id: report.id,
 });
 
 /** None of `others` may be in a group, or there would be two. */
 export function bootstrapGroup({ spec }: World, server: Responding, others: Responding[], why: string): Step {
   const args: BootstrapGroup = {
     ...processOf(server),
-    has: server.said.has ?? '',
+    has: server.report.has ?? '',
     others: others.map(processOf),
     isMultiPrimary: spec.multiMaster === true,
   };
@@ -44,16 +44,16 @@ export function leaveGroup(server: Responding, isLost: boolean, why: string): St
   return { step: 'leaveGroup', subject: server.name, why, args };
 }
 
-export function setPrimary(primary: Responding, heir: Responding, why: string): Step {
-  const args: SetPrimary = { ...processOf(primary), heir: processOf(heir) };
-  return { step: 'handOver', subject: heir.name, why, args };
+export function setPrimary(primary: Responding, candidate: Responding, why: string): Step {
+  const args: SetPrimary = { ...processOf(primary), heir: processOf(candidate) };
+  return { step: 'handOver', subject: candidate.name, why, args };
 }
 
 const uidOf = ({ claim }: Server): string => claim?.uid ?? '';
 
 /** Needed after a failover. Independent of the other steps. */
 export function enableEvents({ primary }: World): Step[] {
-  if (!primary?.said.areEventsLate) return [];
+  if (!primary?.report.areEventsLate) return [];
   const why = 'enabling scheduled events on the primary';
   return [{ step: 'takeEvents', subject: primary.name, why, args: processOf(primary) }];
 }
@@ -73,7 +73,7 @@ export function recordGroup(world: World): Step[] {
   const { notes, servers, primary } = world;
   if (!notes?.formed || !primary) return [];
   const isIn = ({ name }: Server) =>
-    primary.said.group.some(
+    primary.report.group.some(
       (peer) =>
         peer.name === name && (peer.isOnline || (!peer.isHeard && name in (notes.leader?.followers ?? {}))),
     );

@@ -23,7 +23,7 @@ const catchUpMs = 10_000;
 
 interface Server {
   host: string;
-  said: ServerFact;
+  report: ServerFact;
 }
 
 /** Takes a base backup from a replica that has every acknowledged write, or else from the primary. */
@@ -33,10 +33,10 @@ export const backupDriver: BackupDriver = {
 
   async copy(hosts, access) {
     const servers = await queryAll(hosts, access);
-    const primary = servers.find(({ said }) => hasAllData(said));
+    const primary = servers.find(({ report }) => hasAllData(report));
     if (!primary)
       throw postgresError('POSTGRES_UNREACHABLE', 'none of the responding members is the primary');
-    const replicas = servers.filter(({ host }) => primary.said.copies.includes(nameOf(host)));
+    const replicas = servers.filter(({ host }) => primary.report.copies.includes(nameOf(host)));
     const reached = await serverAt(primary.host, access).shows();
     const copied = await copyOf(await backupSourceOf(primary, replicas, reached, access), access);
     // The backup contains all WAL up to its end, which is after this LSN.
@@ -44,8 +44,8 @@ export const backupDriver: BackupDriver = {
   },
 
   async copyOf(host, access) {
-    const said = await serverAt(host, access).look();
-    return copyOf({ host, said }, access);
+    const report = await serverAt(host, access).look();
+    return copyOf({ host, report }, access);
   },
 
   log,
@@ -66,15 +66,20 @@ export const backupDriver: BackupDriver = {
 
 const nameOf = (host: string): string => host.split('.')[0] ?? host;
 
-async function copyOf({ host, said }: Server, access: BackupAccess) {
-  assertCanBackUp(said.version);
+async function copyOf({ host, report }: Server, access: BackupAccess) {
+  assertCanBackUp(report.version);
   const counting = await countLasting(() => tablesOf(sqlRunner(host, optionsFor(host, access))));
-  return { version: said.version, from: nameOf(host), parts: await baseBackupOf(host, access), ...counting };
+  return {
+    version: report.version,
+    from: nameOf(host),
+    parts: await baseBackupOf(host, access),
+    ...counting,
+  };
 }
 
 async function queryAll(hosts: string[], access: BackupAccess): Promise<Server[]> {
   const asked = await Promise.allSettled(
-    hosts.map(async (host) => ({ host, said: await serverAt(host, access).look() })),
+    hosts.map(async (host) => ({ host, report: await serverAt(host, access).look() })),
   );
   const answers = asked.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
   if (answers.length > 0) return answers;

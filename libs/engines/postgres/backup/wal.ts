@@ -92,8 +92,8 @@ const clientOf = (host: string, { password, tls, signal }: BackupAccess, more: o
 async function resumePosition(source: Client, last: LogPosition | undefined) {
   const ask = async <Row extends object>(text: string): Promise<Row | undefined> =>
     (await source.query<Row>({ text, query_timeout: queryTimeoutMs } as QueryConfig)).rows[0];
-  const said = await ask<{ timeline: number; xlogpos: string }>('IDENTIFY_SYSTEM');
-  const present = { timeline: Number(said?.timeline), bytes: numberOf(said?.xlogpos ?? '0/0') };
+  const report = await ask<{ timeline: number; xlogpos: string }>('IDENTIFY_SYSTEM');
+  const present = { timeline: Number(report?.timeline), bytes: numberOf(report?.xlogpos ?? '0/0') };
   const read = async (timeline: number): Promise<Buffer> => {
     const found = await ask<{ content: Buffer | string }>(`TIMELINE_HISTORY ${timeline}`);
     return Buffer.from(found?.content ?? '');

@@ -167,15 +167,15 @@ export const connectPostgres: Connect = (ip, options) => {
 
   const server: PostgresServer = {
     async look() {
-      const said = factOf(await queryValue<MemberStatus>(`(${statusQuery})`));
+      const report = factOf(await queryValue<MemberStatus>(`(${statusQuery})`));
       // A replica keeps running on a full volume. Only its WAL receiver fails, repeatedly.
-      if (!said.isPrimary)
-        return said.follows && !said.isLinked && !(await hasFreeSpace(ask, 2 * segmentBytes))
-          ? { ...said, lacksRoom: true }
-          : said;
+      if (!report.isPrimary)
+        return report.follows && !report.isLinked && !(await hasFreeSpace(ask, 2 * segmentBytes))
+          ? { ...report, lacksRoom: true }
+          : report;
       // These take one query per database, so they run only during an upgrade.
-      if (said.obstacles) return { ...said, obstacles: await upgradeBlockersOf(ask) };
-      return said.uncopied === undefined ? said : { ...said, uncopied: await uncopiedOf(ask) };
+      if (report.obstacles) return { ...report, obstacles: await upgradeBlockersOf(ask) };
+      return report.uncopied === undefined ? report : { ...report, uncopied: await uncopiedOf(ask) };
     },
 
     async turnAway() {

@@ -54,15 +54,15 @@ export async function openClient(config: ClientConfig, signal: AbortSignal): Pro
 
 function errorOf(host: string, error: unknown, isLogin: boolean): QuorateError {
   const [code, { detail }] = [codeOf(error), error as { detail?: string }];
-  const said = [host, messageOf(error), ...(detail ? [detail] : [])].join(': ');
+  const text = [host, messageOf(error), ...(detail ? [detail] : [])].join(': ');
   // During a TLS migration, pg_hba.conf rejects plaintext connections.
-  if (isLogin && isLoginRefused(error) && !said.includes('pg_hba.conf'))
-    return postgresError('POSTGRES_LOGIN_REFUSED', said);
-  if (code === '53300') return postgresError('POSTGRES_TOO_BUSY', said);
+  if (isLogin && isLoginRefused(error) && !text.includes('pg_hba.conf'))
+    return postgresError('POSTGRES_LOGIN_REFUSED', text);
+  if (code === '53300') return postgresError('POSTGRES_TOO_BUSY', text);
   // These classes mean that the server is starting, shutting down or short of resources.
   return postgresError(
     code === '' || /^(57|08|53)/.test(code) ? 'POSTGRES_UNREACHABLE' : 'POSTGRES_REFUSED',
-    said,
+    text,
   );
 }
 

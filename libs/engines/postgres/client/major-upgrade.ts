@@ -64,9 +64,9 @@ export async function upgradeBlockersOf(ask: RunSql): Promise<string[]> {
   const found: string[] = [];
   let filled = 0;
   for (const database of await databasesOf(ask)) {
-    const [said] = await ask<{ hasTables: boolean; obstacles: string[] }>(obstaclesIn, database);
-    if (said?.hasTables) filled += 1;
-    found.push(...(said?.obstacles ?? []).sort().map((obstacle) => `database ${database}: ${obstacle}`));
+    const [report] = await ask<{ hasTables: boolean; obstacles: string[] }>(obstaclesIn, database);
+    if (report?.hasTables) filled += 1;
+    found.push(...(report?.obstacles ?? []).sort().map((obstacle) => `database ${database}: ${obstacle}`));
   }
   if (filled > maxDatabases) found.push(`${filled} databases have tables, and the limit is ${maxDatabases}`);
   const full = await diskSpaceProblem(ask);

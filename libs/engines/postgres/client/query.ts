@@ -93,11 +93,11 @@ export interface MemberStatus
 
 export function factOf(answer: MemberStatus): ServerFact {
   const { conninfo, position, confirming, copies, users, databases, restartFor, ...rest } = answer;
-  const { isGiving, isGetting, lagSeconds, lacksAccount, slots, slotSync, ...said } = rest;
-  const { isPrimary } = said;
+  const { isGiving, isGetting, lagSeconds, lacksAccount, slots, slotSync, ...report } = rest;
+  const { isPrimary } = report;
   const behind = behindByName(Object.entries(lagSeconds ?? {}), 'seconds');
   return {
-    ...said,
+    ...report,
     follows: (!isPrimary && /(?:^| )host=([^. ]+)/.exec(conninfo)?.[1]) || null,
     isSecured: !isPrimary && conninfo.includes(onlyTlsOptions),
     position: position?.location ? positionOf(position.timeline, position.location) : null,

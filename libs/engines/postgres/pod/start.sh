@@ -79,7 +79,7 @@ find_primary() {
   # shellcheck disable=SC2153 # PRIMARY comes from the environment
   primary="host=$PRIMARY port=5432 user=quorate-admin dbname=postgres connect_timeout=5 $secured"
   until [ "$(asks 'SELECT NOT pg_is_in_recovery()')" = t ]; do
-    echo "waiting for a primary at $PRIMARY, whose data it is to have"
+    echo "waiting for a primary at $PRIMARY to clone from"
     sleep 1
     [ -z "$ending" ] || exit 0
   done
@@ -207,7 +207,7 @@ clear_tablespaces() {
   done
 }
 
-begin_anew() {
+resync() {
   find_primary
   how=$(cat /data/anew 2>/dev/null) || how=copy
   # An interrupted pg_rewind leaves unusable data, so the next attempt is a full copy.
@@ -239,7 +239,7 @@ begin_anew() {
   rm /data/anew
 }
 
-begin_as_successor() {
+begin_as_upgrade_target() {
   rm -rf db source outdated
   find_primary
   make_new
@@ -257,8 +257,8 @@ begin_as_successor() {
 
 # Planned restarts happen in this loop, to avoid CrashLoopBackOff.
 while :; do
-  if [ "$1" = successor ] && { [ ! -e db ] || [ -e outdated ]; }; then begin_as_successor; fi
-  if [ ! -e db ] || [ -e /data/anew ]; then begin_anew; fi
+  if [ "$1" = successor ] && { [ ! -e db ] || [ -e outdated ]; }; then begin_as_upgrade_target; fi
+  if [ ! -e db ] || [ -e /data/anew ]; then resync; fi
   # Left by a killed server. No other server runs on this volume.
   rm -f db/postmaster.pid /data/again
   chmod 700 db

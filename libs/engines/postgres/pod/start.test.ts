@@ -53,9 +53,9 @@ test('a member interrupted right after reaching its recovery target neither over
       PGHOST: data,
     };
     assert.equal(spawnSync('sh', ['-c', script, 'sh', 'later'], { env }).status, 9);
-    const isTold = existsSync(join(data, 'told'));
+    const isReported = existsSync(join(data, 'told'));
     rmSync(join(data, 'told'), { force: true });
-    return isTold;
+    return isReported;
   };
   assert.deepEqual([start(1), start(1)], [true, true]);
   const history = join(data, 'db/pg_wal/00000002.history');

@@ -22,7 +22,7 @@ export interface Data {
   confirming: SyncStandbys;
   access: AccessFact;
   /** Resyncs from the primary at the next start. */
-  isAnew: boolean;
+  isRecloning: boolean;
   /** Is a logical subscriber in a major upgrade. */
   isGetting: boolean;
   /** The major version of the data directory. */

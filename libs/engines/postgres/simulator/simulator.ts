@@ -78,7 +78,7 @@ export function postgresSimulator({
         if (server.tls?.without === false && primary.tls?.withTls === false) continue;
         copyAll(server, primary);
         Object.assign(data, { isReplica: true, follows: null, isSecured: false });
-        Object.assign(data, { confirming: noStandbys, isAnew: false });
+        Object.assign(data, { confirming: noStandbys, isRecloning: false });
         server.isWaiting = false;
         continue;
       }
@@ -214,7 +214,7 @@ export function postgresSimulator({
       },
       async beginAnew(_how, isRestarted) {
         const server = await at();
-        server.data.isAnew = true;
+        server.data.isRecloning = true;
         if (isRestarted) Object.assign(server, { isWaiting: true, isLinked: false, id: `run-${++given}` });
       },
       async restart() {
@@ -261,8 +261,8 @@ export function postgresSimulator({
     start(process) {
       const { name, disk, command, image } = process;
       const pod = podOf(name);
-      const isSuccessor = command.at(-1) === 'successor';
-      const isFirst = command.at(-1) === 'first' || isSuccessor;
+      const isUpgradeTarget = command.at(-1) === 'successor';
+      const isFirst = command.at(-1) === 'first' || isUpgradeTarget;
       const isNew = dataOf(disk) === undefined;
       const major = Number.parseInt(image.split(':').at(-1) ?? '', 10);
       disk['data'] ??= {
@@ -273,9 +273,9 @@ export function postgresSimulator({
         follows: null,
         isSecured: false,
         confirming: noStandbys,
-        isAnew: !isFirst,
+        isRecloning: !isFirst,
         access: structuredClone(noAccess),
-        isGetting: isSuccessor,
+        isGetting: isUpgradeTarget,
         major,
       } satisfies Data;
       const data = disk['data'] as Data;
@@ -288,15 +288,15 @@ export function postgresSimulator({
         id: `run-${++given}`,
         isLinked,
         awaitedTicks: 0,
-        isWaiting: data.isAnew || (isNew && !isFirst),
+        isWaiting: data.isRecloning || (isNew && !isFirst),
         tls: pod && acceptedConnectionsOf(pod),
       });
       return undefined;
     },
     diskOf(name, answers) {
-      const said = answers[name];
-      if (!said?.ok) return undefined;
-      const { isPrimary, follows, isSecured, isLinked, confirming, access, uncopied, version } = said.value;
+      const answer = answers[name];
+      if (!answer?.ok) return undefined;
+      const { isPrimary, follows, isSecured, isLinked, confirming, access, uncopied, version } = answer.value;
       const data: Data = {
         writes: [],
         timeline: 1,
@@ -306,7 +306,7 @@ export function postgresSimulator({
         isSecured,
         confirming,
         access: structuredClone(access),
-        isAnew: false,
+        isRecloning: false,
         isGetting: uncopied !== undefined,
         major: Number.parseInt(version, 10),
       };

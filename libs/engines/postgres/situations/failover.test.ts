@@ -6,18 +6,18 @@ import { scenarioOf } from '../testing/scenario.ts';
 const isPrimary = ({ metadata }: KubeObject) => metadata.labels?.[labels.role] === 'primary';
 
 test('failover does not wait for a terminating primary to finish its shutdown', async () => {
-  const story = await scenarioOf({ members: 3 });
-  const pod = story.pods().find(isPrimary);
-  const process = story.node.running().find(({ name }) => name === pod?.metadata.name);
+  const scenario = await scenarioOf({ members: 3 });
+  const pod = scenario.pods().find(isPrimary);
+  const process = scenario.node.running().find(({ name }) => name === pod?.metadata.name);
   assert.ok(pod && process);
   // The primary rejects connections, but its replicas still stream.
   process.hiddenTicks = Number.POSITIVE_INFINITY;
-  assert.match((await story.pass()).message, /is unreachable, but .* still streams from it/);
+  assert.match((await scenario.pass()).message, /is unreachable, but .* still streams from it/);
   pod.metadata.deletionTimestamp = new Date(0).toISOString();
-  for (let count = 0; count < 10; count++) await story.pass();
-  const [heir, ...others] = story.pods().filter(isPrimary);
+  for (let count = 0; count < 10; count++) await scenario.pass();
+  const [candidate, ...others] = scenario.pods().filter(isPrimary);
   assert.deepEqual(others, []);
-  assert.notEqual(heir?.metadata.name, pod.metadata.name);
-  assert.deepEqual(story.simulator.violations(), []);
-  assert.ok(story.node.running().includes(process), 'the old primary is still running');
+  assert.notEqual(candidate?.metadata.name, pod.metadata.name);
+  assert.deepEqual(scenario.simulator.violations(), []);
+  assert.ok(scenario.node.running().includes(process), 'the old primary is still running');
 });

@@ -1,5 +1,5 @@
 import { labels } from '../../../kube/object.ts';
-import { signOfLife } from '../../../members/auth/refusals.ts';
+import { lastContact } from '../../../members/auth/refusals.ts';
 import { type Decided, giveRole, type Situation, takeRole } from '../../../members/index.ts';
 import { whyLeaving } from '../../../members/nodes/state.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
@@ -24,9 +24,9 @@ import {
  */
 
 /** A detached replica that has replayed all its WAL. */
-type Detached = Responding & { said: { position: Position } };
+type Detached = Responding & { report: { position: Position } };
 
-const isDetached = (server: Responding): server is Detached => server.said.position !== null;
+const isDetached = (server: Responding): server is Detached => server.report.position !== null;
 
 /** The actual primary is not the recorded one: older state was restored, or a replica was promoted manually. */
 export const leaderOutdated: Situation<World> = {
@@ -36,7 +36,7 @@ export const leaderOutdated: Situation<World> = {
     if (!notes?.formed || isRunningPrimary(primary)) return undefined;
     const found = replicas
       .filter(isRunningPrimary)
-      .find(({ name, pod }) => pod.role === roles.primary || primary?.said?.follows === name);
+      .find(({ name, pod }) => pod.role === roles.primary || primary?.report?.follows === name);
     if (!found) return undefined;
     const why = `${found.name} is primary, but the stored state names another member`;
     const steps = recordPrimary(world, leaderAt(found, (notes.leader?.timeline ?? 0) + 1), why);
@@ -63,11 +63,11 @@ export const failingOver: Situation<World> = {
     const { name, heir, ...rest } = leader;
     const isSwitchover = isRunningPrimary(primary);
     if (isSwitchover && heir === undefined) return undefined;
-    const heirs = candidatesOf(replicas, leader);
-    const streaming = replicas.find(({ said }) => said?.isLinked && said.follows === name);
+    const candidates = candidatesOf(replicas, leader);
+    const streaming = replicas.find(({ report }) => report?.isLinked && report.follows === name);
     // A terminating primary rejects clients, and its shutdown can take minutes.
-    const isEnding = primary?.pod?.deleting === true && typeof heirs !== 'string';
-    const alive = signOfLife(world, name);
+    const isEnding = primary?.pod?.deleting === true && typeof candidates !== 'string';
+    const alive = lastContact(world, name);
     if (alive) return wait(alive, [name], 1000);
     if (streaming && !isSwitchover && !isEnding)
       return wait(
@@ -76,13 +76,13 @@ export const failingOver: Situation<World> = {
         250,
       );
 
-    if (typeof heirs === 'string') {
-      if (!isSwitchover) return withoutCandidate(world, name, heirs);
-      const why = `switchover cancelled, ${name} stays primary: ${heirs}`;
+    if (typeof candidates === 'string') {
+      if (!isSwitchover) return withoutCandidate(world, name, candidates);
+      const why = `switchover cancelled, ${name} stays primary: ${candidates}`;
       return { message: why, steps: recordPrimary(world, { name, ...rest }, why), requeueAfterMs: 100 };
     }
     const cause = isPlanned(world) ? 'switchover' : 'failover';
-    const attached = heirs.filter((server) => !isDetached(server));
+    const attached = candidates.filter((server) => !isDetached(server));
     if (attached.length > 0) {
       const why = `${cause}: detaching replicas to fence primary ${name}`;
       return {
@@ -92,7 +92,7 @@ export const failingOver: Situation<World> = {
         requeueAfterMs: 100,
       };
     }
-    return promoted(world, heirs.filter(isDetached), `${cause} from ${name}`);
+    return promoted(world, candidates.filter(isDetached), `${cause} from ${name}`);
   },
 };
 
@@ -103,10 +103,10 @@ export const switchingOver: Situation<World> = {
 };
 
 /** The replica with the highest LSN has every acknowledged write. */
-function promoted(world: World, heirs: Detached[], cause: string): Decided {
+function promoted(world: World, candidates: Detached[], cause: string): Decided {
   const isLeaving = ({ pod }: Detached) => Number(whyLeaving(world, pod) !== undefined);
-  const leadOf = (a: Detached, b: Detached) => Number(isAhead(a.said.position, b.said.position));
-  const [best, ...others] = heirs.toSorted(
+  const leadOf = (a: Detached, b: Detached) => Number(isAhead(a.report.position, b.report.position));
+  const [best, ...others] = candidates.toSorted(
     (a, b) => leadOf(b, a) - leadOf(a, b) || isLeaving(a) - isLeaving(b),
   );
   if (!best) throw new Error('no promotion candidate');
@@ -125,7 +125,7 @@ function promoted(world: World, heirs: Detached[], cause: string): Decided {
 /** Unlabels the old primary, records the new one, then promotes it. Its commits wait for one of the other members. */
 function promotionSteps(world: World, server: Detached, others: Server[], why: string) {
   const { notes, template } = world;
-  const { position } = server.said;
+  const { position } = server.report;
   const timeline = Math.max(notes?.leader?.timeline ?? 1, position.timeline) + 1;
   const names = others.map(({ name }) => name).sort();
   const confirming = { count: requiredAcks(template.members, names), names };
@@ -147,11 +147,11 @@ const wait = (message: string, about: string[], requeueAfterMs: number) => ({
 function candidatesOf(replicas: Server[], { followers, copies }: Leader): Responding[] | string {
   if (copies === undefined) return "no replica has all the primary's data";
   const names = Object.keys(followers).sort();
-  const heirs = replicas
+  const candidates = replicas
     .filter(isResponding)
-    .filter(({ name, said, pod }) => names.includes(name) && !said.isPrimary && !pod.deleting);
-  if (heirs.length >= names.length - copies + 1) return heirs;
-  const missing = names.filter((name) => !heirs.some((server) => server.name === name));
+    .filter(({ name, report, pod }) => names.includes(name) && !report.isPrimary && !pod.deleting);
+  if (candidates.length >= names.length - copies + 1) return candidates;
+  const missing = names.filter((name) => !candidates.some((server) => server.name === name));
   return `${missing.join(', ')} may have writes that no other replica has`;
 }
 

@@ -25,10 +25,10 @@ export const deposed: Situation<World> = {
     const server = replicas.filter(isRunningPrimary).find(({ pod }) => !isTerminating(pod));
     if (!server || !isRunningPrimary(primary)) return undefined;
     const why = `${server.name}: rewinding the former primary to rejoin as a replica of ${primary.name}`;
-    const renewal = updateIn(world, server);
+    const update = updateIn(world, server);
     const steps = [
-      resync(server, primary, renewal === undefined, why),
-      ...(renewal ? [updatePod(world, server.pod, renewal, why)] : []),
+      resync(server, primary, update === undefined, why),
+      ...(update ? [updatePod(world, server.pod, update, why)] : []),
     ];
     return { message: why, steps, requeueAfterMs: 500 };
   },
@@ -40,7 +40,7 @@ export const accountMissing: Situation<World> = {
   decide({ primary, replicas }) {
     if (!isRunningPrimary(primary)) return undefined;
     const lacking = [primary, ...replicas.filter(isResponding)].filter(
-      ({ said, pod }) => said.lacksAccount && !pod.deleting,
+      ({ report, pod }) => report.lacksAccount && !pod.deleting,
     );
     if (lacking.length === 0) return undefined;
     const why = `${namesOf(lacking)}: allowing the role ${ownRole} to log in and replicate`;
@@ -63,7 +63,7 @@ export const joining: Situation<World> = {
       follows === primary.name && isSecured === replicationRequiresTls(world);
     const apart = replicas
       .filter(isResponding)
-      .filter(({ said, pod }) => !said.isPrimary && !isAsAsked(said) && !pod.deleting);
+      .filter(({ report, pod }) => !report.isPrimary && !isAsAsked(report) && !pod.deleting);
     if (apart.length === 0) return undefined;
     const why = `${namesOf(apart)}: configuring replication from ${primary.name}`;
     return {
@@ -85,7 +85,7 @@ export const syncStandbysChanged: Situation<World> = {
     const { primary, template, notes } = world;
     if (!isRunningPrimary(primary) || !notes?.leader) return undefined;
     const names = streamingReplicas(world).map(({ name }) => name);
-    const { confirming: present, isAwaited } = primary.said;
+    const { confirming: present, isAwaited } = primary.report;
     const count = requiredAcks(template.members, names);
     // A lone primary that is still fenced after an aborted upgrade would block its next client.
     const isKept = !isDeepStrictEqual(present, fencingStandbys) || notes.leader.copies !== undefined;
@@ -107,7 +107,7 @@ export const unready: Situation<World> = {
     const names = [...stuck, ...pods.filter((pod) => !pod.ready || pod.deleting)].map(({ name }) => name);
     if (names.length === 0 && isRunningPrimary(primary)) return undefined;
     const who = [...new Set(names)].sort();
-    const trouble = pods.flatMap(({ name, trouble: said }) => (said ? [`${name}: ${said}`] : []));
+    const trouble = pods.flatMap(({ name, trouble: report }) => (report ? [`${name}: ${report}`] : []));
     const why = `waiting for ${who.join(', ')}${trouble.length > 0 ? ` (${trouble.join('; ')})` : ''}`;
     return {
       message: why,
@@ -116,7 +116,7 @@ export const unready: Situation<World> = {
       steps: isRunningPrimary(primary)
         ? stuck
             .filter(isResponding)
-            .filter(({ said, pod }) => !said.isLinked && !said.isPrimary && !pod.deleting)
+            .filter(({ report, pod }) => !report.isLinked && !report.isPrimary && !pod.deleting)
             .map((server) => follow(world, server, primary))
         : [],
       requeueAfterMs: 1000,

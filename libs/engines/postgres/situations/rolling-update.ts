@@ -18,7 +18,7 @@ export const updateIn = (world: World, { pod }: Pick<Server, 'pod'>): PodUpdate 
   pod && pendingUpdateOf(world, pod);
 
 /** Settings that the server reports as pending a restart. */
-const settingsFor = ({ said }: Server): string[] => said?.restartFor ?? [];
+const settingsFor = ({ report }: Server): string[] => report?.restartFor ?? [];
 
 /** Replicas go first, one at a time. After a switchover, the old primary is updated as a replica. */
 export const rolling: Situation<World> = {
@@ -29,14 +29,14 @@ export const rolling: Situation<World> = {
       (each) => updateIn(world, each) !== undefined || settingsFor(each).length > 0,
     );
     if (!server || !isResponding(server) || !notes?.leader) return undefined;
-    const renewal = updateIn(world, server);
-    const because = renewal?.because ?? `${settingsFor(server).join(', ')} changed`;
-    const heir = staying(world, streamingReplicas(world)).at(-1) ?? streamingReplicas(world).at(-1);
-    if (server === primary && heir) return startSwitchover(world, server, heir, because);
-    const blocked = server === primary && renewal && lossBy(world, server.pod, renewal);
+    const update = updateIn(world, server);
+    const because = update?.because ?? `${settingsFor(server).join(', ')} changed`;
+    const candidate = staying(world, streamingReplicas(world)).at(-1) ?? streamingReplicas(world).at(-1);
+    if (server === primary && candidate) return startSwitchover(world, server, candidate, because);
+    const blocked = server === primary && update && lossBy(world, server.pod, update);
     if (blocked) return heldBack(world, server, blocked);
     const why = `${server.name}: updating, because ${because}`;
-    const step = renewal ? updatePod(world, server.pod, renewal, why) : restart(server, why);
+    const step = update ? updatePod(world, server.pod, update, why) : restart(server, why);
     return {
       message: why,
       steps: [...(server === primary ? [] : without(world, server)), step],
@@ -59,7 +59,7 @@ export const scalingIn: Situation<World> = {
   reason: 'Leaving',
   decide(world) {
     const { servers, replicas, template, pods, primary } = world;
-    const isLinked = ({ said }: Server) => said?.isLinked === true;
+    const isLinked = ({ report }: Server) => report?.isLinked === true;
     const server = replicas.toSorted(
       (a, b) => Number(isLinked(a)) - Number(isLinked(b)) || b.number - a.number,
     )[0];

@@ -16,7 +16,7 @@ import {
  * the primary's volume with WAL nor holds up logical consumers. Pure.
  */
 
-const syncOf = ({ said }: Responding): SlotSync => said.slotSync ?? noSlotSync;
+const syncOf = ({ report }: Responding): SlotSync => report.slotSync ?? noSlotSync;
 
 const stepOn = (server: Responding, step: string, why: string, args: object): Step => ({
   step,
@@ -47,7 +47,7 @@ function slotSteps(world: World): Step[] {
     ...(isKept ? [] : [stepOn(primary, 'keepMemberSlots', ofPrimary, { names })]),
     ...world.replicas
       .filter(isResponding)
-      .filter(({ said }) => !said.isPrimary)
+      .filter(({ report }) => !report.isPrimary)
       .flatMap((replica) => replicaSteps(replica, syncing.includes(replica))),
   ];
 }
@@ -67,7 +67,7 @@ function replicaSteps(replica: Responding, isSyncing: boolean): Step[] {
 
 export function slotsSurvive(world: World): Condition[] {
   const { primary, template } = world;
-  const slots = primary?.said?.slots;
+  const slots = primary?.report?.slots;
   if (!primary || !slots || template.members < 2) return [];
   const type = 'SlotsSurviveFailover';
   const replicas = streamingReplicas(world);
@@ -83,7 +83,7 @@ export function slotsSurvive(world: World): Condition[] {
         message: `all streaming replicas have ${slots.join(', ')}`,
       },
     ];
-  const areMarked = alone.every((slot) => primary.said?.slotSync?.own.includes(slot));
+  const areMarked = alone.every((slot) => primary.report?.slotSync?.own.includes(slot));
   const advice = areMarked
     ? 'Replicas sync a slot once its consumer has caught up'
     : 'With PostgreSQL 17 or later, create them with failover => true';

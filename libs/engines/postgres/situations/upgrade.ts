@@ -46,7 +46,7 @@ export function upgradeSourceLines(
   const isLogical =
     notes.successor !== undefined ||
     pods.some(({ config }) => config?.includes(logicalLine)) ||
-    primary?.said?.obstacles?.length === 0;
+    primary?.report?.obstacles?.length === 0;
   return [
     `${upgradeLine}: ${most}`,
     ...(isLogical ? [logicalLine] : []),
@@ -55,7 +55,7 @@ export function upgradeSourceLines(
   ];
 }
 
-const withoutSuccessor = ({ notes }: World) => {
+const withoutTarget = ({ notes }: World) => {
   if (!notes) throw new Error('there is no stored state');
   const { successor: _successor, ...rest } = notes;
   return rest;
@@ -65,8 +65,8 @@ const withoutSuccessor = ({ notes }: World) => {
 export const unsubscribing: Situation<World> = {
   reason: 'Upgrading',
   decide({ primary }) {
-    if (!isRunningPrimary(primary) || primary.said.uncopied === undefined) return undefined;
-    if (primary.said.uncopied > 0)
+    if (!isRunningPrimary(primary) || primary.report.uncopied === undefined) return undefined;
+    if (primary.report.uncopied > 0)
       return { message: `${primary.name} is primary, but has not copied all tables`, requeueAfterMs: 1000 };
     const why = `${primary.name} is primary; dropping the upgrade subscription`;
     const step = { step: 'release', subject: primary.name, why, args: processOf(primary) };
@@ -88,7 +88,7 @@ export const upgradeSwitchover: Situation<World> = {
       !isAsked ||
       !isRunningPrimary(primary) ||
       !isResponding(successor) ||
-      successor.said.uncopied !== 0
+      successor.report.uncopied !== 0
     ) {
       const { takingAtMs: _takingAtMs, ...waits } = noted;
       const why = `${notes.leader.name} stays primary: cannot switch over to the upgrade target now`;
@@ -100,7 +100,7 @@ export const upgradeSwitchover: Situation<World> = {
     const why = `switchover from ${primary.name} to ${successor.name} on version ${noted.version}`;
     const args: FinalSync = { ...processOf(successor), primary: processOf(primary) };
     const { name, claim, timeline = 1 } = notes.leader;
-    const { upgradingFrom: _from, ...rest } = withoutSuccessor(world);
+    const { upgradingFrom: _from, ...rest } = withoutTarget(world);
     const after = {
       ...rest,
       version: noted.version,
@@ -133,7 +133,7 @@ export const formerLeaving: Situation<World> = {
   decide({ former, notes, primary }) {
     const { pods, claims } = former;
     // They hold the only complete copy until the switchover is final.
-    if (!isRunningPrimary(primary) || primary.said.uncopied !== undefined) return undefined;
+    if (!isRunningPrimary(primary) || primary.report.uncopied !== undefined) return undefined;
     const why = `it has the data of version ${notes?.before?.version}`;
     const steps =
       pods.length > 0
@@ -184,7 +184,7 @@ export const upgradeTargetOutdated: Situation<World> = {
         ? []
         : [
             { step: 'forgetSuccessor', subject: primary.name, why, args: processOf(primary) },
-            recordState(world, withoutSuccessor(world), why),
+            recordState(world, withoutTarget(world), why),
           ]),
     ];
     const name = memberName(world.cluster.name, noted.number);
@@ -219,7 +219,7 @@ export const upgrading: Situation<World> = {
         'backup.continuous archives WAL, and another major version cannot continue that archive',
         'remove backup.continuous; after the upgrade, enable it again with a new destination in backup.to',
       );
-    const { obstacles } = primary.said;
+    const { obstacles } = primary.report;
     if (obstacles?.length)
       return refused(obstacles.slice(0, 5).join('; '), 'fix each listed problem, or revert spec.version');
     if (!notes.successor) {
@@ -254,8 +254,8 @@ export const upgrading: Situation<World> = {
       };
     }
     const waits = { about: [name], requeueAfterMs: 1000 };
-    const { pod, said } = successor;
-    if (!isResponding(successor) || said?.uncopied === undefined) {
+    const { pod, report } = successor;
+    if (!isResponding(successor) || report?.uncopied === undefined) {
       if (pod.hindrance?.reason !== 'ContainerFailing')
         return {
           message: `${name} is copying the schema${pod.trouble ? ` (${pod.trouble})` : ''}`,
@@ -266,7 +266,8 @@ export const upgrading: Situation<World> = {
         `see kubectl logs ${name}, or revert spec.version`,
       );
     }
-    if (said.uncopied > 0) return { message: `${name} has ${said.uncopied} tables left to copy`, ...waits };
+    if (report.uncopied > 0)
+      return { message: `${name} has ${report.uncopied} tables left to copy`, ...waits };
     const againMs = (notes.successor.triedAtMs ?? 0) + pauseMs - world.nowMs;
     if (againMs > 0)
       return {

@@ -63,11 +63,11 @@ export function postgresSteps(
   async function atSeen(
     { ip, id }: Process,
     { signal }: ActContext,
-    run: (server: PostgresServer, said: ServerFact) => Promise<StepOutcome>,
+    run: (server: PostgresServer, report: ServerFact) => Promise<StepOutcome>,
   ): Promise<StepOutcome> {
     const server = connect(ip, { timeoutMs, signal });
-    const said = await server.look();
-    return said.id === id ? run(server, said) : moved('the server has restarted');
+    const report = await server.look();
+    return report.id === id ? run(server, report) : moved('the server has restarted');
   }
 
   const atPrimary = (
@@ -100,8 +100,8 @@ export function postgresSteps(
 
     follow: ({ primary, isSecured, ...args }: Follow, context) =>
       atPrimary(primary, context, (leader) =>
-        atSeen(args, context, async (server, said) => {
-          if (said.isPrimary) return moved('the server is now primary');
+        atSeen(args, context, async (server, report) => {
+          if (report.isPrimary) return moved('the server is now primary');
           const obstacle = await leader.lacksFor(await server.reached());
           if (obstacle) await server.beginAnew(obstacle === 'diverged' ? 'rewind' : 'copy', true);
           else if (!(await server.follow(primary.host, args.name, isSecured)))
@@ -119,8 +119,8 @@ export function postgresSteps(
       ),
 
     confirm: ({ confirming, seen, ...args }: SetSyncStandbys, context) =>
-      atSeen(args, context, async (server, said) => {
-        if (!said.isPrimary || !isDeepStrictEqual(said.confirming, seen))
+      atSeen(args, context, async (server, report) => {
+        if (!report.isPrimary || !isDeepStrictEqual(report.confirming, seen))
           return moved('the synchronous standbys have changed');
         return (await server.confirmBy(confirming)) ? done : moved('the standbys have not caught up');
       }),
@@ -139,8 +139,8 @@ export function postgresSteps(
         if (!(await leader.hasPassedOn(location))) return moved('the upgrade target has not caught up');
         if ((await leader.look()).obstacles?.length) return moved('an upgrade precheck now fails');
         return atSeen(args, context, async () => {
-          const successor = connect(args.ip, { timeoutMs: comparingMs, signal: context.signal });
-          if (!(await successor.bringRest())) return moved('the schema has changed; the copy starts over');
+          const target = connect(args.ip, { timeoutMs: comparingMs, signal: context.signal });
+          if (!(await target.bringRest())) return moved('the schema has changed; the copy starts over');
           const { confirming } = await leader.look();
           return isDeepStrictEqual(confirming, fencingStandbys)
             ? done

@@ -16,8 +16,8 @@ function findsAll({ count, names: followers }: SyncStandbys, write: SyncStandbys
   if (count === 0) return true;
   if (write.count === 0) return false;
   const confirmers = subsets(write.names).filter(({ length }) => length === write.count);
-  const heirs = subsets(followers).filter(({ length }) => length === followers.length - count + 1);
-  return confirmers.every((some) => heirs.every((each) => each.some((name) => some.includes(name))));
+  const candidates = subsets(followers).filter(({ length }) => length === followers.length - count + 1);
+  return confirmers.every((some) => candidates.every((each) => each.some((name) => some.includes(name))));
 }
 
 test('a failover finds every acknowledged write, wherever a change of synchronous standbys is interrupted', () =>
@@ -37,10 +37,10 @@ test('a failover finds every acknowledged write, wherever a change of synchronou
           const resource = { uid: '', resourceVersion: '' };
           const cluster = { name: 'shop', namespace: 'default', uid: '' };
           const world = { notes, resource, cluster, claims: [], servers: [], template: { members: 5 } };
-          const said = { id: '', confirming };
+          const report = { id: '', confirming };
           const planned = setSyncStandbys(
             world as unknown as World,
-            { ...primary, said } as Responding,
+            { ...primary, report } as Responding,
             who,
             '',
           );

@@ -14,10 +14,10 @@ import type { Follow, Process, Promote, Resync, SetSyncStandbys } from './index.
 
 /** Builds the plan steps for a primary and its replicas. Pure. */
 
-export const processOf = ({ name, pod, said }: Responding): Process => ({
+export const processOf = ({ name, pod, report }: Responding): Process => ({
   name,
   ip: pod.ip ?? '',
-  id: said.id,
+  id: report.id,
 });
 
 export function recordPrimary(world: World, leader: Leader, why: string): Step[] {
@@ -52,13 +52,18 @@ export const detach = (server: Responding, why: string): Step => ({
 });
 
 /** Starts a switchover, which `takingOver` completes. The highest LSN wins, so the candidate is detached last. */
-export function startSwitchover(world: World, primary: Server, heir: Responding, because: string): Decided {
+export function startSwitchover(
+  world: World,
+  primary: Server,
+  candidate: Responding,
+  because: string,
+): Decided {
   const why = `switchover from ${primary.name}, because ${because}`;
   const leader = world.notes?.leader;
-  const replicas = [...streamingReplicas(world).filter(({ name }) => name !== heir.name), heir];
+  const replicas = [...streamingReplicas(world).filter(({ name }) => name !== candidate.name), candidate];
   const steps = leader
     ? [
-        ...recordPrimary(world, { ...leader, heir: heir.name }, why),
+        ...recordPrimary(world, { ...leader, heir: candidate.name }, why),
         ...replicas.map((each) => detach(each, why)),
       ]
     : [];
@@ -109,7 +114,7 @@ export function setSyncStandbys(world: World, primary: Responding, names: string
   const leader = notes?.leader;
   if (!leader) return [];
   const wanted: SyncStandbys = { count: requiredAcks(template.members, names), names: names.toSorted() };
-  const [noted, present] = [syncStandbysOf(leader), primary.said.confirming];
+  const [noted, present] = [syncStandbysOf(leader), primary.report.confirming];
   if (isDeepStrictEqual(noted, wanted) && isDeepStrictEqual(present, wanted)) return [];
   const note = ({ count, names: some }: SyncStandbys): Step[] => {
     const { copies: _copies, ...rest } = leader;

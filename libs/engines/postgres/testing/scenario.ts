@@ -71,7 +71,7 @@ export async function scenarioOf(
   }
 
   /** Reconciles until the plan has this reason and no steps. */
-  async function untilWell(wanted = 'Healthy'): Promise<void> {
+  async function untilHealthy(wanted = 'Healthy'): Promise<void> {
     for (let count = 0; ; count++) {
       node.tick();
       const { reason, message, steps } = await pass();
@@ -80,6 +80,6 @@ export async function scenarioOf(
     }
   }
 
-  await untilWell(begin);
-  return { node, simulator, pods, observe, pass, edit, untilWell };
+  await untilHealthy(begin);
+  return { node, simulator, pods, observe, pass, edit, untilHealthy };
 }

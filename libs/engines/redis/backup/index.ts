@@ -24,7 +24,7 @@ const manifestName = 'appendonly.aof.manifest';
 
 interface Server {
   host: string;
-  said: NodeFact;
+  report: NodeFact;
   has: Position;
 }
 
@@ -44,7 +44,7 @@ export const backupDriver: BackupDriver = {
   async copy(hosts, access) {
     const shards = await shardsAt(hosts, access);
     const [newest = ''] = shards
-      .map(({ primary }) => primary.said.version)
+      .map(({ primary }) => primary.report.version)
       .sort((a, b) => compareVersions(b, a));
     const counted = shards.map((): number | null => null);
     const partOf = (shard: Shard, index: number) =>
@@ -90,7 +90,7 @@ export const backupDriver: BackupDriver = {
 
 const forgetFunctions = '*2\r\n$8\r\nFUNCTION\r\n$5\r\nFLUSH\r\n';
 
-const slotsOf = ({ primary }: Shard): string => JSON.stringify(primary.said.slots);
+const slotsOf = ({ primary }: Shard): string => JSON.stringify(primary.report.slots);
 
 /** The shards in slot order. Rejects if a shard is missing or slots are migrating. */
 async function shardsAt(hosts: string[], access: BackupAccess): Promise<Shard[]> {
@@ -99,23 +99,23 @@ async function shardsAt(hosts: string[], access: BackupAccess): Promise<Shard[]>
   );
   const servers = asked.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
   const primaries = servers
-    .filter(({ said }) => said.of === null && countOf(said.slots) > 0)
-    .sort((a, b) => (a.said.slots[0]?.[0] ?? 0) - (b.said.slots[0]?.[0] ?? 0));
-  const count = countOf(primaries.flatMap(({ said }) => said.slots));
-  if (count !== slotCount || servers.some(({ said }) => said.moving.length > 0)) {
+    .filter(({ report }) => report.of === null && countOf(report.slots) > 0)
+    .sort((a, b) => (a.report.slots[0]?.[0] ?? 0) - (b.report.slots[0]?.[0] ?? 0));
+  const count = countOf(primaries.flatMap(({ report }) => report.slots));
+  if (count !== slotCount || servers.some(({ report }) => report.moving.length > 0)) {
     const why = asked.flatMap((each) => (each.status === 'rejected' ? [messageOf(each.reason)] : []));
     const found = `reachable primaries own ${count} of ${slotCount} slots, or slots are migrating`;
     throw redisError('REDIS_NOT_COPIED', [found, ...why].join('; '));
   }
   return primaries.map((primary) => ({
     primary,
-    replicas: servers.filter(({ said, has }) => said.isLinked && has.history === primary.has.history),
+    replicas: servers.filter(({ report, has }) => report.isLinked && has.history === primary.has.history),
   }));
 }
 
 const serverAt = async (host: string, node: RedisNode): Promise<Server> => {
-  const [said, has] = await Promise.all([node.look(), node.position()]);
-  return { host, said, has };
+  const [report, has] = await Promise.all([node.look(), node.position()]);
+  return { host, report, has };
 };
 
 async function at<Result>(

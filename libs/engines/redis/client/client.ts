@@ -185,7 +185,7 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
     },
     async seizeSlots(ranges) {
       const words = ranges.flat().map(String);
-      const told = await call('CLUSTER ADDSLOTSRANGE', () =>
+      const reported = await call('CLUSTER ADDSLOTSRANGE', () =>
         redis
           .multi([
             ['cluster', 'DELSLOTSRANGE', ...words],
@@ -195,7 +195,7 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
           ])
           .exec(),
       );
-      const refusal = told?.find(([error]) => error)?.[0];
+      const refusal = reported?.find(([error]) => error)?.[0];
       if (refusal) throw redisError('REDIS_REFUSED', `CLUSTER ADDSLOTSRANGE on ${ip}: ${refusal.message}`);
     },
     async replicate(id) {

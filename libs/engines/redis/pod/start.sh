@@ -5,7 +5,7 @@
 umask 077
 case "$SETTINGS" in *'# password '*)
   if ! printenv REDISCLI_AUTH >/dev/null; then
-    echo 'its password is gone, and it does not let everybody in: see what the resource says' >&2
+    echo 'the password Secret is missing, and Redis does not start without a password: see the conditions of the resource' >&2
     exit 1
   fi ;;
 # A Secret of that name may not belong to this cluster.

@@ -47,8 +47,8 @@ export function serverFact(info: string): NodeFact {
   const isLinked = isUp && numberOf('master_last_io_seconds_ago') < lostAfterSeconds;
   const { history, offset } = positionOf(info);
   const downSeconds = numberOf('master_link_down_since_seconds');
-  const hasCopiedNobody = !isPrimary && !isUp && downSeconds < 0;
-  const apartSeconds = hasCopiedNobody ? numberOf('uptime_in_seconds') : downSeconds;
+  const hasNeverSynced = !isPrimary && !isUp && downSeconds < 0;
+  const apartSeconds = hasNeverSynced ? numberOf('uptime_in_seconds') : downSeconds;
   return {
     id: shortId(fieldOf(info, 'run_id') ?? ''),
     version: versionOf(info),

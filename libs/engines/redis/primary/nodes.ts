@@ -27,10 +27,10 @@ export const switchover: Situation<World> = {
     // No failover is possible if the primary stops mid-switchover, and an eviction follows a cordon immediately.
     const isSafe = primary.pod.hasPreStop || resource.replace === primary.name;
     const because = isSafe && whySwitchover(world, primary.pod);
-    const [heir] = staying(world, connectedReplicas(world));
-    if (!because || !heir) return undefined;
-    const why = `switchover from ${primary.name} to ${heir.name}, because ${because}`;
-    const steps = letLead(world, primary, heir, notes.leader, why);
+    const [candidate] = staying(world, connectedReplicas(world));
+    if (!because || !candidate) return undefined;
+    const why = `switchover from ${primary.name} to ${candidate.name}, because ${because}`;
+    const steps = letLead(world, primary, candidate, notes.leader, why);
     return { message: why, about: [primary.name], steps, requeueAfterMs: 100 };
   },
 };

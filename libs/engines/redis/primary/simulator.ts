@@ -223,13 +223,13 @@ export function groupSimulator({
       },
       async handOver(address) {
         const server = await found();
-        const heir = at(address);
-        if (!heir?.isLinked || heir.follows !== ip)
+        const candidate = at(address);
+        if (!candidate?.isLinked || candidate.follows !== ip)
           throw redisError('REDIS_REFUSED', 'FAILOVER target replica is not online');
-        copyAll(heir, server);
-        begin(heir);
+        copyAll(candidate, server);
+        begin(candidate);
         server.follows = address;
-        copyAll(server, heir);
+        copyAll(server, candidate);
       },
       async configure() {
         await found();
@@ -252,7 +252,7 @@ export function groupSimulator({
       const { name, disk } = process;
       disk['data'] ??= { writes: process.share?.index === 0 ? [keptWrite] : [] };
       const data = disk['data'] as Data;
-      const said = disk['said'] as NodeFact | undefined;
+      const report = disk['said'] as NodeFact | undefined;
       delete disk['said'];
       // Mirrors the pod's start script.
       const primary = up().find((each) => each.process.name === foundPrimary());
@@ -261,21 +261,21 @@ export function groupSimulator({
       servers.set(name, {
         process,
         disk: data,
-        id: said?.id ?? `run-${++given}`,
+        id: report?.id ?? `run-${++given}`,
         isSecure: isSecure(process.tls),
-        follows: said ? said.follows : noPrimary[0],
-        needsCopies: said?.copy?.needsCopies ?? false,
-        history: said?.copy?.history ?? `history-${++given}`,
-        offset: said?.copy?.offset ?? 0,
-        isLinked: said?.isLinked ?? false,
+        follows: report ? report.follows : noPrimary[0],
+        needsCopies: report?.copy?.needsCopies ?? false,
+        history: report?.copy?.history ?? `history-${++given}`,
+        offset: report?.copy?.offset ?? 0,
+        isLinked: report?.isLinked ?? false,
         linkedTick: ticks,
         copiedTick: ticks,
       });
       return undefined;
     },
     diskOf(name, answers) {
-      const said = answers[name];
-      return said?.ok ? { said: said.value } : undefined;
+      const answer = answers[name];
+      return answer?.ok ? { said: answer.value } : undefined;
     },
     isReady({ name }) {
       const server = servers.get(name);

@@ -19,7 +19,7 @@ import { noPrimary, type Replication } from './facts.ts';
 export type Leader = NonNullable<StoredState['leader']>;
 
 /** A reachable server. */
-export type Server = ReachableNode & { said: { copy: Replication } };
+export type Server = ReachableNode & { report: { copy: Replication } };
 
 export interface World extends RingWorld {
   /** The stored primary. `undefined` if there is none, or its data is permanently lost. */
@@ -28,22 +28,22 @@ export interface World extends RingWorld {
 }
 
 export const isServer = (node: Node | undefined): node is Server =>
-  node !== undefined && isReachable(node) && node.said.copy !== undefined;
+  node !== undefined && isReachable(node) && node.report.copy !== undefined;
 
 /** The server reports itself as primary. */
 export const isActivePrimary = (node: Node | undefined): node is Server =>
-  isServer(node) && node.said.of === null;
+  isServer(node) && node.report.of === null;
 
 /** The first node is configured to replicate from the second. */
-export const follows = ({ said }: Node, { pod }: Node): boolean =>
-  said?.follows != null && said.follows === pod?.ip;
+export const follows = ({ report }: Node, { pod }: Node): boolean =>
+  report?.follows != null && report.follows === pod?.ip;
 
-export const isDetached = ({ said }: Node): boolean => said?.follows === noPrimary[0];
+export const isDetached = ({ report }: Node): boolean => report?.follows === noPrimary[0];
 
 /** A replica that is still connected to a primary that Quorate cannot reach. */
 export const stillConnectedTo = (primary: Node | undefined, replicas: Node[]): Node | undefined =>
-  primary && !primary.said
-    ? replicas.find((node) => node.said?.isLinked && follows(node, primary))
+  primary && !primary.report
+    ? replicas.find((node) => node.report?.isLinked && follows(node, primary))
     : undefined;
 
 type Seen = Pick<AnyWorld<RedisSpec, RedisMemberStatus>, 'facts' | 'cluster' | 'pods' | 'claims'>;
@@ -53,7 +53,7 @@ export function groupOf(world: Seen): { ring: Ring; primary: Node | undefined; r
   const leader = noted?.state === 'recorded' ? noted.notes.leader : undefined;
   const found = membersOf(world).map(
     (member): Node => ({
-      id: member.said?.id ?? member.name,
+      id: member.report?.id ?? member.name,
       ...member,
       of: null,
       slots: [],
@@ -86,7 +86,7 @@ export const connectedReplicas = ({ primary, replicas }: World): Server[] =>
     .filter(
       (node) =>
         primary &&
-        node.said.isLinked &&
+        node.report.isLinked &&
         follows(node, primary) &&
         !node.pod.deleting &&
         !isBeforeChange(node.pod),

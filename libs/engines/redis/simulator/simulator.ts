@@ -112,10 +112,10 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
     const present = primaries.filter((id) => byId(id));
     if (present.length * 2 <= primaries.length) return;
     for (const id of primaries.filter((each) => (missedTicks.get(each) ?? 0) >= electionTicks)) {
-      const [heir] = up()
+      const [candidate] = up()
         .filter((node) => node.state.of === id && isElectable(node))
         .sort((a, b) => sumOf(b) - sumOf(a));
-      if (heir) promote(heir, id);
+      if (candidate) promote(candidate, id);
     }
   }
 
@@ -124,24 +124,24 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
 
   const sumOf = ({ state }: Node) => Object.values(state.keys).reduce((sum, count) => sum + count, 0);
 
-  function promote(heir: Node, before: string): void {
-    for (const [first, last] of slots.of(before)) slots.give(first, last, heir.state.id);
-    heir.state.of = null;
-    successors.set(before, heir.state.id);
-    successors.delete(heir.state.id);
+  function promote(candidate: Node, before: string): void {
+    for (const [first, last] of slots.of(before)) slots.give(first, last, candidate.state.id);
+    candidate.state.of = null;
+    successors.set(before, candidate.state.id);
+    successors.delete(candidate.state.id);
     for (const { state } of nodes.values()) {
-      if (state === heir.state || state.of !== before) continue;
+      if (state === candidate.state || state.of !== before) continue;
       // A replica has no migrating slots, and the new primary never knew of them.
-      Object.assign(state, { of: heir.state.id, follows: heir.process.ip, moving: {} });
+      Object.assign(state, { of: candidate.state.id, follows: candidate.process.ip, moving: {} });
     }
   }
 
   /** A former primary returns without slots, and then replicates from its replacement. */
   function follow(): void {
     for (const { state } of up()) {
-      const heir = byId(successors.get(state.id));
-      if (!heir || heir.state.of !== null) continue;
-      Object.assign(state, { of: heir.state.id, follows: heir.process.ip, moving: {} });
+      const candidate = byId(successors.get(state.id));
+      if (!candidate || candidate.state.of !== null) continue;
+      Object.assign(state, { of: candidate.state.id, follows: candidate.process.ip, moving: {} });
       successors.delete(state.id);
     }
   }
@@ -289,9 +289,9 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
       return undefined;
     },
     diskOf(name, answers) {
-      const said = answers[name];
-      if (!said?.ok) return undefined;
-      const { id, of, slots: own, lost, moving } = said.value;
+      const report = answers[name];
+      if (!report?.ok) return undefined;
+      const { id, of, slots: own, lost, moving } = report.value;
       for (const [first, last] of own) slots.give(first, last, id);
       const others = Object.entries(answers).flatMap(([other, answer]) =>
         answer.ok ? [[answer.value.id, other]] : [],

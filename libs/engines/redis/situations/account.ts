@@ -11,8 +11,8 @@ export const accountChanged: Situation<World<RedisSpec, RedisMemberStatus>> = {
   reason: 'AccountChanged',
   decide({ pods, facts }) {
     const steps = pods.flatMap(({ name, ip }): Step[] => {
-      const said = facts.members[name];
-      if (!said?.ok || !said.value.refusesDefault) return [];
+      const answer = facts.members[name];
+      if (!answer?.ok || !answer.value.refusesDefault) return [];
       const why = `${name}: restoring the ACL of the user default, and its password from the Secret`;
       return [{ step: 'restoreAccount', subject: name, why, args: { ip } }];
     });

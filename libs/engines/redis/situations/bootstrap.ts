@@ -85,10 +85,10 @@ export const bootstrapping: RedisSituation = {
       const why = 'assigning slots with no keys in the backup to the owners of adjacent slots';
       return { message: why, steps: [fillSlots(living, ring.free, why)], ...waits };
     }
-    const heir = ring.idle.filter(isReachable).find(({ of }) => of === null);
-    if (ring.free.length > 0 && heir) {
-      const why = `${heir.name}: taking the slots of a node that was lost during bootstrap`;
-      return { message: why, steps: [assignSlots([heir], [ring.free], why)], ...waits };
+    const candidate = ring.idle.filter(isReachable).find(({ of }) => of === null);
+    if (ring.free.length > 0 && candidate) {
+      const why = `${candidate.name}: taking the slots of a node that was lost during bootstrap`;
+      return { message: why, steps: [assignSlots([candidate], [ring.free], why)], ...waits };
     }
     if (!ring.isWhole) return { message: 'waiting for all nodes to report cluster_state:ok', ...waits };
     const why = `bootstrap complete: ${ring.shards.length} shards serve all slots`;

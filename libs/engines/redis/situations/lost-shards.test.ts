@@ -15,10 +15,10 @@ async function lose(
   types = [resourceTypes.pod, resourceTypes.claim],
 ) {
   const names = node.running().map(({ name }) => name);
-  const said = await facts();
-  const lost = said.filter(({ of }) => of === null).slice(0, count);
+  const report = await facts();
+  const lost = report.filter(({ of }) => of === null).slice(0, count);
   const isLost = (name: string) => {
-    const own = said[names.indexOf(name)];
+    const own = report[names.indexOf(name)];
     return lost.some(({ id }) => id === own?.id || id === own?.of);
   };
   for (const object of types.flatMap((type) => node.kube.kept(type)))
@@ -36,10 +36,10 @@ for (const [count, replicas] of [
   [2, 1],
 ] as const)
   test(`${count} of 3 shards with ${replicas} replica(s) permanently lost: accepting the loss does not cover a later one`, async () => {
-    const story = await scenarioOf({ shards: 3, replicas });
+    const scenario = await scenarioOf({ shards: 3, replicas });
     for (let times = 0; times < 2; times++) {
-      const names = await lose(story, count);
-      const { blocked, steps } = await story.live(40);
+      const names = await lose(scenario, count);
+      const { blocked, steps } = await scenario.live(40);
       assert.deepEqual(steps, []);
       for (const name of names) assert.ok(blocked?.evidence.includes(name), blocked?.evidence);
       assert.match(
@@ -48,21 +48,21 @@ for (const [count, replicas] of [
       );
       assert.match(blocked?.action ?? '', /quorate recover redis\/default\/example/);
       assert.ok(blocked?.action.includes(`${acceptLossAnnotation}=${blocked.loss}`));
-      await accept(story, blocked?.loss);
-      await story.settle();
-      assert.equal(story.pods().length, 3 * (1 + replicas));
-      assert.deepEqual(story.simulator.violations(), []);
+      await accept(scenario, blocked?.loss);
+      await scenario.settle();
+      assert.equal(scenario.pods().length, 3 * (1 + replicas));
+      assert.deepEqual(scenario.simulator.violations(), []);
     }
   });
 
 test('a node with a surviving PVC returns, and no loss has to be accepted', async () => {
-  const story = await scenarioOf({ shards: 3, replicas: 1 });
-  await lose(story, 1, [resourceTypes.pod]);
+  const scenario = await scenarioOf({ shards: 3, replicas: 1 });
+  await lose(scenario, 1, [resourceTypes.pod]);
   for (let moments = 0; moments < 40; moments++) {
-    const { blocked } = await story.live(1);
+    const { blocked } = await scenario.live(1);
     assert.equal(blocked?.loss, undefined);
-    story.node.tick();
+    scenario.node.tick();
   }
-  await story.settle();
-  assert.deepEqual(story.simulator.violations(), []);
+  await scenario.settle();
+  assert.deepEqual(scenario.simulator.violations(), []);
 });

@@ -41,16 +41,16 @@ export const lossAccepted: RedisSituation = {
     const lost = lostShards(world).find(isAccepted(world))?.primary;
     const living = ring.nodes.filter(isReachable);
     // A node that has just joined, or cannot reach all peers, may have a stale slot map.
-    const isInformed = ({ id: own, said }: ReachableNode) =>
-      said.lost.some(({ id, slots }) => id === lost?.id && slots.length > 0) &&
-      living.every(({ id }) => id === own || said.reaches.includes(shortId(id)));
-    const [heir] = living
+    const isInformed = ({ id: own, report }: ReachableNode) =>
+      report.lost.some(({ id, slots }) => id === lost?.id && slots.length > 0) &&
+      living.every(({ id }) => id === own || report.reaches.includes(shortId(id)));
+    const [candidate] = living
       .filter(isInformed)
       .filter(({ of, pod }) => of === null && !pod.deleting)
       .sort((a, b) => countOf(a.slots) - countOf(b.slots));
-    if (!notes?.formed || !lost || !heir) return undefined;
-    const why = `${heir.name}: taking the ${countOf(lost.slots)} slots of ${lost.name}; the loss of their keys was accepted`;
-    return { message: why, about: [lost.name], steps: [inherit(heir, lost, why)], requeueAfterMs: 200 };
+    if (!notes?.formed || !lost || !candidate) return undefined;
+    const why = `${candidate.name}: taking the ${countOf(lost.slots)} slots of ${lost.name}; the loss of their keys was accepted`;
+    return { message: why, about: [lost.name], steps: [inherit(candidate, lost, why)], requeueAfterMs: 200 };
   },
 };
 

@@ -14,16 +14,16 @@ const placements = [1, 2, 3, 4, 5].flatMap((second) => {
 
 for (const placement of placements)
   test(`members on the nodes ${placement.join('')}: pairs and primaries are moved until any node may be lost`, async () => {
-    const story = await scenarioOf({ shards: 3, replicas: 1 });
-    for (const name of ['a', 'b', 'c']) story.node.machines.add(name);
-    for (const [index, { spec }] of story.pods().entries())
+    const scenario = await scenarioOf({ shards: 3, replicas: 1 });
+    for (const name of ['a', 'b', 'c']) scenario.node.machines.add(name);
+    for (const [index, { spec }] of scenario.pods().entries())
       Object.assign(spec as object, { nodeName: placement[index] });
-    const pods = story.pods().map(({ metadata }) => metadata.uid);
-    await story.settle();
-    const { status } = await story.live(1);
+    const pods = scenario.pods().map(({ metadata }) => metadata.uid);
+    await scenario.settle();
+    const { status } = await scenario.live(1);
     assert.partialDeepStrictEqual(status?.conditions, [{ type: 'SurvivesNodeLoss', status: 'True' }]);
     assert.deepEqual(
-      story.pods().map(({ metadata }) => metadata.uid),
+      scenario.pods().map(({ metadata }) => metadata.uid),
       pods,
       'no member was restarted',
     );

@@ -96,7 +96,7 @@ export const replicaMoved: RedisSituation = {
       exposureOf(world, [from.primary, ...from.replicas.filter((each) => each !== node)]);
     const [node] = living.sort((a, b) => exposure(a) - exposure(b));
     const why = `node ${node?.name}: replicating from ${to.primary.name}, because ${from.primary.name} has a surplus replica`;
-    if (!node || living.some((each) => each !== node && !each.said.isLinked))
+    if (!node || living.some((each) => each !== node && !each.report.isLinked))
       return { message: `${why}; waiting for the other replicas to sync`, requeueAfterMs: 500 };
     return {
       message: why,
@@ -146,10 +146,10 @@ export const primariesSpread: RedisSituation = {
     for (const { primary, replicas } of shards.filter((shard) => hasHalf(shard.primary))) {
       const isBetter = (node: Node) =>
         exposureOf(world, primaries.with(primaries.indexOf(primary), node)) < exposureOf(world, primaries);
-      const heir = staying(world, replicas.filter(isReachable)).find(isBetter);
-      if (!heir) continue;
-      const why = `switchover from ${primary.name} to ${heir.name}, because its Kubernetes node or zone has half of the primaries`;
-      return { message: why, about: [primary.name], steps: [handOver(heir, why)], requeueAfterMs: 500 };
+      const candidate = staying(world, replicas.filter(isReachable)).find(isBetter);
+      if (!candidate) continue;
+      const why = `switchover from ${primary.name} to ${candidate.name}, because its Kubernetes node or zone has half of the primaries`;
+      return { message: why, about: [primary.name], steps: [handOver(candidate, why)], requeueAfterMs: 500 };
     }
     return undefined;
   },

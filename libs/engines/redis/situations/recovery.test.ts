@@ -14,21 +14,21 @@ test('if most primaries are lost, the status shows how to promote the most curre
         look: async () => ({ ...(await node.look()), offset: Number(ip.split('.').at(-1)) }),
       };
     };
-  const story = await scenarioOf({ shards: 3, replicas: 2 }, { speaking });
-  const facts = await story.facts();
-  const running = story.node.running().map((process, index) => ({ process, fact: facts[index] }));
+  const scenario = await scenarioOf({ shards: 3, replicas: 2 }, { speaking });
+  const facts = await scenario.facts();
+  const running = scenario.node.running().map((process, index) => ({ process, fact: facts[index] }));
   const lost = running.filter(({ fact }) => fact?.of === null).slice(0, 2);
   for (const { process } of lost) process.frozenTicks = Number.POSITIVE_INFINITY;
-  const { blocked } = await story.live(40);
-  const heirs = lost.map(({ fact: primary }) => {
+  const { blocked } = await scenario.live(40);
+  const candidates = lost.map(({ fact: primary }) => {
     const replicas = running.filter(({ fact }) => fact?.of === primary?.id);
     const offsetOf = ({ process }: (typeof running)[number]) => Number(process.ip.split('.').at(-1));
     return replicas.sort((a, b) => offsetOf(b) - offsetOf(a))[0]?.process.name;
   });
-  assert.equal(heirs.length, 2);
-  for (const heir of heirs)
+  assert.equal(candidates.length, 2);
+  for (const candidate of candidates)
     assert.ok(
-      blocked?.action.includes(`kubectl -n default exec ${heir} -- redis-cli cluster failover takeover`),
+      blocked?.action.includes(`kubectl -n default exec ${candidate} -- redis-cli cluster failover takeover`),
     );
 });
 
@@ -46,8 +46,8 @@ test('if no node responds, the status shows why', async () => {
         },
       };
     };
-  const story = await scenarioOf({ shards: 3, replicas: 0 }, { speaking });
+  const scenario = await scenarioOf({ shards: 3, replicas: 0 }, { speaking });
   refusal = 'WRONGPASS invalid username-password pair';
-  const { message } = await story.live(2);
+  const { message } = await scenario.live(2);
   assert.match(message, /waiting for a response from example-1, .*WRONGPASS/);
 });

@@ -21,7 +21,7 @@ export const hidden: RedisSituation = {
     if (ring.hidden === 0 && ring.anchor) return undefined;
     const silent = pods.filter(({ name }) => !facts.members[name]?.ok);
     const answers = silent.flatMap(({ name }) => facts.members[name] ?? []);
-    const why = [...new Set(answers.flatMap((said) => (said.ok ? [] : said.error)))];
+    const why = [...new Set(answers.flatMap((report) => (report.ok ? [] : report.error)))];
     return {
       message: [`waiting for a response from ${namesOf(silent) || 'any node'}`, ...why].join('; '),
       about: silent.map(({ name }) => name),
@@ -69,25 +69,28 @@ export const shardsDown: RedisSituation = {
 
 /** The primary is permanently lost, and no replica is eligible for failover. */
 function candidateRule({ primary, replicas }: Shard): Blocked | undefined {
-  const heir = newestOf(replicas);
+  const candidate = newestOf(replicas);
   // Do not wait for replicas that are permanently lost too.
-  const left = replicas.filter((node) => node.said || canReturn(node));
-  if (!heir || canReturn(primary) || left.some(({ said }) => !said || said.isElectable)) return undefined;
+  const left = replicas.filter((node) => node.report || canReturn(node));
+  if (!candidate || canReturn(primary) || left.some(({ report }) => !report || report.isElectable))
+    return undefined;
   return {
     rule: 'a replica that was disconnected before its primary failed is never promoted automatically',
     evidence: `${primary.name} is gone with its data, and ${namesOf(left)} may be stale or empty`,
-    action: `check the replica's data, then promote it: ${takeover(heir)}`,
+    action: `check the replica's data, then promote it: ${takeover(candidate)}`,
   };
 }
 
 const newestOf = (replicas: Node[]): Node | undefined =>
-  replicas.filter(({ said }) => said).sort((a, b) => (b.said?.offset ?? 0) - (a.said?.offset ?? 0))[0];
+  replicas
+    .filter(({ report }) => report)
+    .sort((a, b) => (b.report?.offset ?? 0) - (a.report?.offset ?? 0))[0];
 
 /** TAKEOVER skips the election, so the user must confirm that the primary is really gone. */
 const takeover = ({ name }: Node): string => `kubectl exec ${name} -- redis-cli cluster failover takeover`;
 
 function majorityRule(down: Shard[]): Blocked {
-  const heirs = down.flatMap(({ replicas }) => newestOf(replicas) ?? []);
+  const candidates = down.flatMap(({ replicas }) => newestOf(replicas) ?? []);
   const back =
     'restore the missing nodes (machines, volumes, network), and the cluster recovers automatically';
   return {
@@ -95,8 +98,8 @@ function majorityRule(down: Shard[]): Blocked {
     evidence: `${namesOf(down.map(({ primary }) => primary))} do not respond`,
     action: [
       back,
-      ...(heirs.length > 0
-        ? [`or, if they are definitely not running: ${heirs.map(takeover).join('; ')}`]
+      ...(candidates.length > 0
+        ? [`or, if they are definitely not running: ${candidates.map(takeover).join('; ')}`]
         : []),
     ].join('; '),
   };
@@ -119,10 +122,10 @@ export const gone: RedisSituation = {
   reason: 'NodeGone',
   decide({ ring, notes }) {
     // A replica refuses to forget its primary, so it must be reassigned first.
-    const isCopied = ({ id }: Node) => ring.nodes.some(({ of, said }) => said && of === id);
+    const isCopied = ({ id }: Node) => ring.nodes.some(({ of, report }) => report && of === id);
     const node = ring.nodes.find(
       (each) =>
-        !each.said && !canReturn(each) && (!notes?.formed || countOf(each.slots) === 0) && !isCopied(each),
+        !each.report && !canReturn(each) && (!notes?.formed || countOf(each.slots) === 0) && !isCopied(each),
     );
     if (!node) return undefined;
     const why = `node ${node.name}: its pod and PVC are gone; removing it with CLUSTER FORGET`;

@@ -5,23 +5,23 @@ import { scenarioOf } from '../testing/scenario.ts';
 
 for (const shards of [1, 3])
   test(`${shards} shard(s): the pod of a terminating PVC is kept until a replica has the data`, async () => {
-    const story = await scenarioOf({ shards, replicas: 0 });
-    const [claim] = story.node.kube.kept(resourceTypes.claim);
+    const scenario = await scenarioOf({ shards, replicas: 0 });
+    const [claim] = scenario.node.kube.kept(resourceTypes.claim);
     assert.ok(claim);
     claim.metadata.deletionTimestamp = new Date(0).toISOString();
-    const { status } = await story.live(2);
+    const { status } = await scenario.live(2);
     const degraded = status?.conditions.find(({ type }) => type === 'Degraded');
     assert.equal(degraded?.reason, 'ClaimTerminating');
-    await story.edit({ pod: { labels: { team: 'a' } } });
-    const { blocked } = await story.live(20);
+    await scenario.edit({ pod: { labels: { team: 'a' } } });
+    const { blocked } = await scenario.live(20);
     assert.match(blocked?.action ?? '', /^set spec.replicas to 1:/);
-    await story.edit({ replicas: 1 });
-    await story.settle();
-    await story.edit({ replicas: 0 });
-    await story.settle();
-    const claims = story.node.kube.kept(resourceTypes.claim);
+    await scenario.edit({ replicas: 1 });
+    await scenario.settle();
+    await scenario.edit({ replicas: 0 });
+    await scenario.settle();
+    const claims = scenario.node.kube.kept(resourceTypes.claim);
     assert.ok(claims.every(({ metadata }) => metadata.deletionTimestamp === undefined));
-    assert.deepEqual(story.simulator.violations(), []);
+    assert.deepEqual(scenario.simulator.violations(), []);
   });
 
 /** `least` is in Gi. */
@@ -43,25 +43,25 @@ for (const [shards, replicas] of [
   test(`${title}: a memory increase reaches a node that cannot start without it`, async () => {
     let needed = 1;
     const memory = (amount: string) => ({ pod: { resources: { limits: { memory: amount } } } });
-    const story = await scenarioOf(
+    const scenario = await scenarioOf(
       { shards, replicas, ...memory('1Gi') },
       { lastWords: (_process, pod) => (hasMemory(pod, needed) ? undefined : 'OOMKilled') },
     );
     needed = 2;
-    story.node.kill(story.pods().at(-1)?.metadata.name ?? '');
-    await story.live(20);
-    await story.edit(memory('4Gi'));
-    await story.settle();
-    assert.deepEqual(story.simulator.violations(), []);
+    scenario.node.kill(scenario.pods().at(-1)?.metadata.name ?? '');
+    await scenario.live(20);
+    await scenario.edit(memory('4Gi'));
+    await scenario.settle();
+    assert.deepEqual(scenario.simulator.violations(), []);
   });
 
   test(`${title}: an upgrade to a nonexistent version can be reverted`, async () => {
-    const story = await scenarioOf({ shards, replicas });
-    story.node.weather.missingImages.add('docker.io/library/redis:7.0.99');
-    await story.edit({ version: '7.0.99' });
-    await story.live(20);
-    await story.edit({ version: '7.0.15' });
-    await story.settle();
-    assert.deepEqual(story.simulator.violations(), []);
+    const scenario = await scenarioOf({ shards, replicas });
+    scenario.node.disturbances.missingImages.add('docker.io/library/redis:7.0.99');
+    await scenario.edit({ version: '7.0.99' });
+    await scenario.live(20);
+    await scenario.edit({ version: '7.0.15' });
+    await scenario.settle();
+    assert.deepEqual(scenario.simulator.violations(), []);
   });
 }

@@ -23,13 +23,13 @@ export const unready: RedisSituation = {
     const isKnown = (pod: PodFact) => ring.nodes.some(({ name }) => name === pod.name);
     const names = [
       ...ring.nodes
-        .filter((node) => !node.said || (node.of !== null && !node.said.isLinked))
+        .filter((node) => !node.report || (node.of !== null && !node.report.isLinked))
         .map(({ name }) => name),
       ...pods.filter((pod) => !pod.ready || isTerminating(pod) || !isKnown(pod)).map(({ name }) => name),
     ];
     if (names.length === 0 && ring.isWhole) return undefined;
     const who = [...new Set(names)].sort();
-    const trouble = pods.flatMap(({ name, trouble: said }) => (said ? [`${name}: ${said}`] : []));
+    const trouble = pods.flatMap(({ name, trouble: report }) => (report ? [`${name}: ${report}`] : []));
     const why = trouble.length > 0 ? ` (${trouble.join('; ')})` : '';
     // A replica too old to sync from its primary would never become ready.
     const blocked = refusalIn(world);
@@ -49,13 +49,13 @@ export const unready: RedisSituation = {
 function refusalIn({ ring, wantedVersion }: World): Blocked | undefined {
   const newer = ring.shards
     .map(({ primary }) => primary)
-    .filter(({ said }) => said && compareMinors(said.version, wantedVersion) > 0);
+    .filter(({ report }) => report && compareMinors(report.version, wantedVersion) > 0);
   const [first] = newer;
   if (!first) return undefined;
   return {
     rule: 'a shard cannot be downgraded',
-    evidence: `${namesOf(newer)}: running ${first.said?.version}, which ${wantedVersion} cannot replicate from`,
-    action: `set spec.version to a ${minorOf(first.said?.version ?? '')} release or later`,
+    evidence: `${namesOf(newer)}: running ${first.report?.version}, which ${wantedVersion} cannot replicate from`,
+    action: `set spec.version to a ${minorOf(first.report?.version ?? '')} release or later`,
   };
 }
 
@@ -81,13 +81,13 @@ export const correcting: RedisSituation = {
     const taken = configReloaded.decide({ ...world, pods: stopped });
     if (taken) return taken;
     for (const pod of stopped) {
-      const renewal = updateIn(world, { pod });
-      if (!renewal || (renewal.by !== 'image' && !isKept(world.claims.find(({ name }) => name === pod.name))))
+      const update = updateIn(world, { pod });
+      if (!update || (update.by !== 'image' && !isKept(world.claims.find(({ name }) => name === pod.name))))
         continue;
-      const why = `it is not running, and ${renewal.because}`;
+      const why = `it is not running, and ${update.because}`;
       const step =
-        renewal.by === 'image'
-          ? setImage(world, pod, renewal.version, why)
+        update.by === 'image'
+          ? setImage(world, pod, update.version, why)
           : deleteUnused('pod', pod, `${why}, so it is recreated`);
       return { message: `${pod.name}: ${why}`, steps: [step], requeueAfterMs: 500 };
     }
@@ -106,14 +106,14 @@ export const stranded: RedisSituation = {
   decide(world) {
     const { ring, pods } = world;
     if (!ring.isWhole || pods.some(isTerminating)) return undefined;
-    const isStranded = ({ said, of }: Node) => said !== undefined && of !== null && !said.isLinked;
+    const isStranded = ({ report, of }: Node) => report !== undefined && of !== null && !report.isLinked;
     const node = ring.nodes.find((each) => isStranded(each) && updateIn(world, each));
-    const renewal = node && updateIn(world, node);
-    if (!node?.pod || !renewal) return undefined;
-    const why = `node ${node.name}: already disconnected from its primary; updating it now, because ${renewal.because}`;
+    const update = node && updateIn(world, node);
+    if (!node?.pod || !update) return undefined;
+    const why = `node ${node.name}: already disconnected from its primary; updating it now, because ${update.because}`;
     return {
       message: why,
-      steps: [updatePod(world, node.pod, renewal, why, spared(ring, node))],
+      steps: [updatePod(world, node.pod, update, why, spared(ring, node))],
       requeueAfterMs: 500,
     };
   },
@@ -134,18 +134,18 @@ export const rolling: RedisSituation = {
     if (!shard) return undefined;
     const { primary, replicas } = shard;
     const node = replicas.find(isOlder) ?? primary;
-    const heir = node === primary ? replicas.find(isReachable) : undefined;
-    if (heir) {
-      const why = `switchover to in-sync replica ${heir.name}, because primary ${primary.name} must restart`;
-      return { message: why, about: [primary.name], steps: [handOver(heir, why)], requeueAfterMs: 500 };
+    const candidate = node === primary ? replicas.find(isReachable) : undefined;
+    if (candidate) {
+      const why = `switchover to in-sync replica ${candidate.name}, because primary ${primary.name} must restart`;
+      return { message: why, about: [primary.name], steps: [handOver(candidate, why)], requeueAfterMs: 500 };
     }
-    const renewal = updateIn(world, node);
-    if (!node.pod || !renewal) return undefined;
-    const held = node === primary && heldBack(world, node.pod, renewal);
+    const update = updateIn(world, node);
+    if (!node.pod || !update) return undefined;
+    const held = node === primary && heldBack(world, node.pod, update);
     if (held) return held;
-    const why = `node ${node.name}: updating, because ${renewal.because}`;
+    const why = `node ${node.name}: updating, because ${update.because}`;
     const evidence = replicas.length > 0 ? spared(ring, node) : {};
-    return { message: why, steps: [updatePod(world, node.pod, renewal, why, evidence)], requeueAfterMs: 500 };
+    return { message: why, steps: [updatePod(world, node.pod, update, why, evidence)], requeueAfterMs: 500 };
   },
 };
 
@@ -153,8 +153,8 @@ export const rolling: RedisSituation = {
  * Blocks the update of a primary without replicas whose PVC would be deleted with its pod. A replica needs no such
  * guard, because it is replaced.
  */
-export function heldBack(world: World, pod: PodFact, renewal: PodUpdate): Decided | undefined {
-  const blocked = lossBy(world, pod, renewal);
+export function heldBack(world: World, pod: PodFact, update: PodUpdate): Decided | undefined {
+  const blocked = lossBy(world, pod, update);
   if (!blocked) return undefined;
   const action = `set spec.replicas to ${world.spec.replicas + 1}: a new replica syncs and is promoted. Set it back once the cluster is healthy`;
   return {
@@ -171,7 +171,8 @@ export const versionProven: RedisSituation = {
   decide(world) {
     const { notes, ring, wantedVersion } = world;
     const proof = ring.nodes.find(
-      ({ said, pod }) => said && isSameVersion(said.version, wantedVersion) && pod?.version === wantedVersion,
+      ({ report, pod }) =>
+        report && isSameVersion(report.version, wantedVersion) && pod?.version === wantedVersion,
     );
     if (!notes || notes.version === wantedVersion || !proof || refusalIn(world)) return undefined;
     const why = `version ${wantedVersion} runs on ${proof.name}, so new pods will use it`;

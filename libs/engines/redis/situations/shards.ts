@@ -47,7 +47,7 @@ export const joining: RedisSituation = {
       !isNewShard(world, node) &&
       !fresh.some(({ replicas }) => replicas.some((each) => each === node)) &&
       // An importing node holds keys of slots that it does not own yet.
-      node.said.moving.length === 0;
+      node.report.moving.length === 0;
     // Reassign the replicas of an idle primary before that primary.
     const free = ring.idle.filter(isReachable).filter(isFree).toReversed();
     const shards = [...ring.shards, ...fresh].filter(({ primary }) => isReachable(primary));
@@ -68,14 +68,15 @@ export const stalePrimaryAddress: RedisSituation = {
   reason: 'ReplicaMisled',
   decide({ ring }) {
     for (const { primary, replicas } of ring.shards) {
-      const ip = primary.said && primary.pod?.ip;
+      const ip = primary.report && primary.pod?.ip;
       const node = replicas
         .filter(isReachable)
         .find(
-          ({ said }) => !said.isLinked && said.follows !== ip && said.reaches.includes(shortId(primary.id)),
+          ({ report }) =>
+            !report.isLinked && report.follows !== ip && report.reaches.includes(shortId(primary.id)),
         );
       if (!ip || !node) continue;
-      const why = `node ${node.name}: uses the stale address ${node.said.follows} for primary ${primary.name}, which is now at ${ip}`;
+      const why = `node ${node.name}: uses the stale address ${node.report.follows} for primary ${primary.name}, which is now at ${ip}`;
       return { message: why, steps: [follow(node, primary, why)], requeueAfterMs: 500 };
     }
     return undefined;
@@ -109,13 +110,13 @@ export const migrationInterrupted: RedisSituation = {
 };
 
 /** An older version rejects keys from a newer one, so the rolling update must reach the target first. */
-const reads = (taker: Node, { said }: ReachableNode): boolean =>
-  taker.said === undefined || compareMinors(taker.said.version, said.version) >= 0;
+const reads = (taker: Node, { report }: ReachableNode): boolean =>
+  taker.report === undefined || compareMinors(taker.report.version, report.version) >= 0;
 
 function moveIn({ nodes }: Ring): { slot: number; from: ReachableNode; to: Node[] } | undefined {
   const primaries = nodes.filter(isReachable).filter(({ of }) => of === null);
   for (const node of primaries) {
-    for (const { slot, to } of node.said.moving.toSorted((a, b) => a.slot - b.slot)) {
+    for (const { slot, to } of node.report.moving.toSorted((a, b) => a.slot - b.slot)) {
       const others = primaries.filter((each) => each !== node);
       const owner = others.find(({ slots }) => hasSlot(slots, slot));
       // The target still reports the migration after the source has failed over and lost track of it.
@@ -123,9 +124,13 @@ function moveIn({ nodes }: Ring): { slot: number; from: ReachableNode; to: Node[
       if (to === undefined) continue;
       if (owner) return { slot, from: node, to: [owner] };
       const target = nodes.find(({ id }) => id === to);
-      const heir = target?.of ? nodes.find(({ id }) => id === target.of) : target;
+      const candidate = target?.of ? nodes.find(({ id }) => id === target.of) : target;
       // If the target is permanently lost, no node reports which one replaced it.
-      return { slot, from: node, to: heir && (heir.said || canReturn(heir)) ? [heir] : others };
+      return {
+        slot,
+        from: node,
+        to: candidate && (candidate.report || canReturn(candidate)) ? [candidate] : others,
+      };
     }
   }
   return undefined;
@@ -141,7 +146,7 @@ export const moving: RedisSituation = {
     const { from, to, slots } = move;
     if (!reads(to, from)) return undefined;
     // Clients redirected to the target would get errors.
-    if (!to.said.isWhole) {
+    if (!to.report.isWhole) {
       const message = `waiting for ${to.name} to report cluster_state:ok before migrating slots to it`;
       return { message, about: [to.name], requeueAfterMs: 500 };
     }

@@ -113,9 +113,9 @@ export function redisSteps(
     const own = ip === null ? undefined : await at(ip, context, (node) => node.look()).catch(() => undefined);
     if (own && own.id === id && countOf(own.slots) > 0) return 'the node now owns slots';
     for (const each of asked) {
-      const said = await at(each, context, (node) => node.look()).catch(() => undefined);
-      if (!said) return `${each} does not respond`;
-      if (!said.isWhole) return 'not all slots are served';
+      const report = await at(each, context, (node) => node.look()).catch(() => undefined);
+      if (!report) return `${each} does not respond`;
+      if (!report.isWhole) return 'not all slots are served';
     }
     return undefined;
   }
@@ -175,11 +175,11 @@ export function redisSteps(
     async assignSlots({ primaries }: AssignSlots, context): Promise<StepOutcome> {
       for (const { name, ip, id, slots } of primaries) {
         const outcome = await at(ip, context, async (node) => {
-          const said = await node.look();
-          if (said.id !== id || said.of !== null) return `the node ID or role of ${name} has changed`;
+          const report = await node.look();
+          if (report.id !== id || report.of !== null) return `the node ID or role of ${name} has changed`;
           const [[first] = []] = slots;
           // The assignment is atomic, so checking one slot is enough.
-          if (first !== undefined && !hasSlot(said.slots, first)) await node.addSlots(slots);
+          if (first !== undefined && !hasSlot(report.slots, first)) await node.addSlots(slots);
           return undefined;
         });
         if (outcome !== undefined) return { outcome: 'moved', detail: outcome };
@@ -189,13 +189,13 @@ export function redisSteps(
 
     inherit: ({ ip, id, of }: Inherit, context): Promise<StepOutcome> =>
       at(ip, context, async (node) => {
-        const said = await node.look();
-        if (said.id !== id || said.of !== null || said.reaches.includes(shortId(of)))
+        const report = await node.look();
+        if (report.id !== id || report.of !== null || report.reaches.includes(shortId(of)))
           return {
             outcome: 'moved',
             detail: "the node is no longer a primary, or the slots' owner has returned",
           };
-        const { slots = [] } = said.lost.find((lost) => lost.id === of) ?? {};
+        const { slots = [] } = report.lost.find((lost) => lost.id === of) ?? {};
         if (slots.length === 0) return { outcome: 'nothing', detail: 'the slots are already reassigned' };
         await node.seizeSlots(slots);
         return { outcome: 'done' };
@@ -203,12 +203,12 @@ export function redisSteps(
 
     follow: ({ ip, id, of }: Follow, context): Promise<StepOutcome> =>
       at(ip, context, async (node) => {
-        const said = await node.look();
-        if (said.id !== id || countOf(said.slots) > 0)
+        const report = await node.look();
+        if (report.id !== id || countOf(report.slots) > 0)
           return { outcome: 'moved', detail: 'the node now owns slots' };
-        if (said.of === of && said.isLinked)
+        if (report.of === of && report.isLinked)
           return { outcome: 'nothing', detail: 'already a replica of that primary' };
-        if (!said.reaches.includes(shortId(of)))
+        if (!report.reaches.includes(shortId(of)))
           return { outcome: 'moved', detail: 'the node does not know that primary yet' };
         await node.replicate(of);
         return { outcome: 'done' };
@@ -216,10 +216,10 @@ export function redisSteps(
 
     handOver: ({ ip, id }: HandOver, context): Promise<StepOutcome> =>
       at(ip, context, async (node) => {
-        const said = await node.look();
-        if (said.id !== id) return { outcome: 'moved', detail: 'the node ID has changed' };
-        if (said.of === null) return { outcome: 'nothing', detail: 'already primary' };
-        if (!said.isLinked) return { outcome: 'moved', detail: 'the replica has not synced yet' };
+        const report = await node.look();
+        if (report.id !== id) return { outcome: 'moved', detail: 'the node ID has changed' };
+        if (report.of === null) return { outcome: 'nothing', detail: 'already primary' };
+        if (!report.isLinked) return { outcome: 'moved', detail: 'the replica has not synced yet' };
         await node.takeOver();
         return { outcome: 'done' };
       }),
@@ -230,11 +230,11 @@ export function redisSteps(
       return { outcome: 'done' };
     }),
 
-    async moveSlots({ from, to: heirs, slots, others }: MoveSlots, context): Promise<StepOutcome> {
+    async moveSlots({ from, to: candidates, slots, others }: MoveSlots, context): Promise<StepOutcome> {
       const { signal } = context;
       const open = (ip: string) => connect(ip, { timeoutMs: 10_000, signal });
-      const to = await holderOf(slots, heirs, context);
-      const [source, target, ...told] = [from.ip, to.ip, ...others].map(open);
+      const to = await holderOf(slots, candidates, context);
+      const [source, target, ...bystanders] = [from.ip, to.ip, ...others].map(open);
       if (!source || !target) throw new Error('the migration has no source or no target');
       try {
         const [has, takes] = await Promise.all([source.look(), target.look()]);
@@ -248,7 +248,9 @@ export function redisSteps(
         let moved = 0;
         while (left.length > 0 && (moved === 0 || now() < untilMs)) {
           const some = left.splice(0, slotsAtOnce);
-          const moves = some.map((slot) => moveSlot({ source, target, told }, slot, from.id, to, has.slots));
+          const moves = some.map((slot) =>
+            moveSlot({ source, target, bystanders }, slot, from.id, to, has.slots),
+          );
           // No migration may outlive the step, even if one fails.
           const failed = (await Promise.allSettled(moves)).find(({ status }) => status === 'rejected');
           if (failed) throw (failed as PromiseRejectedResult).reason;
@@ -261,7 +263,7 @@ export function redisSteps(
           return { outcome: 'moved', detail: (error as Error).message };
         throw error;
       } finally {
-        for (const node of [source, target, ...told]) node.close();
+        for (const node of [source, target, ...bystanders]) node.close();
       }
     },
   };
@@ -275,7 +277,7 @@ const isNotTaken = (error: unknown): boolean => /target instance replied with er
  * after an interruption at any point. `owned` are the source's slots.
  */
 async function moveSlot(
-  { source, target, told }: { source: RedisNode; target: RedisNode; told: RedisNode[] },
+  { source, target, bystanders }: { source: RedisNode; target: RedisNode; bystanders: RedisNode[] },
   slot: number,
   from: string,
   to: End,
@@ -292,7 +294,7 @@ async function moveSlot(
     // A source that lost its last slot may already be a replica, and learns the owner that way.
     if (!isRedisError(error, 'REDIS_REFUSED')) throw error;
   });
-  await Promise.all(told.map((node) => node.giveSlot(slot, to.id).catch(() => undefined)));
+  await Promise.all(bystanders.map((node) => node.giveSlot(slot, to.id).catch(() => undefined)));
 }
 
 function* slotsIn(ranges: Range[]): Generator<number> {

@@ -40,9 +40,9 @@ export function assignSlots(primaries: ReachableNode[], shares: Range[][], why: 
 }
 
 /** Reassigns the slots of a permanently lost shard. */
-export function inherit(heir: ReachableNode, lost: Node, why: string): Step {
-  const args: Inherit = { ip: heir.pod.ip ?? '', id: heir.id, of: lost.id };
-  return { step: 'inherit', subject: heir.name, why, args, disruptive: true };
+export function inherit(candidate: ReachableNode, lost: Node, why: string): Step {
+  const args: Inherit = { ip: candidate.pod.ip ?? '', id: candidate.id, of: lost.id };
+  return { step: 'inherit', subject: candidate.name, why, args, disruptive: true };
 }
 
 export function follow(node: ReachableNode, primary: Node, why: string): Step {
@@ -50,9 +50,9 @@ export function follow(node: ReachableNode, primary: Node, why: string): Step {
   return { step: 'follow', subject: node.name, why, args, disruptive: true };
 }
 
-export function handOver(heir: ReachableNode, why: string): Step {
-  const args: HandOver = { ip: heir.pod.ip ?? '', id: heir.id };
-  return { step: 'handOver', subject: heir.name, why, args, disruptive: true };
+export function handOver(candidate: ReachableNode, why: string): Step {
+  const args: HandOver = { ip: candidate.pod.ip ?? '', id: candidate.id };
+  return { step: 'handOver', subject: candidate.name, why, args, disruptive: true };
 }
 
 export function forget(

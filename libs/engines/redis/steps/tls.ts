@@ -36,10 +36,10 @@ export const tlsSteps = (at: At): Record<string, StepAction> => ({
     );
     const obstacle = noted.find(({ outcome }) => outcome !== 'done');
     if (obstacle) return obstacle;
-    const told = await Promise.allSettled(
+    const reported = await Promise.allSettled(
       servers.map(({ ip, isSecure }) => at(ip, context, (node) => node.secure(isSecure))),
     );
-    const failed = told.find((each) => each.status === 'rejected');
+    const failed = reported.find((each) => each.status === 'rejected');
     if (failed) throw failed.reason;
     return { outcome: 'done' };
   },

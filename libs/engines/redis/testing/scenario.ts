@@ -72,7 +72,7 @@ export async function scenarioOf(
     return { plan, errors };
   }
 
-  const story = {
+  const scenario = {
     node,
     simulator,
     pass,
@@ -81,7 +81,7 @@ export async function scenarioOf(
     pods: () => node.kube.kept(resourceTypes.pod),
     facts: () =>
       Promise.all(node.running().map(({ ip }) => simulator.connect(ip, { timeoutMs: 0, signal }).look())),
-    podNamed: (wanted: string) => story.pods().find((pod) => pod.metadata.name === wanted),
+    podNamed: (wanted: string) => scenario.pods().find((pod) => pod.metadata.name === wanted),
     /** Reconciles once per tick, and returns the last plan. */
     async live(moments: number): Promise<Plan> {
       let last = await pass();
@@ -94,10 +94,10 @@ export async function scenarioOf(
     /** Reconciles until the cluster is healthy and no steps remain. */
     async settle(): Promise<void> {
       for (let count = 0; count < 300; count++) {
-        const { reason, steps } = await story.live(2);
+        const { reason, steps } = await scenario.live(2);
         if (reason === 'Healthy' && steps.length === 0) return;
       }
-      const { reason, message } = await story.live(1);
+      const { reason, message } = await scenario.live(1);
       throw new Error(`the cluster did not become healthy: ${reason}: ${message}`);
     },
     async edit(change: Partial<Given>): Promise<void> {
@@ -107,6 +107,6 @@ export async function scenarioOf(
       }
     },
   };
-  await story.settle();
-  return story;
+  await scenario.settle();
+  return scenario;
 }

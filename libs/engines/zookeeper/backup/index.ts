@@ -153,8 +153,8 @@ async function* snapshotOf(
   const request = tls ? requestTls({ ...options, ca: tls.authority }) : requestPlain(options);
   const [response] = (await once(request.end(), 'response')) as [IncomingMessage];
   if (response.statusCode !== 200 || !response.headers['content-type']?.includes('octet-stream')) {
-    const said = Buffer.concat(await response.toArray()).toString();
-    throw zookeeperError('ZOOKEEPER_REFUSED', `${host}: snapshot: ${said.slice(0, 200)}`);
+    const text = Buffer.concat(await response.toArray()).toString();
+    throw zookeeperError('ZOOKEEPER_REFUSED', `${host}: snapshot: ${text.slice(0, 200)}`);
   }
   yield* response;
 }

@@ -27,9 +27,9 @@ const obstacles: Record<number, string> = {
 export const connectZookeeper: Connect = (ip, signal, { passwords, tls } = {}) => ({
   async look() {
     const [srvr, conf] = await Promise.all(['srvr', 'conf'].map((word) => command(ip, word, signal, tls)));
-    const said = readServer(srvr ?? '', conf ?? '');
-    if (!said) throw zookeeperError('ZOOKEEPER_LEADERLESS', ip);
-    return said;
+    const report = readServer(srvr ?? '', conf ?? '');
+    if (!report) throw zookeeperError('ZOOKEEPER_LEADERLESS', ip);
+    return report;
   },
   async reconfigure(members, configuration) {
     const session = await openSession(ip, ports.client, signal, tls);

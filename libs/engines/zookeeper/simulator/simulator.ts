@@ -156,9 +156,9 @@ export function zookeeperSimulator(disks: () => Map<string, Disk> = () => new Ma
       write();
     },
     diskOf(name, answers) {
-      const said = answers[name];
-      if (!said?.ok) return undefined;
-      const { voters, configuration, role } = said.value;
+      const answer = answers[name];
+      if (!answer?.ok) return undefined;
+      const { voters, configuration, role } = answer.value;
       const number = Number.parseInt(configuration, 16);
       return { data: { id: name, voters, configuration: number, writes: [] } satisfies Data, role };
     },

@@ -121,8 +121,8 @@ export const leaving: Situation<World> = {
     const { pods, voting, template, facts } = world;
     if (!voting) return undefined;
     const isFollower = ({ name }: PodFact) => {
-      const said = facts.members[name];
-      return said?.ok === true && said.value.role === 'follower';
+      const answer = facts.members[name];
+      return answer?.ok === true && answer.value.role === 'follower';
     };
     const isSurplus = pods.length > template.members;
     const last = isSurplus ? pods.toSorted(byNumber(world)).findLast(isFollower) : undefined;

@@ -44,8 +44,8 @@ export const correcting: Situation<World> = {
     const { pods, facts, voting } = world;
     const serving = pods.filter((pod) => servesIn(world, pod)).length;
     const isLeaderless = ({ name }: PodFact) => {
-      const said = facts.members[name];
-      return said?.ok === false && said.code === 'ZOOKEEPER_LEADERLESS';
+      const answer = facts.members[name];
+      return answer?.ok === false && answer.code === 'ZOOKEEPER_LEADERLESS';
     };
     const isForAll = serving >= majorityOf(voting?.voters.length ?? pods.length) || pods.every(isLeaderless);
     const some = isForAll ? pods : pods.filter((pod) => pod.ready || isDown(pod));
@@ -54,7 +54,7 @@ export const correcting: Situation<World> = {
 };
 
 /** Restarts only a member that the quorum does not need. */
-export const renewingSpared: Situation<World> = {
+export const updatingLast: Situation<World> = {
   reason: rollingUpdate.reason,
   decide(world) {
     const { voting, facts, pods } = world;

@@ -49,7 +49,7 @@ export function Conditions({
   conditions: readonly Condition[];
   ask(condition: string): void;
 }) {
-  const calm = conditions
+  const steady = conditions
     .filter((condition) => condition.status === 'False' && !meaningOf(condition))
     .map(({ type }) => type.toLowerCase());
   return (
@@ -77,9 +77,9 @@ export function Conditions({
           )
         );
       })}
-      {calm.length > 0 && (
+      {steady.length > 0 && (
         <div className="calm">
-          <Quiet>Not {new Intl.ListFormat('en', { type: 'disjunction' }).format(calm)}.</Quiet>
+          <Quiet>Not {new Intl.ListFormat('en', { type: 'disjunction' }).format(steady)}.</Quiet>
         </div>
       )}
     </div>

@@ -9,8 +9,8 @@ import { Quiet } from './panel.tsx';
 const reach = 200;
 
 const factsAt = (past: RecordHistory, moment: number): string[] => {
-  const told = timelineAt(past, moment);
-  return told ? factsIn(told, paint) : [];
+  const reported = timelineAt(past, moment);
+  return reported ? factsIn(reported, paint) : [];
 };
 
 /** The next or previous moments that `quorate events` would print. */

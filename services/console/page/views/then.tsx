@@ -72,7 +72,7 @@ export function ThenView({ past, cursor, setCursor, isLive }: ThenProps) {
       <Why {...asked} go={go} />
     </Panel>
   );
-  const story = (
+  const scenario = (
     <Panel title="Around this moment" className="last">
       <EventList past={past} moment={moment} around={[4, 3]} isMarked go={go} />
     </Panel>
@@ -139,7 +139,7 @@ export function ThenView({ past, cursor, setCursor, isLive }: ThenProps) {
         <div className="columns even">
           <div className="column">
             <Moment title="At this moment" past={past} moment={moment} ask={ask(moment)} />
-            {story}
+            {scenario}
           </div>
           {why}
         </div>

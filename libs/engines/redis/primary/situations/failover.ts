@@ -1,5 +1,5 @@
 import { labels } from '../../../../kube/object.ts';
-import { signOfLife } from '../../../../members/auth/refusals.ts';
+import { lastContact } from '../../../../members/auth/refusals.ts';
 import { type Decided, giveRole, recordState, type Situation, takeRole } from '../../../../members/index.ts';
 import { ensureServices } from '../../../../members/objects/ensure.ts';
 import type { Blocked } from '../../../../reconciler/blocked.ts';
@@ -66,17 +66,17 @@ export const leaderOutdated: Situation<World> = {
   decide(world) {
     const { primary, replicas, notes } = world;
     if (!notes?.formed || isActivePrimary(primary)) return undefined;
-    const heir = replicas.find(
+    const candidate = replicas.find(
       (node) =>
         (isActivePrimary(node) && (node.pod.role === primaryRole || node.name === notes.leader?.heir)) ||
         (primary !== undefined && follows(primary, node)),
     );
-    if (!heir) return undefined;
-    const why = `${heir.name} is now primary; updating the stored state`;
-    const found = isActivePrimary(heir)
-      ? [...takeRole(world, primaryRole, [heir.pod]), ...giveRole(primaryRole, heir.pod)]
+    if (!candidate) return undefined;
+    const why = `${candidate.name} is now primary; updating the stored state`;
+    const found = isActivePrimary(candidate)
+      ? [...takeRole(world, primaryRole, [candidate.pod]), ...giveRole(primaryRole, candidate.pod)]
       : [];
-    const steps = [...recordPrimary(world, leaderAt(heir), why), ...found];
+    const steps = [...recordPrimary(world, leaderAt(candidate), why), ...found];
     return { message: why, steps, requeueAfterMs: 100 };
   },
 };
@@ -94,7 +94,7 @@ export const primaryLost: Situation<World> = {
     if (!notes?.formed || isActivePrimary(primary)) return undefined;
     if (!leader) return chosenManually(world, 'the stored state names no primary');
     const { name } = leader;
-    const alive = signOfLife(world, name);
+    const alive = lastContact(world, name);
     if (alive) return wait(alive, [name], 1000);
     const hearing = stillConnectedTo(primary, replicas);
     if (hearing)
@@ -104,24 +104,24 @@ export const primaryLost: Situation<World> = {
         1000,
       );
 
-    const heirs = candidatesOf(replicas, leader);
-    if (typeof heirs === 'string') return withoutCandidate(world, name, heirs);
-    const attached = heirs.filter((node) => !isDetached(node));
+    const candidates = candidatesOf(replicas, leader);
+    if (typeof candidates === 'string') return withoutCandidate(world, name, candidates);
+    const attached = candidates.filter((node) => !isDetached(node));
     if (attached.length > 0) {
       const why = `failover: detaching replicas to fence primary ${name}`;
       const steps = attached.map((node) => turnAway(node, why));
       return { message: why, about: [name], steps, requeueAfterMs: 200 };
     }
     // The process can outlive a force-deleted pod.
-    if (!primary?.said && !heirs.every(({ said }) => said.copy.isApart))
+    if (!primary?.report && !candidates.every(({ report }) => report.copy.isApart))
       return wait(
         `failover: waiting for lost primary ${name} to stop accepting writes, in case it is still running`,
         [name],
         500,
       );
-    const [best] = heirs
-      .filter(({ said }) => said.copy.history === leader.history)
-      .sort((a, b) => (b.said.copy.offset ?? 0) - (a.said.copy.offset ?? 0));
+    const [best] = candidates
+      .filter(({ report }) => report.copy.history === leader.history)
+      .sort((a, b) => (b.report.copy.offset ?? 0) - (a.report.copy.offset ?? 0));
     if (!best) return withoutCandidate(world, name, 'no replica has all of its data');
     const why = `failover from ${name}: promoting ${best.name}, which has every write acknowledged by a replica`;
     return { message: why, about: [name], steps: lead(world, best, why), requeueAfterMs: 100 };
@@ -137,30 +137,34 @@ const wait = (message: string, about: string[], requeueAfterMs: number) => ({
 /** All replicas that may have acknowledged writes, or the reason why failover is unsafe. */
 function candidatesOf(replicas: Node[], { followers, history }: Leader): Server[] | string {
   if (history === undefined) return 'no replica has all of its data';
-  const heirs = replicas
+  const candidates = replicas
     .filter(isServer)
-    .filter(({ name, said }) => followers[name] === said.id && said.of !== null);
+    .filter(({ name, report }) => followers[name] === report.id && report.of !== null);
   const missing = Object.keys(followers)
-    .filter((name) => !heirs.some((node) => node.name === name))
+    .filter((name) => !candidates.some((node) => node.name === name))
     .sort();
-  return missing.length > 0 ? `${missing.join(', ')} may have writes that no other replica has` : heirs;
+  return missing.length > 0 ? `${missing.join(', ')} may have writes that no other replica has` : candidates;
 }
 
 /** Without a promotion candidate, only the old primary has all the data. */
 function withoutCandidate(world: World, name: string, obstacle: string): Decided {
   const { primary, replicas, notes } = world;
-  const heir = replicas.find((node) => node.name === notes?.leader?.heir);
-  if (heir && canReturn(heir) && !heir.said)
-    return waitFor(world, heir, `waiting for ${heir.name}: it may have replaced ${name} as primary`);
-  if (heir && isDetached(heir))
-    return chosenManually(world, `${name} and ${heir.name} were both lost during a switchover`);
+  const candidate = replicas.find((node) => node.name === notes?.leader?.heir);
+  if (candidate && canReturn(candidate) && !candidate.report)
+    return waitFor(
+      world,
+      candidate,
+      `waiting for ${candidate.name}: it may have replaced ${name} as primary`,
+    );
+  if (candidate && isDetached(candidate))
+    return chosenManually(world, `${name} and ${candidate.name} were both lost during a switchover`);
   if (isServer(primary) && isDetached(primary)) {
     const why = `promoting ${name}: its data is intact, and ${obstacle}`;
     return { message: why, steps: lead(world, primary, why), requeueAfterMs: 100 };
   }
-  if (primary && canReturn(primary) && !primary.said)
+  if (primary && canReturn(primary) && !primary.report)
     return waitFor(world, primary, `waiting for primary ${name} to return: ${obstacle}`);
-  const fate = primary?.said ? 'was made a replica of a server that is gone' : 'is gone with its data';
+  const fate = primary?.report ? 'was made a replica of a server that is gone' : 'is gone with its data';
   return chosenManually(world, `${name} ${fate}, and ${obstacle}`);
 }
 

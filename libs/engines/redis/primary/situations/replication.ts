@@ -28,10 +28,10 @@ export const joining: Situation<World> = {
     if (!leader || !isActivePrimary(primary)) return undefined;
     const node = replicas
       .filter(isServer)
-      .find((each) => !follows(each, primary) || leader.followers[each.name] !== each.said.id);
+      .find((each) => !follows(each, primary) || leader.followers[each.name] !== each.report.id);
     const followers = Object.fromEntries([
       ...Object.entries(leader.followers).filter(([name, id]) => !hasExited(replicas, name, id)),
-      ...(node ? [[node.name, node.said.id]] : []),
+      ...(node ? [[node.name, node.report.id]] : []),
     ]);
     const isSame = isDeepStrictEqual(followers, leader.followers);
     if (!node && isSame) return undefined;
@@ -51,7 +51,7 @@ export const joining: Situation<World> = {
 /** That process can no longer acknowledge writes. */
 function hasExited(replicas: Node[], name: string, id: string): boolean {
   const node = replicas.find((each) => each.name === name);
-  return !node?.pod || (node.said !== undefined && node.said.id !== id);
+  return !node?.pod || (node.report !== undefined && node.report.id !== id);
 }
 
 /** Lets a primary without replicas keep accepting writes. Failover is disabled meanwhile. */
@@ -73,7 +73,7 @@ export const replicated: Situation<World> = {
     const { primary, notes } = world;
     const leader = notes?.leader;
     if (!leader || !isActivePrimary(primary) || connectedReplicas(world).length === 0) return undefined;
-    const { needsCopies, history } = primary.said.copy;
+    const { needsCopies, history } = primary.report.copy;
     if (needsCopies && history === leader.history) return undefined;
     const why = `${primary.name} now requires a replica for writes: a replica has caught up, so failover is possible`;
     return { message: why, steps: needCopies(world, primary, leader, why), requeueAfterMs: 300 };

@@ -13,19 +13,19 @@ export const rolling: Situation<World> = {
     const { ring, primary, replicas, notes } = world;
     const leader = notes?.leader;
     const node = [...replicas, ...(primary ? [primary] : [])].find((each) => updateIn(world, each));
-    const renewal = node && updateIn(world, node);
-    if (!leader || !node?.pod || !renewal) return undefined;
-    const [heir] = connectedReplicas(world);
-    if (node === primary && isActivePrimary(primary) && heir) {
-      const why = `switchover to ${heir.name} once it has caught up, because primary ${primary.name} must restart`;
-      const steps = letLead(world, primary, heir, leader, why);
+    const update = node && updateIn(world, node);
+    if (!leader || !node?.pod || !update) return undefined;
+    const [candidate] = connectedReplicas(world);
+    if (node === primary && isActivePrimary(primary) && candidate) {
+      const why = `switchover to ${candidate.name} once it has caught up, because primary ${primary.name} must restart`;
+      const steps = letLead(world, primary, candidate, leader, why);
       return { message: why, about: [primary.name], steps, requeueAfterMs: 200 };
     }
-    const held = node === primary && heldBack(world, node.pod, renewal);
+    const held = node === primary && heldBack(world, node.pod, update);
     if (held) return held;
-    const why = `${node.name}: updating, because ${renewal.because}`;
+    const why = `${node.name}: updating, because ${update.because}`;
     const evidence = node === primary ? {} : spared(ring, node);
-    const steps = [...without(world, node, leader), updatePod(world, node.pod, renewal, why, evidence)];
+    const steps = [...without(world, node, leader), updatePod(world, node.pod, update, why, evidence)];
     return { message: why, steps, requeueAfterMs: 500 };
   },
 };

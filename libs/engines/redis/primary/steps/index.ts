@@ -44,11 +44,11 @@ export function primarySteps(at: At): Record<string, StepAction> {
   const atSeen = (
     { ip, id }: Process,
     context: ActContext,
-    run: (node: RedisNode, said: NodeFact) => Promise<StepOutcome>,
+    run: (node: RedisNode, report: NodeFact) => Promise<StepOutcome>,
   ): Promise<StepOutcome> =>
     at(ip, context, async (node) => {
-      const said = await node.look();
-      return said.id === id ? run(node, said) : moved('the server has restarted');
+      const report = await node.look();
+      return report.id === id ? run(node, report) : moved('the server has restarted');
     });
 
   return {

@@ -10,7 +10,7 @@ import type { CopyPrimary, Lead, LetLead, NeedCopies, Process } from './index.ts
 /** The primary's role label, and the suffix of its Service name. */
 export const primaryRole = 'primary';
 
-const processOf = ({ pod, said }: Server): Process => ({ ip: pod.ip ?? '', id: said.id });
+const processOf = ({ pod, report }: Server): Process => ({ ip: pod.ip ?? '', id: report.id });
 
 export function recordPrimary(world: World, leader: Leader, why: string): Step[] {
   const { notes } = world;
@@ -29,7 +29,7 @@ export const aloneAs = ({ name, claim, followers }: Leader): Leader => ({ name, 
  * a manual choice.
  */
 export function lead(world: World, node: Server, why: string): Step[] {
-  const args: Lead = { ...processOf(node), offset: node.said.copy.offset };
+  const args: Lead = { ...processOf(node), offset: node.report.copy.offset };
   return [
     ...takeRole(world, primaryRole, [node.pod]),
     ...recordPrimary(world, leaderAt(node), why),
@@ -55,7 +55,7 @@ export function needCopies(world: World, primary: Server, leader: Leader, why: s
   const args: NeedCopies = { ...processOf(primary), copies: connectedReplicas(world).map(processOf) };
   return [
     { step: 'needCopies', subject: primary.name, why, args },
-    ...recordPrimary(world, { ...aloneAs(leader), history: primary.said.copy.history }, why),
+    ...recordPrimary(world, { ...aloneAs(leader), history: primary.report.copy.history }, why),
   ];
 }
 
@@ -64,18 +64,24 @@ export function allowUnreplicatedWrites(world: World, primary: Server, leader: L
   const args: NeedCopies = { ...processOf(primary), copies: [] };
   return [
     ...recordPrimary(world, aloneAs(leader), why),
-    ...(primary.said.copy.needsCopies || leader.history !== undefined
+    ...(primary.report.copy.needsCopies || leader.history !== undefined
       ? [{ step: 'needCopies', subject: primary.name, why, args }]
       : []),
   ];
 }
 
 /** Switches over. The replica is stored as primary only after its promotion. */
-export function letLead(world: World, primary: Server, heir: Server, leader: Leader, why: string): Step[] {
-  const args: LetLead = { ...processOf(primary), to: processOf(heir) };
+export function letLead(
+  world: World,
+  primary: Server,
+  candidate: Server,
+  leader: Leader,
+  why: string,
+): Step[] {
+  const args: LetLead = { ...processOf(primary), to: processOf(candidate) };
   return [
     ...takeRole(world, primaryRole),
-    ...recordPrimary(world, { ...aloneAs(leader), heir: heir.name }, why),
-    { step: 'letLead', subject: heir.name, why, args, disruptive: true },
+    ...recordPrimary(world, { ...aloneAs(leader), heir: candidate.name }, why),
+    { step: 'letLead', subject: candidate.name, why, args, disruptive: true },
   ];
 }
