@@ -156,17 +156,17 @@ async function keepsReplicas({ patch, until, resource, settles }: RunningCluster
 
 /** Queries a member as Quorate does, retrying while it is busy. Returns the rows of the last statement. */
 export const queryRunnerOf =
-  ({ seen, name, pod, readBinding, trusted }: RunningCluster) =>
+  ({ seen, name, pod, readBinding, trusted }: RunningCluster, consistency: 'one' | 'quorum' = 'one') =>
   async (member: string, ...asked: string[]): Promise<Value[][]> => {
     const { members = '' } = entriesOf(await seen.stage.get('secret', `${name}-password`));
     const { podIP } = pod(member)['status'] as { podIP: string };
     await readBinding();
     const signal = AbortSignal.timeout(300_000);
-    const coming = { signal, tls: trusted(), user: { name: 'quorate', password: members } };
+    const options = { signal, consistency, tls: trusted(), user: { name: 'quorate', password: members } };
     let rows: Value[][] = [];
     for (const each of asked)
       rows = await withRetries(podIP, signal, async () => {
-        const session = await openSession(podIP, cassandraLifecycle.port, coming);
+        const session = await openSession(podIP, cassandraLifecycle.port, options);
         return session.query(each).finally(() => session.close());
       });
     return rows;

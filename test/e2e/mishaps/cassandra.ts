@@ -47,7 +47,10 @@ scenario(
     if (isUpgrade)
       phase('awkward data', async () => {
         const table = `odd."${'Long'.repeat(12)}"`;
-        await ask(
+        // At ONE, a write may miss the replicas that do not know the new table yet.
+        const atQuorum = queryRunnerOf(cluster, 'quorum');
+        await atQuorum(
+          first(),
           "CREATE KEYSPACE IF NOT EXISTS odd WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}",
           'CREATE TYPE IF NOT EXISTS odd.person (name text, age int)',
           `CREATE TABLE IF NOT EXISTS ${table} (id int, line int, "données" text, owner person, note blob STATIC,
@@ -66,7 +69,7 @@ scenario(
           "system_auth.role_permissions WHERE role = 'rôle'",
         ];
         const contentOf = ({ metadata }: KubeObject) =>
-          Promise.all(reads.map((from) => queryRunnerOf(cluster)(metadata.name, `SELECT * FROM ${from}`)));
+          Promise.all(reads.map((from) => atQuorum(metadata.name, `SELECT * FROM ${from}`)));
         const before = await contentOf(cluster.pod(first()));
         assert.deepEqual(
           before.map(({ length }) => length),
