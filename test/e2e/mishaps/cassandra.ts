@@ -63,13 +63,13 @@ scenario(
           'CREATE ROLE IF NOT EXISTS "rôle"',
           'GRANT SELECT ON odd.visits TO "rôle"',
         );
-        const reads = [
-          `${table} WHERE tags CONTAINS 'x'`,
-          'odd.visits',
-          "system_auth.role_permissions WHERE role = 'rôle'",
-        ];
-        const contentOf = ({ metadata }: KubeObject) =>
-          Promise.all(reads.map((from) => atQuorum(metadata.name, `SELECT * FROM ${from}`)));
+        const contentOf = ({ metadata: { name } }: KubeObject) =>
+          Promise.all([
+            atQuorum(name, `SELECT * FROM ${table} WHERE tags CONTAINS 'x'`),
+            atQuorum(name, 'SELECT * FROM odd.visits'),
+            // Its replication factor is above the number of members, so it has no quorum.
+            queryRunnerOf(cluster)(name, "SELECT * FROM system_auth.role_permissions WHERE role = 'rôle'"),
+          ]);
         const before = await contentOf(cluster.pod(first()));
         assert.deepEqual(
           before.map(({ length }) => length),
