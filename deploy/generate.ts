@@ -90,6 +90,8 @@ generate('docs/reference/crds.md', crdsMarkdown(definitions));
 generate('docs/reference/cli.md', cliMarkdown());
 generate('docs/reference/metrics.md', metricsMarkdown());
 generate('deploy/manifests/quorate.yaml', await manifests());
+generate('deploy/manifests/optional/deletion-protection.yaml', await deletionProtection());
+generate('deploy/manifests/optional/argocd-cm.yaml', argoHealthChecks());
 
 const sources = readSources();
 const references = {
@@ -101,8 +103,29 @@ const references = {
 for (const [name, { text }] of Object.entries(references)) generate(`docs/reference/${name}.md`, text);
 
 /** The chart with its defaults, for `kubectl apply`. */
-async function manifests(): Promise<string> {
+async function render(...flags: string[]): Promise<string> {
   const { helm = '' } = await ensurePrograms(['helm'], console.error);
+  const release = ['quorate', join(repository, chart), '--namespace', 'quorate'];
+  return execFileSync(helm, ['template', ...release, ...flags], { encoding: 'utf8', maxBuffer: 2 ** 26 });
+}
+
+/** A file of its own, because Kubernetes before 1.30 would refuse it. */
+async function deletionProtection(): Promise<string> {
+  const kind = 'admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy';
+  const rendered = await render('--api-versions', kind, '--show-only', 'templates/deletion-protection.yaml');
+  return `# Enforces spec.deletionProtection. Rendered by "npm run generate".\n${rendered}`;
+}
+
+function argoHealthChecks(): string {
+  const script = readFileSync(join(repository, 'deploy/argocd/health.lua'), 'utf8');
+  const checks = definitions.map(({ group, kind }) => [
+    `resource.customizations.health.${group}_${kind}`,
+    script,
+  ]);
+  return `# A patch for the ConfigMap argocd-cm. Generated from health.lua by "npm run generate".\n${stringify({ data: Object.fromEntries(checks) }, { lineWidth: 0 })}`;
+}
+
+async function manifests(): Promise<string> {
   const name = 'quorate';
   const namespace = {
     apiVersion: 'v1',
@@ -110,9 +133,7 @@ async function manifests(): Promise<string> {
     // Only the container that chowns the NATS volume is not `restricted`.
     metadata: { name, labels: { 'pod-security.kubernetes.io/enforce': 'baseline' } },
   };
-  const rendered = execFileSync(helm, ['template', name, join(repository, chart), '--namespace', name], {
-    encoding: 'utf8',
-  });
+  const rendered = await render();
   return [
     '# Quorate with NATS and Redis of its own, for a first try: kubectl apply -f quorate.yaml',
     `# Rendered from ${relative(join(repository, 'deploy'), join(repository, chart))} by "npm run generate".`,

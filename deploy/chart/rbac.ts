@@ -48,11 +48,17 @@ const textOf = ({ apiGroup, resources, verbs, resourceNames, why }: Rule): strin
     `  verbs: [${verbs.join(', ')}]`,
   ].join('\n');
 
+const reading = ['get', 'list', 'watch'];
+const writing = ['create', 'delete', 'deletecollection', 'patch', 'update'];
+const scaling = ['get', 'patch', 'update'];
+
 /** The kind of each engine in the value `engines`. */
 const outside = [{ group: '{{ .group }}', plural: '{{ .plural }}' }];
 
 /** The rules for those kinds, by template name. */
 const outsideRules: Record<string, Rule[]> = {
+  'view.engineRules': rulesFor(outside, reading),
+  'edit.engineRules': [...rulesFor(outside, writing), ...rulesFor(outside, scaling, '/scale')],
   'watcher.engineRules': rulesFor(outside, ['list', 'watch']),
   'watcher.definitionRules': [
     {
@@ -83,6 +89,9 @@ export function rightsTemplates(engines: readonly Engine[]): string {
     ...engines.filter(({ roles }) => roles !== undefined).map(({ resource }) => resource),
     backupResource,
   ];
+  const clusters = engines
+    .filter(({ roles }) => roles !== undefined)
+    .map(({ resource: { group, plural, kind }, authField }) => ({ group, plural, kind, authField }));
   const made = [...engines.flatMap(({ creates = [] }) => creates), backupResource, restoreResource];
   const owned: ResourceType[] = engines.flatMap((engine) => engine.owned);
   return [
@@ -128,6 +137,12 @@ export function rightsTemplates(engines: readonly Engine[]): string {
         verbs: ['create', 'get', 'patch'],
         why: 'For passwords and binding Secrets. Their names are not known in advance. Secrets are never listed or watched.',
       },
+      ...rulesFor(
+        [resourceTypes.networkPolicy],
+        ['create', 'delete', 'get', 'patch'],
+        '',
+        'For spec.networkPolicy.',
+      ),
       {
         apiGroup: '',
         resources: ['configmaps'],
@@ -147,6 +162,23 @@ export function rightsTemplates(engines: readonly Engine[]): string {
         why: 'To report why an issuer has not issued a certificate.',
       },
     ]),
+    // Kubernetes adds `view` to `edit`, and `edit` to `admin`.
+    template('view.engineRules', rulesFor(kinds, reading)),
+    template('edit.engineRules', [
+      ...rulesFor(
+        kinds.filter((kind) => kind !== presetResource),
+        writing,
+      ),
+      ...rulesFor(
+        kinds.filter(({ scale }) => scale),
+        scaling,
+        '/scale',
+      ),
+    ]),
+    template('admin.engineRules', rulesFor([presetResource], writing)),
+    '{{- define "quorate.clusterKinds" }}\n',
+    ...clusters.map((kind) => `- ${JSON.stringify(kind)}\n`),
+    '{{- end }}\n',
     template('console.engineRules', rulesFor([...shown, resourceTypes.pod], ['list', 'watch'])),
     template('observer.engineRules', [...rulesFor(kinds, ['get']), ...rulesFor(kinds, ['patch'], '/status')]),
   ].join('');

@@ -22,7 +22,7 @@ const persistence = group('PVC of the bundled NATS, which stores the event and d
     .default(true)
     .describe(
       "Changes the volume's owner at pod start, as root with only the CHOWN capability, because hostPath and NFS " +
-        'ignore `fsGroup`. Disable it in a namespace that enforces `restricted` pod security.',
+        'ignore `fsGroup`. Helm skips it in a namespace that enforces `restricted`. With `helm template`, disable it yourself.',
     ),
 });
 

@@ -25,6 +25,29 @@ const autoscaling = group('Adds workers while tasks are queued. Requires the siz
     .describe('HorizontalPodAutoscaler target: CPU usage as a percentage of the request.'),
 });
 
+const policy = (description: string) => z.boolean().default(false).describe(description);
+
+const policies = group(
+  'Rules for all clusters, which the API server enforces (docs/operations/tenants.md). They need Kubernetes 1.30.',
+  {
+    requireTls: policy('Refuses a database without TLS for clients.'),
+    requireAuthentication: policy('Refuses a database whose clients need no password or certificate.'),
+    forbidHostNetwork: policy('Refuses `spec.hostNetwork`.'),
+    forbidExternalAccess: policy('Refuses `spec.externalAccess`.'),
+    forbidClusterIssuers: policy('Refuses a ClusterIssuer in `spec.tls.issuerRef`.'),
+    allowedImages: z
+      .array(z.string().min(1))
+      .default([])
+      .describe(
+        'Prefixes of the images that a spec may name, e.g. `example.com/databases/`. If empty, all are allowed.',
+      ),
+    namespaceSelector: z
+      .record(z.string(), z.unknown())
+      .default({})
+      .describe('Label selector of the namespaces in which the rules apply. If empty, they apply in all.'),
+  },
+);
+
 const replicas = z.int().min(0).default(2);
 
 export const values = z.strictObject({
@@ -105,6 +128,11 @@ export const values = z.strictObject({
       'Your own engines in the image, as `[{package: …, group: …, plural: …}]`: the package, and the resource ' +
         'for which the services get RBAC permissions (docs/development/outside-engines.md).',
     ),
+  clusterDomain: z
+    .string()
+    .regex(/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/)
+    .default('cluster.local')
+    .describe('DNS domain of the Kubernetes cluster, for the names in certificates.'),
   logLevel: z
     .enum(['debug', 'info', 'warn', 'error'])
     .default('info')
@@ -187,6 +215,13 @@ export const values = z.strictObject({
       .default(true)
       .describe('Installs the CRDs with this release. Uninstalling keeps them and all clusters.'),
   }),
+  userRoles: group(
+    "ClusterRoles that add Quorate's kinds to `view`, `edit` and `admin` (docs/operations/tenants.md).",
+    {
+      enabled: z.boolean().default(true).describe('Creates the ClusterRoles.'),
+    },
+  ),
+  policies,
   podDisruptionBudgets: group(
     'PodDisruptionBudgets for the size `replicated`. A node drain evicts one pod per service at a time.',
     {

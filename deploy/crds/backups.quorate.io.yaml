@@ -176,7 +176,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: Complete (stored and verified) or Failed (not retried).
+                        description: "Complete (stored and verified) or Failed (not retried). Ready, Reconciling, Stalled: a summary
+                          for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -256,6 +257,8 @@ spec:
                 completedAt:
                   description: Completion time.
                   type: string
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

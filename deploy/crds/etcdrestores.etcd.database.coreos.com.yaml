@@ -138,7 +138,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: Complete (the cluster serves the data of the snapshot).
+                        description: "Complete (the cluster serves the data of the snapshot). Ready, Reconciling, Stalled: a summary
+                          for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -200,6 +201,8 @@ spec:
                 reason:
                   description: Why the restore has not succeeded.
                   type: string
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

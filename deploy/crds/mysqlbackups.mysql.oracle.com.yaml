@@ -127,7 +127,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: Scheduled, Running, Complete (stored and verified) or Failed.
+                        description: "Scheduled, Running, Complete (stored and verified) or Failed. Ready, Reconciling, Stalled: a
+                          summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -196,6 +197,8 @@ spec:
                 timeCompleted:
                   description: Completion time.
                   type: string
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

@@ -137,7 +137,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "BackedUp: the result of the last Backup."
+                        description: "BackedUp: the result of the last Backup. Ready, Reconciling, Stalled: a summary for kstatus and
+                          Flux."
                       status:
                         type: string
                         enum:
@@ -196,6 +197,8 @@ spec:
                 lastBackup:
                   description: Scheduled time of the last Backup created.
                   type: string
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

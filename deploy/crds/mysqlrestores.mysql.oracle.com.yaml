@@ -76,7 +76,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: Scheduled, Running, Complete (the cluster has the data) or Failed.
+                        description: "Scheduled, Running, Complete (the cluster has the data) or Failed. Ready, Reconciling, Stalled:
+                          a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -138,6 +139,8 @@ spec:
                 timeCompleted:
                   description: Completion time.
                   type: string
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

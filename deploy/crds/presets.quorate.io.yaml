@@ -80,7 +80,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "Available: clusters can use it."
+                        description: "Available: clusters can use it. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -142,6 +142,8 @@ spec:
                   enum:
                     - Valid
                     - Invalid
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

@@ -217,7 +217,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "Complete: the cluster serves the restored data. It stays False if the state is Failed."
+                        description: "Complete: the cluster serves the restored data. It stays False if the state is Failed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -281,6 +282,8 @@ spec:
                     - Running
                     - Complete
                     - Failed
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

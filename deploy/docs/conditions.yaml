@@ -1,7 +1,10 @@
 # The text of docs/reference/conditions.md. The generator adds the engines that use a reason, so sentences need not name them.
 types:
   Available: The cluster serves clients. On a Preset, the preset is valid.
-  Ready: The same as `Available`, for users of Oracle's operator.
+  Ready: The spec is in force, and nothing is in progress or stalled. In Oracle's API it is the same as `Available`.
+  Reconciling: Quorate is working toward the spec. The reason and message are those of the condition that it summarizes.
+  Stalled: The resource is blocked, or the request has failed.
+  Open: Clients need no password, and no NetworkPolicy limits them.
   Recovering: A member of a bootstrapped cluster is not ready.
   Scaling: Members are being added or removed, or data is being rebalanced.
   Upgrading: A version change is in progress. The reason `Upgrading` is one of its steps.
@@ -24,6 +27,12 @@ types:
   Warning: A Restore has a side effect that you must handle.
 reasons:
   Healthy states:
+    ClientsRestricted: Clients need no password, but the NetworkPolicy names who may connect.
+    LoginRequired: Clients must authenticate.
+    NoPassword: Any pod can read and delete all data.
+    NotReconciling: Nothing is in progress.
+    NotStalled: The resource is not blocked, and has not failed.
+    Reconciled: The spec is in force.
     AsAsked: Every member matches the spec.
     Healthy: Every member is healthy, and there is nothing to do.
     MembersAnswer: Every voting member is reachable.
@@ -292,4 +301,4 @@ reasons:
     Waiting: The Upgrade waits for clusters to become healthy.
     Watching: The upgraded clusters must stay healthy for `spec.wellFor`.
 # Words that the source spells like a reason.
-other: [Always, Bootstrap, ContainerCreating, Failover, 'False', LoadBalancer, Never, Normal, NotReady, PodInitializing, ReadWriteOnce, RuntimeDefault, Succeeded, ToBeDeletedByClusterAutoscaler, 'True', Unknown, Waits]
+other: [Always, Bootstrap, ContainerCreating, Failover, 'False', Ingress, LoadBalancer, Never, Normal, NotReady, PodInitializing, ReadWriteOnce, RuntimeDefault, Succeeded, ToBeDeletedByClusterAutoscaler, 'True', Unknown, Waits]

@@ -17,6 +17,9 @@ steps:
   applyBinding: Writes the Secret `<name>-app`.
   applyBudget: Creates or updates a PDB.
   applyCertificate: Creates or updates the cert-manager Certificate.
+  applyNetworkPolicy: Creates or updates the NetworkPolicy.
+  deleteNetworkPolicy: Deletes the NetworkPolicy.
+  inheritMetadata: Applies a change of `spec.inheritedMetadata` to existing objects.
   applyService: Creates or updates a Service.
   assignSlots: Assigns hash slots to a primary.
   awaitPassedOn: Waits until the target of a major upgrade has caught up.

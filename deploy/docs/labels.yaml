@@ -22,9 +22,12 @@ Internal annotations on resources:
   format: The version of the stored state. Also on owned objects.
   held-by: The release that manages this resource. Absent for the main release.
   identity: The first release's name for `quorate.io/notes`.
+  inherited-metadata: The `spec.inheritedMetadata` that the objects have.
   issuer: The cert-manager issuer in use.
   last-backup: The result of the latest backup.
   last-drill: The result of the latest drill.
+  network-policy: The cluster may have a NetworkPolicy.
+  non-root: The cluster has never run as root. Also on its PVCs.
   notes: Quorate's persisted state, such as the current primary.
   preset: The preset that the cluster has taken, and its limits.
   replace-with: The backup of a pending in-place restore.
@@ -35,6 +38,7 @@ Internal annotations on pods:
   command: A command that a helper in the pod must run.
   config: The database's configuration, read at every container start.
   config-outcome: Which container ended or rejected a configuration, and why.
+  default-uid: The uid that Quorate chose. Only such a pod is adapted to Pod Security or OpenShift.
   first-start: How the member bootstraps. Empty once it has.
   fixed-size: Kubernetes refused an in-place resize.
   image: The requested image, before admission rewrote it.

@@ -537,7 +537,12 @@ spec:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
                     securityContext:
-                      description: Security context of the member pods, as in a pod.
+                      description: Security context, as in a pod. It overrides the defaults, which meet Pod Security "restricted".
+                      type: object
+                      properties: {}
+                      x-kubernetes-preserve-unknown-fields: true
+                    containerSecurityContext:
+                      description: Security context of the database's container.
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
@@ -548,6 +553,115 @@ spec:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
+                    serviceAccountName:
+                      description: Service account of the member, backup and restore pods, e.g. for cloud workload identity.
+                      type: string
+                      minLength: 1
+                    automountServiceAccountToken:
+                      description: Mounts the API token of the service account in member pods, e.g. for a sidecar. Defaults to
+                        false.
+                      type: boolean
+                    runtimeClassName:
+                      description: RuntimeClass, as in a pod.
+                      type: string
+                      minLength: 1
+                    schedulerName:
+                      description: Scheduler, as in a pod.
+                      type: string
+                      minLength: 1
+                    sidecars:
+                      description: More containers. They can mount the volume "data".
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    initContainers:
+                      description: Init containers. They run before those of a restore.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumes:
+                      description: More volumes, as in a pod. Backup and restore pods get them too, except PVCs.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Volume name.
+                        required:
+                          - name
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumeMounts:
+                      description: More mounts of the database's container. Backup and restore containers get them too.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Name of a volume.
+                          mountPath:
+                            type: string
+                            minLength: 1
+                            description: Path in the container.
+                        required:
+                          - name
+                          - mountPath
+                        x-kubernetes-preserve-unknown-fields: true
                   description: Settings of the member pods.
                 preset:
                   description: Name of a Preset in the same namespace. It fills in unset fields once, and limits the allowed
@@ -557,6 +671,66 @@ spec:
                 paused:
                   default: false
                   description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
+                  type: boolean
+                inheritedMetadata:
+                  description: Labels and annotations for all objects of the cluster, including its backup pods. A change
+                    restarts no member.
+                  type: object
+                  properties:
+                    labels:
+                      description: Labels for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                    annotations:
+                      description: Annotations for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                networkPolicy:
+                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  type: object
+                  properties:
+                    clients:
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
+                        admits no client.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    ingress:
+                      description: More ingress rules, as in a NetworkPolicy, e.g. for the port of a sidecar.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                externalAccess:
+                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
+                    Requires that clients authenticate.
+                  type: object
+                  properties:
+                    type:
+                      type: string
+                      enum:
+                        - LoadBalancer
+                        - NodePort
+                      description: Service type.
+                    host:
+                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
+                      type: string
+                      maxLength: 200
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    annotations:
+                      description: Annotations for these Services, e.g. to request an internal load balancer.
+                      type: object
+                      additionalProperties:
+                        type: string
+                  required:
+                    - type
+                deletionProtection:
+                  description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
               required:
                 - image
@@ -576,7 +750,8 @@ spec:
                           Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
                           the node or zone whose loss would stop the cluster. VersionSupported: False if the
                           version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
+                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
+                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -728,6 +903,9 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                selector:
+                  description: Label selector of the member pods, for HPA and VPA.
+                  type: string
                 readyMembers:
                   description: Number of ready members.
                   type: integer
@@ -750,11 +928,14 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
         scale:
           specReplicasPath: .spec.members
           statusReplicasPath: .status.readyMembers
+          labelSelectorPath: .status.selector
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
@@ -958,7 +1139,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: Complete (stored and verified) or Failed (not retried).
+                        description: "Complete (stored and verified) or Failed (not retried). Ready, Reconciling, Stalled: a summary
+                          for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -1038,6 +1220,8 @@ spec:
                 completedAt:
                   description: Completion time.
                   type: string
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -1412,7 +1596,12 @@ spec:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
                     securityContext:
-                      description: Security context of the member pods, as in a pod.
+                      description: Security context, as in a pod. It overrides the defaults, which meet Pod Security "restricted".
+                      type: object
+                      properties: {}
+                      x-kubernetes-preserve-unknown-fields: true
+                    containerSecurityContext:
+                      description: Security context of the database's container.
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
@@ -1422,6 +1611,115 @@ spec:
                       items:
                         type: object
                         properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    serviceAccountName:
+                      description: Service account of the member, backup and restore pods, e.g. for cloud workload identity.
+                      type: string
+                      minLength: 1
+                    automountServiceAccountToken:
+                      description: Mounts the API token of the service account in member pods, e.g. for a sidecar. Defaults to
+                        false.
+                      type: boolean
+                    runtimeClassName:
+                      description: RuntimeClass, as in a pod.
+                      type: string
+                      minLength: 1
+                    schedulerName:
+                      description: Scheduler, as in a pod.
+                      type: string
+                      minLength: 1
+                    sidecars:
+                      description: More containers. They can mount the volume "data".
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    initContainers:
+                      description: Init containers. They run before those of a restore.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumes:
+                      description: More volumes, as in a pod. Backup and restore pods get them too, except PVCs.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Volume name.
+                        required:
+                          - name
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumeMounts:
+                      description: More mounts of the database's container. Backup and restore containers get them too.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Name of a volume.
+                          mountPath:
+                            type: string
+                            minLength: 1
+                            description: Path in the container.
+                        required:
+                          - name
+                          - mountPath
                         x-kubernetes-preserve-unknown-fields: true
                   description: Settings of the member pods.
                 preset:
@@ -1437,6 +1735,66 @@ spec:
                 paused:
                   default: false
                   description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
+                  type: boolean
+                inheritedMetadata:
+                  description: Labels and annotations for all objects of the cluster, including its backup pods. A change
+                    restarts no member.
+                  type: object
+                  properties:
+                    labels:
+                      description: Labels for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                    annotations:
+                      description: Annotations for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                networkPolicy:
+                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  type: object
+                  properties:
+                    clients:
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
+                        admits no client.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    ingress:
+                      description: More ingress rules, as in a NetworkPolicy, e.g. for the port of a sidecar.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                externalAccess:
+                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
+                    Requires that clients authenticate.
+                  type: object
+                  properties:
+                    type:
+                      type: string
+                      enum:
+                        - LoadBalancer
+                        - NodePort
+                      description: Service type.
+                    host:
+                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
+                      type: string
+                      maxLength: 200
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    annotations:
+                      description: Annotations for these Services, e.g. to request an internal load balancer.
+                      type: object
+                      additionalProperties:
+                        type: string
+                  required:
+                    - type
+                deletionProtection:
+                  description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
             status:
               type: object
@@ -1454,7 +1812,8 @@ spec:
                           Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
                           the node or zone whose loss would stop the cluster. VersionSupported: False if the
                           version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
+                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
+                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -1606,6 +1965,9 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                selector:
+                  description: Label selector of the member pods, for HPA and VPA.
+                  type: string
                 readyMembers:
                   description: Number of ready members.
                   type: integer
@@ -1628,11 +1990,14 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
         scale:
           specReplicasPath: .spec.members
           statusReplicasPath: .status.readyMembers
+          labelSelectorPath: .status.selector
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
@@ -1820,7 +2185,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: Complete (stored and read back) or Failed.
+                        description: "Complete (stored and read back) or Failed. Ready, Reconciling, Stalled: a summary for kstatus
+                          and Flux."
                       status:
                         type: string
                         enum:
@@ -1892,6 +2258,8 @@ spec:
                 lastSuccessDate:
                   description: Completion time of the last successful backup.
                   type: string
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -2232,7 +2600,12 @@ spec:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
                     securityContext:
-                      description: Security context of the member pods, as in a pod.
+                      description: Security context, as in a pod. It overrides the defaults, which meet Pod Security "restricted".
+                      type: object
+                      properties: {}
+                      x-kubernetes-preserve-unknown-fields: true
+                    containerSecurityContext:
+                      description: Security context of the database's container.
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
@@ -2242,6 +2615,115 @@ spec:
                       items:
                         type: object
                         properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    serviceAccountName:
+                      description: Service account of the member, backup and restore pods, e.g. for cloud workload identity.
+                      type: string
+                      minLength: 1
+                    automountServiceAccountToken:
+                      description: Mounts the API token of the service account in member pods, e.g. for a sidecar. Defaults to
+                        false.
+                      type: boolean
+                    runtimeClassName:
+                      description: RuntimeClass, as in a pod.
+                      type: string
+                      minLength: 1
+                    schedulerName:
+                      description: Scheduler, as in a pod.
+                      type: string
+                      minLength: 1
+                    sidecars:
+                      description: More containers. They can mount the volume "data".
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    initContainers:
+                      description: Init containers. They run before those of a restore.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumes:
+                      description: More volumes, as in a pod. Backup and restore pods get them too, except PVCs.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Volume name.
+                        required:
+                          - name
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumeMounts:
+                      description: More mounts of the database's container. Backup and restore containers get them too.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Name of a volume.
+                          mountPath:
+                            type: string
+                            minLength: 1
+                            description: Path in the container.
+                        required:
+                          - name
+                          - mountPath
                         x-kubernetes-preserve-unknown-fields: true
                     etcdEnv:
                       description: Environment variables of the etcd container. ETCD_… variables apply where Quorate sets no flag.
@@ -2278,6 +2760,66 @@ spec:
                   description: Settings of the member pods. A change causes a rolling update. Resources change without a restart
                     where Kubernetes supports in-place resize. With fewer than three members, no member is
                     taken down for a change, and the condition SpecApplied lists your options.
+                inheritedMetadata:
+                  description: Labels and annotations for all objects of the cluster, including its backup pods. A change
+                    restarts no member.
+                  type: object
+                  properties:
+                    labels:
+                      description: Labels for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                    annotations:
+                      description: Annotations for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                networkPolicy:
+                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  type: object
+                  properties:
+                    clients:
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
+                        admits no client.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    ingress:
+                      description: More ingress rules, as in a NetworkPolicy, e.g. for the port of a sidecar.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                externalAccess:
+                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
+                    Requires that clients authenticate.
+                  type: object
+                  properties:
+                    type:
+                      type: string
+                      enum:
+                        - LoadBalancer
+                        - NodePort
+                      description: Service type.
+                    host:
+                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
+                      type: string
+                      maxLength: 200
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    annotations:
+                      description: Annotations for these Services, e.g. to request an internal load balancer.
+                      type: object
+                      additionalProperties:
+                        type: string
+                  required:
+                    - type
+                deletionProtection:
+                  description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
+                  type: boolean
               required:
                 - size
             status:
@@ -2300,7 +2842,8 @@ spec:
                           VersionSupported: False if the version is end of life. Returned: the cluster started
                           from the data of a deleted cluster of the same name. Blocked: Quorate cannot or will
                           not proceed (one of its own rules, or QuotaExceeded, AdmissionRefused,
-                          WebhookFailed, SpecUnfit, Refused or Failing)."
+                          WebhookFailed, SpecUnfit, Refused or Failing). Ready, Reconciling, Stalled: a
+                          summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -2477,6 +3020,9 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                selector:
+                  description: Label selector of the member pods, for HPA and VPA.
+                  type: string
                 readyMembers:
                   description: Number of ready members.
                   type: integer
@@ -2487,11 +3033,14 @@ spec:
                 targetVersion:
                   description: Target version of the upgrade in progress, if any.
                   type: string
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
         scale:
           specReplicasPath: .spec.size
           statusReplicasPath: .status.size
+          labelSelectorPath: .status.selector
       additionalPrinterColumns:
         - name: Size
           type: integer
@@ -2662,7 +3211,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: Complete (the cluster serves the data of the snapshot).
+                        description: "Complete (the cluster serves the data of the snapshot). Ready, Reconciling, Stalled: a summary
+                          for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -2724,6 +3274,8 @@ spec:
                 reason:
                   description: Why the restore has not succeeded.
                   type: string
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -2886,7 +3438,12 @@ spec:
                               - name
                             x-kubernetes-preserve-unknown-fields: true
                         securityContext:
-                          description: Security context of the member pods, as in a pod.
+                          description: Security context, as in a pod. It overrides the defaults, which meet Pod Security "restricted".
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        containerSecurityContext:
+                          description: Security context of the database's container.
                           type: object
                           properties: {}
                           x-kubernetes-preserve-unknown-fields: true
@@ -2896,6 +3453,115 @@ spec:
                           items:
                             type: object
                             properties: {}
+                            x-kubernetes-preserve-unknown-fields: true
+                        serviceAccountName:
+                          description: Service account of the member, backup and restore pods, e.g. for cloud workload identity.
+                          type: string
+                          minLength: 1
+                        automountServiceAccountToken:
+                          description: Mounts the API token of the service account in member pods, e.g. for a sidecar. Defaults to
+                            false.
+                          type: boolean
+                        runtimeClassName:
+                          description: RuntimeClass, as in a pod.
+                          type: string
+                          minLength: 1
+                        schedulerName:
+                          description: Scheduler, as in a pod.
+                          type: string
+                          minLength: 1
+                        sidecars:
+                          description: More containers. They can mount the volume "data".
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              name:
+                                type: string
+                                minLength: 1
+                                description: Container name.
+                              image:
+                                type: string
+                                minLength: 1
+                                description: Container image.
+                              env:
+                                description: Environment variables.
+                                type: array
+                                items:
+                                  type: object
+                                  properties:
+                                    name:
+                                      type: string
+                                      minLength: 1
+                                      description: Name of the environment variable.
+                                  required:
+                                    - name
+                                  x-kubernetes-preserve-unknown-fields: true
+                            required:
+                              - name
+                              - image
+                            x-kubernetes-preserve-unknown-fields: true
+                        initContainers:
+                          description: Init containers. They run before those of a restore.
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              name:
+                                type: string
+                                minLength: 1
+                                description: Container name.
+                              image:
+                                type: string
+                                minLength: 1
+                                description: Container image.
+                              env:
+                                description: Environment variables.
+                                type: array
+                                items:
+                                  type: object
+                                  properties:
+                                    name:
+                                      type: string
+                                      minLength: 1
+                                      description: Name of the environment variable.
+                                  required:
+                                    - name
+                                  x-kubernetes-preserve-unknown-fields: true
+                            required:
+                              - name
+                              - image
+                            x-kubernetes-preserve-unknown-fields: true
+                        volumes:
+                          description: More volumes, as in a pod. Backup and restore pods get them too, except PVCs.
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              name:
+                                type: string
+                                minLength: 1
+                                description: Volume name.
+                            required:
+                              - name
+                            x-kubernetes-preserve-unknown-fields: true
+                        volumeMounts:
+                          description: More mounts of the database's container. Backup and restore containers get them too.
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              name:
+                                type: string
+                                minLength: 1
+                                description: Name of a volume.
+                              mountPath:
+                                type: string
+                                minLength: 1
+                                description: Path in the container.
+                            required:
+                              - name
+                              - mountPath
                             x-kubernetes-preserve-unknown-fields: true
                   description: Dedicated controller pods. With them, spec.members counts brokers only. They can only be enabled
                     when the cluster is created.
@@ -3245,7 +3911,12 @@ spec:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
                     securityContext:
-                      description: Security context of the member pods, as in a pod.
+                      description: Security context, as in a pod. It overrides the defaults, which meet Pod Security "restricted".
+                      type: object
+                      properties: {}
+                      x-kubernetes-preserve-unknown-fields: true
+                    containerSecurityContext:
+                      description: Security context of the database's container.
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
@@ -3255,6 +3926,115 @@ spec:
                       items:
                         type: object
                         properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    serviceAccountName:
+                      description: Service account of the member, backup and restore pods, e.g. for cloud workload identity.
+                      type: string
+                      minLength: 1
+                    automountServiceAccountToken:
+                      description: Mounts the API token of the service account in member pods, e.g. for a sidecar. Defaults to
+                        false.
+                      type: boolean
+                    runtimeClassName:
+                      description: RuntimeClass, as in a pod.
+                      type: string
+                      minLength: 1
+                    schedulerName:
+                      description: Scheduler, as in a pod.
+                      type: string
+                      minLength: 1
+                    sidecars:
+                      description: More containers. They can mount the volume "data".
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    initContainers:
+                      description: Init containers. They run before those of a restore.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumes:
+                      description: More volumes, as in a pod. Backup and restore pods get them too, except PVCs.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Volume name.
+                        required:
+                          - name
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumeMounts:
+                      description: More mounts of the database's container. Backup and restore containers get them too.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Name of a volume.
+                          mountPath:
+                            type: string
+                            minLength: 1
+                            description: Path in the container.
+                        required:
+                          - name
+                          - mountPath
                         x-kubernetes-preserve-unknown-fields: true
                   description: Settings of the member pods.
                 preset:
@@ -3270,6 +4050,43 @@ spec:
                 paused:
                   default: false
                   description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
+                  type: boolean
+                inheritedMetadata:
+                  description: Labels and annotations for all objects of the cluster, including its backup pods. A change
+                    restarts no member.
+                  type: object
+                  properties:
+                    labels:
+                      description: Labels for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                    annotations:
+                      description: Annotations for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                networkPolicy:
+                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  type: object
+                  properties:
+                    clients:
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
+                        admits no client.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    ingress:
+                      description: More ingress rules, as in a NetworkPolicy, e.g. for the port of a sidecar.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                deletionProtection:
+                  description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
             status:
               type: object
@@ -3287,7 +4104,8 @@ spec:
                           Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
                           the node or zone whose loss would stop the cluster. VersionSupported: False if the
                           version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
+                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
+                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -3439,6 +4257,9 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                selector:
+                  description: Label selector of the member pods, for HPA and VPA.
+                  type: string
                 readyMembers:
                   description: Number of ready members.
                   type: integer
@@ -3461,11 +4282,14 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
         scale:
           specReplicasPath: .spec.members
           statusReplicasPath: .status.readyMembers
+          labelSelectorPath: .status.selector
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
@@ -3838,7 +4662,12 @@ spec:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
                     securityContext:
-                      description: Security context of the member pods, as in a pod.
+                      description: Security context, as in a pod. It overrides the defaults, which meet Pod Security "restricted".
+                      type: object
+                      properties: {}
+                      x-kubernetes-preserve-unknown-fields: true
+                    containerSecurityContext:
+                      description: Security context of the database's container.
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
@@ -3848,6 +4677,115 @@ spec:
                       items:
                         type: object
                         properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    serviceAccountName:
+                      description: Service account of the member, backup and restore pods, e.g. for cloud workload identity.
+                      type: string
+                      minLength: 1
+                    automountServiceAccountToken:
+                      description: Mounts the API token of the service account in member pods, e.g. for a sidecar. Defaults to
+                        false.
+                      type: boolean
+                    runtimeClassName:
+                      description: RuntimeClass, as in a pod.
+                      type: string
+                      minLength: 1
+                    schedulerName:
+                      description: Scheduler, as in a pod.
+                      type: string
+                      minLength: 1
+                    sidecars:
+                      description: More containers. They can mount the volume "data".
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    initContainers:
+                      description: Init containers. They run before those of a restore.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumes:
+                      description: More volumes, as in a pod. Backup and restore pods get them too, except PVCs.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Volume name.
+                        required:
+                          - name
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumeMounts:
+                      description: More mounts of the database's container. Backup and restore containers get them too.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Name of a volume.
+                          mountPath:
+                            type: string
+                            minLength: 1
+                            description: Path in the container.
+                        required:
+                          - name
+                          - mountPath
                         x-kubernetes-preserve-unknown-fields: true
                   description: Settings of the member pods.
                 preset:
@@ -3863,6 +4801,66 @@ spec:
                 paused:
                   default: false
                   description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
+                  type: boolean
+                inheritedMetadata:
+                  description: Labels and annotations for all objects of the cluster, including its backup pods. A change
+                    restarts no member.
+                  type: object
+                  properties:
+                    labels:
+                      description: Labels for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                    annotations:
+                      description: Annotations for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                networkPolicy:
+                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  type: object
+                  properties:
+                    clients:
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
+                        admits no client.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    ingress:
+                      description: More ingress rules, as in a NetworkPolicy, e.g. for the port of a sidecar.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                externalAccess:
+                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
+                    Requires that clients authenticate.
+                  type: object
+                  properties:
+                    type:
+                      type: string
+                      enum:
+                        - LoadBalancer
+                        - NodePort
+                      description: Service type.
+                    host:
+                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
+                      type: string
+                      maxLength: 200
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    annotations:
+                      description: Annotations for these Services, e.g. to request an internal load balancer.
+                      type: object
+                      additionalProperties:
+                        type: string
+                  required:
+                    - type
+                deletionProtection:
+                  description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
             status:
               type: object
@@ -3880,7 +4878,8 @@ spec:
                           Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
                           the node or zone whose loss would stop the cluster. VersionSupported: False if the
                           version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
+                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
+                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -4032,6 +5031,9 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                selector:
+                  description: Label selector of the member pods, for HPA and VPA.
+                  type: string
                 readyMembers:
                   description: Number of ready members.
                   type: integer
@@ -4054,11 +5056,14 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
         scale:
           specReplicasPath: .spec.members
           statusReplicasPath: .status.readyMembers
+          labelSelectorPath: .status.selector
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
@@ -4213,7 +5218,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: Scheduled, Running, Complete (stored and verified) or Failed.
+                        description: "Scheduled, Running, Complete (stored and verified) or Failed. Ready, Reconciling, Stalled: a
+                          summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -4282,6 +5288,8 @@ spec:
                 timeCompleted:
                   description: Completion time.
                   type: string
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -4440,7 +5448,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "BackedUp: the result of the last Backup."
+                        description: "BackedUp: the result of the last Backup. Ready, Reconciling, Stalled: a summary for kstatus and
+                          Flux."
                       status:
                         type: string
                         enum:
@@ -4499,6 +5508,8 @@ spec:
                 lastBackup:
                   description: Scheduled time of the last Backup created.
                   type: string
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -4925,7 +5936,12 @@ spec:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
                     securityContext:
-                      description: Security context of the member pods, as in a pod.
+                      description: Security context, as in a pod. It overrides the defaults, which meet Pod Security "restricted".
+                      type: object
+                      properties: {}
+                      x-kubernetes-preserve-unknown-fields: true
+                    containerSecurityContext:
+                      description: Security context of the database's container.
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
@@ -4935,6 +5951,115 @@ spec:
                       items:
                         type: object
                         properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    serviceAccountName:
+                      description: Service account of the member, backup and restore pods, e.g. for cloud workload identity.
+                      type: string
+                      minLength: 1
+                    automountServiceAccountToken:
+                      description: Mounts the API token of the service account in member pods, e.g. for a sidecar. Defaults to
+                        false.
+                      type: boolean
+                    runtimeClassName:
+                      description: RuntimeClass, as in a pod.
+                      type: string
+                      minLength: 1
+                    schedulerName:
+                      description: Scheduler, as in a pod.
+                      type: string
+                      minLength: 1
+                    sidecars:
+                      description: More containers. They can mount the volume "data".
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    initContainers:
+                      description: Init containers. They run before those of a restore.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumes:
+                      description: More volumes, as in a pod. Backup and restore pods get them too, except PVCs.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Volume name.
+                        required:
+                          - name
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumeMounts:
+                      description: More mounts of the database's container. Backup and restore containers get them too.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Name of a volume.
+                          mountPath:
+                            type: string
+                            minLength: 1
+                            description: Path in the container.
+                        required:
+                          - name
+                          - mountPath
                         x-kubernetes-preserve-unknown-fields: true
                   description: Settings of the member pods.
                 preset:
@@ -4950,6 +6075,66 @@ spec:
                 paused:
                   default: false
                   description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
+                  type: boolean
+                inheritedMetadata:
+                  description: Labels and annotations for all objects of the cluster, including its backup pods. A change
+                    restarts no member.
+                  type: object
+                  properties:
+                    labels:
+                      description: Labels for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                    annotations:
+                      description: Annotations for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                networkPolicy:
+                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  type: object
+                  properties:
+                    clients:
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
+                        admits no client.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    ingress:
+                      description: More ingress rules, as in a NetworkPolicy, e.g. for the port of a sidecar.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                externalAccess:
+                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
+                    Requires that clients authenticate.
+                  type: object
+                  properties:
+                    type:
+                      type: string
+                      enum:
+                        - LoadBalancer
+                        - NodePort
+                      description: Service type.
+                    host:
+                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
+                      type: string
+                      maxLength: 200
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    annotations:
+                      description: Annotations for these Services, e.g. to request an internal load balancer.
+                      type: object
+                      additionalProperties:
+                        type: string
+                  required:
+                    - type
+                deletionProtection:
+                  description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
               x-kubernetes-preserve-unknown-fields: true
             status:
@@ -4968,7 +6153,8 @@ spec:
                           Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
                           the node or zone whose loss would stop the cluster. VersionSupported: False if the
                           version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
+                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
+                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -5120,6 +6306,9 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                selector:
+                  description: Label selector of the member pods, for HPA and VPA.
+                  type: string
                 readyMembers:
                   description: Number of ready members.
                   type: integer
@@ -5142,11 +6331,14 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
         scale:
           specReplicasPath: .spec.members
           statusReplicasPath: .status.readyMembers
+          labelSelectorPath: .status.selector
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
@@ -5250,7 +6442,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: Scheduled, Running, Complete (the cluster has the data) or Failed.
+                        description: "Scheduled, Running, Complete (the cluster has the data) or Failed. Ready, Reconciling, Stalled:
+                          a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -5312,6 +6505,8 @@ spec:
                 timeCompleted:
                   description: Completion time.
                   type: string
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -5594,7 +6789,12 @@ spec:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
                     securityContext:
-                      description: Security context of the member pods, as in a pod.
+                      description: Security context, as in a pod. It overrides the defaults, which meet Pod Security "restricted".
+                      type: object
+                      properties: {}
+                      x-kubernetes-preserve-unknown-fields: true
+                    containerSecurityContext:
+                      description: Security context of the database's container.
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
@@ -5604,6 +6804,115 @@ spec:
                       items:
                         type: object
                         properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    serviceAccountName:
+                      description: Service account of the member, backup and restore pods, e.g. for cloud workload identity.
+                      type: string
+                      minLength: 1
+                    automountServiceAccountToken:
+                      description: Mounts the API token of the service account in member pods, e.g. for a sidecar. Defaults to
+                        false.
+                      type: boolean
+                    runtimeClassName:
+                      description: RuntimeClass, as in a pod.
+                      type: string
+                      minLength: 1
+                    schedulerName:
+                      description: Scheduler, as in a pod.
+                      type: string
+                      minLength: 1
+                    sidecars:
+                      description: More containers. They can mount the volume "data".
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    initContainers:
+                      description: Init containers. They run before those of a restore.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumes:
+                      description: More volumes, as in a pod. Backup and restore pods get them too, except PVCs.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Volume name.
+                        required:
+                          - name
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumeMounts:
+                      description: More mounts of the database's container. Backup and restore containers get them too.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Name of a volume.
+                          mountPath:
+                            type: string
+                            minLength: 1
+                            description: Path in the container.
+                        required:
+                          - name
+                          - mountPath
                         x-kubernetes-preserve-unknown-fields: true
                   description: Settings of the member pods.
                 preset:
@@ -5619,6 +6928,66 @@ spec:
                 paused:
                   default: false
                   description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
+                  type: boolean
+                inheritedMetadata:
+                  description: Labels and annotations for all objects of the cluster, including its backup pods. A change
+                    restarts no member.
+                  type: object
+                  properties:
+                    labels:
+                      description: Labels for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                    annotations:
+                      description: Annotations for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                networkPolicy:
+                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  type: object
+                  properties:
+                    clients:
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
+                        admits no client.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    ingress:
+                      description: More ingress rules, as in a NetworkPolicy, e.g. for the port of a sidecar.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                externalAccess:
+                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
+                    Requires that clients authenticate.
+                  type: object
+                  properties:
+                    type:
+                      type: string
+                      enum:
+                        - LoadBalancer
+                        - NodePort
+                      description: Service type.
+                    host:
+                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
+                      type: string
+                      maxLength: 200
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    annotations:
+                      description: Annotations for these Services, e.g. to request an internal load balancer.
+                      type: object
+                      additionalProperties:
+                        type: string
+                  required:
+                    - type
+                deletionProtection:
+                  description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
             status:
               type: object
@@ -5636,7 +7005,8 @@ spec:
                           Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
                           the node or zone whose loss would stop the cluster. VersionSupported: False if the
                           version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
+                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
+                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -5788,6 +7158,9 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                selector:
+                  description: Label selector of the member pods, for HPA and VPA.
+                  type: string
                 readyMembers:
                   description: Number of ready members.
                   type: integer
@@ -5810,11 +7183,14 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
         scale:
           specReplicasPath: .spec.members
           statusReplicasPath: .status.readyMembers
+          labelSelectorPath: .status.selector
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
@@ -6188,7 +7564,12 @@ spec:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
                     securityContext:
-                      description: Security context of the member pods, as in a pod.
+                      description: Security context, as in a pod. It overrides the defaults, which meet Pod Security "restricted".
+                      type: object
+                      properties: {}
+                      x-kubernetes-preserve-unknown-fields: true
+                    containerSecurityContext:
+                      description: Security context of the database's container.
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
@@ -6198,6 +7579,115 @@ spec:
                       items:
                         type: object
                         properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    serviceAccountName:
+                      description: Service account of the member, backup and restore pods, e.g. for cloud workload identity.
+                      type: string
+                      minLength: 1
+                    automountServiceAccountToken:
+                      description: Mounts the API token of the service account in member pods, e.g. for a sidecar. Defaults to
+                        false.
+                      type: boolean
+                    runtimeClassName:
+                      description: RuntimeClass, as in a pod.
+                      type: string
+                      minLength: 1
+                    schedulerName:
+                      description: Scheduler, as in a pod.
+                      type: string
+                      minLength: 1
+                    sidecars:
+                      description: More containers. They can mount the volume "data".
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    initContainers:
+                      description: Init containers. They run before those of a restore.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumes:
+                      description: More volumes, as in a pod. Backup and restore pods get them too, except PVCs.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Volume name.
+                        required:
+                          - name
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumeMounts:
+                      description: More mounts of the database's container. Backup and restore containers get them too.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Name of a volume.
+                          mountPath:
+                            type: string
+                            minLength: 1
+                            description: Path in the container.
+                        required:
+                          - name
+                          - mountPath
                         x-kubernetes-preserve-unknown-fields: true
                   description: Settings of the member pods.
                 preset:
@@ -6213,6 +7703,66 @@ spec:
                 paused:
                   default: false
                   description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
+                  type: boolean
+                inheritedMetadata:
+                  description: Labels and annotations for all objects of the cluster, including its backup pods. A change
+                    restarts no member.
+                  type: object
+                  properties:
+                    labels:
+                      description: Labels for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                    annotations:
+                      description: Annotations for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                networkPolicy:
+                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  type: object
+                  properties:
+                    clients:
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
+                        admits no client.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    ingress:
+                      description: More ingress rules, as in a NetworkPolicy, e.g. for the port of a sidecar.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                externalAccess:
+                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
+                    Requires that clients authenticate.
+                  type: object
+                  properties:
+                    type:
+                      type: string
+                      enum:
+                        - LoadBalancer
+                        - NodePort
+                      description: Service type.
+                    host:
+                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
+                      type: string
+                      maxLength: 200
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    annotations:
+                      description: Annotations for these Services, e.g. to request an internal load balancer.
+                      type: object
+                      additionalProperties:
+                        type: string
+                  required:
+                    - type
+                deletionProtection:
+                  description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
             status:
               type: object
@@ -6230,7 +7780,8 @@ spec:
                           Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
                           the node or zone whose loss would stop the cluster. VersionSupported: False if the
                           version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
+                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
+                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -6382,6 +7933,9 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                selector:
+                  description: Label selector of the member pods, for HPA and VPA.
+                  type: string
                 readyMembers:
                   description: Number of ready members.
                   type: integer
@@ -6404,11 +7958,14 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
         scale:
           specReplicasPath: .spec.members
           statusReplicasPath: .status.readyMembers
+          labelSelectorPath: .status.selector
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
@@ -6516,7 +8073,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "Available: clusters can use it."
+                        description: "Available: clusters can use it. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -6578,6 +8135,8 @@ spec:
                   enum:
                     - Valid
                     - Invalid
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -6908,7 +8467,12 @@ spec:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
                     securityContext:
-                      description: Security context of the member pods, as in a pod.
+                      description: Security context, as in a pod. It overrides the defaults, which meet Pod Security "restricted".
+                      type: object
+                      properties: {}
+                      x-kubernetes-preserve-unknown-fields: true
+                    containerSecurityContext:
+                      description: Security context of the database's container.
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
@@ -6918,6 +8482,115 @@ spec:
                       items:
                         type: object
                         properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    serviceAccountName:
+                      description: Service account of the member, backup and restore pods, e.g. for cloud workload identity.
+                      type: string
+                      minLength: 1
+                    automountServiceAccountToken:
+                      description: Mounts the API token of the service account in member pods, e.g. for a sidecar. Defaults to
+                        false.
+                      type: boolean
+                    runtimeClassName:
+                      description: RuntimeClass, as in a pod.
+                      type: string
+                      minLength: 1
+                    schedulerName:
+                      description: Scheduler, as in a pod.
+                      type: string
+                      minLength: 1
+                    sidecars:
+                      description: More containers. They can mount the volume "data".
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    initContainers:
+                      description: Init containers. They run before those of a restore.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumes:
+                      description: More volumes, as in a pod. Backup and restore pods get them too, except PVCs.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Volume name.
+                        required:
+                          - name
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumeMounts:
+                      description: More mounts of the database's container. Backup and restore containers get them too.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Name of a volume.
+                          mountPath:
+                            type: string
+                            minLength: 1
+                            description: Path in the container.
+                        required:
+                          - name
+                          - mountPath
                         x-kubernetes-preserve-unknown-fields: true
                   description: Settings of the member pods.
                 preset:
@@ -6933,6 +8606,66 @@ spec:
                 paused:
                   default: false
                   description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
+                  type: boolean
+                inheritedMetadata:
+                  description: Labels and annotations for all objects of the cluster, including its backup pods. A change
+                    restarts no member.
+                  type: object
+                  properties:
+                    labels:
+                      description: Labels for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                    annotations:
+                      description: Annotations for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                networkPolicy:
+                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  type: object
+                  properties:
+                    clients:
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
+                        admits no client.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    ingress:
+                      description: More ingress rules, as in a NetworkPolicy, e.g. for the port of a sidecar.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                externalAccess:
+                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
+                    Requires that clients authenticate.
+                  type: object
+                  properties:
+                    type:
+                      type: string
+                      enum:
+                        - LoadBalancer
+                        - NodePort
+                      description: Service type.
+                    host:
+                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
+                      type: string
+                      maxLength: 200
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    annotations:
+                      description: Annotations for these Services, e.g. to request an internal load balancer.
+                      type: object
+                      additionalProperties:
+                        type: string
+                  required:
+                    - type
+                deletionProtection:
+                  description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
             status:
               type: object
@@ -6950,7 +8683,8 @@ spec:
                           Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
                           the node or zone whose loss would stop the cluster. VersionSupported: False if the
                           version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
+                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
+                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -7102,6 +8836,9 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                selector:
+                  description: Label selector of the member pods, for HPA and VPA.
+                  type: string
                 readyMembers:
                   description: Number of ready members.
                   type: integer
@@ -7124,6 +8861,8 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -7370,7 +9109,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "Complete: the cluster serves the restored data. It stays False if the state is Failed."
+                        description: "Complete: the cluster serves the restored data. It stays False if the state is Failed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -7434,6 +9174,8 @@ spec:
                     - Running
                     - Complete
                     - Failed
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -7550,7 +9292,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "Complete: all clusters are healthy on the new version."
+                        description: "Complete: all clusters are healthy on the new version. Ready, Reconciling, Stalled: a summary
+                          for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -7621,6 +9364,8 @@ spec:
                 upgraded:
                   description: Number of healthy clusters on the new version, e.g. "3 of 30".
                   type: string
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -7945,7 +9690,12 @@ spec:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
                     securityContext:
-                      description: Security context of the member pods, as in a pod.
+                      description: Security context, as in a pod. It overrides the defaults, which meet Pod Security "restricted".
+                      type: object
+                      properties: {}
+                      x-kubernetes-preserve-unknown-fields: true
+                    containerSecurityContext:
+                      description: Security context of the database's container.
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
@@ -7955,6 +9705,115 @@ spec:
                       items:
                         type: object
                         properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    serviceAccountName:
+                      description: Service account of the member, backup and restore pods, e.g. for cloud workload identity.
+                      type: string
+                      minLength: 1
+                    automountServiceAccountToken:
+                      description: Mounts the API token of the service account in member pods, e.g. for a sidecar. Defaults to
+                        false.
+                      type: boolean
+                    runtimeClassName:
+                      description: RuntimeClass, as in a pod.
+                      type: string
+                      minLength: 1
+                    schedulerName:
+                      description: Scheduler, as in a pod.
+                      type: string
+                      minLength: 1
+                    sidecars:
+                      description: More containers. They can mount the volume "data".
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    initContainers:
+                      description: Init containers. They run before those of a restore.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumes:
+                      description: More volumes, as in a pod. Backup and restore pods get them too, except PVCs.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Volume name.
+                        required:
+                          - name
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumeMounts:
+                      description: More mounts of the database's container. Backup and restore containers get them too.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Name of a volume.
+                          mountPath:
+                            type: string
+                            minLength: 1
+                            description: Path in the container.
+                        required:
+                          - name
+                          - mountPath
                         x-kubernetes-preserve-unknown-fields: true
                   description: Settings of the member pods.
                 preset:
@@ -7970,6 +9829,66 @@ spec:
                 paused:
                   default: false
                   description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
+                  type: boolean
+                inheritedMetadata:
+                  description: Labels and annotations for all objects of the cluster, including its backup pods. A change
+                    restarts no member.
+                  type: object
+                  properties:
+                    labels:
+                      description: Labels for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                    annotations:
+                      description: Annotations for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                networkPolicy:
+                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  type: object
+                  properties:
+                    clients:
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
+                        admits no client.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    ingress:
+                      description: More ingress rules, as in a NetworkPolicy, e.g. for the port of a sidecar.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                externalAccess:
+                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
+                    Requires that clients authenticate.
+                  type: object
+                  properties:
+                    type:
+                      type: string
+                      enum:
+                        - LoadBalancer
+                        - NodePort
+                      description: Service type.
+                    host:
+                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
+                      type: string
+                      maxLength: 200
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    annotations:
+                      description: Annotations for these Services, e.g. to request an internal load balancer.
+                      type: object
+                      additionalProperties:
+                        type: string
+                  required:
+                    - type
+                deletionProtection:
+                  description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
             status:
               type: object
@@ -7987,7 +9906,8 @@ spec:
                           Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
                           the node or zone whose loss would stop the cluster. VersionSupported: False if the
                           version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
+                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
+                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -8139,6 +10059,9 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                selector:
+                  description: Label selector of the member pods, for HPA and VPA.
+                  type: string
                 readyMembers:
                   description: Number of ready members.
                   type: integer
@@ -8161,11 +10084,14 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
         scale:
           specReplicasPath: .spec.members
           statusReplicasPath: .status.readyMembers
+          labelSelectorPath: .status.selector
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
@@ -8221,6 +10147,75 @@ rules:
   - apiGroups: [""]
     resources: [events]
     verbs: [create]
+---
+# Source: quorate/templates/user-roles.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: quorate-quorate-view
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: view
+    app.kubernetes.io/version: "0.2.0"
+    rbac.authorization.k8s.io/aggregate-to-view: "true"
+rules:
+  - apiGroups: [etcd.database.coreos.com]
+    resources: [etcdclusters, etcdbackups, etcdrestores]
+    verbs: [get, list, watch]
+  - apiGroups: [quorate.io]
+    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades]
+    verbs: [get, list, watch]
+  - apiGroups: [mysql.oracle.com]
+    resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
+    verbs: [get, list, watch]
+---
+# Source: quorate/templates/user-roles.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: quorate-quorate-edit
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: edit
+    app.kubernetes.io/version: "0.2.0"
+    rbac.authorization.k8s.io/aggregate-to-edit: "true"
+rules:
+  - apiGroups: [etcd.database.coreos.com]
+    resources: [etcdclusters, etcdbackups, etcdrestores]
+    verbs: [create, delete, deletecollection, patch, update]
+  - apiGroups: [quorate.io]
+    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, upgrades]
+    verbs: [create, delete, deletecollection, patch, update]
+  - apiGroups: [mysql.oracle.com]
+    resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
+    verbs: [create, delete, deletecollection, patch, update]
+  - apiGroups: [etcd.database.coreos.com]
+    resources: [etcdclusters/scale]
+    verbs: [get, patch, update]
+  - apiGroups: [quorate.io]
+    resources: [postgreses/scale, mongodbs/scale, zookeepers/scale, kafkas/scale, cassandras/scale, nats/scale, apps/scale]
+    verbs: [get, patch, update]
+  - apiGroups: [mysql.oracle.com]
+    resources: [mysqlclusters/scale]
+    verbs: [get, patch, update]
+---
+# Source: quorate/templates/user-roles.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: quorate-quorate-admin
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: admin
+    app.kubernetes.io/version: "0.2.0"
+    rbac.authorization.k8s.io/aggregate-to-admin: "true"
+rules:
+  - apiGroups: [quorate.io]
+    resources: [presets]
+    verbs: [create, delete, deletecollection, patch, update]
 ---
 # Source: quorate/templates/watcher.yaml
 ---
@@ -8324,6 +10319,10 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [create, get, patch]
+  # For spec.networkPolicy.
+  - apiGroups: [networking.k8s.io]
+    resources: [networkpolicies]
+    verbs: [create, delete, get, patch]
   # To apply settings that a cluster keeps in a ConfigMap.
   - apiGroups: [""]
     resources: [configmaps]
@@ -8592,6 +10591,10 @@ spec:
               value: "900000"
             - name: QUORATE_IMAGE
               value: "quorate:0.2.0"
+            - name: QUORATE_NAMESPACE
+              value: "quorate"
+            - name: QUORATE_CLUSTER_DOMAIN
+              value: "cluster.local"
             - name: QUORATE_CLUSTER_WIDE
               value: all
           ports:
@@ -8894,6 +10897,10 @@ spec:
               value: "900000"
             - name: QUORATE_IMAGE
               value: "quorate:0.2.0"
+            - name: QUORATE_NAMESPACE
+              value: "quorate"
+            - name: QUORATE_CLUSTER_DOMAIN
+              value: "cluster.local"
             - name: QUORATE_CLUSTER_WIDE
               value: all
           ports:

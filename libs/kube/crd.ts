@@ -48,7 +48,8 @@ function rootSchemaOf({ description, spec, status }: ResourceDefinition): object
       kind: { type: 'string', description: 'The kind of this object.' },
       metadata: { type: 'object' },
       spec: structuralSchemaOf(spec),
-      status: structuralSchemaOf(status),
+      // kstatus takes a resource without a status for ready.
+      status: { ...structuralSchemaOf(status), default: { observedGeneration: -1 } },
     },
   };
 }

@@ -75,6 +75,13 @@ export const resourceTypes = {
     namespaced: true,
     olderVersions: ['v1beta1'],
   },
+  networkPolicy: {
+    group: 'networking.k8s.io',
+    version: 'v1',
+    kind: 'NetworkPolicy',
+    plural: 'networkpolicies',
+    namespaced: true,
+  },
   secret: { group: '', version: 'v1', kind: 'Secret', plural: 'secrets', namespaced: true },
   /** cert-manager's. */
   certificate: {

@@ -77,6 +77,7 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
   const defaults: PollOptions<MemberStatus> = { ask, isHealthy: isAnswer };
   return {
     ...planner,
+    ...(rules.authField !== undefined && { authField: rules.authField }),
     ...(copying && { copying }),
     ...(example && { example }),
     ...(commandFields && { commandFields }),

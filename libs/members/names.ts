@@ -54,6 +54,7 @@ const kindNames: Record<string, string> = {
   budget: 'PDB',
   service: 'Service',
   secret: 'Secret',
+  networkPolicy: 'NetworkPolicy',
 };
 
 /** What messages call an object type. Records store the type's key, which cannot be renamed. */

@@ -6,14 +6,19 @@ import type { Facts } from './facts/facts.ts';
 import { type Replacing, replacementsIn } from './nodes/replace.ts';
 import { drainable, enoughServe, placementOf, type Survives, survivalConditions } from './nodes/survival.ts';
 import { annotateZones } from './nodes/zone.ts';
+import { ensureInheritedMetadata } from './objects/inherited-metadata.ts';
+import { ensureNetworkPolicy } from './objects/network-policy.ts';
+import { selectorText } from './objects/owned.ts';
 import type { Rules } from './rules.ts';
 import { sizeRefused } from './situations/bootstrap.ts';
 import { notApplied, recordWorkingConfig, tryConfig, withTrial } from './situations/config-rollback.ts';
 import { goneDecision } from './situations/deletion.ts';
+import { sharedFieldsRefused } from './situations/invalid-spec.ts';
 import { versionSupported } from './spec/version-support.ts';
 import { isOpen } from './state.ts';
 import { inNamespace } from './status/advice.ts';
 import { type Cause, degraded } from './status/degraded.ts';
+import { openCondition } from './status/open.ts';
 import { statusOf } from './status/status.ts';
 import { deleteExpiredPvcs } from './storage/keep-until.ts';
 import { ensurePvcs, returned, withState } from './storage/pvc-retention.ts';
@@ -78,6 +83,8 @@ export const planBy =
       understand(worldOf(rules, other, facts, resource, nowMs)),
     );
     const world = { ...trial.world, drainable: drainable(trial.world, survives) };
+    const conflict = sharedFieldsRefused(world);
+    if (conflict) return complete('InvalidSpec', conflict, undefined);
     const replaced = replacementsIn(world, operation);
     const [reason, found] = trial.decided
       ? ['SettingsChanged', trial.decided]
@@ -113,6 +120,9 @@ export const planBy =
           ...own,
           ...replaced.steps,
           ...aside.steps,
+          // They annotate the resource, which would fail the precondition of recording state.
+          ...ensureNetworkPolicy(world),
+          ...ensureInheritedMetadata(world),
         ];
     const isProven = reason === 'Healthy' && steps.length === 0 && !world.template.paused;
     const blocked = decided.blocked && {
@@ -135,6 +145,7 @@ export const planBy =
     const whole = {
       ...report,
       placement,
+      ...(facts.installation && { selector: selectorText(rules, seen.cluster) }),
       ...(isBound && { binding: { name: bindingSecretName(facts.name) } }),
       conditions: [
         ...report.conditions.map((each) =>
@@ -142,6 +153,7 @@ export const planBy =
         ),
         condition,
         ...survivalConditions(world, placement, report['phase'] === 'Creating'),
+        ...(facts.installation ? openCondition(world) : []),
         ...returned(seen),
         ...backedUp(world),
         ...archivingCondition(seen),

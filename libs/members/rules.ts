@@ -4,7 +4,7 @@ import type { Database, User } from './auth/users.ts';
 import type { ClusterBackup } from './backup/spec.ts';
 import type { Cluster, ClusterName } from './names.ts';
 import type { PvcSpec } from './objects/made-with.ts';
-import type { ExternalAccess } from './spec/external-access.ts';
+import type { ExternalAccess, ServiceAccess } from './spec/external-access.ts';
 import type { PodSpec } from './spec/pod.ts';
 import type { Versions } from './spec/version-support.ts';
 import type { StoredState } from './state.ts';
@@ -30,6 +30,15 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   membersInState?(notes: StoredState): string[];
   /** The database releases that this spec runs, for the condition `VersionSupported`. */
   versions?(spec: Spec): Versions;
+  /**
+   * The uid of the database's user in its image. Members then run as that user and meet Pod Security `restricted`.
+   * Without it they run as the image says, unless the namespace refuses that.
+   */
+  uid?: number;
+  /** The start script sizes caches or heaps by the memory limit, so a new limit recreates the pod. */
+  sizesMemory?: true;
+  /** The spec field that makes clients authenticate, if that is optional. It enables the condition Open. */
+  authField?: string;
   /** Ordinal of the first member, which is named `<cluster>-<firstNumber>`. */
   firstNumber: 0 | 1;
   /** The most members that a cluster can have. */
@@ -150,6 +159,10 @@ export interface Template {
   leadsToUnready?: boolean;
   /** External access and the port that members listen on for it, see objects/external-services.ts. */
   external?: (ExternalAccess & { port: number }) | undefined;
+  /** `spec.externalAccess` of a database that advertises no external address. The shared part sets it. */
+  exposed?: ServiceAccess | undefined;
+  /** Clients connect to particular members, so external access needs a Service for each. */
+  hasMemberAddresses?: true | undefined;
   /** The external address, once known, in a template for a single member. */
   externalAddress?: string;
   /** Other inputs of the pod, by their path in the spec. */

@@ -13,6 +13,7 @@ import {
 } from './facts/facts.ts';
 import { type Cluster, memberName, memberNumber } from './names.ts';
 import type { Rules, Template } from './rules.ts';
+import { type SharedSpec, sharedOf } from './spec/cluster-fields.ts';
 import type { StoredState } from './state.ts';
 
 /** The input of every situation: the state of an existing cluster whose objects could be read. */
@@ -22,6 +23,8 @@ export interface World<Spec = any, MemberStatus = any, Stored extends StoredStat
   spec: Spec;
   /** From the spec, but with the recorded version. A version change is a separate decision. */
   template: Template;
+  /** The spec fields that every kind has. */
+  shared?: SharedSpec;
   wantedVersion: string;
   facts: Facts<MemberStatus>;
   resource: ResourceFact;
@@ -86,11 +89,19 @@ export function worldOf<Spec, MemberStatus>(
   nowMs: number,
 ): World<Spec, MemberStatus> {
   const notes = resource.notes.state === 'recorded' ? resource.notes.notes : undefined;
-  const template = withPassword(rules.template(spec), facts);
+  const shared = sharedOf(rules.resource.spec, spec);
+  const { externalAccess: exposed, deletionProtection } = shared;
+  const template = {
+    ...withPassword(rules.template(spec), facts),
+    ...(exposed && { exposed }),
+    // If the resource is deleted in spite of it, as before Kubernetes 1.30, the data stays.
+    ...(deletionProtection && { keepAfterDelete: '3650d' }),
+  };
   const { uid } = resource;
   return {
     rules,
     spec,
+    shared,
     facts,
     resource,
     notes,

@@ -47,6 +47,8 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   steps: Record<string, StepAction>;
   /** Without it, the engine has no backups. */
   copying?: BackupDriver;
+  /** The spec field that makes clients authenticate, if that is optional. */
+  authField?: string;
   /** For `quorate up --example`. */
   example?: Example;
 }

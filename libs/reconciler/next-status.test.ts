@@ -76,6 +76,15 @@ test('the first status has every field, each condition its times, and the genera
         message: 'not blocked',
         ...times,
       },
+      { type: 'Ready', status: 'True', reason: 'Reconciled', message: 'the spec is in force', ...times },
+      {
+        type: 'Reconciling',
+        status: 'False',
+        reason: 'NotReconciling',
+        message: 'nothing is in progress',
+        ...times,
+      },
+      { type: 'Stalled', status: 'False', reason: 'NotStalled', message: 'not stalled', ...times },
     ],
   });
 });
@@ -105,7 +114,7 @@ test('conditions of others stay where they are, in their order', () => {
   assert.deepEqual(next.conditions?.[0], theirs);
   assert.deepEqual(
     next.conditions?.map(({ type }) => type),
-    ['Theirs', 'Available', 'Blocked'],
+    ['Theirs', 'Available', 'Blocked', 'Ready', 'Reconciling', 'Stalled'],
   );
 });
 

@@ -3,6 +3,7 @@ import { type BlockedStatus, blockedText } from './blocked.ts';
 import { approvalRequired, type BlockedState, blockedStateOf, failing } from './blocked-status.ts';
 import type { Condition } from './contract.ts';
 import type { Decision } from './decision.ts';
+import { readinessOf } from './readiness.ts';
 
 /** Minimum time before a reworded error replaces the one in the status. */
 const tellAgainMs = 10 * 60_000;
@@ -56,12 +57,14 @@ export function nextStatus(
     ...(condition ? [{ condition, by: judged }] : []),
   ];
   const conditions = [...(current.conditions ?? [])];
-  for (const { condition: each, by } of asked) {
+  const set = (each: Condition, by: Decision | undefined): void => {
     const index = conditions.findIndex((present) => present.type === each.type);
     const next = written(each, conditions[index], by?.resource?.generation, nowIso);
     if (index < 0) conditions.push(next);
     else conditions[index] = next;
-  }
+  };
+  for (const { condition: each, by } of asked) set(each, by);
+  for (const each of readinessOf(conditions, (wanted ?? rest)['state'] === 'Failed')) set(each, last);
   const observedGeneration = last.resource?.generation;
   const next = { ...(wanted ?? rest), observedGeneration, conditions, ...(blocked && { blocked }) };
   return isDeepStrictEqual(next, current) ? undefined : next;

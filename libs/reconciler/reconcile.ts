@@ -18,6 +18,7 @@ import { type Elsewhere, elsewhere, mainChannel } from './channel.ts';
 import type { Engine, Plan, StepAction } from './contract.ts';
 import { decide } from './decide.ts';
 import { type Approval, type Decision, decisionFormat } from './decision.ts';
+import { withInheritedMetadata } from './inherited-metadata.ts';
 import { nextStatus, type WrittenStatus } from './next-status.ts';
 import { patchAsRead } from './patch.ts';
 import { leftAlone, notOurs, type Scope } from './scope.ts';
@@ -135,7 +136,8 @@ async function attemptReconcile(options: ReconcileOptions, acceptancesLeft: numb
     const acting =
       edited && ruling?.steps ? { ...engine, steps: { acceptSpec: annotate(type, edited) } } : engine;
     const known = [given, edited?.['spec'], facts];
-    const acted = await act(acting, ruling?.steps ?? plan.steps, { key, kube, resource, signal }, now, known);
+    const context = { key, kube: withInheritedMetadata(kube, key, resource), resource, signal };
+    const acted = await act(acting, ruling?.steps ?? plan.steps, context, now, known);
     decision.steps = acted.records;
     if (acted.error) decision.error = acted.error;
     decision.durationMs.act = now() - plannedMs;

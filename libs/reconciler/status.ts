@@ -9,7 +9,9 @@ export const observedStatus = (conditionTypes: string) =>
     conditions: z
       .array(
         z.object({
-          type: z.string().describe(conditionTypes),
+          type: z
+            .string()
+            .describe(`${conditionTypes} Ready, Reconciling, Stalled: a summary for kstatus and Flux.`),
           status: z.enum(['True', 'False', 'Unknown']).describe('Status of the condition.'),
           reason: z.string().optional().describe('Machine-readable reason for the status.'),
           message: z.string().optional().describe('Human-readable explanation.'),

@@ -1,5 +1,7 @@
 import type { Readable } from 'node:stream';
 import { BlobServiceClient, StorageSharedKeyCredential } from '@azure/storage-blob';
+import { QuorateError } from '../errors/catalogue.ts';
+import { workloadIdentity } from './azure-identity.ts';
 import type { StoreDestination } from './destination.ts';
 import { entryOf } from './secret.ts';
 import { checkRange, prefixOf, type Store } from './store.ts';
@@ -15,14 +17,20 @@ const clouds: Record<string, string> = {
 };
 
 export function openAzure(
-  { container: name, endpoint }: NonNullable<StoreDestination['azure']>,
+  { container: name, endpoint, secret }: NonNullable<StoreDestination['azure']>,
   entries: Record<string, string>,
 ): Store {
-  const account = entryOf(entries, 'AZURE_STORAGE_ACCOUNT', 'storage-account');
-  const key = entryOf(entries, 'AZURE_STORAGE_KEY', 'storage-key');
+  const identity = secret === undefined ? workloadIdentity(process.env) : undefined;
+  if (identity && endpoint === undefined)
+    throw new QuorateError(
+      'CONFIG_INVALID',
+      'without a secret, azure.endpoint must name the storage account',
+    );
+  const account = (): string => entryOf(entries, 'AZURE_STORAGE_ACCOUNT', 'storage-account');
   const container = new BlobServiceClient(
-    endpoint ?? `https://${account}.blob.${clouds[entries['cloud']?.trim() ?? ''] ?? 'core.windows.net'}`,
-    new StorageSharedKeyCredential(account, key),
+    endpoint ?? `https://${account()}.blob.${clouds[entries['cloud']?.trim() ?? ''] ?? 'core.windows.net'}`,
+    identity ??
+      new StorageSharedKeyCredential(account(), entryOf(entries, 'AZURE_STORAGE_KEY', 'storage-key')),
     { retryOptions: { maxTries: 4, retryDelayInMs: 500 } },
   ).getContainerClient(name);
   return {

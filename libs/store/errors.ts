@@ -19,8 +19,15 @@ export function storeErrorOf(error: unknown, notFound: 'BACKUP_MISSING' | 'STORE
   const message = messageOf(error).replace(/^(UnknownError)?$/, reason);
   // The cause is dropped, because it includes the request and its credentials.
   const errorCode = codeOf(reason, httpStatus, message) ?? notFound;
-  return new QuorateError(errorCode, message, { reason, httpStatus });
+  return new QuorateError(errorCode, reason === 'EACCES' ? `${message}. ${aboutFsGroup}` : message, {
+    reason,
+    httpStatus,
+  });
 }
+
+const aboutFsGroup =
+  'If the volume ignores fsGroup, as hostPath and NFS do, run chown -R 65532 on it, or set ' +
+  'spec.pod.securityContext.runAsUser of the cluster to the owner of its files';
 
 /** Retryable 4xx errors. */
 const retryableReasons = new Set([

@@ -1,9 +1,12 @@
 import { createHash } from 'node:crypto';
+import { Agent } from 'node:http';
+import { Agent as SecureAgent } from 'node:https';
 import type { Readable } from 'node:stream';
 import { type CompletedPart, paginateListObjectsV2, S3 } from '@aws-sdk/client-s3';
 import { messageOf, QuorateError } from '../errors/catalogue.ts';
 import { chunksOf } from './chunks.ts';
 import type { StoreDestination } from './destination.ts';
+import { hasProxy } from './proxy.ts';
 import { entryOf } from './secret.ts';
 import { checkRange, prefixOf, rangeFrom, type Store } from './store.ts';
 
@@ -15,6 +18,8 @@ const partBytes = (index: number): number => (index < 5000 ? 16 : 128) << 20;
 
 /** A bucket with Object Lock refuses uploads without a checksum, and every store knows this one. */
 const withMd5 = (Body: Buffer) => ({ Body, ContentMD5: createHash('md5').update(Body).digest('base64') });
+
+const proxied = (Kind: typeof Agent): Agent => new Kind({ keepAlive: true, proxyEnv: process.env });
 
 const abortTimeoutMs = 10_000;
 
@@ -41,7 +46,10 @@ export async function openS3(
     // The signature covers each part's SHA-256 already, and not every store knows the others.
     requestChecksumCalculation: 'WHEN_REQUIRED',
     responseChecksumValidation: 'WHEN_REQUIRED',
-    requestHandler: { connectionTimeout: 10_000 },
+    requestHandler: {
+      connectionTimeout: 10_000,
+      ...(hasProxy() && { httpAgent: proxied(Agent), httpsAgent: proxied(SecureAgent) }),
+    },
     // Retries for a few seconds. The default three attempts take 0.1 s.
     maxAttempts: 8,
   });

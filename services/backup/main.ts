@@ -29,6 +29,7 @@ import type { BackupAccess } from '../../libs/reconciler/backup.ts';
 import { runProcess } from '../../libs/service/process.ts';
 import { version } from '../../libs/service/version.ts';
 import { openStore } from '../../libs/store/open.ts';
+import { followProxy } from '../../libs/store/proxy.ts';
 import type { Store } from '../../libs/store/store.ts';
 import { archiveLog, reportedProgress } from './archive-log.ts';
 import { fetchBackup } from './fetch.ts';
@@ -56,6 +57,7 @@ const [, , command, address = ''] = process.argv;
 
 async function run(signal: AbortSignal): Promise<void> {
   try {
+    followProxy();
     const words = await work(signal);
     if (words) writeFileSync(terminationLog, JSON.stringify(words));
   } catch (error) {
@@ -173,7 +175,8 @@ function serveProgress(answer: RequestListener): void {
   ];
   // In the sandbox the port may be taken. Progress is optional.
   server.on('error', () => undefined);
-  server.listen(Number(port), host);
+  // Without a host, Node listens on IPv6 too.
+  server.listen(Number(port), host === '0.0.0.0' ? undefined : host);
 }
 
 function accessFor({ tls }: Pick<BackupJob, 'tls'>, signal: AbortSignal): BackupAccess {

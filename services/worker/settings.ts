@@ -29,6 +29,17 @@ export const workerSettings = settings.extend({
     .max(1000)
     .default(20)
     .describe('Maximum concurrent reconciles per worker. A reconcile mostly waits for I/O.'),
+  QUORATE_NAMESPACE: z
+    .string()
+    .optional()
+    .describe(
+      "Namespace of Quorate's own pods, which the NetworkPolicy of a cluster admits. The Helm chart sets it.",
+    ),
+  QUORATE_CLUSTER_DOMAIN: z
+    .string()
+    .regex(/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/)
+    .default('cluster.local')
+    .describe('DNS domain of the Kubernetes cluster, for the names in certificates.'),
   QUORATE_IMAGE: z
     .string()
     .optional()

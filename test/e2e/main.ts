@@ -144,7 +144,7 @@ async function runOnReal(options: Options, kubeconfig: string): Promise<FileResu
     title(`Installing ${image} with the chart`);
     await timed('install', async () => {
       await assertPodsReachable(kubectl);
-      await install(kubectl, helm, chartArguments(options));
+      await install(kubectl, helm, chartArguments(options), options.hasChartDefaults && !fromRelease);
     });
     console.log(await helm('status', releaseName, '--namespace', operatorNamespace));
     writeBench({ kubernetes: 'real', kubeconfig, operatorNamespace, image, nextImage, fromRelease });

@@ -2,12 +2,13 @@ import { describe } from 'node:test';
 import { chosenLifecycles, inGate } from './lifecycles/all.ts';
 import { shareCpuEvenly } from './lifecycles/cpu-share.ts';
 import { smokeTest } from './lifecycles/smoke.ts';
-import { openStage } from './stage.ts';
+import { enforceRestricted, openStage } from './stage.ts';
 
 /** What every commit has to pass, for every engine. */
 
 const seen = await openStage();
 await shareCpuEvenly(seen.stage);
+await enforceRestricted(seen.stage);
 
 describe('smoke test', { concurrency: 3 }, () => {
   for (const [name, lifecycle] of chosenLifecycles()) smokeTest(seen, name, inGate(lifecycle));

@@ -99,6 +99,10 @@ export function stageAt(place: Place): Stage {
   };
 }
 
+/** From now on the namespace admits only pods that meet Pod Security `restricted`. That rules out `stage.node`. */
+export const enforceRestricted = ({ kubectl, namespace }: Stage): Promise<string> =>
+  kubectl('label', 'namespace', namespace, 'pod-security.kubernetes.io/enforce=restricted', '--overwrite');
+
 export interface EtcdClusterStatus {
   phase?: string;
   reason?: string;

@@ -46,6 +46,9 @@ channel: main
 # resource for which the services get RBAC permissions (docs/development/outside-engines.md).
 engines: []
 
+# DNS domain of the Kubernetes cluster, for the names in certificates.
+clusterDomain: cluster.local
+
 # Log level. `info` is quiet while everything is healthy.
 logLevel: info
 
@@ -213,8 +216,8 @@ nats:
     # version is used, if Helm finds it.
     existingClaim: ""
     # Changes the volume's owner at pod start, as root with only the CHOWN capability, because
-    # hostPath and NFS ignore `fsGroup`. Disable it in a namespace that enforces `restricted` pod
-    # security.
+    # hostPath and NFS ignore `fsGroup`. Helm skips it in a namespace that enforces `restricted`. With
+    # `helm template`, disable it yourself.
     chown: true
   # Container resource requests and limits.
   resources:
@@ -282,6 +285,30 @@ redis:
 crds:
   # Installs the CRDs with this release. Uninstalling keeps them and all clusters.
   install: true
+
+# ClusterRoles that add Quorate's kinds to `view`, `edit` and `admin` (docs/operations/tenants.md).
+userRoles:
+  # Creates the ClusterRoles.
+  enabled: true
+
+# Rules for all clusters, which the API server enforces (docs/operations/tenants.md). They need
+# Kubernetes 1.30.
+policies:
+  # Refuses a database without TLS for clients.
+  requireTls: false
+  # Refuses a database whose clients need no password or certificate.
+  requireAuthentication: false
+  # Refuses `spec.hostNetwork`.
+  forbidHostNetwork: false
+  # Refuses `spec.externalAccess`.
+  forbidExternalAccess: false
+  # Refuses a ClusterIssuer in `spec.tls.issuerRef`.
+  forbidClusterIssuers: false
+  # Prefixes of the images that a spec may name, e.g. `example.com/databases/`. If empty, all are
+  # allowed.
+  allowedImages: []
+  # Label selector of the namespaces in which the rules apply. If empty, they apply in all.
+  namespaceSelector: {}
 
 # PodDisruptionBudgets for the size `replicated`. A node drain evicts one pod per service at a time.
 podDisruptionBudgets:

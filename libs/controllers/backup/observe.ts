@@ -2,6 +2,7 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import { type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
 import { type BackupSpec, backupType } from '../../members/backup/backup-resource.ts';
 import type { BackupFacts, ClusterFact } from '../../members/backup/facts.ts';
+import { inheritedFrom } from '../../members/backup/inherited.ts';
 import { type Progress, progress } from '../../members/backup/job.ts';
 import { isReady, statusOf } from '../../members/backup/job-pod.ts';
 import { jobPodsOf, ownImage, pollJobPod } from '../../members/backup/observe.ts';
@@ -118,6 +119,7 @@ export async function clusterFact(
     ...(tls && { tls }),
     ...(paused && { isPaused: true }),
     ...pullSecretsOf(ready),
+    inherited: inheritedFrom(cluster),
     ...(program && ready[0] && { program: { ...program, image: imageOf(ready[0], engine) } }),
   };
 }

@@ -126,6 +126,7 @@ function begin(spec: BackupSpec, facts: BackupFacts, nowMs: number, asking: Aski
     clusterName: cluster.uid && clusterName,
     program: cluster.program,
     imagePullSecrets: cluster.imagePullSecrets,
+    inherited: cluster.inherited,
     metadata: {
       name: podName(asking, name, attempt),
       namespace,

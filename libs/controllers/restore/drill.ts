@@ -99,7 +99,7 @@ function reading(
   }
   if (!members || members.hosts.length === 0)
     return waiting('NoMember', 'no member is ready to be read', 'Running');
-  const { engine, hosts, tls, program, imagePullSecrets, name: clusterName } = members;
+  const { engine, hosts, tls, program, imagePullSecrets, inherited, name: clusterName } = members;
   const subject = readerName(resource);
   const object = jobPod({
     image,
@@ -107,6 +107,7 @@ function reading(
     clusterName,
     program,
     imagePullSecrets,
+    inherited,
     job: { engine, hosts, ...(tls && { tls }) },
     // No destination is needed. A PVC could be attached to the member on another node.
     place: { to: {} },

@@ -8,6 +8,7 @@ import {
   resourceTypes,
 } from '../../kube/object.ts';
 import { type BackupSpec, backupType } from '../../members/backup/backup-resource.ts';
+import { inheritedFrom } from '../../members/backup/inherited.ts';
 import { jobPodsOf, ownImage } from '../../members/backup/observe.ts';
 import {
   isLater,
@@ -208,6 +209,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       ...(warning && { warning }),
       ...(later && { laterBackup: later.folder }),
       ...pullSecretsOf(pods?.items ?? []),
+      inherited: inheritedFrom(cluster),
       mayEnd: claims?.items.length !== 0 || !serves,
       formed,
       ...(begun?.releasesClaim &&

@@ -1,5 +1,6 @@
 import type { KubeObject } from '../../kube/object.ts';
 import type { BackupPodFact, ClusterFact } from '../../members/backup/facts.ts';
+import { type Inherited, inheritedFrom } from '../../members/backup/inherited.ts';
 import { formatOrigin, type Origin, originAnnotation } from '../../members/backup/origin.ts';
 import { deletePod } from '../../members/backup/pod.ts';
 import {
@@ -89,6 +90,7 @@ export interface Target {
   /** The requested PVC size. */
   size?: string | undefined;
   imagePullSecrets?: object[];
+  inherited?: Inherited;
   /** What the restore cannot keep. */
   warning?: string;
   /** How to connect to the members, for a drill. */
@@ -179,10 +181,11 @@ function created(
   }
   const wanted = {
     ...clusterSpec,
+    // The copy must not claim the DNS name of its source.
+    externalAccess: undefined,
     ...(spec.drill && drillSpec(clusterSpec, smallest)),
     ...spec.cluster.spec,
   };
-  const { pod } = wanted as { pod?: { imagePullSecrets?: object[] } };
   const looking = {
     // A member retries a corrupt backup forever, and a drill's members are not monitored.
     command: spec.drill ? ('verify' as const) : ('reach' as const),
@@ -190,7 +193,11 @@ function created(
     size: origin.at === undefined ? undefined : sizeIn(wanted),
     untouched: `${name} was not created`,
   };
-  const reader = { ...looking, clusterName: name, imagePullSecrets: pod?.imagePullSecrets };
+  const reader = {
+    ...looking,
+    clusterName: name,
+    inherited: inheritedFrom({ metadata: { name }, spec: wanted }),
+  };
   const found = spec.drill || origin.at !== undefined ? verified(facts, reader, nowMs, asking) : undefined;
   if (found && 'plan' in found) return found.plan;
   const until = origin.at === undefined ? '' : `, with PITR to ${origin.at}`;
@@ -231,5 +238,6 @@ const drillSpec = (
   ...smallest,
   ...(smallest.config && { config: { ...clusterSpec?.config, ...smallest.config } }),
   backup: undefined,
+  deletionProtection: undefined,
   storage: { ...clusterSpec?.storage, keepAfterDelete: 0 },
 });

@@ -21,7 +21,7 @@ export function replaced(
   spec: RestoreSpec,
   facts: Asked,
   { origin, kind, of, member, isEachAlone, isUnpacked }: FoundSource,
-  { uid, resourceVersion, mayEnd, serves, size, laterBackup, imagePullSecrets }: Target,
+  { uid, resourceVersion, mayEnd, serves, size, laterBackup, imagePullSecrets, inherited }: Target,
   nowMs: number,
   asking: Asking,
 ): Plan {
@@ -58,7 +58,12 @@ export function replaced(
     size: isUnpacked || origin.at !== undefined ? size : undefined,
     untouched: `${name} is unchanged`,
   };
-  const found = verified(facts, { ...verifying, clusterName: name, imagePullSecrets }, nowMs, asking);
+  const found = verified(
+    facts,
+    { ...verifying, clusterName: name, imagePullSecrets, inherited },
+    nowMs,
+    asking,
+  );
   if ('plan' in found) return found.plan;
   const why = `${kind} ${name}: the backup is verified, and replaces its data`;
   const args: ReplaceData = { kind, name, uid, resourceVersion, origin: formatOrigin(origin) };

@@ -18,7 +18,8 @@ export type Asked = Pick<RestoreFacts, 'namespace' | 'resource' | 'pods'> & { re
 /** Deadline for verifying the backup. After it, the restore no longer overwrites client writes. */
 const longestWaitMs = 24 * 3_600_000;
 
-export interface Verifying extends Pick<JobPod, 'clusterName' | 'imagePullSecrets' | 'program'> {
+export interface Verifying
+  extends Pick<JobPod, 'clusterName' | 'imagePullSecrets' | 'inherited' | 'program'> {
   command: 'verify' | 'reach' | 'load';
   /** Set if the same pod also loads the backup. */
   into?: LoadJob['into'];

@@ -21,6 +21,8 @@ export const cassandraRules: Rules<CassandraSpec, CassandraMemberStatus, Start> 
   state: cassandraState,
   membersInState: ({ places = {} }: State) => Object.keys(places),
   versions: () => versions.cassandra,
+  uid: 999,
+  sizesMemory: true,
   firstNumber: 1,
   mostMembers: maxMembers,
   isLoaded: true,
@@ -53,6 +55,7 @@ function template(spec: CassandraSpec): Template {
     imageOf: (tag) => `${image}:${tag}`,
     ...pvcFor(storage),
     tlsOption: 'tls=true',
+    hasMemberAddresses: true,
     config: { path: 'spec.config', text: configText(config) },
     paths: ownPaths,
   };

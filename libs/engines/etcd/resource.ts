@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import type { ResourceType } from '../../kube/object.ts';
 import { clusterBackup, podSpec, preset } from '../../members/index.ts';
+import { withSharedFields } from '../../members/spec/cluster-fields.ts';
 import { keepAfterDelete, paused, replaceAfter, repository } from '../../members/spec/fields.ts';
 import { passedOn, variables } from '../../members/spec/pod.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
@@ -18,7 +19,7 @@ import { checkSettings, conflicts, isForcing } from './config.ts';
  */
 
 const pod = podSpec(['app', 'etcd_'])
-  .extend({
+  .safeExtend({
     etcdEnv: variables(
       'Environment variables of the etcd container. ETCD_… variables apply where Quorate sets no flag.',
     ),
@@ -142,7 +143,8 @@ const conditionTypes =
   'same name. Blocked: Quorate cannot or will not proceed (one of its own rules, or QuotaExceeded, ' +
   'AdmissionRefused, WebhookFailed, SpecUnfit, Refused or Failing).';
 
-const { readyMembers, currentVersion, targetVersion, serviceName, binding, placement } = memberStatus.shape;
+const { readyMembers, currentVersion, targetVersion, serviceName, binding, placement, selector } =
+  memberStatus.shape;
 
 export const etcdStatus = observedStatus(conditionTypes).extend({
   phase: z
@@ -163,6 +165,7 @@ export const etcdStatus = observedStatus(conditionTypes).extend({
     .optional()
     .describe('Member names, by readiness.'),
   placement,
+  selector,
   readyMembers,
   currentVersion,
   targetVersion,
@@ -185,7 +188,7 @@ export const etcdResource = {
   singular: 'etcdcluster',
   shortNames: ['etcd'],
   description: 'An etcd cluster managed by Quorate.',
-  spec: etcdSpec,
+  spec: withSharedFields(etcdSpec),
   status: etcdStatus,
   printerColumns: [
     { name: 'Size', type: 'integer', jsonPath: '.spec.size', description: 'Desired number of members.' },
@@ -216,7 +219,11 @@ export const etcdResource = {
       description: 'Time since creation.',
     },
   ],
-  scale: { specReplicasPath: '.spec.size', statusReplicasPath: '.status.size' },
+  scale: {
+    specReplicasPath: '.spec.size',
+    statusReplicasPath: '.status.size',
+    labelSelectorPath: '.status.selector',
+  },
 } satisfies ResourceDefinition;
 
 export const etcdResourceType: ResourceType = resourceTypeOf(etcdResource);

@@ -12,6 +12,8 @@ export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
   resource: etcdResource,
   state: etcdState,
   versions: () => versions.etcd,
+  uid: 1000,
+  authField: 'spec.password',
   firstNumber: 1,
   mostMembers: maxMembers,
   // Users of the coreos etcd-operator select by these.

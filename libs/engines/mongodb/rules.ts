@@ -14,6 +14,8 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   name: 'mongodb',
   resource: mongodbResource,
   versions: () => versions.mongodb,
+  uid: 999,
+  sizesMemory: true,
   firstNumber: 1,
   mostMembers: maxMembers,
   template,
@@ -54,6 +56,7 @@ function template(spec: MongodbSpec): Template {
     options: `w=majority&replicaSet=${setName}`,
     tlsOption: 'tls=true',
     tellsTlsLast: true,
+    hasMemberAddresses: true,
     ...pvcFor(storage),
     config: { path: 'spec.config', text: configText(config) },
     paths: ownPaths,
@@ -69,10 +72,13 @@ function process({
   const key = { secretKeyRef: { name: passwordSecretName(cluster.name), key: 'members' } };
   return {
     command: [
-      ...['sh', '-c', startScript, 'mongod', memberHost(cluster, number), '--replSet', setName],
-      ...['--bind_ip', '0.0.0.0', '--port', String(clientPort), '--nounixsocket'],
+      ...['sh', '-c', startScript, 'mongod', memberHost(cluster, number), '0.0.0.0', '--replSet', setName],
+      ...['--port', String(clientPort), '--nounixsocket'],
     ],
-    variables: [{ name: 'KEY', valueFrom: key }],
+    variables: [
+      { name: 'KEY', valueFrom: key },
+      { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
+    ],
     dataFolder,
     ...(tls?.clients && { secrets: { [tlsFolder]: tls.clients.files.secret } }),
     restore: ['sh', '-c', restore, 'restore', ...layoutFlags(spec.config)],

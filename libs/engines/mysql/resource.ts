@@ -1,11 +1,12 @@
 import { z } from 'zod';
 import { checkAccess, databasesOf, usersNamed } from '../../members/auth/users.ts';
 import { continuousBackup } from '../../members/backup/spec.ts';
+import { withSharedFields } from '../../members/spec/cluster-fields.ts';
 import { keepAfterDelete, paused, preset, replaceAfter, repository } from '../../members/spec/fields.ts';
 import { passedOn, podSpec } from '../../members/spec/pod.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { partsOf } from '../../members/spec/versions.ts';
-import { memberColumns, memberStatus } from '../../members/status/status.ts';
+import { memberColumns, memberScale, memberStatus } from '../../members/status/status.ts';
 import type { ResourceDefinition } from '../../reconciler/contract.ts';
 import { versions } from '../versions.ts';
 
@@ -135,12 +136,12 @@ export const mysqlResource = {
   singular: 'mysqlcluster',
   shortNames: ['mysql'],
   description: 'A MySQL Group Replication cluster managed by Quorate.',
-  spec: mysqlSpec,
+  spec: withSharedFields(mysqlSpec),
   status: memberStatus,
   printerColumns: memberColumns({
     name: 'Members',
     jsonPath: '.spec.members',
     description: 'Desired number of members.',
   }),
-  scale: { specReplicasPath: '.spec.members', statusReplicasPath: '.status.readyMembers' },
+  scale: memberScale,
 } satisfies ResourceDefinition;

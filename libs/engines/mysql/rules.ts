@@ -18,6 +18,8 @@ export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
   name: 'mysql',
   resource: mysqlResource,
   versions: () => versions.mysql,
+  uid: 999,
+  sizesMemory: true,
   firstNumber: 1,
   mostMembers: maxMembers,
   formerLabels: ({ name }) => ({ 'v1alpha1.mysql.oracle.com/cluster': name }),

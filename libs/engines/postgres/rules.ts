@@ -31,6 +31,8 @@ export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   resource: postgresResource,
   state: postgresState,
   versions: () => versions.postgres,
+  uid: 999,
+  sizesMemory: true,
   firstNumber: 1,
   mostMembers: maxMembers,
   template,

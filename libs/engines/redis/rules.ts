@@ -18,6 +18,9 @@ export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   name: 'redis',
   resource: redisResource,
   versions: ({ image }) => (/valkey/.test(image) ? versions.valkey : versions.redis),
+  uid: 999,
+  sizesMemory: true,
+  authField: 'spec.password',
   firstNumber: 1,
   mostMembers: maxMembers,
   template,
@@ -54,7 +57,7 @@ function template(spec: RedisSpec): Template {
     user: 'default',
     ...pvcFor(storage),
     config: { path: 'spec.config', text: configText(config) },
-    ...(spec.shards === 1 && { roles: [primaryRole] }),
+    ...(spec.shards === 1 ? { roles: [primaryRole] } : { hasMemberAddresses: true }),
     paths: ownPaths,
   };
 }

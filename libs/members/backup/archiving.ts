@@ -2,13 +2,14 @@ import type { KubeObject } from '../../kube/object.ts';
 import { type Condition, labelsOf, type Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
 import { roleServiceName } from '../names.ts';
-import { madeForAnnotation } from '../objects/made-with.ts';
+import { isAsAsked, madeForAnnotation } from '../objects/made-with.ts';
 import { ownerReference } from '../objects/owned.ts';
 import type { CreateObject, DeleteObject } from '../steps/objects.ts';
 import { certificateFiles, clientFiles } from '../tls/certificates.ts';
 import type { World } from '../world.ts';
+import { inheritedIn } from './inherited.ts';
 import type { LogJob } from './job.ts';
-import { jobPod } from './pod.ts';
+import { type JobPod, jobPod } from './pod.ts';
 import { isoSeconds } from './time-name.ts';
 
 /**
@@ -26,7 +27,7 @@ function lifeOf({ resource: { origin }, template: { backup } }: World): string {
 
 function logPod(world: World, image: string): KubeObject | undefined {
   const { rules, cluster, template, notes, resource, pods } = world;
-  const { backup, roles: [leading = 'client'] = [], pod } = template;
+  const { backup, roles: [leading = 'client'] = [] } = template;
   // During an in-place restore, the new log must not be mistaken for the old one.
   if (!backup?.continuous || !notes?.formed || resource.replacement) return undefined;
   const { name, namespace, uid } = cluster;
@@ -41,21 +42,25 @@ function logPod(world: World, image: string): KubeObject | undefined {
     // Its text must not depend on the order of what was read.
     ...(tls && { tls: certificateFiles.parse(tls) }),
   };
-  const made = jobPod({
+  const options: JobPod = {
     image,
     job,
     place: backup,
     command: 'log',
     clusterName: name,
-    imagePullSecrets: pod.imagePullSecrets,
     metadata: {
       name: archiverPodName(name),
       namespace,
       labels: labelsOf({ engine: 'log', namespace, name }),
       ownerReferences: [ownerReference(rules, cluster)],
     },
-  });
-  const annotations = { [madeForAnnotation]: digest(made['spec']) };
+  };
+  const inherited = inheritedIn(world);
+  const made = jobPod({ ...options, inherited });
+  // Values are secret, and are compared directly.
+  const env = inherited.pod.env?.map((variable) => ({ name: variable.name }));
+  const comparable = jobPod({ ...options, inherited: { ...inherited, pod: { ...inherited.pod, env } } });
+  const annotations = { ...made.metadata.annotations, [madeForAnnotation]: digest(comparable['spec']) };
   return { ...made, metadata: { ...made.metadata, annotations } };
 }
 
@@ -77,7 +82,10 @@ export function archiverSteps(world: World): Step[] {
     return [{ step: 'createPod', subject: name, why, args, independent: true }];
   }
   const isEnded = pod.phase === 'Failed' || pod.phase === 'Succeeded';
-  const isAsWanted = wanted?.metadata.annotations?.[madeForAnnotation] === pod.madeFor;
+  const { env = [] } = inheritedIn(world).pod;
+  const isAsWanted =
+    wanted?.metadata.annotations?.[madeForAnnotation] === pod.madeFor &&
+    env.every((variable) => pod.env?.some((present) => isAsAsked(present, variable)));
   if (pod.deleting || (wanted && isAsWanted && !isEnded)) return [];
   const { name, uid } = pod;
   const args: DeleteObject = { type: 'pod', name, uid };

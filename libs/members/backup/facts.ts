@@ -1,6 +1,7 @@
 import type { Counts } from '../../reconciler/backup.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { CertificateFiles } from '../tls/certificates.ts';
+import type { Inherited } from './inherited.ts';
 import type { Failed, FillProgress, LogProgress, Progress, Taken } from './job.ts';
 import type { BackupDestination } from './spec.ts';
 import type { StoredBackup } from './state.ts';
@@ -26,7 +27,7 @@ export interface BackupFacts {
 
 /** The log archiver pod, see archiving.ts. */
 export interface ArchiverFact {
-  pod: (BackupPodFact & { madeFor: string | null; ownerUid: string | null }) | null;
+  pod: (BackupPodFact & { madeFor: string | null; ownerUid: string | null; env?: object[] }) | null;
   /** `null` if the pod reports nothing. */
   said: LogProgress | null;
   /** Quorate's own image. */
@@ -53,6 +54,7 @@ export interface ClusterFact {
   /** The binary that the backup needs from a member's image. */
   program?: CopiedProgram;
   imagePullSecrets?: object[];
+  inherited?: Inherited;
 }
 
 /** A program of another image. */

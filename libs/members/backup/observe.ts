@@ -9,6 +9,7 @@ import { madeForAnnotation } from '../objects/made-with.ts';
 import { loaderKey } from '../situations/restore.ts';
 import { archiverPodName } from './archiving.ts';
 import type { ArchiverFact, BackupPodFact, LoaderFact } from './facts.ts';
+import { isInheritedVariable } from './inherited.ts';
 import { type FillProgress, fillProgress, type LogProgress, logProgress, progressPort } from './job.ts';
 import { readJobPod } from './job-pod.ts';
 
@@ -63,7 +64,10 @@ export const observeArchiver = (
     const fact = await readJobPod(pod, context);
     const madeFor = pod.metadata.annotations?.[madeForAnnotation] ?? null;
     const said = fact.ip === null || !ask ? null : await ask(fact.ip, signal);
-    return { pod: { ...fact, madeFor, ownerUid: controllerOf(pod)?.uid ?? null }, said, image };
+    const { containers } = pod['spec'] as { containers: { env?: { name: string }[] }[] };
+    const env = containers.flatMap((each) => each.env ?? []).filter(isInheritedVariable);
+    const ownerUid = controllerOf(pod)?.uid ?? null;
+    return { pod: { ...fact, madeFor, ownerUid, ...(env.length > 0 && { env }) }, said, image };
   });
 
 /** The image that this process runs, for pods of Quorate's own. */

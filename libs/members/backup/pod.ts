@@ -1,10 +1,21 @@
 import type { KubeObject, ObjectMeta } from '../../kube/object.ts';
 import type { Step } from '../../reconciler/contract.ts';
+import { withMetadata } from '../../reconciler/inherited-metadata.ts';
 import { secretOf } from '../../store/destination.ts';
 import { passwordSecretName } from '../auth/password.ts';
+import {
+  defaultUid,
+  type MemberSecurity,
+  nonRootUid,
+  restrictedContainer,
+  restrictedPod,
+  userAsked,
+} from '../objects/security.ts';
 import { script } from '../scripts/load.ts';
+import type { PodSpec } from '../spec/pod.ts';
 import type { DeleteObject } from '../steps/objects.ts';
 import type { BackupPodFact, CopiedProgram } from './facts.ts';
+import { type Inherited, inheritedPod } from './inherited.ts';
 import {
   type BackupJob,
   type BackupSource,
@@ -24,9 +35,6 @@ import type { BackupDestination } from './spec.ts';
 
 /** The pods that access the backup storage. Pure. */
 
-/** The user of Quorate's image. */
-const userId = 65_532;
-
 /** A service mesh may add other containers, which never end. */
 export const ownContainer = 'backup';
 
@@ -41,6 +49,7 @@ export interface JobPod {
   clusterName: string;
   program?: CopiedProgram | undefined;
   imagePullSecrets?: object[] | undefined;
+  inherited?: Inherited | undefined;
 }
 
 /**
@@ -50,24 +59,25 @@ export interface JobPod {
 export function jobPod(asked: JobPod): KubeObject {
   const { metadata, image, command, job, place, clusterName, program, imagePullSecrets } = asked;
   const folder = { name: 'program', mountPath: folders.program };
-  const container = jobContainer({ name: ownContainer, image, command, job, place });
+  const { inherited = { pod: {} } } = asked;
+  const { env: _env, volumeMounts: _mounts, containerSecurityContext: _context, ...ofPod } = inherited.pod;
+  const { volumes = [], nodeSelector, securityContext: _ofPod, ...passedOn } = ofPod;
+  const container = jobContainer({ name: ownContainer, image, command, job, place, pod: inherited.pod });
+  const annotations = { ...metadata.annotations, ...defaultUid(inherited.pod, nonRootUid) };
   const env = [...container.env, ...(program?.variables ?? [])];
   const mounts = [...container.volumeMounts, ...(program ? [folder] : [])];
-  return {
+  const pod = {
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata,
+    metadata: { ...metadata, annotations },
     spec: {
       restartPolicy: command === 'log' ? 'Always' : 'Never',
       automountServiceAccountToken: false,
       enableServiceLinks: false,
-      securityContext: {
-        ...(isMounted(place)
-          ? // Many volumes are owned by root and ignore `fsGroup` (hostPath, NFS). All capabilities are dropped.
-            { runAsUser: 0, fsGroup: userId }
-          : { runAsNonRoot: true, runAsUser: userId, runAsGroup: userId }),
-        seccompProfile: { type: 'RuntimeDefault' },
-      },
+      securityContext: securityContextOf(inherited, place),
+      ...passedOn,
+      // The PVC may be on another node.
+      ...(nodeSelector && !isMounted(place) && { nodeSelector }),
       ...(imagePullSecrets && { imagePullSecrets }),
       ...(program && { initContainers: [bringing(program, folder, container)] }),
       containers: [{ ...container, ...(command === 'log' && { readinessProbe }), env, volumeMounts: mounts }],
@@ -75,9 +85,21 @@ export function jobPod(asked: JobPod): KubeObject {
         ...(program ? [{ name: folder.name, emptyDir: {} }] : []),
         ...jobVolumes(place, clusterName),
         ...('tls' in job && job.tls ? [{ name: 'tls', secret: { secretName: job.tls.secret } }] : []),
+        ...volumes,
       ],
     },
   };
+  return withMetadata(pod, inherited.metadata);
+}
+
+function securityContextOf({ pod, isNonRoot }: Inherited, place: BackupDestination): object {
+  const seccompProfile = { type: 'RuntimeDefault' };
+  const asked = userAsked(pod);
+  // Earlier releases wrote to the PVC as root, and hostPath and NFS ignore `fsGroup`. All capabilities are dropped.
+  const isRoot = isMounted(place) && (asked === 'root' || (asked === undefined && !isNonRoot));
+  if (isRoot) return { runAsUser: 0, fsGroup: nonRootUid, seccompProfile };
+  const { fsGroup, ...own } = restrictedPod(nonRootUid);
+  return { ...own, ...(isMounted(place) && { fsGroup }), ...(asked !== 'root' && pod.securityContext) };
 }
 
 /** Readiness turns an archiving delay into a watch event. */
@@ -128,20 +150,29 @@ export function restoringContainers(options: {
   /** The database's image, and its restore command, if any. */
   image: string;
   restore: string[] | undefined;
-  /** The member's variables and resources, which the restore command gets too. */
+  /** The member's own variables, which the restore command gets too. */
   env: object[];
-  resources: object | undefined;
+  pod: PodSpec;
+  security: MemberSecurity;
   data: { name: string; mountPath: string };
 }): object[] {
-  const { engine, origin, share, image, restore, env, resources, data } = options;
+  const { engine, origin, share, image, restore, env, pod, security, data } = options;
+  const { resources } = pod;
   const job: FetchJob = { ...sourceOf(origin), engine, share, dataFolder: data.mountPath };
   const own = (command: 'fetch' | 'settle') => {
-    const container = jobContainer({ name: command, image: origin.image, command, job, place: origin });
+    const container = jobContainer({
+      name: command,
+      image: origin.image,
+      command,
+      job,
+      place: origin,
+      pod: inheritedPod(pod),
+    });
     const { volumeMounts, securityContext } = container;
     return {
       ...container,
-      // The files must be usable by the member, which runs as its image's user.
-      securityContext: { ...securityContext, runAsUser: 0 },
+      // The member must be able to use the files. Otherwise this runs as the same user.
+      securityContext: { ...securityContext, ...(security.mayBeRoot && { runAsUser: 0 }) },
       volumeMounts: [...volumeMounts, data],
     };
   };
@@ -155,7 +186,8 @@ export function restoringContainers(options: {
             command: restore,
             env,
             ...terminationMessage,
-            volumeMounts: [data],
+            ...(security.container && { securityContext: security.container }),
+            volumeMounts: [data, ...(pod.volumeMounts ?? [])],
             ...(resources && { resources }),
           },
         ]
@@ -181,9 +213,11 @@ interface JobContainer {
   command: JobPod['command'] | 'fetch' | 'settle';
   job: JobPod['job'] | FetchJob;
   place: BackupDestination;
+  /** The inherited part of `spec.pod`. */
+  pod?: PodSpec;
 }
 
-export function jobContainer({ name, image, command, job, place }: JobContainer) {
+export function jobContainer({ name, image, command, job, place, pod = {} }: JobContainer) {
   return {
     name,
     image,
@@ -198,11 +232,15 @@ export function jobContainer({ name, image, command, job, place }: JobContainer)
     ],
     // Kubernetes would expand `$$` and `$(NAME)`.
     env: [
+      ...(pod.env ?? []),
       { name: jobVariable, value: JSON.stringify(job).replaceAll('$', '\\u0024') },
       ...(place.to.s3?.secret ? awsFiles : []),
     ],
     ...terminationMessage,
-    securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
+    securityContext: {
+      ...restrictedContainer,
+      ...(userAsked(pod) !== 'root' && pod.containerSecurityContext),
+    },
     resources: { requests: { cpu: '100m', memory: '128Mi' }, limits: { memory: '512Mi' } },
     volumeMounts: [
       { name: 'password', mountPath: folders.password, readOnly: true },
@@ -212,6 +250,7 @@ export function jobContainer({ name, image, command, job, place }: JobContainer)
         : [{ name: 'credentials', mountPath: folders.credentials, readOnly: true }]),
       ...(place.encryption ? [{ name: 'encryption', mountPath: folders.encryption, readOnly: true }] : []),
       ...(isMounted(place) ? [{ name: 'backups', mountPath: folders.backups }] : []),
+      ...(pod.volumeMounts ?? []),
     ],
   };
 }

@@ -1,5 +1,6 @@
 import type { OwnerReference } from '../../kube/object.ts';
 import type { Answer } from '../../reconciler/contract.ts';
+import type { InheritedMetadata } from '../../reconciler/inherited-metadata.ts';
 import type { BindingFact } from '../auth/binding.ts';
 import type { PasswordFact } from '../auth/password.ts';
 import type { UsersFact } from '../auth/users.ts';
@@ -9,6 +10,7 @@ import type { Origin } from '../backup/origin.ts';
 import type { StateFact } from '../state.ts';
 import type { MemberTls } from '../tls/certificates.ts';
 import type { IssuerRef } from '../tls/issuer.ts';
+import type { Installation } from './installation.ts';
 
 /** One observation of a cluster: the answers of Kubernetes and of the members. */
 export interface Facts<MemberStatus = unknown> {
@@ -20,6 +22,10 @@ export interface Facts<MemberStatus = unknown> {
   claims: Answer<PvcFact[]>;
   services: Answer<ServiceFact[]>;
   budgets: Answer<ShapedFact<PdbShape>[]>;
+  /** Absent in the records of earlier releases, which replay without the steps and conditions that came later. */
+  installation?: Installation;
+  /** Only if the cluster has or had one. `null` if it does not exist. */
+  networkPolicy?: Answer<NetworkPolicyFact | null>;
   /** Only for databases with a password. */
   password?: Answer<PasswordFact | null>;
   /** The Secret that the spec names for the password, if it is missing or has no entry `password`. */
@@ -44,6 +50,12 @@ export interface Facts<MemberStatus = unknown> {
   volumeNodes?: Record<string, string>;
   /** The latest Warning Event of pods that do not start and of PVCs that do not grow, by their uid. */
   warnings?: Record<string, string>;
+}
+
+export interface NetworkPolicyFact {
+  ownerUid: string | null;
+  madeFor: string | null;
+  spec: unknown;
 }
 
 export interface CertificatesFact {
@@ -94,6 +106,10 @@ export interface ResourceFact {
   notes: StateFact;
   /** Absent in records from before settings were tracked, which replay without those steps. */
   tracksSettings?: true;
+  /** The cluster has never run as root. */
+  isNonRoot?: true;
+  /** The `spec.inheritedMetadata` that its objects have. */
+  inherited?: InheritedMetadata;
   /** The backup that the cluster is bootstrapped from. */
   origin?: Origin | 'damaged';
   /** The backup for an in-place restore. */
@@ -176,6 +192,10 @@ export interface PodFact extends OwnedFact {
   restores?: true;
   /** Its container has a `preStop` hook. */
   hasPreStop?: true;
+  /** The memory limit of the member's container, if it has one. */
+  memoryLimit?: string;
+  /** Why a sidecar keeps the pod from being ready. */
+  sidecarTrouble?: string;
   /** The deadline of a terminating pod. */
   endsByMs: number | null;
 }
@@ -186,6 +206,8 @@ export interface MadeWith {
   /** The requested environment variables, and how many of Quorate's own precede them. */
   env: unknown[];
   ownVariables: number;
+  /** The requested variables of sidecars and init containers. */
+  containers?: { name: string; env: unknown[] }[];
 }
 
 /** A pod problem, in Kubernetes' own words. */
@@ -196,6 +218,8 @@ export interface Problem {
   lacksVolume?: true;
   /** The termination message reports a full disk. */
   lacksRoom?: true;
+  /** The termination message reports a file that the member may not open. */
+  lacksPermission?: true;
   sinceMs: number;
   /** When the container started again. It may have recovered. */
   runsSinceMs: number | null;
@@ -213,6 +237,8 @@ export interface PvcFact extends OwnedFact {
   growing?: { capacity: string; words: string; sinceMs: number };
   /** It is a copy of a PVC that Quorate has seen, as Velero makes one. */
   isRestored?: true;
+  /** It was created for a cluster that has never run as root. */
+  isNonRoot?: true;
   /** Its uid is not recorded on it yet, so a copy would be indistinguishable. */
   isUnseen?: true;
   madeFor: string | null;

@@ -1,17 +1,20 @@
 import { otherOwnersOf } from '../../compat/objects.ts';
 import { type KubeCondition, type KubeObject, labels } from '../../kube/object.ts';
 import { acceptLossAnnotation } from '../../reconciler/blocked.ts';
+import { inheritedMetadata } from '../../reconciler/inherited-metadata.ts';
 import { lastAnnotations, parseOutcome } from '../backup/last-outcome.ts';
 import { originAnnotation, parseOrigin, replacementAnnotation } from '../backup/origin.ts';
+import { readAs } from '../backup/state.ts';
 import { zoneLabel } from '../nodes/spread.ts';
 import { replaceAnnotation } from '../nodes/state.ts';
 import { madeForAnnotation, type PvcSpec } from '../objects/made-with.ts';
-import { ownerOf, ownLabels } from '../objects/owned.ts';
+import { inheritedAnnotation, ownerOf, ownLabels } from '../objects/owned.ts';
 import { afterDeleteOf, foundAnnotation, isRestored, keepUntilOf, seenAnnotation } from '../objects/pvc.ts';
+import { nonRootAnnotation } from '../objects/security.ts';
 import { externalFact, lastNumberOn, serviceShape } from '../objects/services.ts';
 import type { Rules } from '../rules.ts';
 import { amountOf } from '../spec/quantity.ts';
-import { backToAnnotation, parseState, stateAnnotation } from '../state.ts';
+import { backToAnnotation, isNonRoot, parseState, stateAnnotation } from '../state.ts';
 import { issuerAnnotation, parseIssuer } from '../tls/issuer.ts';
 import type { NodeFact, OwnedFact, PvcFact, ResourceFact, ServiceFact, ShapedFact } from './facts.ts';
 
@@ -31,6 +34,7 @@ export function resourceFact(rules: Rules, { metadata }: KubeObject): ResourceFa
   const acceptedLoss = annotations?.[acceptLossAnnotation];
   const backTo = annotations?.[backToAnnotation];
   const replace = annotations?.[replaceAnnotation];
+  const inherited = readAs(inheritedMetadata, annotations?.[inheritedAnnotation] ?? '');
   const lastBackup = parseOutcome(annotations?.[lastAnnotations.backup]);
   const lastDrill = parseOutcome(annotations?.[lastAnnotations.drill]);
   const issuer = parseIssuer(annotations?.[issuerAnnotation]);
@@ -42,6 +46,8 @@ export function resourceFact(rules: Rules, { metadata }: KubeObject): ResourceFa
     orphaning: deletionTimestamp !== undefined && (finalizers ?? []).includes(orphanFinalizer),
     notes: parseState(annotations?.[stateAnnotation], rules.mostMembers, rules.state),
     tracksSettings: true,
+    ...(isNonRoot({ metadata }) && { isNonRoot: true }),
+    ...(inherited && { inherited }),
     ...(origin !== undefined && { origin }),
     ...(replacement !== undefined && { replacement }),
     ...(acceptedLoss !== undefined && { acceptedLoss }),
@@ -90,6 +96,7 @@ export function pvcFact(rules: Rules, claim: KubeObject): PvcFact {
     storageClass: spec?.storageClassName ?? null,
     size: spec?.resources?.requests?.storage ?? null,
     ...growthOf(claim),
+    ...(annotations?.[nonRootAnnotation] !== undefined && { isNonRoot: true }),
     ...(isRestored(claim) && { isRestored: true }),
     ...(annotations?.[seenAnnotation] === undefined && { isUnseen: true }),
     madeFor: annotations?.[madeForAnnotation] ?? null,

@@ -7,9 +7,11 @@ import { ownerOf } from '../objects/owned.ts';
 import { pdbShape } from '../objects/pdb.ts';
 import type { Rules } from '../rules.ts';
 import type { StateFact } from '../state.ts';
+import { readNetworkPolicy } from '../steps/network-policy.ts';
 import { answer } from './answer.ts';
 import { readWarnings } from './events.ts';
 import { type Facts, isFinished, type OwnedFact, type PodFact, type PvcFact } from './facts.ts';
+import { ownInstallation } from './installation.ts';
 import { pvcFact, resourceFact, serviceFact, shapedFact } from './objects.ts';
 import { podFact } from './pod.ts';
 import { queryUnlessUnresponsive } from './silence.ts';
@@ -88,6 +90,8 @@ export async function observe<MemberStatus>(
     budgets,
     binding,
     members,
+    installation: ownInstallation(),
+    ...(await readNetworkPolicy(rules, context)),
     ...(formerPods && { formerPods }),
     ...(await observeNodes(context, factsIn(pods))),
     ...(await readWarnings(context, waitingOf(factsIn(pods), factsIn(claims)))),

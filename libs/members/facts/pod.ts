@@ -1,7 +1,13 @@
 import { type KubeCondition, type KubeObject, labels } from '../../kube/object.ts';
 import { withRedactedMessages } from '../../reconciler/quoted-secrets.ts';
 import { restores } from '../backup/pod.ts';
-import { madeForAnnotation, madeWithAnnotation, parseMadeWith } from '../objects/made-with.ts';
+import {
+  askedAmong,
+  madeForAnnotation,
+  madeWithAnnotation,
+  parseMadeWith,
+  withValue,
+} from '../objects/made-with.ts';
 import {
   changedFromAnnotation,
   commandAnnotation,
@@ -23,10 +29,20 @@ import { ownedFact, timeOf } from './objects.ts';
 interface PodShape {
   spec?: {
     nodeName?: string;
-    containers?: { name: string; image?: string; env?: object[]; lifecycle?: { preStop?: object } }[];
-    volumes?: { persistentVolumeClaim?: { claimName?: string } }[];
+    initContainers?: Container[];
+    containers?: Container[];
+    volumes?: { name?: string; persistentVolumeClaim?: { claimName?: string } }[];
   };
   status?: PodStatus;
+}
+
+interface Container {
+  name: string;
+  image?: string;
+  env?: { name?: string }[];
+  lifecycle?: { preStop?: object };
+  resources?: { limits?: { memory?: string } };
+  restartPolicy?: string;
 }
 
 interface PodStatus {
@@ -43,6 +59,8 @@ interface ContainerStatus {
   name: string;
   containerID?: string;
   restartCount?: number;
+  ready?: boolean;
+  started?: boolean;
   state?: {
     waiting?: { reason?: string; message?: string };
     running?: { startedAt?: string };
@@ -58,16 +76,21 @@ interface Terminated {
 }
 
 export function podFact(rules: Rules, pod: KubeObject): PodFact {
-  const { spec, status } = withRedactedMessages(pod) as PodShape;
+  const shape = withRedactedMessages(pod) as PodShape;
+  const { spec, status } = shape;
   const role = pod.metadata.labels?.[labels.role];
   const { annotations, deletionTimestamp, creationTimestamp, resourceVersion = '' } = pod.metadata;
-  const pvcName = spec?.volumes?.find((volume) => volume.persistentVolumeClaim)?.persistentVolumeClaim
-    ?.claimName;
+  // Any other PVC is that of a backup or of `spec.pod.volumes`.
+  const pvcName = spec?.volumes?.find(
+    ({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName === pod.metadata.name,
+  )?.persistentVolumeClaim?.claimName;
   const isMember = ({ name }: { name: string }) => name === rules.name;
   const container = status?.containerStatuses?.find(isMember);
   const asked = spec?.containers?.find(isMember);
   const changedFrom = annotations?.[changedFromAnnotation] ?? null;
-  const waitingContainer = beforeMember(status, container);
+  const waitingContainer = beforeMember(shape, container);
+  const memoryLimit = asked?.resources?.limits?.memory;
+  const sidecarTrouble = container?.ready ? troubleOfSidecar(status) : undefined;
   const tls = parseMemberTls(annotations?.[tlsAnnotation]);
   const unreadySinceMs = unreadySince(status, container);
   return {
@@ -90,7 +113,7 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
     claimName: pvcName ?? null,
     ...(role !== undefined && { role }),
     madeFor: annotations?.[madeForAnnotation] ?? null,
-    madeWith: madeWithOf(annotations?.[madeWithAnnotation], asked?.env ?? []),
+    madeWith: madeWithOf(annotations?.[madeWithAnnotation], asked?.env ?? [], spec),
     ...(annotations?.[configAnnotation] !== undefined && { config: annotations[configAnnotation] }),
     ...(annotations?.[firstStartAnnotation] && { mayBegin: true }),
     ...(annotations?.[commandAnnotation] !== undefined && { command: annotations[commandAnnotation] }),
@@ -101,6 +124,8 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
     hindrance: problemOf(status, waitingContainer, timeOf(creationTimestamp), changedFrom),
     ...(annotations?.[fixedSizeAnnotation] !== undefined && { hasFixedSize: true }),
     ...(asked?.lifecycle?.preStop && { hasPreStop: true }),
+    ...(memoryLimit !== undefined && { memoryLimit }),
+    ...(sidecarTrouble !== undefined && { sidecarTrouble }),
     endsByMs: deletionTimestamp === undefined ? null : timeOf(deletionTimestamp),
   };
 }
@@ -146,31 +171,44 @@ function configOutcome(
 
 /** The init container that the member waits for, e.g. a backup download, or else its own container. */
 function beforeMember(
-  status: PodStatus | undefined,
+  { spec, status }: PodShape,
   container: ContainerStatus | undefined,
 ): ContainerStatus | undefined {
   if (!isBeginning(container?.state?.waiting?.reason ?? '')) return container;
-  const isDone = ({ state }: ContainerStatus) => state?.terminated?.exitCode === 0;
+  const isSidecar = (name: string) =>
+    spec?.initContainers?.some((each) => each.name === name && each.restartPolicy === 'Always');
+  const isDone = ({ name, state, started }: ContainerStatus) =>
+    isSidecar(name) ? started : state?.terminated?.exitCode === 0;
   return status?.initContainerStatuses?.find((each) => !isDone(each)) ?? container;
 }
 
-function madeWithOf(note: string | undefined, env: { name?: string }[]): MadeWith | null {
-  const madeWith = parseMadeWith(note);
-  if (madeWith === undefined) return null;
-  const { parts, ownVariables, variables } = madeWith;
-  const present = variables ? askedAmong(env, variables) : env.slice(ownVariables);
-  // The API omits empty values. Restore them as requested.
-  const asked = present.map((each) => ('valueFrom' in each ? each : { value: '', ...each }));
-  return { parts, env: asked, ownVariables };
+function troubleOfSidecar(status: PodStatus | undefined): string | undefined {
+  const all = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])];
+  const unready = all.find(({ ready }) => ready === false);
+  return (
+    unready && `its container ${unready.name} is not ready (${podTrouble(undefined, unready) ?? 'running'})`
+  );
 }
 
-/** Ignores variables that admission injected, at any position. Of two with the same name, ours comes first. */
-function askedAmong(env: { name?: string }[], names: string[]): object[] {
-  const left = [...names];
-  return env
-    .toReversed()
-    .filter(({ name = '' }) => left.includes(name) && left.splice(left.lastIndexOf(name), 1))
-    .reverse();
+function madeWithOf(
+  note: string | undefined,
+  env: { name?: string }[],
+  spec: PodShape['spec'],
+): MadeWith | null {
+  const madeWith = parseMadeWith(note);
+  if (madeWith === undefined) return null;
+  const { parts, ownVariables, variables, containers } = madeWith;
+  const all = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
+  const ofContainer = ([name, names]: [string, string[]]) => ({
+    name,
+    env: askedAmong(all.find((each) => each.name === name)?.env ?? [], names),
+  });
+  return {
+    parts,
+    env: variables ? askedAmong(env, variables) : env.slice(ownVariables).map(withValue),
+    ownVariables,
+    ...(containers && { containers: Object.entries(containers).map(ofContainer) }),
+  };
 }
 
 const conditionOf = (status: PodStatus | undefined, type: string) =>
@@ -266,6 +304,9 @@ function problemOf(
       ...because('ContainerFailing', words, since),
       runsSinceMs,
       ...(tellsOfFullDisk(ended.message) && { lacksRoom: true }),
+      ...(/permission denied|operation not permitted|AccessDeniedException/i.test(ended.message ?? '') && {
+        lacksPermission: true,
+      }),
     };
   }
   if (waiting?.reason === undefined || isBeginning(waiting.reason)) return null;

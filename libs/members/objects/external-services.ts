@@ -11,8 +11,8 @@ import { highestNumber, type World, wantedNames } from '../world.ts';
 import { addressAnnotation, externalService } from './services.ts';
 
 /**
- * External access for databases that redirect clients between members. Each member has its own Service, and learns the
- * address to advertise at start. A member without a known address serves internal clients, and is not restarted until
+ * The Services of external access. If the database advertises addresses, each member has its own Service, and learns
+ * its address at start. A member without a known address serves internal clients, and is not restarted until
  * there is one.
  */
 
@@ -23,6 +23,7 @@ const tellsAddress = ({ madeWith }: PodFact): boolean => madeWith?.parts[externa
 
 /** Whether the certificate covers the external names in the spec. */
 export function isCertified(world: World): boolean {
+  if (!world.template.external) return true;
   const certificate = certificateIn(world, ownCertificate(world.cluster.name));
   return externalNames(world.template).every((name) => certificate?.names.includes(name));
 }
@@ -71,8 +72,11 @@ export function withAddress(world: World, number: number): Template {
 export const isAddressAwaited = ({ external, externalAddress: known }: Template, part: string): boolean =>
   part === externalPath && external !== undefined && known === undefined;
 
-const servedNumbers = (world: World): number[] =>
-  expectedNumbers(world).filter((number) => isForClients(world, number));
+function servedNumbers(world: World): number[] {
+  const { external, exposed, hasMemberAddresses } = world.template;
+  if (!external && !(exposed && hasMemberAddresses)) return [];
+  return expectedNumbers(world).filter((number) => isForClients(world, number));
+}
 
 /** Existing members and the next ones, so that each starts with its address. */
 function expectedNumbers(world: World): number[] {
@@ -87,7 +91,7 @@ function expectedNumbers(world: World): number[] {
 
 /** The desired external Services: one for the cluster, and one per member. */
 export const externalServices = (world: World, formed: boolean) =>
-  world.template.external
+  world.template.external || world.template.exposed
     ? [undefined, ...servedNumbers(world)].map((number) =>
         externalService(
           ...([world.rules, world.cluster] as const),
@@ -101,9 +105,9 @@ export const externalServices = (world: World, formed: boolean) =>
 export function deleteExternalServices(world: World): Step[] {
   const { cluster, services, pods, template } = world;
   const all = externalServiceName(cluster.name);
-  const wanted = template.external ? servedNumbers(world) : [];
+  const wanted = servedNumbers(world);
   const isLeft = ({ name }: { name: string }): boolean => {
-    if (name === all) return !template.external && !pods.some(tellsAddress);
+    if (name === all) return !template.external && !template.exposed && !pods.some(tellsAddress);
     const number = memberNumber(all, name);
     if (number === undefined || wanted.includes(number)) return false;
     return !pods.some((pod) => pod.name === memberName(cluster.name, number) && tellsAddress(pod));

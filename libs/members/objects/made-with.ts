@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { digest } from '../../reconciler/digest.ts';
 import type { Template } from '../rules.ts';
+import type { PodSpec } from '../spec/pod.ts';
 
 /**
  * Identifies the spec that a pod or PVC was created for, to detect a correction of one that could not start. It is a
@@ -11,9 +12,9 @@ export const madeForAnnotation = 'quorate.io/made-for';
 /** Covers everything that affects scheduling. */
 export function podMadeFor({ pod }: Template): string {
   const { nodeSelector, affinity, antiAffinity, tolerations, resources } = pod;
-  const { topologySpreadConstraints, priorityClassName } = pod;
+  const { topologySpreadConstraints, priorityClassName, schedulerName, runtimeClassName } = pod;
   const place = { nodeSelector, affinity, antiAffinity, tolerations, resources };
-  return digest({ ...place, topologySpreadConstraints, priorityClassName });
+  return digest({ ...place, topologySpreadConstraints, priorityClassName, schedulerName, runtimeClassName });
 }
 
 /** The PVC fields that Quorate reads. The rest is passed through. */
@@ -42,6 +43,8 @@ const madeWith = z.object({
   ownVariables: z.number().int().min(0),
   /** The requested variable names. Others may have been injected, which is not a spec change. */
   variables: z.array(z.string()).optional(),
+  /** The same for each sidecar and init container that has variables, by its name. */
+  containers: z.record(z.string(), z.array(z.string())).optional(),
 });
 
 /**
@@ -49,20 +52,36 @@ const madeWith = z.object({
  * compared directly with the pod instead.
  */
 export function partsAsked({ pod, settings = {} }: Template): Record<string, string> {
-  const { env: _secret, ...fields } = pod;
+  const withoutValues = (containers: PodSpec['sidecars']) =>
+    containers?.map(({ env, ...rest }) => ({ ...rest, variables: namesOf(env) }));
+  const { env: _secret, sidecars, initContainers, ...rest } = pod;
+  const fields = {
+    ...rest,
+    sidecars: withoutValues(sidecars),
+    initContainers: withoutValues(initContainers),
+  };
   const ofPod = Object.entries(fields).map(([field, value]) => [`spec.pod.${field}`, value] as const);
   const asked = [...ofPod, ...Object.entries(settings)].filter(([, value]) => !isNothing(value));
   return Object.fromEntries(asked.map(([path, value]) => [path, digest(value)]));
 }
 
+export const namesOf = (env: { name: string }[] = []): string[] => env.map(({ name }) => name);
+
 const isNothing = (value: unknown): boolean =>
   !value || (typeof value === 'object' && Object.keys(value).length === 0);
 
 export function formatMadeWith(template: Template, ownVariables: number): string {
-  const variables = (template.pod.env ?? []).map(({ name }) => name);
-  return JSON.stringify({ parts: partsAsked(template), ownVariables, variables } satisfies z.infer<
-    typeof madeWith
-  >);
+  const { env, sidecars = [], initContainers = [] } = template.pod;
+  const others = [...sidecars, ...initContainers].flatMap((each) =>
+    each.env ? [[each.name, namesOf(each.env)]] : [],
+  );
+  const note: z.infer<typeof madeWith> = {
+    parts: partsAsked(template),
+    ownVariables,
+    variables: namesOf(env),
+    ...(others.length > 0 && { containers: Object.fromEntries(others) }),
+  };
+  return JSON.stringify(note);
 }
 
 /** `undefined` if the annotation is missing or invalid. */
@@ -72,4 +91,34 @@ export function parseMadeWith(text: string | undefined): z.infer<typeof madeWith
   } catch {
     return undefined;
   }
+}
+
+/** The API omits an empty value. This restores it as requested. */
+export const withValue = (variable: object): object =>
+  'valueFrom' in variable ? variable : { value: '', ...variable };
+
+/** Ignores variables that admission injected, at any position. Of two with the same name, ours comes first. */
+export function askedAmong(env: { name?: string }[], names: string[]): object[] {
+  const left = [...names];
+  return env
+    .toReversed()
+    .filter(({ name = '' }) => left.includes(name) && left.splice(left.lastIndexOf(name), 1))
+    .reverse()
+    .map(withValue);
+}
+
+/** A subset comparison, because the API server adds defaults and drops what is empty. */
+export function isAsAsked(present: unknown, wanted: unknown): boolean {
+  if (typeof wanted !== 'object' || wanted === null) return (present ?? '') === (wanted ?? '');
+  if (present === undefined && isNothing(wanted)) return true;
+  if (Array.isArray(wanted)) {
+    return (
+      Array.isArray(present) &&
+      present.length === wanted.length &&
+      wanted.every((each, index) => isAsAsked(present[index], each))
+    );
+  }
+  if (typeof present !== 'object' || present === null) return false;
+  const have = new Map(Object.entries(present));
+  return Object.entries(wanted).every(([field, value]) => isAsAsked(have.get(field), value));
 }

@@ -4,6 +4,9 @@ import type { Rules } from '../rules.ts';
 
 /** The labels and owner references that identify a cluster's objects. */
 
+/** On a resource: the `spec.inheritedMetadata` that its objects have. */
+export const inheritedAnnotation = 'quorate.io/inherited-metadata';
+
 /** Names a group of members, as a label or an annotation. */
 export const groupMark = (group: string | undefined): Record<string, string> =>
   group === undefined ? {} : { [labels.group]: group };
@@ -14,6 +17,12 @@ export const selector = (rules: Rules, cluster: ClusterName, group?: string): Re
   [labels.cluster]: cluster.name,
   ...groupMark(group),
 });
+
+/** As `kubectl get --selector` takes it. */
+export const selectorText = (rules: Rules, cluster: ClusterName): string =>
+  Object.entries(selector(rules, cluster))
+    .map((label) => label.join('='))
+    .join();
 
 /** An object named after a member also gets the member and group labels. */
 export function ownLabels(

@@ -9,6 +9,7 @@ import type { MemberProcess, Rules, Template } from '../rules.ts';
 import { tlsAnnotation } from '../tls/certificates.ts';
 import { formatMadeWith, madeForAnnotation, madeWithAnnotation, podMadeFor } from './made-with.ts';
 import { groupMark, metadata } from './owned.ts';
+import { chownContainer, memberSecurity } from './security.ts';
 
 /** On a pod: the version that it was created with or last changed to. */
 export const versionAnnotation = 'quorate.io/version';
@@ -83,15 +84,26 @@ export interface PodOptions<Spec, Start> {
   claimName: string | undefined;
   /** The backup to restore into an empty data directory, and this member's share of it. */
   beginning?: { origin: Origin; share: Share } | undefined;
+  /** The PVC may have files of root. */
+  ranAsRoot?: boolean;
 }
 
 /**
- * A member's desired pod, with its own host name under the headless Service and one container named after the engine.
+ * A member's desired pod, with its own host name under the headless Service. Its first container is named after the engine.
  * Pure.
  */
 export function memberPod<Spec, Start>(
   rules: Rules<Spec, unknown, Start>,
-  { cluster, spec, template, number, start, claimName, beginning }: PodOptions<Spec, Start>,
+  {
+    cluster,
+    spec,
+    template,
+    number,
+    start,
+    claimName,
+    beginning,
+    ranAsRoot = false,
+  }: PodOptions<Spec, Start>,
 ): KubeObject {
   const { pod, version } = template;
   const name = memberName(cluster.name, number);
@@ -121,6 +133,31 @@ export function memberPod<Spec, Start>(
     ...(firstStart === undefined ? [] : [variableFrom('FIRST_START', firstStartAnnotation)]),
     ...own,
   ];
+  const hasShell = command?.[0] === 'sh' || command?.[0] === 'bash';
+  const security = memberSecurity(pod, { uid: rules.uid, hasShell }, ranAsRoot);
+  const secured = (container: object): object => ({
+    ...(security.others && { securityContext: security.others }),
+    ...container,
+  });
+  const initContainers = [
+    ...(security.newOwner === undefined
+      ? []
+      : [chownContainer(security.newOwner, image, data, pod.resources)]),
+    // A proxy that runs as a native sidecar must be there for the download.
+    ...(pod.initContainers ?? []).map(secured),
+    ...(beginning
+      ? restoringContainers({
+          engine: rules.name,
+          ...beginning,
+          image,
+          restore,
+          env: own,
+          pod,
+          security,
+          data,
+        })
+      : []),
+  ];
   return {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -130,6 +167,7 @@ export function memberPod<Spec, Start>(
       annotations: {
         ...(claimName !== undefined && template.members > 1 && { [safeToEvictAnnotation]: 'true' }),
         ...pod.annotations,
+        ...security.annotations,
         ...groupMark(template.group),
         ...versionAnnotations(rules, version),
         [imageAnnotation]: image,
@@ -152,18 +190,9 @@ export function memberPod<Spec, Start>(
       ...(hasHostNetwork && { hostNetwork: true, dnsPolicy: 'ClusterFirstWithHostNet' }),
       ...(endsWithinSeconds !== undefined && { terminationGracePeriodSeconds: endsWithinSeconds }),
       ...passedOn(template),
+      ...(security.pod && { securityContext: security.pod }),
       ...affinityOf(rules, cluster, template),
-      ...(beginning && {
-        initContainers: restoringContainers({
-          engine: rules.name,
-          ...beginning,
-          image,
-          restore,
-          env: own,
-          resources: pod.resources,
-          data,
-        }),
-      }),
+      ...(initContainers.length > 0 && { initContainers }),
       containers: [
         {
           name: rules.name,
@@ -175,6 +204,7 @@ export function memberPod<Spec, Start>(
             containerPort,
           })),
           ...(pod.resources && { resources: pod.resources }),
+          ...(security.container && { securityContext: security.container }),
           ...probes,
           ...(beforeEnd && { lifecycle: { preStop: { exec: { command: beforeEnd } } } }),
           terminationMessagePolicy: 'FallbackToLogsOnError',
@@ -186,8 +216,10 @@ export function memberPod<Spec, Start>(
               mountPath: commandFolder,
               readOnly: true,
             })),
+            ...(pod.volumeMounts ?? []),
           ],
         },
+        ...(pod.sidecars ?? []).map(secured),
       ],
       volumes: [
         claimName === undefined
@@ -196,6 +228,7 @@ export function memberPod<Spec, Start>(
         ...(beginning ? jobVolumes(beginning.origin, cluster.name) : []),
         ...folders.map(({ volume }) => volume),
         ...reported,
+        ...(pod.volumes ?? []),
       ],
     },
   };
@@ -209,12 +242,16 @@ const isCommand = (probe: object | undefined): boolean => probe !== undefined &&
 
 /** Fields that have the same name in `spec.pod` and in a pod. */
 function passedOn({ pod }: Template): object {
-  const { nodeSelector, tolerations, securityContext } = pod;
+  const { nodeSelector, tolerations, serviceAccountName, automountServiceAccountToken } = pod;
+  const { runtimeClassName, schedulerName } = pod;
   const { topologySpreadConstraints, priorityClassName, imagePullSecrets } = pod;
   const fields = {
     nodeSelector,
     tolerations,
-    securityContext,
+    serviceAccountName,
+    automountServiceAccountToken,
+    runtimeClassName,
+    schedulerName,
     topologySpreadConstraints,
     priorityClassName,
     imagePullSecrets,

@@ -15,7 +15,7 @@ import { metadata, selector } from './owned.ts';
 const portsOf = (ports: [name: string, port: number][]) =>
   ports.map(([name, port]) => ({ name, port, targetPort: port, protocol: 'TCP' }));
 
-const clientPorts = ({ ports, tls, tlsPort, portBefore }: Template): [string, number][] => [
+export const clientPorts = ({ ports, tls, tlsPort, portBefore }: Template): [string, number][] => [
   ['client', ports.client],
   ...(tls && tlsPort !== undefined ? [['tls', tlsPort] as [string, number]] : []),
   ...(portBefore ? [['before', portBefore.port] as [string, number]] : []),
@@ -107,12 +107,14 @@ const namesAnnotation = 'quorate.io/annotations';
 export function externalService(
   rules: Rules,
   cluster: Cluster,
-  { external, externalAddress, groups }: Template,
+  template: Template,
   formed: boolean,
   number?: number,
 ): KubeObject {
-  const { type, host, port = 0, annotations: asked } = external ?? {};
-  const record = number === undefined ? host : `${memberName(cluster.name, number)}.${host}`;
+  const { external, exposed, externalAddress, groups, roles, hasMemberAddresses } = template;
+  const { type, host, annotations: asked } = external ?? exposed ?? {};
+  const role = number === undefined && !hasMemberAddresses ? roles?.[0] : undefined;
+  const record = number === undefined ? host : host && `${memberName(cluster.name, number)}.${host}`;
   const annotations = {
     ...asked,
     ...(type === 'LoadBalancer' && record && { [hostAnnotation]: record }),
@@ -127,13 +129,15 @@ export function externalService(
     },
     spec: {
       type,
+      ...((role !== undefined || (exposed && template.leadsToUnready)) && { publishNotReadyAddresses: true }),
       ...(formed && {
         selector: {
           ...selector(rules, cluster, groups?.forClients),
+          ...(role !== undefined && { [labels.role]: role }),
           ...(number !== undefined && { [labels.member]: String(number) }),
         },
       }),
-      ports: portsOf([['external', port]]),
+      ports: portsOf(external ? [['external', external.port]] : clientPorts(template)),
     },
   };
 }

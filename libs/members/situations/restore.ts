@@ -1,5 +1,6 @@
 import { labelsOf, type Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
+import { inheritedIn } from '../backup/inherited.ts';
 import type { FillJob, FillProgress } from '../backup/job.ts';
 import type { Origin } from '../backup/origin.ts';
 import { deletePod, jobPod, sourceOf, tryAgain } from '../backup/pod.ts';
@@ -115,7 +116,7 @@ function createLoader(world: World, origin: Origin, receivers: number[], why: st
     job,
     place: origin,
     clusterName: cluster.name,
-    imagePullSecrets: template.pod.imagePullSecrets,
+    inherited: inheritedIn(world),
     metadata: {
       name,
       namespace: cluster.namespace,

@@ -3,6 +3,7 @@ import { isKept, type PodFact } from '../facts/facts.ts';
 import { servesIn } from '../facts/serving.ts';
 import { formatMadeWith, podMadeFor } from '../objects/made-with.ts';
 import { templateOf } from '../objects/member-template.ts';
+import { amountOf } from '../spec/quantity.ts';
 import { isSameVersion } from '../spec/versions.ts';
 import { differingFields } from '../status/spec-applied.ts';
 import { deletePod, restartAs } from '../steps/plan.ts';
@@ -43,10 +44,22 @@ export function pendingUpdateOf(
   if (isOther && !isSame(template.version, version)) return { because, by: 'image', version };
   const isOnly = (...some: string[]) => !isRestoring && paths.every((each) => some.includes(each));
   if (isOnly(path.version, path.image)) return { because, by: 'image', version };
-  const by = isOnly('spec.pod.resources') && !pod.hasFixedSize ? 'resources' : 'pod';
+  const by =
+    isOnly('spec.pod.resources') && !pod.hasFixedSize && !needsRestartForMemory(world, pod)
+      ? 'resources'
+      : 'pod';
   // Recreating the pod during a version trial would revert it. A pod that cannot start is still corrected.
   const isOnTrial = !isOther && !isSame(template.version, version) && pod.hindrance === null;
   return by === 'pod' && isOnTrial ? undefined : { because, by, version };
+}
+
+/** The start script sizes caches and heaps by the limit. In place, a lower one would get the member killed. */
+function needsRestartForMemory(world: World, pod: PodFact): boolean {
+  if (!world.rules.sizesMemory || !world.facts.installation) return false;
+  const { limits } = (templateOf(world, pod).pod.resources ?? {}) as {
+    limits?: { memory?: string | number };
+  };
+  return amountOf(String(limits?.memory ?? '')) !== amountOf(pod.memoryLimit ?? '');
 }
 
 /**

@@ -6,7 +6,32 @@ import type { Template } from '../rules.ts';
 const hostName = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 const isIp = (host: string): boolean => /^[\d.]+$/.test(host);
 
-/** `spec.externalAccess`. */
+/** `spec.externalAccess` of most kinds. The members know nothing of it, so a change restarts none. */
+export const serviceAccess = z
+  .object({
+    type: z.enum(['LoadBalancer', 'NodePort']).describe('Service type.'),
+    host: z
+      .string()
+      .max(200)
+      .regex(hostName, 'a host name, e.g. "db.example.com"')
+      .optional()
+      .describe(
+        'Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.',
+      ),
+    annotations: z
+      .record(z.string(), z.string())
+      .optional()
+      .describe('Annotations for these Services, e.g. to request an internal load balancer.'),
+  })
+  .optional()
+  .describe(
+    'Creates the Service <name>-external, and one per member if clients connect to particular members. Requires ' +
+      'that clients authenticate.',
+  );
+
+export type ServiceAccess = NonNullable<z.infer<typeof serviceAccess>>;
+
+/** `spec.externalAccess` of a database whose members advertise their external addresses. */
 export const externalAccess = z
   .object({
     type: z
@@ -56,8 +81,9 @@ export function checkExternalAccess(
 }
 
 /** Extra subject alternative names for external access. */
-export function externalNames({ external }: Template): string[] {
-  if (!external) return [];
-  const { type, host } = external;
-  return type === 'LoadBalancer' ? [host, `*.${host}`] : [host];
+export function externalNames({ external, exposed, hasMemberAddresses }: Template): string[] {
+  const { type, host } = external ?? exposed ?? {};
+  if (host === undefined) return [];
+  const hasSubdomains = type === 'LoadBalancer' && (external || hasMemberAddresses) && !isIp(host);
+  return hasSubdomains ? [host, `*.${host}`] : [host];
 }

@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import type { ResourceDefinition } from '../../kube/definition.ts';
-import { memberColumns, memberStatus } from '../status/status.ts';
+import { memberColumns, memberScale, memberStatus } from '../status/status.ts';
+import { withSharedFields } from './cluster-fields.ts';
 
 interface OwnKind<Spec extends z.ZodType> {
   /** In the singular and with a capital, e.g. `Mirror`. */
@@ -26,15 +27,13 @@ export function ownKind<Spec extends z.ZodType>(own: OwnKind<Spec>): ResourceDef
     singular: kind.toLowerCase(),
     shortNames: [],
     description,
-    spec,
+    spec: withSharedFields(spec),
     status: memberStatus,
     printerColumns: memberColumns({
       name: noun,
       jsonPath: `.spec.${counted}`,
       description: `${noun} desired.`,
     }),
-    ...(counted === 'members' && {
-      scale: { specReplicasPath: '.spec.members', statusReplicasPath: '.status.readyMembers' },
-    }),
+    ...(counted === 'members' && { scale: memberScale }),
   };
 }

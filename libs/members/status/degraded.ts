@@ -4,6 +4,7 @@ import { accessCauses } from '../auth/users.ts';
 import { isKept, type NodeFact, type PodFact, type Problem } from '../facts/facts.ts';
 import { servesIn } from '../facts/serving.ts';
 import { hostOf, nodeOf } from '../nodes/state.ts';
+import { nonRootUid } from '../objects/security.ts';
 import { certificateCauses } from '../tls/certificates.ts';
 import type { World } from '../world.ts';
 import { inNamespace } from './advice.ts';
@@ -179,6 +180,8 @@ function podCause(world: World, pod: PodFact): Cause[] {
   const problem = `${problems[reason]}: ${plain(hindrance.words)}`;
   if (hindrance.lacksRoom)
     return [{ reason: 'DiskFull', object: pod.name, problem, action: makeRoom(world), sinceMs }];
+  if (hindrance.lacksPermission)
+    return [{ reason, object: pod.name, problem, action: giveVolume(world), sinceMs }];
   return [{ reason, object: pod.name, problem, action: actionFor(world, reason), sinceMs }];
 }
 
@@ -192,6 +195,14 @@ function roomCause(world: World, { name: object }: PodFact): Cause[] {
 
 const makeRoom = ({ template }: World): string =>
   `raise the size in ${template.paths.claim}, or free disk space on the node if its volumes share a disk; do not delete the member's files`;
+
+function giveVolume({ rules, template }: World): string {
+  const { runAsUser = rules.uid ?? nonRootUid } = {
+    ...template.pod.securityContext,
+    ...template.pod.containerSecurityContext,
+  };
+  return `if its volume ignores fsGroup, as hostPath and NFS do, run chown -R ${runAsUser} on the volume, or set spec.pod.securityContext.runAsUser to the owner of its files (0 for root). Otherwise read kubectl logs POD`;
+}
 
 /** A pod that cannot be scheduled because of its PVC. */
 function pvcCause(world: World, pod: PodFact, { words, lacksVolume, sinceMs }: Problem): Cause | undefined {

@@ -11,7 +11,7 @@ export function waitingCause({ facts }: World, pod: PodFact): Cause[] {
   const { error } = (facts.members[object] ?? {}) as { error?: string };
   const warning = facts.warnings?.[uid];
   const cause = (reason: string, what: string, sinceMs: number, command: string): Cause[] => {
-    const problem = [what, error ?? warning].filter(Boolean).join(': ');
+    const problem = [what, pod.sidecarTrouble ?? error ?? warning].filter(Boolean).join(': ');
     return [{ reason, object, problem, action: `see what it waits for: kubectl ${command} POD`, sinceMs }];
   };
   if (unreadySinceMs !== undefined)

@@ -2,7 +2,7 @@ import type { Condition } from '../../reconciler/contract.ts';
 import type { PodFact, PvcFact } from '../facts/facts.ts';
 import { memberNumber } from '../names.ts';
 import { externalPath, isAddressAwaited, whyNotExposed } from '../objects/external-services.ts';
-import { partsAsked, pvcMadeFor, pvcSizeOf } from '../objects/made-with.ts';
+import { isAsAsked, partsAsked, pvcMadeFor, pvcSizeOf } from '../objects/made-with.ts';
 import { templateOf } from '../objects/member-template.ts';
 import type { Template } from '../rules.ts';
 import { amountOf } from '../spec/quantity.ts';
@@ -56,11 +56,17 @@ export function differingFields(world: World, pod: PodFact): string[] {
   const { config } = template;
   if (config && pod.config !== config.text) found.push(config.path);
   if (pod.madeWith === null) return found;
-  const { parts, env } = pod.madeWith;
+  const { parts, env, containers = [] } = pod.madeWith;
   const wanted = partsAsked(template);
   for (const path of new Set([...Object.keys(parts), ...Object.keys(wanted)]))
     if (parts[path] !== wanted[path] && !isAddressAwaited(template, path)) found.push(path);
   if (!isAsAsked(env, template.pod.env ?? [])) found.push(paths.variables);
+  for (const field of ['sidecars', 'initContainers'] as const) {
+    const isChanged = template.pod[field]?.some(
+      (asked) => !isAsAsked(containers.find(({ name }) => name === asked.name)?.env, asked.env ?? []),
+    );
+    if (isChanged && !found.includes(`spec.pod.${field}`)) found.push(`spec.pod.${field}`);
+  }
   const claim = pvcOfPod(world, pod);
   const isOfOtherPvc = claim ? !isUserEdit(claim, template) : template.claim !== undefined;
   if (isOfOtherPvc) found.push(paths.claim);
@@ -72,19 +78,4 @@ function isUserEdit({ madeFor, size }: PvcFact, template: Template): boolean {
   if (madeFor === null) return true;
   const [has, wanted] = [amountOf(size ?? ''), amountOf(pvcSizeOf(template) ?? '')];
   return madeFor === pvcMadeFor(template) && (has === undefined || wanted === undefined || has >= wanted);
-}
-
-/** A subset comparison, because the API server adds defaults. */
-function isAsAsked(present: unknown, wanted: unknown): boolean {
-  if (Array.isArray(wanted)) {
-    return (
-      Array.isArray(present) &&
-      present.length === wanted.length &&
-      wanted.every((each, index) => isAsAsked(present[index], each))
-    );
-  }
-  if (typeof wanted !== 'object' || wanted === null) return (present ?? '') === (wanted ?? '');
-  if (typeof present !== 'object' || present === null) return false;
-  const have = new Map(Object.entries(present));
-  return Object.entries(wanted).every(([field, value]) => isAsAsked(have.get(field), value));
 }

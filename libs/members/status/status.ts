@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { PrinterColumn } from '../../kube/definition.ts';
+import type { PrinterColumn, ScalePaths } from '../../kube/definition.ts';
 import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
 import { observedStatus } from '../../reconciler/status.ts';
 import { neededOf, servesIn } from '../facts/serving.ts';
@@ -15,7 +15,7 @@ const conditionTypes =
   'SpecApplied: False lists the fields not yet applied to running members. Degraded: the cluster has a ' +
   'problem. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would stop the ' +
   'cluster. VersionSupported: False if the version is end of life. Returned: the cluster started from the ' +
-  'data of a deleted cluster of the same name. Blocked: Quorate cannot or will not proceed.';
+  'data of a deleted cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or will not proceed.';
 
 export const memberStatus = observedStatus(conditionTypes).extend({
   phase: z
@@ -32,6 +32,7 @@ export const memberStatus = observedStatus(conditionTypes).extend({
     .optional()
     .describe('Member names, by readiness.'),
   placement: placementSchema.optional(),
+  selector: z.string().optional().describe('Label selector of the member pods, for HPA and VPA.'),
   readyMembers: z.number().int().optional().describe('Number of ready members.'),
   currentVersion: z.string().optional().describe('Lowest version that any member runs.'),
   targetVersion: z.string().optional().describe('Target version of the upgrade in progress, if any.'),
@@ -41,6 +42,12 @@ export const memberStatus = observedStatus(conditionTypes).extend({
     .optional()
     .describe('Secret with the connection details for applications.'),
 });
+
+export const memberScale: ScalePaths = {
+  specReplicasPath: '.spec.members',
+  statusReplicasPath: '.status.readyMembers',
+  labelSelectorPath: '.status.selector',
+};
 
 /** The printer columns. `wanted` is the column for the desired member count. */
 export const memberColumns = (wanted: Omit<PrinterColumn, 'type'>): PrinterColumn[] => [

@@ -1,7 +1,8 @@
-import { isError, QuorateError } from '../../errors/catalogue.ts';
+import { isError, messageOf, QuorateError } from '../../errors/catalogue.ts';
 import { controllerOf, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import type { ActContext, StepOutcome } from '../../reconciler/contract.ts';
 import { kindName } from '../names.ts';
+import { adaptPod } from '../objects/admission.ts';
 import { isOfPredecessor } from '../objects/owned.ts';
 import { firstStartAnnotation } from '../objects/pod.ts';
 import { annotationsOn } from '../objects/services.ts';
@@ -9,7 +10,7 @@ import { annotationsOn } from '../objects/services.ts';
 /** Steps on Kubernetes objects. Each acts only on the observed object, by uid. */
 
 export interface ApplyObject {
-  type: 'service' | 'budget' | 'certificate';
+  type: 'service' | 'budget' | 'certificate' | 'networkPolicy';
   object: KubeObject;
 }
 
@@ -19,7 +20,7 @@ export interface CreateObject {
 }
 
 export interface DeleteObject {
-  type: 'pod' | 'claim' | 'service' | 'budget' | 'certificate';
+  type: 'pod' | 'claim' | 'service' | 'budget' | 'certificate' | 'networkPolicy';
   name: string;
   uid: string;
   /** Delete only if nothing of it has changed since. */
@@ -110,6 +111,11 @@ export async function createObject(
   try {
     return done(await context.kube.create(resourceTypes[type], object, context.signal));
   } catch (error) {
+    const adapted = type === 'pod' && adaptPod(object, messageOf(error));
+    if (adapted) {
+      const outcome = await createObject({ type, object: adapted.pod }, context);
+      return { ...outcome, detail: [`adapted to ${adapted.to}`, outcome.detail].filter(Boolean).join('; ') };
+    }
     if (!isError(error, 'KUBE_EXISTS')) throw error;
   }
   const present = await context.kube.get(resourceTypes[type], namespace, name, context.signal);

@@ -6,6 +6,7 @@ import { kindName, memberName } from '../names.ts';
 import { templateFor } from '../objects/member-template.ts';
 import { memberPod } from '../objects/pod.ts';
 import { memberPvc } from '../objects/pvc.ts';
+import { nonRootAnnotation } from '../objects/security.ts';
 import { type StoredState, seedNumbers } from '../state.ts';
 import { taken, withState } from '../storage/pvc-retention.ts';
 import { pvcOf, type World } from '../world.ts';
@@ -30,9 +31,17 @@ export function recordState<Stored extends StoredState>(
     notes,
     claims,
     ...(annotations && { annotations }),
+    ...(beginsNonRoot(world) && { annotations: { ...annotations, [nonRootAnnotation]: 'true' } }),
   };
   return { step: 'recordNotes', why, args };
 }
+
+/** The first state is being recorded, and root has written to none of the PVCs that the cluster may adopt. */
+const beginsNonRoot = ({ resource, facts }: World): boolean =>
+  resource.isNonRoot === true &&
+  resource.notes.state === 'absent' &&
+  facts.claims.ok &&
+  facts.claims.value.every(({ isNonRoot }) => isNonRoot);
 
 /** Records a member's ordinal before its pod is created, so that no name is reused. */
 export function recordNumber(world: World, number: number): Step[] {
@@ -51,7 +60,8 @@ export function createPvc(world: World, number: number): Step[] {
     ? undefined
     : memberPvc(rules, cluster, templateFor(world, number), number, notes);
   if (!claim) return [];
-  const { origin } = world.resource;
+  const { origin, isNonRoot } = world.resource;
+  if (isNonRoot) claim.metadata.annotations = { ...claim.metadata.annotations, [nonRootAnnotation]: 'true' };
   if (origin && origin !== 'damaged')
     claim.metadata.annotations = { ...claim.metadata.annotations, [originAnnotation]: sortedJson(origin) };
   const args: CreateObject = { type: 'claim', object: claim };
@@ -67,7 +77,17 @@ export function createMember(world: World, number: number, start: unknown, why: 
   const claim = createPvc(world, number);
   const claimName = pvcOf(world, number) || claim.length > 0 ? name : undefined;
   const beginning = prefixOf(world, number);
-  const object = memberPod(rules, { cluster, spec, template, number, start, claimName, beginning });
+  const ranAsRoot = claimName !== undefined && !world.resource.isNonRoot;
+  const object = memberPod(rules, {
+    cluster,
+    spec,
+    template,
+    number,
+    start,
+    claimName,
+    beginning,
+    ranAsRoot,
+  });
   const args: CreateObject = { type: 'pod', object };
   return [...claim, { step: 'createPod', subject: name, why: `pod ${name}: ${why}`, args }];
 }

@@ -5,6 +5,8 @@ import type { Rules } from '../rules.ts';
 import { applyBinding } from './binding.ts';
 import { changeIssuer, issueCertificate } from './certificate.ts';
 import { setImage } from './image.ts';
+import { inheritMetadata } from './inherit-metadata.ts';
+import { applyNetworkPolicy, deleteNetworkPolicy } from './network-policy.ts';
 import {
   applyObject,
   createObject,
@@ -25,6 +27,9 @@ export const sharedSteps = (rules: Rules): Record<string, StepAction> => ({
   recordNotes: recordState(rules.resource),
   applyService: applyObject,
   applyBudget: applyObject,
+  applyNetworkPolicy: applyNetworkPolicy(rules),
+  deleteNetworkPolicy: deleteNetworkPolicy(rules),
+  inheritMetadata: inheritMetadata(rules),
   createRequest: createRequest([backupType, restoreType]),
   applyBinding: applyBinding(rules),
   createPod: createObject,

@@ -79,6 +79,8 @@ export function builtinResources(allocateClusterIp: (service: KubeObject) => str
       ...builtin({ ...resourceTypes.budget, version }, { shortNames: ['pdb'], status: true }),
       storageVersion: 'v1',
     })),
+    // Stored, and not enforced.
+    builtin(resourceTypes.networkPolicy, { shortNames: ['netpol'] }),
     builtin(quotaType, { shortNames: ['quota'], status: true, rules: quotaRules }),
     builtin(named('storage.k8s.io', 'StorageClass', 'storageclasses', false), {
       shortNames: ['sc'],

@@ -48,7 +48,11 @@ export class Pod {
     const initPolicy = restartPolicy === 'Never' ? 'Never' : 'OnFailure';
     mkdirSync(join(around.folder, 'names'), { recursive: true });
     writeFileSync(join(around.folder, 'names', 'resolv.conf'), '');
-    this.#initContainers = initContainers.map((spec) => this.#container(spec, initPolicy));
+    // The sandbox has no users, so it has no files to give to another.
+    const needed = initContainers.filter(
+      (spec) => !spec.securityContext?.capabilities?.add?.includes('CHOWN'),
+    );
+    this.#initContainers = needed.map((spec) => this.#container(spec, initPolicy));
     this.#containers = containers.map((spec) => this.#container(spec, restartPolicy));
   }
 

@@ -27,6 +27,7 @@ export interface ContainerSpec {
   livenessProbe?: ProbeSpec;
   readinessProbe?: ProbeSpec;
   lifecycle?: { preStop?: { exec?: { command: string[] } } };
+  securityContext?: { capabilities?: { add?: string[] } };
   terminationMessagePath?: string;
   terminationMessagePolicy?: 'File' | 'FallbackToLogsOnError';
 }

@@ -38,7 +38,12 @@ export function chartArguments({ image, hasChartDefaults, fromRelease, helmArgum
 }
 
 /** Installs Quorate for all namespaces. Throws if clusters already exist, since another Quorate may manage them. */
-export async function install(kubectl: Kubectl, helm: Helm, chart: string[]): Promise<void> {
+export async function install(
+  kubectl: Kubectl,
+  helm: Helm,
+  chart: string[],
+  isRestricted: boolean,
+): Promise<void> {
   const kinds = await presentKinds(kubectl);
   const present = kinds.length === 0 ? [] : await kubectl.list(kinds.join(), '--all-namespaces');
   if (present.length > 0) {
@@ -48,7 +53,13 @@ export async function install(kubectl: Kubectl, helm: Helm, chart: string[]): Pr
   await kubectl.feed('create', {
     apiVersion: 'v1',
     kind: 'Namespace',
-    metadata: { name: operatorNamespace, labels: testNamespaceLabels() },
+    metadata: {
+      name: operatorNamespace,
+      labels: {
+        ...testNamespaceLabels(),
+        ...(isRestricted && { 'pod-security.kubernetes.io/enforce': 'restricted' }),
+      },
+    },
   });
   // CRDs survive an uninstall, so an earlier release may have left them.
   await helm('install', releaseName, '--take-ownership', ...chart);

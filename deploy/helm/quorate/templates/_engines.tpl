@@ -89,6 +89,10 @@
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create, get, patch]
+# For spec.networkPolicy.
+- apiGroups: [networking.k8s.io]
+  resources: [networkpolicies]
+  verbs: [create, delete, get, patch]
 # To apply settings that a cluster keeps in a ConfigMap.
 - apiGroups: [""]
   resources: [configmaps]
@@ -109,6 +113,69 @@
   resources: [{{ .plural }}/finalizers]
   verbs: [update]
 {{- end }}
+{{- end }}
+{{- define "quorate.view.engineRules" }}
+- apiGroups: [etcd.database.coreos.com]
+  resources: [etcdclusters, etcdbackups, etcdrestores]
+  verbs: [get, list, watch]
+- apiGroups: [quorate.io]
+  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades]
+  verbs: [get, list, watch]
+- apiGroups: [mysql.oracle.com]
+  resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
+  verbs: [get, list, watch]
+{{- range .Values.engines }}
+- apiGroups: [{{ .group }}]
+  resources: [{{ .plural }}]
+  verbs: [get, list, watch]
+{{- end }}
+{{- end }}
+{{- define "quorate.edit.engineRules" }}
+- apiGroups: [etcd.database.coreos.com]
+  resources: [etcdclusters, etcdbackups, etcdrestores]
+  verbs: [create, delete, deletecollection, patch, update]
+- apiGroups: [quorate.io]
+  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, upgrades]
+  verbs: [create, delete, deletecollection, patch, update]
+- apiGroups: [mysql.oracle.com]
+  resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
+  verbs: [create, delete, deletecollection, patch, update]
+- apiGroups: [etcd.database.coreos.com]
+  resources: [etcdclusters/scale]
+  verbs: [get, patch, update]
+- apiGroups: [quorate.io]
+  resources: [postgreses/scale, mongodbs/scale, zookeepers/scale, kafkas/scale, cassandras/scale, nats/scale, apps/scale]
+  verbs: [get, patch, update]
+- apiGroups: [mysql.oracle.com]
+  resources: [mysqlclusters/scale]
+  verbs: [get, patch, update]
+{{- range .Values.engines }}
+- apiGroups: [{{ .group }}]
+  resources: [{{ .plural }}]
+  verbs: [create, delete, deletecollection, patch, update]
+- apiGroups: [{{ .group }}]
+  resources: [{{ .plural }}/scale]
+  verbs: [get, patch, update]
+{{- end }}
+{{- end }}
+{{- define "quorate.admin.engineRules" }}
+- apiGroups: [quorate.io]
+  resources: [presets]
+  verbs: [create, delete, deletecollection, patch, update]
+{{- range .Values.engines }}
+{{- end }}
+{{- end }}
+{{- define "quorate.clusterKinds" }}
+- {"group":"etcd.database.coreos.com","plural":"etcdclusters","kind":"EtcdCluster","authField":"spec.password"}
+- {"group":"quorate.io","plural":"redises","kind":"Redis","authField":"spec.password"}
+- {"group":"quorate.io","plural":"postgreses","kind":"Postgres"}
+- {"group":"mysql.oracle.com","plural":"mysqlclusters","kind":"Cluster"}
+- {"group":"quorate.io","plural":"mongodbs","kind":"MongoDB"}
+- {"group":"quorate.io","plural":"zookeepers","kind":"ZooKeeper","authField":"spec.password"}
+- {"group":"quorate.io","plural":"kafkas","kind":"Kafka","authField":"spec.users"}
+- {"group":"quorate.io","plural":"cassandras","kind":"Cassandra"}
+- {"group":"quorate.io","plural":"nats","kind":"Nats","authField":"spec.password"}
+- {"group":"quorate.io","plural":"apps","kind":"App"}
 {{- end }}
 {{- define "quorate.console.engineRules" }}
 - apiGroups: [etcd.database.coreos.com]

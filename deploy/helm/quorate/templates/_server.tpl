@@ -114,10 +114,16 @@ spec:
 {{ if include "quorate.hasClaimTemplate" . }}data{{ else }}{{ .server }}-{{ if (.persistence).enabled }}claim{{ else }}scratch{{ end }}{{ end }}
 {{- end }}
 
+{{/* Non-empty if the release's namespace enforces Pod Security "restricted". `helm template` cannot tell. */}}
+{{- define "quorate.isRestricted" -}}
+{{- $namespace := lookup "v1" "Namespace" "" .Release.Namespace }}
+{{- if eq (dig "metadata" "labels" "pod-security.kubernetes.io/enforce" "" $namespace) "restricted" }}true{{ end }}
+{{- end }}
+
 {{/* The init container that chowns the volume, as a list item. Empty if not wanted. */}}
 {{- define "quorate.serverOwnsVolume" -}}
 {{- $values := index .root.Values .server }}
-{{- if and (.persistence).enabled (.persistence).chown .root.Values.runAsUser }}
+{{- if and (.persistence).enabled (.persistence).chown .root.Values.runAsUser (not (include "quorate.isRestricted" .root)) }}
 # Some volumes ignore fsGroup and are owned by root.
 - name: chown
   {{- include "quorate.image" $values.image | nindent 2 }}

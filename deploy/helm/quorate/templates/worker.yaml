@@ -42,6 +42,10 @@
 {{- end }}
 - name: QUORATE_IMAGE
   value: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
+- name: QUORATE_NAMESPACE
+  value: {{ .Release.Namespace | quote }}
+- name: QUORATE_CLUSTER_DOMAIN
+  value: {{ .Values.clusterDomain | default "cluster.local" | quote }}
 - name: QUORATE_CLUSTER_WIDE
   value: {{ .Values.clusterWide }}
 {{- if ne .Values.channel "main" }}

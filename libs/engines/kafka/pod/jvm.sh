@@ -6,4 +6,8 @@
 options="${KAFKA_HEAP_OPTS-} ${KAFKA_JVM_PERFORMANCE_OPTS-} ${KAFKA_JMX_OPTS-} ${KAFKA_OPTS-}"
 given="$options ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-}"
 case $given in *-XX:+Use*GC*) ;; *) options="-XX:+UseG1GC $options" ;; esac
-case $given in *-Xm[nsx]* | *RAM* | *HeapSize*) ;; *) [ -n "$(memory_limit_mib)" ] || options="-Xmx1G $options" ;; esac
+# Half of the limit is left to the page cache, from which Kafka serves its reads.
+memory=$(memory_limit_mib)
+heap=$((${memory:-2048} / 2))
+if [ "$heap" -gt 5120 ]; then heap=5120; fi
+case $given in *-Xm[nsx]* | *RAM* | *HeapSize*) ;; *) options="-Xmx${heap}M $options" ;; esac

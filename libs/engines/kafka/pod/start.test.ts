@@ -7,9 +7,10 @@ const jvmOptions = script('libs/engines/kafka/pod/jvm.sh');
 
 const optionsWith = (env: object, cgroup = {}) => runInContainer(`${jvmOptions}\necho $options`, cgroup, env);
 
-test("the JVM gets G1, and without a memory limit the heap that Kafka's own script gives it", () => {
-  assert.equal(optionsWith({}), '-Xmx1G -XX:+UseG1GC');
-  assert.equal(optionsWith({}, { 'memory.max': String(2 ** 30) }), '-XX:+UseG1GC');
+test('the JVM gets G1, and half of the memory limit up to 5 GiB', () => {
+  assert.equal(optionsWith({}), '-Xmx1024M -XX:+UseG1GC');
+  assert.equal(optionsWith({}, { 'memory.max': String(2 ** 30) }), '-Xmx512M -XX:+UseG1GC');
+  assert.equal(optionsWith({}, { 'memory.max': String(2 ** 35) }), '-Xmx5120M -XX:+UseG1GC');
 });
 
 test('heap and GC options in spec.pod.env are not overridden', () => {

@@ -1,12 +1,13 @@
 #!/bin/sh
-# Arguments: the member's host, then flags for mongod. Only root can chown the volume to the image's user.
+# Arguments: the member's host, the address to listen on with IPv4, then flags for mongod. Only root can chown the volume to the image's user.
 
 set -eu
 umask 077
 . libs/engines/mongodb/pod/fit-node.sh
 host=$1
 name=${host%%.*}
-shift
+any_address=$2
+shift 2
 cd /var/lib/mongodb
 data_dir=db
 . libs/members/scripts/refuse-empty.sh
@@ -28,4 +29,5 @@ if [ "$(id -u)" = 0 ] && command -v gosu >/dev/null; then
 fi
 # A mongod that cannot resolve its own host at startup stays out of the replica set until another member contacts it.
 . libs/members/scripts/wait-for-dns.sh
+case ${POD_IP-} in *:*) set -- "$@" --ipv6 --bind_ip_all ;; *) set -- "$@" --bind_ip "$any_address" ;; esac
 exec $as mongod --config mongod.conf --dbpath db --keyFile key "$@"

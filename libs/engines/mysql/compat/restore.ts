@@ -100,7 +100,7 @@ function loaded(spec: MysqlRestoreSpec, facts: MysqlRestoreFacts & Asked, nowMs:
       backup.value.action,
     );
   if (!cluster.value) return waiting('NoCluster', `there is no Cluster ${name} in this namespace`);
-  const { engine, program, imagePullSecrets, isPaused } = cluster.value;
+  const { engine, program, imagePullSecrets, inherited, isPaused } = cluster.value;
   if (isPaused && !own) return waiting('Paused', `${name} is paused`);
   if (!program) return waiting('NoMember', `no member of ${name} is ready`);
   const found = verified(
@@ -111,6 +111,7 @@ function loaded(spec: MysqlRestoreSpec, facts: MysqlRestoreFacts & Asked, nowMs:
       size: undefined,
       clusterName: name,
       imagePullSecrets,
+      inherited,
       program: { ...program, name: loadingProgram },
       into: { engine, host: `${roleServiceName(name, roles.primary)}.${namespace}.svc` },
       untouched: `the backup was not restored into ${name}`,

@@ -179,7 +179,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: Complete (stored and verified) or Failed (not retried).
+                        description: "Complete (stored and verified) or Failed (not retried). Ready, Reconciling, Stalled: a summary
+                          for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -259,6 +260,8 @@ spec:
                 completedAt:
                   description: Completion time.
                   type: string
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

@@ -348,7 +348,12 @@ spec:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
                     securityContext:
-                      description: Security context of the member pods, as in a pod.
+                      description: Security context, as in a pod. It overrides the defaults, which meet Pod Security "restricted".
+                      type: object
+                      properties: {}
+                      x-kubernetes-preserve-unknown-fields: true
+                    containerSecurityContext:
+                      description: Security context of the database's container.
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
@@ -358,6 +363,115 @@ spec:
                       items:
                         type: object
                         properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    serviceAccountName:
+                      description: Service account of the member, backup and restore pods, e.g. for cloud workload identity.
+                      type: string
+                      minLength: 1
+                    automountServiceAccountToken:
+                      description: Mounts the API token of the service account in member pods, e.g. for a sidecar. Defaults to
+                        false.
+                      type: boolean
+                    runtimeClassName:
+                      description: RuntimeClass, as in a pod.
+                      type: string
+                      minLength: 1
+                    schedulerName:
+                      description: Scheduler, as in a pod.
+                      type: string
+                      minLength: 1
+                    sidecars:
+                      description: More containers. They can mount the volume "data".
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    initContainers:
+                      description: Init containers. They run before those of a restore.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumes:
+                      description: More volumes, as in a pod. Backup and restore pods get them too, except PVCs.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Volume name.
+                        required:
+                          - name
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumeMounts:
+                      description: More mounts of the database's container. Backup and restore containers get them too.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Name of a volume.
+                          mountPath:
+                            type: string
+                            minLength: 1
+                            description: Path in the container.
+                        required:
+                          - name
+                          - mountPath
                         x-kubernetes-preserve-unknown-fields: true
                   description: Settings of the member pods.
                 preset:
@@ -373,6 +487,66 @@ spec:
                 paused:
                   default: false
                   description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
+                  type: boolean
+                inheritedMetadata:
+                  description: Labels and annotations for all objects of the cluster, including its backup pods. A change
+                    restarts no member.
+                  type: object
+                  properties:
+                    labels:
+                      description: Labels for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                    annotations:
+                      description: Annotations for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                networkPolicy:
+                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  type: object
+                  properties:
+                    clients:
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
+                        admits no client.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    ingress:
+                      description: More ingress rules, as in a NetworkPolicy, e.g. for the port of a sidecar.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                externalAccess:
+                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
+                    Requires that clients authenticate.
+                  type: object
+                  properties:
+                    type:
+                      type: string
+                      enum:
+                        - LoadBalancer
+                        - NodePort
+                      description: Service type.
+                    host:
+                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
+                      type: string
+                      maxLength: 200
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    annotations:
+                      description: Annotations for these Services, e.g. to request an internal load balancer.
+                      type: object
+                      additionalProperties:
+                        type: string
+                  required:
+                    - type
+                deletionProtection:
+                  description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
             status:
               type: object
@@ -390,7 +564,8 @@ spec:
                           Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
                           the node or zone whose loss would stop the cluster. VersionSupported: False if the
                           version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
+                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
+                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -542,6 +717,9 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                selector:
+                  description: Label selector of the member pods, for HPA and VPA.
+                  type: string
                 readyMembers:
                   description: Number of ready members.
                   type: integer
@@ -564,11 +742,14 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
         scale:
           specReplicasPath: .spec.members
           statusReplicasPath: .status.readyMembers
+          labelSelectorPath: .status.selector
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members

@@ -163,7 +163,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: Complete (stored and read back) or Failed.
+                        description: "Complete (stored and read back) or Failed. Ready, Reconciling, Stalled: a summary for kstatus
+                          and Flux."
                       status:
                         type: string
                         enum:
@@ -235,6 +236,8 @@ spec:
                 lastSuccessDate:
                   description: Completion time of the last successful backup.
                   type: string
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

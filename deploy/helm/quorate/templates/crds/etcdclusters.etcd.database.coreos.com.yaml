@@ -326,7 +326,12 @@ spec:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
                     securityContext:
-                      description: Security context of the member pods, as in a pod.
+                      description: Security context, as in a pod. It overrides the defaults, which meet Pod Security "restricted".
+                      type: object
+                      properties: {}
+                      x-kubernetes-preserve-unknown-fields: true
+                    containerSecurityContext:
+                      description: Security context of the database's container.
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
@@ -336,6 +341,115 @@ spec:
                       items:
                         type: object
                         properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    serviceAccountName:
+                      description: Service account of the member, backup and restore pods, e.g. for cloud workload identity.
+                      type: string
+                      minLength: 1
+                    automountServiceAccountToken:
+                      description: Mounts the API token of the service account in member pods, e.g. for a sidecar. Defaults to
+                        false.
+                      type: boolean
+                    runtimeClassName:
+                      description: RuntimeClass, as in a pod.
+                      type: string
+                      minLength: 1
+                    schedulerName:
+                      description: Scheduler, as in a pod.
+                      type: string
+                      minLength: 1
+                    sidecars:
+                      description: More containers. They can mount the volume "data".
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    initContainers:
+                      description: Init containers. They run before those of a restore.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Container name.
+                          image:
+                            type: string
+                            minLength: 1
+                            description: Container image.
+                          env:
+                            description: Environment variables.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of the environment variable.
+                              required:
+                                - name
+                              x-kubernetes-preserve-unknown-fields: true
+                        required:
+                          - name
+                          - image
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumes:
+                      description: More volumes, as in a pod. Backup and restore pods get them too, except PVCs.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Volume name.
+                        required:
+                          - name
+                        x-kubernetes-preserve-unknown-fields: true
+                    volumeMounts:
+                      description: More mounts of the database's container. Backup and restore containers get them too.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            description: Name of a volume.
+                          mountPath:
+                            type: string
+                            minLength: 1
+                            description: Path in the container.
+                        required:
+                          - name
+                          - mountPath
                         x-kubernetes-preserve-unknown-fields: true
                     etcdEnv:
                       description: Environment variables of the etcd container. ETCD_… variables apply where Quorate sets no flag.
@@ -372,6 +486,66 @@ spec:
                   description: Settings of the member pods. A change causes a rolling update. Resources change without a restart
                     where Kubernetes supports in-place resize. With fewer than three members, no member is
                     taken down for a change, and the condition SpecApplied lists your options.
+                inheritedMetadata:
+                  description: Labels and annotations for all objects of the cluster, including its backup pods. A change
+                    restarts no member.
+                  type: object
+                  properties:
+                    labels:
+                      description: Labels for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                    annotations:
+                      description: Annotations for all objects.
+                      type: object
+                      additionalProperties:
+                        type: string
+                networkPolicy:
+                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  type: object
+                  properties:
+                    clients:
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
+                        admits no client.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                    ingress:
+                      description: More ingress rules, as in a NetworkPolicy, e.g. for the port of a sidecar.
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
+                externalAccess:
+                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
+                    Requires that clients authenticate.
+                  type: object
+                  properties:
+                    type:
+                      type: string
+                      enum:
+                        - LoadBalancer
+                        - NodePort
+                      description: Service type.
+                    host:
+                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
+                      type: string
+                      maxLength: 200
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    annotations:
+                      description: Annotations for these Services, e.g. to request an internal load balancer.
+                      type: object
+                      additionalProperties:
+                        type: string
+                  required:
+                    - type
+                deletionProtection:
+                  description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
+                  type: boolean
               required:
                 - size
             status:
@@ -394,7 +568,8 @@ spec:
                           VersionSupported: False if the version is end of life. Returned: the cluster started
                           from the data of a deleted cluster of the same name. Blocked: Quorate cannot or will
                           not proceed (one of its own rules, or QuotaExceeded, AdmissionRefused,
-                          WebhookFailed, SpecUnfit, Refused or Failing)."
+                          WebhookFailed, SpecUnfit, Refused or Failing). Ready, Reconciling, Stalled: a
+                          summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -571,6 +746,9 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                selector:
+                  description: Label selector of the member pods, for HPA and VPA.
+                  type: string
                 readyMembers:
                   description: Number of ready members.
                   type: integer
@@ -581,11 +759,14 @@ spec:
                 targetVersion:
                   description: Target version of the upgrade in progress, if any.
                   type: string
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
         scale:
           specReplicasPath: .spec.size
           statusReplicasPath: .status.size
+          labelSelectorPath: .status.selector
       additionalPrinterColumns:
         - name: Size
           type: integer

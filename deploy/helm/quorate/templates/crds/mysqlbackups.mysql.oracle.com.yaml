@@ -130,7 +130,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: Scheduled, Running, Complete (stored and verified) or Failed.
+                        description: "Scheduled, Running, Complete (stored and verified) or Failed. Ready, Reconciling, Stalled: a
+                          summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -199,6 +200,8 @@ spec:
                 timeCompleted:
                   description: Completion time.
                   type: string
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

@@ -83,7 +83,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "Available: clusters can use it."
+                        description: "Available: clusters can use it. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -145,6 +145,8 @@ spec:
                   enum:
                     - Valid
                     - Invalid
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

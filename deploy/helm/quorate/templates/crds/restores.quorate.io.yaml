@@ -220,7 +220,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "Complete: the cluster serves the restored data. It stays False if the state is Failed."
+                        description: "Complete: the cluster serves the restored data. It stays False if the state is Failed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -284,6 +285,8 @@ spec:
                     - Running
                     - Complete
                     - Failed
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

@@ -94,7 +94,8 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "Complete: all clusters are healthy on the new version."
+                        description: "Complete: all clusters are healthy on the new version. Ready, Reconciling, Stalled: a summary
+                          for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -165,6 +166,8 @@ spec:
                 upgraded:
                   description: Number of healthy clusters on the new version, e.g. "3 of 30".
                   type: string
+              default:
+                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

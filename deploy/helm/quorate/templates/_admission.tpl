@@ -1,0 +1,68 @@
+{{/* Non-empty if the API server has ValidatingAdmissionPolicy, as Kubernetes 1.30 and later do. */}}
+{{- define "quorate.hasAdmissionPolicies" -}}
+{{- if .Capabilities.APIVersions.Has "admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy" }}true{{ end }}
+{{- end }}
+
+{{/*
+The binding and the start of a policy for all kinds of clusters in the managed namespaces. Takes a map: root, name,
+operations, and optionally namespaceSelector.
+*/}}
+{{- define "quorate.admissionPolicy" -}}
+{{- $name := list .root .name }}
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ include "quorate.clusterName" $name }}
+  labels:
+    {{- include "quorate.labels" $name | nindent 4 }}
+spec:
+  policyName: {{ include "quorate.clusterName" $name }}
+  validationActions: [Deny]
+  {{- with .namespaceSelector }}
+  matchResources:
+    namespaceSelector:
+      {{- toYaml . | nindent 6 }}
+  {{- end }}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ include "quorate.clusterName" $name }}
+  labels:
+    {{- include "quorate.labels" $name | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    {{- with .root.Values.namespaces }}
+    namespaceSelector:
+      matchExpressions:
+        - key: kubernetes.io/metadata.name
+          operator: In
+          values: {{ toJson . }}
+    {{- end }}
+    resourceRules:
+      {{- range concat (include "quorate.clusterKinds" . | fromYamlArray) .root.Values.engines }}
+      - apiGroups: [{{ .group }}]
+        apiVersions: ["*"]
+        resources: [{{ .plural }}]
+        operations: {{ toJson $.operations }}
+      {{- end }}
+{{- end }}
+
+{{/*
+A validation: (list VIOLATION MESSAGE), where VIOLATION is CEL about SPEC. A cluster that broke the rule before the
+policy came can still be edited, and Quorate can still record its state.
+*/}}
+{{- define "quorate.refusal" -}}
+{{- $violation := index . 0 -}}
+- expression: {{ printf "!(%s) || (variables.existed && (%s))" (replace "SPEC" "object.spec" $violation) (replace "SPEC" "oldObject.spec" $violation) | quote }}
+  message: {{ index . 1 | quote }}
+{{- end }}
+
+{{/* CEL: the images that a spec names. Takes the spec's name in CEL. */}}
+{{- define "quorate.imagesIn" -}}
+[{{ . }}.?image, {{ . }}.?repository, {{ . }}.?pooler.?image].filter(i, i.hasValue()).map(i, string(i.value()))
+{{- range $pod := list "?pod" "?controllers.?pod" }}
+{{- range $field := list "sidecars" "initContainers" }} + {{ $ }}.{{ $pod }}.?{{ $field }}.orValue([]).map(c, string(c.image)){{ end }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,49 @@
+{{- $policies := .Values.policies | default dict }}
+{{- $refusals := list }}
+{{- if $policies.requireTls }}
+{{- $refusals = append $refusals (list "object.kind != 'App' && !has(SPEC.tls) && !has(SPEC.sslSecret) && !SPEC.?TLS.?static.?member.?serverSecret.hasValue()" "policies.requireTls: clusters must use TLS. Set spec.tls: {}") }}
+{{- end }}
+{{- if $policies.requireAuthentication }}
+{{- range include "quorate.clusterKinds" . | fromYamlArray }}
+{{- if .authField }}
+{{- $isOpen := printf "object.kind == '%s' && !has(%s) && !SPEC.?TLS.?static.?operatorSecret.hasValue()" .kind (replace "spec" "SPEC" .authField) }}
+{{- $refusals = append $refusals (list $isOpen (printf "policies.requireAuthentication: clients must authenticate. Set %s" .authField)) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- if $policies.forbidHostNetwork }}
+{{- $refusals = append $refusals (list "SPEC.?hostNetwork.orValue(false)" "policies.forbidHostNetwork: members may not use the node's network. Remove spec.hostNetwork") }}
+{{- end }}
+{{- if $policies.forbidExternalAccess }}
+{{- $refusals = append $refusals (list "has(SPEC.externalAccess)" "policies.forbidExternalAccess: clusters may not be exposed. Remove spec.externalAccess") }}
+{{- end }}
+{{- if $policies.forbidClusterIssuers }}
+{{- $refusals = append $refusals (list "SPEC.?tls.?issuerRef.?kind.orValue('').endsWith('ClusterIssuer')" "policies.forbidClusterIssuers: use an Issuer of this namespace in spec.tls.issuerRef") }}
+{{- end }}
+{{- if or $refusals $policies.allowedImages }}
+{{- if not (include "quorate.hasAdmissionPolicies" .) }}
+{{- fail "policies: they need Kubernetes 1.30 or later. With helm template, add --api-versions admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy" }}
+{{- end }}
+{{- include "quorate.admissionPolicy" (dict "root" $ "name" "policies" "operations" (list "CREATE" "UPDATE") "namespaceSelector" $policies.namespaceSelector) }}
+  matchConditions:
+    # A cluster does not start until Quorate has filled in its Preset. That write is validated.
+    - name: has-its-preset
+      expression: "!has(object.spec.preset) || object.metadata.?annotations[?'quorate.io/preset'].hasValue()"
+  variables:
+    - name: existed
+      expression: "oldObject != null && (!has(oldObject.spec.preset) || oldObject.metadata.?annotations[?'quorate.io/preset'].hasValue())"
+    {{- with $policies.allowedImages }}
+    - name: imagesBefore
+      expression: {{ printf "variables.existed ? %s : []" (include "quorate.imagesIn" "oldObject.spec") | quote }}
+    - name: forbiddenImages
+      expression: {{ printf "(%s).filter(i, !(i in variables.imagesBefore) && !%s.exists(p, i.startsWith(p)))" (include "quorate.imagesIn" "object.spec") (toJson .) | quote }}
+    {{- end }}
+  validations:
+    {{- range $refusals }}
+    {{- include "quorate.refusal" . | nindent 4 }}
+    {{- end }}
+    {{- with $policies.allowedImages }}
+    - expression: size(variables.forbiddenImages) == 0
+      messageExpression: {{ printf "'policies.allowedImages: ' + variables.forbiddenImages[0] + %s" (printf " is not allowed. Images must begin with %s" (join " or " .) | toJson) | quote }}
+    {{- end }}
+{{- end }}

@@ -1,0 +1,62 @@
+import type { KubeObject } from '../../kube/object.ts';
+import { type InheritedMetadata, inheritedMetadata } from '../../reconciler/inherited-metadata.ts';
+import { type PodSpec, podSpec } from '../spec/pod.ts';
+import { isNonRoot } from '../state.ts';
+import type { World } from '../world.ts';
+
+/** What backup and restore pods take from their cluster's spec. Pure. */
+
+export interface Inherited {
+  pod: PodSpec;
+  metadata?: InheritedMetadata | undefined;
+  /** The cluster has never run as root, so neither have its backups. */
+  isNonRoot?: true | undefined;
+}
+
+/** The variables of proxies, CAs and the cloud SDKs. All others are meant for the database. */
+export const isInheritedVariable = ({ name }: { name: string }): boolean =>
+  /^((HTTPS?|NO)_PROXY|(https?|no)_proxy|NODE_EXTRA_CA_CERTS|(AWS|AZURE|GOOGLE)_\w+)$/.test(name);
+
+/** A PVC may be attached to a member's node. */
+const isShareable = (volume: object): boolean =>
+  !('persistentVolumeClaim' in volume || 'ephemeral' in volume);
+
+/** Labels and annotations are left out: a Service that selects members by them would get the backup pod too. */
+export function inheritedPod(pod: PodSpec): PodSpec {
+  const { serviceAccountName, imagePullSecrets, nodeSelector, tolerations, priorityClassName } = pod;
+  const { runtimeClassName, schedulerName, securityContext, containerSecurityContext } = pod;
+  const volumes = pod.volumes?.filter(isShareable);
+  const fields = {
+    serviceAccountName,
+    imagePullSecrets,
+    nodeSelector,
+    tolerations,
+    priorityClassName,
+    runtimeClassName,
+    schedulerName,
+    securityContext,
+    containerSecurityContext,
+    volumes,
+    volumeMounts: pod.volumeMounts?.filter(({ name }) => volumes?.some((volume) => volume.name === name)),
+    env: pod.env?.filter(isInheritedVariable),
+  };
+  const isSet = (value: unknown): boolean => (Array.isArray(value) ? value.length > 0 : value !== undefined);
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => isSet(value)));
+}
+
+/** For the cluster's own pods, which get its metadata when they are created. */
+export const inheritedIn = ({ template, resource }: World): Inherited => ({
+  pod: inheritedPod(template.pod),
+  isNonRoot: resource.isNonRoot,
+});
+
+/** For a cluster of any kind, which may not exist yet. */
+export function inheritedFrom(cluster: Pick<KubeObject, 'metadata'> & { spec?: unknown }): Inherited {
+  const spec = (cluster.spec ?? {}) as { pod?: unknown; inheritedMetadata?: unknown };
+  const metadata = inheritedMetadata.safeParse(spec.inheritedMetadata).data;
+  return {
+    pod: inheritedPod(podSpec().safeParse(spec.pod).data ?? {}),
+    ...(metadata && { metadata }),
+    ...(isNonRoot(cluster) && { isNonRoot: true }),
+  };
+}

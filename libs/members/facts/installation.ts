@@ -1,0 +1,12 @@
+/** How Quorate is installed, as far as the objects of a cluster depend on it. */
+export interface Installation {
+  /** The namespace of Quorate's pods. Absent if it runs outside Kubernetes. */
+  namespace?: string;
+  /** The DNS domain of the Kubernetes cluster. */
+  clusterDomain: string;
+}
+
+export function ownInstallation(): Installation {
+  const { QUORATE_NAMESPACE: namespace, QUORATE_CLUSTER_DOMAIN: domain } = process.env;
+  return { ...(namespace && { namespace }), clusterDomain: domain || 'cluster.local' };
+}

@@ -1,0 +1,76 @@
+import { type KubeObject, labels } from '../../kube/object.ts';
+import type { Step } from '../../reconciler/contract.ts';
+import { digest } from '../../reconciler/digest.ts';
+import type { SharedSpec } from '../spec/cluster-fields.ts';
+import type { ApplyNetworkPolicy, DeleteNetworkPolicy } from '../steps/network-policy.ts';
+import type { World } from '../world.ts';
+import { isAsAsked, madeForAnnotation } from './made-with.ts';
+import { metadata, selector } from './owned.ts';
+import { clientPorts } from './services.ts';
+
+/** A cluster's NetworkPolicy. It restricts ingress only. Pure. */
+
+const tcp = (ports: number[]): object[] => [...new Set(ports)].map((port) => ({ port, protocol: 'TCP' }));
+
+function networkPolicy(world: World, asked: NonNullable<SharedSpec['networkPolicy']>): KubeObject {
+  const { rules, cluster, template, facts } = world;
+  const { clients, ingress = [] } = asked;
+  const members = { matchLabels: selector(rules, cluster) };
+  // Backup, restore and archiver pods. The members of other clusters are excluded.
+  const jobs = {
+    matchLabels: { [labels.managedBy]: labels.managedByValue },
+    matchExpressions: [{ key: labels.member, operator: 'DoesNotExist' }],
+  };
+  const namespace = facts.installation?.namespace;
+  const quorate = namespace && {
+    namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': namespace } },
+    podSelector: { matchLabels: { 'app.kubernetes.io/name': 'quorate' } },
+  };
+  const ports = tcp([
+    ...clientPorts(template).map(([, port]) => port),
+    ...(template.external ? [template.external.port] : []),
+  ]);
+  const spec = {
+    podSelector: members,
+    policyTypes: ['Ingress'],
+    ingress: [
+      { from: [{ podSelector: members }, { podSelector: jobs }, ...(quorate ? [quorate] : [])] },
+      // In a NetworkPolicy, an empty `from` admits everyone.
+      ...(clients?.length === 0 ? [] : [{ ports, ...(clients && { from: clients }) }]),
+      ...ingress,
+    ],
+  };
+  return {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: {
+      ...metadata(rules, cluster, cluster.name),
+      annotations: { [madeForAnnotation]: digest(spec) },
+    },
+    spec,
+  };
+}
+
+/** Applies the policy if it is missing or differs, and deletes it once the spec has none. No other step waits for that. */
+export function ensureNetworkPolicy(world: World): Step[] {
+  const { facts, cluster, shared } = world;
+  if (!facts.networkPolicy) return [];
+  const { name, uid } = cluster;
+  const present = facts.networkPolicy.ok ? facts.networkPolicy.value : null;
+  const step = { subject: name, independent: true } as const;
+  if (!shared?.networkPolicy) {
+    const args: DeleteNetworkPolicy = { uid };
+    return [
+      { ...step, step: 'deleteNetworkPolicy', why: `NetworkPolicy ${name}: is no longer in the spec`, args },
+    ];
+  }
+  const object = networkPolicy(world, shared.networkPolicy);
+  const isCurrent =
+    present?.ownerUid === uid &&
+    present.madeFor === object.metadata.annotations?.[madeForAnnotation] &&
+    isAsAsked(present.spec, object['spec']);
+  if (isCurrent) return [];
+  const args: ApplyNetworkPolicy = { uid, object };
+  const why = `NetworkPolicy ${name}: restricts the peer and admin ports to the members and Quorate`;
+  return [{ ...step, step: 'applyNetworkPolicy', why, args }];
+}

@@ -1,0 +1,50 @@
+import { z } from 'zod';
+import { inheritedMetadata } from '../../reconciler/inherited-metadata.ts';
+import { serviceAccess } from './external-access.ts';
+import { passedOn } from './pod.ts';
+
+/** The spec fields that every kind of cluster has. The shared part implements them, so no engine mentions them. */
+const sharedFields = {
+  inheritedMetadata: inheritedMetadata
+    .optional()
+    .describe(
+      'Labels and annotations for all objects of the cluster, including its backup pods. A change restarts no member.',
+    ),
+  networkPolicy: z
+    .object({
+      clients: z
+        .array(passedOn)
+        .optional()
+        .describe(
+          'Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list admits no client.',
+        ),
+      ingress: z
+        .array(passedOn)
+        .optional()
+        .describe('More ingress rules, as in a NetworkPolicy, e.g. for the port of a sidecar.'),
+    })
+    .optional()
+    .describe('Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.'),
+  externalAccess: serviceAccess,
+  deletionProtection: z
+    .boolean()
+    .optional()
+    .describe('While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.'),
+};
+
+export type SharedSpec = z.infer<z.ZodObject<typeof sharedFields>>;
+
+/** Adds the shared fields to a kind's spec. A field that the kind defines itself keeps its meaning. */
+export function withSharedFields<Spec extends z.ZodType>(spec: Spec): Spec {
+  if (!(spec instanceof z.ZodObject)) return spec;
+  const missing = Object.entries(sharedFields).filter(([field]) => !(field in spec.shape));
+  return spec.safeExtend(Object.fromEntries(missing) as z.ZodRawShape) as unknown as Spec;
+}
+
+/** The shared fields of a spec that `schema` has parsed. */
+export function sharedOf(schema: z.ZodType, spec: unknown): SharedSpec {
+  const shape: z.ZodRawShape = schema instanceof z.ZodObject ? schema.shape : {};
+  const isShared = ([field]: [string, unknown]): boolean =>
+    field in sharedFields && shape[field] === sharedFields[field as keyof SharedSpec];
+  return Object.fromEntries(Object.entries(spec ?? {}).filter(isShared));
+}

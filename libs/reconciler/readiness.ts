@@ -1,0 +1,49 @@
+import type { Condition } from './contract.ts';
+
+/**
+ * The conditions Ready, Reconciling and Stalled, by which kstatus, Flux and `kubectl wait` judge any resource. They
+ * summarize its other conditions. Pure.
+ */
+
+type Sign = [type: string, status: Condition['status']];
+
+/** A person must act. */
+const stalled: Sign[] = [
+  ['Blocked', 'True'],
+  ['Failed', 'True'],
+];
+
+/** Most significant first. */
+const inProgress: Sign[] = [
+  ['Complete', 'False'],
+  ['Available', 'False'],
+  ['Upgrading', 'True'],
+  ['Scaling', 'True'],
+  ['Recovering', 'True'],
+  ['SpecApplied', 'False'],
+];
+
+/** `hasFailed`: a request such as a Restore has ended, and will never be Complete. */
+export function readinessOf(conditions: readonly Condition[], hasFailed: boolean): Condition[] {
+  const first = (signs: Sign[]): Condition | undefined =>
+    signs.flatMap(([type, status]) =>
+      conditions.filter((each) => each.type === type && each.status === status),
+    )[0];
+  const failure = first(stalled) ?? (hasFailed ? first(inProgress) : undefined);
+  // kstatus reads Reconciling before Stalled, and would wait for a blocked resource until its timeout.
+  const work = failure ? undefined : first(inProgress);
+  const from = (type: string, cause: Condition | undefined, reason: string, message: string): Condition =>
+    cause
+      ? { type, status: 'True', reason: cause.reason, message: cause.message }
+      : { type, status: 'False', reason, message };
+  const ready = from('Ready', failure ?? work, 'Reconciled', 'the spec is in force');
+  // The API of another operator may define Ready itself. kstatus reads the other two first.
+  const own = first([['Ready', 'True']]);
+  return [
+    own && own.reason !== 'Reconciled'
+      ? own
+      : { ...ready, status: ready.status === 'True' ? 'False' : 'True' },
+    from('Reconciling', work, 'NotReconciling', 'nothing is in progress'),
+    from('Stalled', failure, 'NotStalled', 'not stalled'),
+  ];
+}
