@@ -111,7 +111,9 @@ export function changeBetween(before: string, text: string): SettingsChange {
   const changed = [...new Set([...had.keys(), ...wanted.keys()])]
     .filter((name) => had.get(name)?.join('\n') !== wanted.get(name)?.join('\n'))
     .sort();
-  const isVariable = (name: string) => /^[a-z0-9_]+$/.test(name) && !ours.test(name);
+  // Only the start script knows the size that follows the memory limit.
+  const isComputed = (name: string) => name === 'innodb_buffer_pool_size' && !wanted.has(name);
+  const isVariable = (name: string) => /^[a-z0-9_]+$/.test(name) && !ours.test(name) && !isComputed(name);
   const valueFor = (name: string) =>
     wanted.get(name)?.at(-1) ?? (defaults as Record<string, string>)[name] ?? null;
   return {

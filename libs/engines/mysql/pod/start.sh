@@ -21,11 +21,14 @@ socket=/data/mysqld.sock
 CONF
 printf '%s\n' "$SETTINGS" | sed -n 's/^#| //p' >given.cnf
 [ -s given.cnf ] || printf '%s\n' "$MY_CNF" >given.cnf
+. libs/engines/mysql/pod/memory.sh
+case $POD_IP in *:*) any_address=:: ;; *) any_address=0.0.0.0 ;; esac
 cat >my.cnf <<CONF
 [mysqld]
 binlog_expire_logs_seconds=259200
 max_connect_errors=4294967295
 sql_generate_invisible_primary_key=ON
+$(memory_options "$(cat given.cnf)")
 !include /data/given.cnf
 [mysqld]
 $(if [ -n "$user" ]; then echo "user=$user"; fi)
@@ -33,7 +36,7 @@ datadir=/data/db
 socket=/data/mysqld.sock
 pid_file=/data/mysqld.pid
 port=3306
-bind_address=0.0.0.0
+bind_address=$any_address
 admin_address=$POD_IP
 admin_port=33062
 mysqlx=OFF

@@ -14,4 +14,5 @@ free=$(($(stat -f -c '%a * %S' /data)))
 used=$(du -sk /data/jetstream 2>/dev/null | cut -f 1)
 # shellcheck disable=SC2017 # rounding down a few bytes is harmless
 echo "jetstream { max_file_store: $(((free + ${used:-0} * 1024) / 4 * 3)) }" >>/data/nats.conf
+. libs/engines/nats/pod/memory.sh
 exec nats-server --config /data/nats.conf "$@"

@@ -75,5 +75,6 @@ printf 'networkaddress.cache.%s=0\n' ttl negative.ttl >java.security
 
 # A server that cannot resolve its own host at startup may later become a leader that accepts no writes.
 . libs/members/scripts/wait-for-dns.sh
-exec java -Djava.security.properties=/data/java.security -cp "/conf:$(echo /apache-zookeeper-*/lib)/*" -XX:+ExitOnOutOfMemoryError \
+. libs/engines/zookeeper/pod/heap.sh
+exec java ${heap:+"$heap"} -Djava.security.properties=/data/java.security -cp "/conf:$(echo /apache-zookeeper-*/lib)/*" -XX:+ExitOnOutOfMemoryError \
   org.apache.zookeeper.server.quorum.QuorumPeerMain /data/zoo.cfg
