@@ -50,7 +50,8 @@ export const backupDriver: BackupDriver = {
 
   log,
 
-  hasBegun: (folder) => existsSync(join(folder, 'db')),
+  // See pod/own-data.sh for the second name.
+  hasBegun: (folder) => ['db', 'db.own'].some((name) => existsSync(join(folder, name))),
 
   /** The member's image has unpacked the backup. It still has the source cluster's passwords. */
   async settle(folder) {

@@ -4,7 +4,7 @@
 
 set -e
 cd /data
-[ -e backup/base.tar ] || exit 0
+if [ ! -e backup/base.tar ] || [ -e db ]; then exit 0; fi
 rm -rf restored
 mkdir -m 700 restored
 tar --extract --file=backup/base.tar --directory=restored

@@ -18,10 +18,13 @@ if ! id -un >/dev/null 2>&1; then
   done
 fi
 export PGUSER=quorate-admin PGDATABASE=postgres
+# fsGroup makes old files group-accessible. libpq ignores such a password file, and the server refuses such a key.
+rm -f passwords tls.new
 echo "*:*:*:*:$MEMBERS_PASSWORD" >/data/passwords
-# fsGroup may have made the file group-accessible, and libpq then ignores it.
-chmod 600 /data/passwords
 printf '%s' "$SETTINGS" >/data/settings.conf
+
+. libs/engines/postgres/pod/own-data.sh
+. libs/members/scripts/container-limits.sh
 
 certificate() { for part in crt key; do cat /etc/postgres-tls/tls.$part; echo; done; }
 take_certificate() { certificate >tls.new && mv tls.new /data/tls.pem; }
@@ -37,7 +40,10 @@ if [ -e /etc/postgres-tls/tls.crt ]; then
   done &
 fi
 
+case ${POD_IP:-} in *:*) addresses='*' ;; *) addresses=0.0.0.0 ;; esac
+limit=$(memory_limit_mib)
 cat >postgresql.conf <<CONF
+${limit:+shared_buffers = $((${limit:-0} / 4))MB}
 max_wal_senders = 20
 wal_keep_size = 512MB
 wal_retrieve_retry_interval = 1s
@@ -49,7 +55,7 @@ max_logical_replication_workers = 8
 # A container's /dev/shm has 64 MB, too little for parallel joins and index builds.
 dynamic_shared_memory_type = sysv
 include '/data/settings.conf'
-listen_addresses = '0.0.0.0'
+listen_addresses = '$addresses'
 port = 5432
 unix_socket_directories = '$PGHOST'
 hot_standby = on

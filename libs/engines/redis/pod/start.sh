@@ -28,11 +28,19 @@ if [ -n "$PRIMARY" ] && grep -qsx "# $POD_UID" /data/redis.conf &&
   # shellcheck disable=SC2086 # $how is a list of flags
   timeout 4 redis-cli -h "$PRIMARY" $how --no-auth-warning config set min-replicas-to-write 0
 fi
+# The last --bind wins. redis-cli in the pod connects to 127.0.0.1.
+case $POD_IP in *:*) set -- "$@" --bind :: 0.0.0.0 ;; esac
+. libs/members/scripts/container-limits.sh
+limit=$(memory_limit_mib)
+# The file holds passwords, and fsGroup may have made it group-readable.
+rm -f /data/redis.conf
 hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
 {
   printf '# %s\n' "$POD_UID"
   # The AOF has all data. By default Redis would also write RDB snapshots, periodically and at shutdown.
   printf 'save ""\n'
+  # The rest is for buffers, and for the pages that are copied while a fork rewrites the AOF or syncs a replica.
+  [ -z "$limit" ] || printf 'maxmemory %smb\n' $((limit * 3 / 4))
   printf '%s' "$SETTINGS"
   # As the image's entrypoint does. A module that is loaded twice stops the server.
   for module in /usr/local/lib/redis/modules/*.so; do
