@@ -1,7 +1,5 @@
 import { z } from 'zod';
-import type { KubeObject } from '../kube/object.ts';
 import { sortedJson } from '../reconciler/digest.ts';
-import { nonRootAnnotation } from './objects/security.ts';
 import { certificateFiles } from './tls/certificates.ts';
 
 /**
@@ -112,7 +110,3 @@ export const hasBootstrapped = (notes: StoredState | undefined): boolean =>
 export const isOpen = (notes: StoredState | undefined): boolean => notes?.formed === true && !notes.loading;
 
 export const formatState = (notes: StoredState): string => sortedJson(notes);
-
-/** Whether the cluster has never run as root. One without state has not run at all. */
-export const isNonRoot = ({ metadata: { annotations = {} } }: Pick<KubeObject, 'metadata'>): boolean =>
-  nonRootAnnotation in annotations || !(stateAnnotation in annotations);

@@ -39,7 +39,7 @@ run_tests() {
   local images=() options=("$@") status=0
   [ -z "$audit_flags" ] || options+=(--next-image docker.io/library/quorate:next --audit-log "$work/audit.log")
   case ${1:-} in
-  --gate) images=(--only gate) options=(--chart-defaults smoke standby) ;;
+  --gate) images=(--only gate) options=(--chart-defaults smoke locked-down tenants standby) ;;
   --current) images=(--only current) options=(--chart-defaults versions) ;;
   --from-release) images=(--only "$2") options+=(release-upgrade) ;;
   esac

@@ -193,10 +193,11 @@ function created(
     size: origin.at === undefined ? undefined : sizeIn(wanted),
     untouched: `${name} was not created`,
   };
+  const inherited: Inherited = { ...inheritedFrom({ metadata: { name }, spec: wanted }), isNonRoot: true };
   const reader = {
     ...looking,
     clusterName: name,
-    inherited: inheritedFrom({ metadata: { name }, spec: wanted }),
+    inherited,
   };
   const found = spec.drill || origin.at !== undefined ? verified(facts, reader, nowMs, asking) : undefined;
   if (found && 'plan' in found) return found.plan;

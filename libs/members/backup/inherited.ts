@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../kube/object.ts';
 import { type InheritedMetadata, inheritedMetadata } from '../../reconciler/inherited-metadata.ts';
+import { nonRootAnnotation } from '../objects/security.ts';
 import { type PodSpec, podSpec } from '../spec/pod.ts';
-import { isNonRoot } from '../state.ts';
 import type { World } from '../world.ts';
 
 /** What backup and restore pods take from their cluster's spec. Pure. */
@@ -50,13 +50,13 @@ export const inheritedIn = ({ template, resource }: World): Inherited => ({
   isNonRoot: resource.isNonRoot,
 });
 
-/** For a cluster of any kind, which may not exist yet. */
+/** For a cluster of any kind. */
 export function inheritedFrom(cluster: Pick<KubeObject, 'metadata'> & { spec?: unknown }): Inherited {
   const spec = (cluster.spec ?? {}) as { pod?: unknown; inheritedMetadata?: unknown };
   const metadata = inheritedMetadata.safeParse(spec.inheritedMetadata).data;
   return {
     pod: inheritedPod(podSpec().safeParse(spec.pod).data ?? {}),
     ...(metadata && { metadata }),
-    ...(isNonRoot(cluster) && { isNonRoot: true }),
+    ...(cluster.metadata.annotations?.[nonRootAnnotation] !== undefined && { isNonRoot: true }),
   };
 }

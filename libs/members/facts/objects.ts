@@ -14,7 +14,7 @@ import { nonRootAnnotation } from '../objects/security.ts';
 import { externalFact, lastNumberOn, serviceShape } from '../objects/services.ts';
 import type { Rules } from '../rules.ts';
 import { amountOf } from '../spec/quantity.ts';
-import { backToAnnotation, isNonRoot, parseState, stateAnnotation } from '../state.ts';
+import { backToAnnotation, parseState, stateAnnotation } from '../state.ts';
 import { issuerAnnotation, parseIssuer } from '../tls/issuer.ts';
 import type { NodeFact, OwnedFact, PvcFact, ResourceFact, ServiceFact, ShapedFact } from './facts.ts';
 
@@ -46,7 +46,10 @@ export function resourceFact(rules: Rules, { metadata }: KubeObject): ResourceFa
     orphaning: deletionTimestamp !== undefined && (finalizers ?? []).includes(orphanFinalizer),
     notes: parseState(annotations?.[stateAnnotation], rules.mostMembers, rules.state),
     tracksSettings: true,
-    ...(isNonRoot({ metadata }) && { isNonRoot: true }),
+    // A cluster without state has not run at all.
+    ...((annotations?.[nonRootAnnotation] !== undefined || annotations?.[stateAnnotation] === undefined) && {
+      isNonRoot: true,
+    }),
     ...(inherited && { inherited }),
     ...(origin !== undefined && { origin }),
     ...(replacement !== undefined && { replacement }),

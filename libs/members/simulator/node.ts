@@ -215,7 +215,9 @@ export function simulatedNode(
     const { name, annotations } = pod.metadata;
     const firstStart = annotations?.[firstStartAnnotation] ?? '';
     const command = given.map((argument) => argument.replace('$(FIRST_START)', firstStart));
-    const job = pod.spec.initContainers?.[0]?.env.find((each) => each.name === jobVariable);
+    const job = pod.spec.initContainers
+      ?.flatMap(({ env = [] }) => env)
+      .find((each) => each.name === jobVariable);
     const share = job && fetchJob.parse(JSON.parse(job.value)).share;
     const settings = annotations?.[configAnnotation] ?? '';
     const tls = parseMemberTls(annotations?.[tlsAnnotation]);

@@ -6,7 +6,7 @@ export interface Pod extends KubeObject {
   spec: {
     nodeName?: string;
     containers: { name: string; image: string; command?: string[] }[];
-    initContainers?: { env: { name: string; value: string }[] }[];
+    initContainers?: { env?: { name: string; value: string }[] }[];
     volumes?: { persistentVolumeClaim?: { claimName: string } }[];
   };
   status?: {

@@ -5,7 +5,7 @@ import { type ActContext, labelsOf, type StepAction } from '../../reconciler/con
 import { sortedJson } from '../../reconciler/digest.ts';
 import type { InheritedMetadata } from '../../reconciler/inherited-metadata.ts';
 import { bindingSecretName } from '../auth/binding.ts';
-import { passwordSecretName } from '../auth/password.ts';
+import { passwordSecretName, versionOf } from '../auth/password.ts';
 import { archiverPodName } from '../backup/archiving.ts';
 import { inheritedAnnotation, isMadeFor } from '../objects/owned.ts';
 import type { Rules } from '../rules.ts';
@@ -38,7 +38,10 @@ async function objectsOf(
   ];
   for (const [type, each] of named) {
     const object = await kube.get(type, namespace, each, signal);
-    if (object) found.push([type, object]);
+    // Any write to such a Secret would look like a new password, and restart the members.
+    const isVersioned =
+      each === passwordSecretName(name) && versionOf(object) === object?.metadata.resourceVersion;
+    if (object && !isVersioned) found.push([type, object]);
   }
   return found.filter(([, object]) => isMadeFor(object, key, uid));
 }

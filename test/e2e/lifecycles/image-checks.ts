@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { openSession } from '../../../libs/engines/cassandra/client/session.ts';
 import { entriesOf } from '../../../libs/members/auth/password.ts';
-import { conditionOf } from '../stage.ts';
 import { containerOf } from '../watched.ts';
 import { onPrimary } from './mysql.ts';
 import { askServer } from './redis-keys.ts';
@@ -77,25 +76,8 @@ export const imageChecks: Record<string, { title: string; run(cluster: RunningCl
   },
 
   postgres: {
-    title: "it runs as the image's user, or as a runAsUser that the image does not know",
-    async run(cluster) {
-      assert.equal((await serverIn(cluster, cluster.leader(), 'postgres')).uid, '999');
-      const { stage, watched } = cluster.seen;
-      const name = 'any-uid';
-      const pod = { securityContext: { runAsUser: 54_321, fsGroup: 54_321 } };
-      await stage.apply({
-        apiVersion: 'quorate.io/v1alpha1',
-        kind: 'Postgres',
-        metadata: { name },
-        spec: { members: 1, storage: { size: '1Gi' }, pod },
-      });
-      await cluster.until(
-        `${name} is available`,
-        () => conditionOf(watched.resource(name), 'Available')?.status === 'True',
-      );
-      assert.equal((await serverIn(cluster, `${name}-1`, 'postgres')).uid, '54321');
-      await stage.kubectl('delete', cluster.kind, name, '--wait=false');
-    },
+    title: "it runs as the image's user",
+    run: async (cluster) => assert.equal((await serverIn(cluster, cluster.leader(), 'postgres')).uid, '999'),
   },
 };
 

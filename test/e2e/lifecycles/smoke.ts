@@ -6,7 +6,12 @@ import { type Lifecycle, phases, sequentialPhases } from './lifecycle.ts';
 import { runningCluster } from './running-cluster.ts';
 
 /** Create, failover, backup and restore of one cluster. Clients write all the time, and no acknowledged write may be missing. */
-export function smokeTest(seen: Seen, name: string, lifecycle: Lifecycle): void {
+export function smokeTest(
+  seen: Seen,
+  name: string,
+  lifecycle: Lifecycle,
+  check = seen.stage.bench.kubernetes === 'real' ? imageChecks[name] : undefined,
+): void {
   describe(`${name} (${lifecycle.engine})`, { concurrency: 1 }, () => {
     const cluster = runningCluster(seen, name, lifecycle);
     const phase = sequentialPhases();
@@ -23,7 +28,6 @@ export function smokeTest(seen: Seen, name: string, lifecycle: Lifecycle): void 
       t.diagnostic(cluster.takePause());
     });
 
-    const check = seen.stage.bench.kubernetes === 'real' ? imageChecks[name] : undefined;
     if (check) phase(check.title, () => check.run(cluster));
 
     phase('its backup is restored into a new cluster, and both are read back', async () => {

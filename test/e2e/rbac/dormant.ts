@@ -56,6 +56,13 @@ export const dormantPermissions: readonly DormantPermission[] = [
       { ...observer, resource: `${resource}/status`, verb: 'patch' },
     ].map((right) => ({ ...right, apiGroup: 'quorate.io', reason: ofTeams })),
   ),
+  {
+    ...worker,
+    apiGroup: 'networking.k8s.io',
+    resource: 'networkpolicies',
+    verb: 'delete',
+    reason: 'Only where spec.networkPolicy is removed.',
+  },
   { ...worker, apiGroup: 'quorate.io', resource: 'upgrades', verb: 'patch', reason: ofTeams },
   { ...worker, apiGroup: '', resource: 'services', verb: 'delete', reason: collected },
   { ...worker, apiGroup: 'policy', resource: 'poddisruptionbudgets', verb: 'delete', reason: collected },

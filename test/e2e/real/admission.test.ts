@@ -1,10 +1,8 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { createCa, yearFrom } from '../../../libs/certificates/ca.ts';
-import type { KubeObject } from '../../../libs/kube/object.ts';
-import { realBenchOf } from '../bench/bench.ts';
 import { adoptCluster, specOf } from '../cluster.ts';
 import { etcdCluster, openStage } from '../stage.ts';
+import { registerWebhook, removeWebhook, serveWebhook } from './webhook.ts';
 
 /**
  * API server rejections: a user's edit fails directly, and a rejected write of Quorate's is reported on the resource.
@@ -12,7 +10,7 @@ import { etcdCluster, openStage } from '../stage.ts';
 
 const seen = await openStage();
 const { stage } = seen;
-const { namespace } = stage;
+const takeGuardAway = () => removeWebhook(stage, 'Validating');
 
 test('a schema violation is rejected with the field name', async () => {
   // An older kubectl validates on the client, with other messages.
@@ -80,99 +78,16 @@ test('an exhausted quota: the cluster scales out once the quota allows it', asyn
 
 test('an unreachable webhook is named', async (t) => {
   t.after(takeGuardAway);
-  await guardPods();
+  await registerWebhook(stage, 'Validating');
   const words = /Evidence: .*failed calling webhook "guard\.quorate\.example".*restore the named webhook/;
   await growsLater(3, 'WebhookFailed', words, takeGuardAway);
 });
 
 test("a webhook's denial is quoted", async (t) => {
   t.after(takeGuardAway);
-  const authority = await createCa('guard', yearFrom(new Date()));
-  const { certificate, key } = await authority.issue({
-    commonName: 'guard',
-    usages: ['server'],
-    names: [`guard.${namespace}.svc`],
-  });
-  await stage.apply(secretOf({ certificate, key }));
-  await stage.apply(guardPod(realBenchOf(stage).image));
-  await stage.apply({
-    apiVersion: 'v1',
-    kind: 'Service',
-    metadata: { name: 'guard' },
-    spec: { selector: { 'app.kubernetes.io/name': 'guard' }, ports: [{ port: 443, targetPort: 8443 }] },
-  });
-  await stage.kubectl('wait', '--for=condition=Ready', 'pod/guard', '--timeout=110s');
-  await guardPods(authority.certificate);
+  const review = "() => ({ allowed: false, status: { code: 403, message: 'not in this house' } })";
+  await registerWebhook(stage, 'Validating', await serveWebhook(stage, review));
   const words = /Evidence: .*webhook "guard\.quorate\.example" denied the request: not in this house/;
   await growsLater(4, 'AdmissionRefused', words, takeGuardAway);
   await cluster.finish();
-});
-
-/** Registers a cluster-scoped webhook for new pods in this namespace only. */
-async function guardPods(authority?: string): Promise<void> {
-  await stage.kubectl('label', 'namespace', namespace, `quorate.io/guarded=${namespace}`, '--overwrite');
-  const service = { namespace, name: 'guard', path: '/', port: 443 };
-  const caBundle = authority && { caBundle: Buffer.from(authority).toString('base64') };
-  const rule = { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] };
-  await stage.feed('create', {
-    apiVersion: 'admissionregistration.k8s.io/v1',
-    kind: 'ValidatingWebhookConfiguration',
-    metadata: { name: namespace },
-    webhooks: [
-      {
-        name: 'guard.quorate.example',
-        clientConfig: { service, ...caBundle },
-        rules: [rule],
-        namespaceSelector: { matchLabels: { 'quorate.io/guarded': namespace } },
-        objectSelector: { matchLabels: { app: 'etcd' } },
-        admissionReviewVersions: ['v1'],
-        sideEffects: 'None',
-        failurePolicy: 'Fail',
-        timeoutSeconds: 5,
-      },
-    ],
-  });
-}
-
-const takeGuardAway = () =>
-  stage.kubectl('delete', 'validatingwebhookconfiguration', namespace, '--ignore-not-found');
-
-const secretOf = (data: { certificate: string; key: string }): KubeObject => ({
-  apiVersion: 'v1',
-  kind: 'Secret',
-  metadata: { name: 'guard' },
-  stringData: data,
-});
-
-/** Denies every review with the same message. */
-const server = `
-const { readFileSync } = require('node:fs');
-const read = (name) => readFileSync('/tls/' + name);
-require('node:https').createServer({ cert: read('certificate'), key: read('key') }, async (request, response) => {
-  let text = '';
-  for await (const chunk of request) text += chunk;
-  const review = text === '' ? {} : JSON.parse(text);
-  const status = { code: 403, message: 'not in this house' };
-  const answer = { uid: review.request?.uid, allowed: false, status };
-  response.setHeader('content-type', 'application/json');
-  response.end(JSON.stringify({ apiVersion: review.apiVersion, kind: review.kind, response: answer }));
-}).listen(8443);`;
-
-const guardPod = (image: string): KubeObject => ({
-  apiVersion: 'v1',
-  kind: 'Pod',
-  metadata: { name: 'guard', labels: { 'app.kubernetes.io/name': 'guard' } },
-  spec: {
-    terminationGracePeriodSeconds: 0,
-    containers: [
-      {
-        name: 'guard',
-        image,
-        command: ['node', '-e', server],
-        volumeMounts: [{ name: 'tls', mountPath: '/tls' }],
-        readinessProbe: { httpGet: { path: '/', port: 8443, scheme: 'HTTPS' }, periodSeconds: 1 },
-      },
-    ],
-    volumes: [{ name: 'tls', secret: { secretName: 'guard' } }],
-  },
 });

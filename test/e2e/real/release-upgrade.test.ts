@@ -116,7 +116,6 @@ forEach('no member has restarted, and no write is lost', 3, async (cluster) => {
   assert.equal(conditionOf(cluster.resource(), 'SpecApplied')?.status, 'True');
   await cluster.servesAll();
   await assertUntouched(stage, cluster.name, fingerprints.get(cluster.name) ?? []);
-  if (!isFirst) await cluster.finish();
 });
 
 step('the history of the earlier release is read, with nothing but a kubeconfig', async () => {
@@ -136,6 +135,20 @@ if (!isFirst)
     const copy = await backups.get(cluster.name)?.restore();
     await (copy ?? assert.fail('there is no backup')).verify();
     await assertUntouched(stage, cluster.name, fingerprints.get(cluster.name) ?? []);
+    await stage.kubectl('delete', cluster.kind, backupNames(cluster.name).again, '--wait=false');
+  });
+
+if (!isFirst)
+  forEach('its members leave root with their next pods, and keep their data', 3, async (cluster) => {
+    // An unknown image, or one without a shell to chown the volume, keeps its user unless the spec asks.
+    const securityContext = { app: { runAsUser: 999, fsGroup: 999 }, etcd: { runAsNonRoot: true } }[
+      cluster.name
+    ];
+    await cluster.patch({ pod: { labels: { team: 'shop' }, securityContext } });
+    await cluster.oneByOne('is recreated', ({ metadata }) => metadata.labels?.['team'] === 'shop');
+    await cluster.settles(cluster.lifecycle.members);
+    for (const { status } of cluster.pods()) assert.match(JSON.stringify(status), /"uid":(999|1000)\b/);
+    await cluster.finish();
     await cluster.remove();
   });
 
