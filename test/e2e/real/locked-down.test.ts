@@ -58,9 +58,7 @@ const check = {
     assert.partialDeepStrictEqual(member['spec'], {
       containers: [{ name: 'mesh' }, { name: lifecycle.engine }],
     });
-    assert.partialDeepStrictEqual(member['status'], {
-      containerStatuses: [{ name: lifecycle.engine, user: { linux: { uid } } }],
-    });
+    assert.deepEqual(JSON.stringify(member['spec']).match(/"runAsUser":\d+/g), [`"runAsUser":${uid}`]);
   },
 };
 

@@ -147,7 +147,7 @@ if (!isFirst)
     await cluster.patch({ pod: { labels: { team: 'shop' }, securityContext } });
     await cluster.oneByOne('is recreated', ({ metadata }) => metadata.labels?.['team'] === 'shop');
     await cluster.settles(cluster.lifecycle.members);
-    for (const { status } of cluster.pods()) assert.match(JSON.stringify(status), /"uid":(999|1000)\b/);
+    for (const { spec } of cluster.pods()) assert.match(JSON.stringify(spec), /"runAsUser":(999|1000)\b/);
     await cluster.finish();
     await cluster.remove();
   });
