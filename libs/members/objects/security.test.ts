@@ -83,7 +83,7 @@ test('a member with a restore and sidecars, and a backup to a PVC, meet Pod Secu
 
 test("the spec's user runs the member, its restore and its backup", () => {
   const pod = { securityContext: { runAsUser: 54_321, fsGroup: 54_321 } };
-  for (const each of [member(pod, { ranAsRoot: true }), backup(pod, {})]) {
+  for (const each of [member(pod, { ranAsRoot: true }), backup(pod)]) {
     assert.partialDeepStrictEqual(specOf(each).securityContext, pod.securityContext);
     assert.deepEqual(unrestricted(each), []);
   }
