@@ -16,7 +16,11 @@ test('under random faults, the members converge to the spec', () =>
       edits: {
         membersChanged: (spec, pick) => ({ ...spec, members: 3 + (pick % 3) }),
         versionChanged: (spec, pick) => ({ ...spec, version: `2.9.${pick % 3}` }),
-        podChanged: (spec, pick) => ({ ...spec, pod: { labels: { team: String(pick % 3) } } }),
+        podChanged: (spec, pick) => ({
+          ...spec,
+          pod: { labels: { team: String(pick % 3) } },
+          password: pick % 2 ? {} : undefined,
+        }),
       },
       disturbances: {
         startedWithoutVoice({ node }, pick) {

@@ -13,6 +13,7 @@ export const engine = defineEngine({
   planner,
   rules: natsRules,
   client: memberClient(connectMember),
+  credentials: 'password',
   async observe(context, { observeMembers, connect }) {
     const facts = await observeMembers();
     return {

@@ -1,9 +1,10 @@
 import { z } from 'zod';
 import { clusterBackup } from '../../members/backup/spec.ts';
-import { paused, preset, replaceAfter, repository, storage } from '../../members/spec/fields.ts';
+import { password, paused, preset, replaceAfter, repository, storage } from '../../members/spec/fields.ts';
 import { podSpec } from '../../members/spec/pod.ts';
 import { ownKind } from '../../members/spec/resource.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
+import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
 
 export const natsSpec = z.object({
@@ -25,6 +26,13 @@ export const natsSpec = z.object({
     .default(3)
     .describe('Number of members. 3 tolerate one failure, 5 tolerate two.'),
   storage: storage.default({ size: '10Gi' }).describe('The PVC of each member, which stores its streams.'),
+  password: password
+    .optional()
+    .describe(
+      'Requires clients to log in as the user "app", with a password that is published in the Secret <name>-app. ' +
+        'Routes between members then need a login too. A change causes a rolling restart.',
+    ),
+  tls,
   backup: clusterBackup.optional(),
   pod: podSpec().optional(),
   preset,

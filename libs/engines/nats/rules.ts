@@ -1,3 +1,4 @@
+import { passwordVariables } from '../../members/auth/password.ts';
 import { majorityOf } from '../../members/facts/serving.ts';
 import { memberHost } from '../../members/names.ts';
 import type { Rules } from '../../members/rules.ts';
@@ -10,8 +11,7 @@ import { type NatsSpec, natsResource } from './resource.ts';
 
 export const ports = { client: 4222, cluster: 6222, monitor: 8222 };
 
-/** The system user, which can change the meta group. Clients are anonymous and see only streams. */
-export const system = { user: 'system', pass: 'system' };
+const tlsFolder = '/etc/nats-tls';
 
 /** A voter in the meta group, which decides which streams exist and where. */
 export interface Peer {
@@ -52,7 +52,7 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
   firstNumber: 1,
   mostMembers: 5,
   isLoaded: true,
-  template: ({ version, image, members, storage, backup, pod = {}, paused, replaceAfter }) => ({
+  template: ({ version, image, members, storage, password, backup, pod = {}, paused, replaceAfter }) => ({
     replaceAfter,
     version,
     members,
@@ -60,19 +60,33 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
     pod,
     paused,
     ports,
+    // The system account always has a password.
+    password: password ? { ...password, members: true } : { members: 'only' },
+    ...(password && { user: 'app' }),
+    // It gets the password's version, so that a new password restarts the members.
+    config: { path: 'spec.password', text: '' },
+    // Clients switch to TLS when the server asks for it.
+    tlsOption: '',
     // The image without Alpine has no shell.
     imageOf: (tag) => `${image}:${tag}-alpine`,
     ...pvcFor(storage),
     paths: ownPaths,
   }),
-  process: ({ cluster, name, start }) => ({
+  process: ({ cluster, name, start, template }) => ({
     command: [
-      ...['sh', '-c', startScript, 'nats-server', '--name', name],
-      ...['--addr', '0.0.0.0', '--port', String(ports.client)],
-      ...['--http_port', String(ports.monitor), '--jetstream', '--store_dir', '/data'],
-      ...['--cluster_name', cluster.name, '--cluster', `nats://0.0.0.0:${ports.cluster}`],
-      ...['--routes', start.map((number) => `nats://${memberHost(cluster, number)}:${ports.cluster}`).join()],
+      'sh',
+      '-c',
+      startScript,
+      'nats-server',
+      name,
+      cluster.name,
+      ...start.map((number) => memberHost(cluster, number)),
     ],
+    variables: [
+      ...passwordVariables(cluster.name, template),
+      ...(template.tls ? [{ name: 'TLS_FOLDER', value: tlsFolder }] : []),
+    ],
+    ...(template.tls?.members && { secrets: { [tlsFolder]: template.tls.members.files.secret } }),
     dataFolder: '/data',
     readinessProbe: { ...hasJetStream, periodSeconds: 1 },
     // Effectively no time limit for loading streams.

@@ -21,15 +21,19 @@ import {
   type World,
   waiting,
 } from '../../members/index.ts';
+import { certificateFirst } from '../../members/situations/certificates.ts';
+import { passwordMissing, passwordReplaced, withClientPassword } from '../../members/situations/password.ts';
 import { loaderLeft, loadingInto } from '../../members/situations/restore.ts';
 import type { Cause } from '../../members/status/degraded.ts';
 import { statusOf } from '../../members/status/status.ts';
 import { deletePod, deletePvc } from '../../members/steps/plan.ts';
+import { withoutUnusedTlsOption } from '../../members/tls/modes.ts';
 import { byName, memberNumbers } from '../../members/world.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import { whyIrreplaceable } from './nodes.ts';
 import type { NatsSpec } from './resource.ts';
 import { type NatsMemberStatus, natsRules } from './rules.ts';
+import { tlsNeedsRestart, withEarlierPods, withTls } from './security.ts';
 import { unheard } from './unheard-members.ts';
 
 /** The NATS runbook. A new server joins the meta group as a voter automatically, and stays until it is removed. */
@@ -146,11 +150,14 @@ const storeFull = ({ facts }: World<NatsSpec, Answer<NatsMemberStatus>>): Cause[
 
 export const plan = planBy<NatsSpec, Answer<NatsMemberStatus>>({
   rules: natsRules,
+  see: (world) => withEarlierPods(withoutUnusedTlsOption(withTls(withClientPassword(world)))),
   whyIrreplaceable,
   causes: storeFull,
   runbook: [
     ...opening(),
+    certificateFirst,
     notBootstrapped,
+    passwordMissing,
     versionCorrected,
     imageCorrected,
     specCorrected,
@@ -170,7 +177,9 @@ export const plan = planBy<NatsSpec, Answer<NatsMemberStatus>>({
       voterGone,
       scalingOut,
       leaving,
+      passwordReplaced,
       rollingUpdate,
+      tlsNeedsRestart,
       healthy,
     ]),
   ],

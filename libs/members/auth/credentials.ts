@@ -64,7 +64,11 @@ export async function observeWithCredentials<MemberStatus>(
       return ask(ip, signal);
     },
     isAnswer,
-    password: passwords?.password,
+    // Until the members have a separate password, this one is theirs.
+    password:
+      template?.password?.members === true && passwords?.members === undefined
+        ? undefined
+        : passwords?.password,
     authority: async (pods) =>
       publishedFiles(pods, isAsked ? own : undefined, template ?? {}) ? authority() : undefined,
   };

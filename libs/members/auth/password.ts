@@ -4,7 +4,7 @@ import { controllerOf, type KubeObject, resourceTypes } from '../../kube/object.
 import type { Answer, ObserveContext } from '../../reconciler/contract.ts';
 import { sortedJson } from '../../reconciler/digest.ts';
 import { isMadeFor } from '../objects/owned.ts';
-import type { Rules } from '../rules.ts';
+import type { Rules, Template } from '../rules.ts';
 
 /**
  * The cluster's password, for clients and between members. Members read it from the cluster's own Secret at start.
@@ -70,6 +70,16 @@ export function versionOf(secret: KubeObject | undefined): string {
   if (members === undefined) return secret?.metadata.resourceVersion ?? '';
   return createHmac('sha256', members).update(sortedJson(values)).digest('hex').slice(0, 12);
 }
+
+/** The container's variables for members whose clients may need no password, see `withClientPassword`. */
+export const passwordVariables = (cluster: string, { password }: Template): object[] => [
+  { name: 'PASSWORD', valueFrom: { secretKeyRef: { name: passwordSecretName(cluster), key: 'password' } } },
+  {
+    name: 'MEMBERS_PASSWORD',
+    valueFrom: { secretKeyRef: { name: passwordSecretName(cluster), key: 'members', optional: true } },
+  },
+  ...(password?.members === true ? [{ name: 'REQUIRES_PASSWORD', value: 'yes' }] : []),
+];
 
 /** The password's facts and, separately, its values. `null` if the cluster has none. */
 export async function readPassword(

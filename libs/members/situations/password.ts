@@ -11,12 +11,18 @@ import type { Decided, Situation, World } from '../world.ts';
 
 const factOf = ({ facts }: World) => (facts.password?.ok ? facts.password.value : undefined);
 
-function stepOf({ rules, cluster, template }: World, step: string, why: string): Step {
+function stepOf(
+  { rules, cluster, template }: World,
+  step: string,
+  why: string,
+  more: Partial<SetPassword> = {},
+): Step {
   const name = passwordSecretName(cluster.name);
   const args: SetPassword = {
     metadata: metadata(rules, cluster, name),
     from: template.password?.secret ?? null,
     ...(template.password?.members === true && { hasMembers: true }),
+    ...more,
   };
   return { step, subject: name, why: `Secret ${name}: ${why}`, args };
 }
@@ -112,5 +118,33 @@ export const passwordChanging: Situation = {
     if (late.length > 0) return undefined;
     const why = stages[fact.other ?? 'first'];
     return { message: why, steps: [stepOf(world, 'changePassword', why)], requeueAfterMs: 100 };
+  },
+};
+
+/**
+ * For members that always have a password, and whose clients need one only with `spec.password`. That applies once the
+ * Secret has both, see `passwordReplaced`. Turning it on or off restarts the members.
+ */
+export function withClientPassword<Where extends World>(world: Where): Where {
+  const { template } = world;
+  if (template.password?.members !== true) return world;
+  const fact = factOf(world);
+  if (fact && !fact.keptFor) return { ...world, template: { ...template, password: { members: 'only' } } };
+  return { ...world, template: { ...template, settings: { ...template.settings, 'spec.password': true } } };
+}
+
+/** Sets or rotates the clients' password in one stage, for a database that cannot accept two for one user. */
+export const passwordReplaced: Situation = {
+  reason: passwordChanging.reason,
+  decide(world) {
+    const { rules, spec, facts } = world;
+    const [fact, template] = [factOf(world), rules.template(spec)];
+    const isDue = template.password?.members === true && fact && (fact.isOutdated || !fact.keptFor);
+    // Degraded names a missing Secret, and repairs go on meanwhile.
+    if (!isDue || facts.missingSecret !== undefined) return undefined;
+    if (fact.isForeign) return foreign(world);
+    const why = "setting the clients' password";
+    const step = stepOf({ ...world, template }, 'changePassword', why, { isDirect: true });
+    return { message: why, steps: [step], requeueAfterMs: 100 };
   },
 };

@@ -12,6 +12,8 @@ export interface SetPassword {
   from: string | null;
   /** Members get a separate password, which never changes. */
   hasMembers?: true;
+  /** The database has one password for each user, so the new one replaces the old one in one stage. */
+  isDirect?: true;
 }
 
 /** Makes the Secret of a cluster's password. */
@@ -31,14 +33,16 @@ export async function changePassword(args: SetPassword, context: ActContext): Pr
   const { key, kube, signal } = context;
   const { name } = args.metadata;
   const secret = await kube.get(resourceTypes.secret, key.namespace, name, signal);
-  const { password = '', next, previous } = entriesOf(secret);
+  const { password = '', next, previous, members = password } = entriesOf(secret);
   const wanted = await wantedOf(args, context);
   if (!secret || (wanted === undefined && !next && !previous)) return missing(args);
-  const data = next
+  const staged = next
     ? { ...dataOf({ password: next, previous: password }), next: null }
     : previous
       ? { previous: null }
       : dataOf({ next: wanted ?? '' });
+  // A password that only the members had stays theirs.
+  const data = args.isDirect ? dataOf({ password: wanted ?? password, members }) : staged;
   const { uid, resourceVersion } = secret.metadata;
   try {
     const patch = { metadata: { uid, resourceVersion }, data };

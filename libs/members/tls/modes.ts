@@ -70,3 +70,9 @@ export function modeInTime(world: World, next: number): number {
   const { hasTls, changedAtMs } = (facts.binding?.ok && facts.binding.value) || {};
   return present.length > 0 || hasTls || changedAtMs !== undefined ? 1 : 0;
 }
+
+/** The URI option has no effect without TLS. Leaving it out keeps the plans of clusters that never had TLS unchanged. */
+export function withoutUnusedTlsOption<Where extends World>(world: Where): Where {
+  const { tlsOption: _, ...template } = world.template;
+  return template.tls || world.pods.some(({ tls }) => tls) ? world : { ...world, template };
+}

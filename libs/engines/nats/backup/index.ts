@@ -7,10 +7,11 @@ import {
   jetstreamManager,
   StorageType,
 } from '@nats-io/jetstream';
-import { connect, type NatsConnection } from '@nats-io/transport-node';
+import type { NatsConnection } from '@nats-io/transport-node';
 import { QuorateError } from '../../../errors/catalogue.ts';
 import { addressOf } from '../../../members/names.ts';
-import type { BackupDriver, BackupFile, StoredFile } from '../../../reconciler/backup.ts';
+import type { BackupAccess, BackupDriver, BackupFile, StoredFile } from '../../../reconciler/backup.ts';
+import { connectAsClient } from '../client/login.ts';
 import { natsError } from '../errors.ts';
 import { ports } from '../rules.ts';
 import { type Described, restoreSnapshot, takeSnapshot, timeout } from './snapshots.ts';
@@ -35,13 +36,13 @@ const stalledMs = 120_000;
 export const backupDriver: BackupDriver = {
   smallest: { members: 3 },
 
-  async copy(hosts, { signal }) {
-    const { version, streams } = await withCluster(hosts, signal, async (manager, client) => ({
+  async copy(hosts, access) {
+    const { version, streams } = await withCluster(hosts, access, async (manager, client) => ({
       version: client.info?.version ?? '',
       streams: await streamsOf(manager),
     }));
     async function* snapshotOf(stream: SavedStream): AsyncGenerator<Buffer> {
-      const { content, ...described } = await withCluster(hosts, signal, (_, client) =>
+      const { content, ...described } = await withCluster(hosts, access, (_, client) =>
         takeSnapshot(client, stream.config.name),
       );
       Object.assign(stream, described);
@@ -60,8 +61,9 @@ export const backupDriver: BackupDriver = {
     };
   },
 
-  fill: (hosts, parts, { signal }) =>
-    withCluster(hosts, signal, async (manager, client) => {
+  fill: (hosts, parts, access) =>
+    withCluster(hosts, access, async (manager, client) => {
+      const { signal } = access;
       let streams: SavedStream[] = [];
       await partNamed(parts, streamsFile).read(async (content) => {
         streams = (await json(content)) as SavedStream[];
@@ -105,12 +107,14 @@ function partNamed(parts: StoredFile[], name: string): StoredFile {
 
 async function withCluster<Result>(
   hosts: string[],
-  signal: AbortSignal,
+  { password, tls, signal }: BackupAccess,
   use: (manager: JetStreamManager, client: NatsConnection) => Promise<Result>,
 ): Promise<Result> {
   const servers = hosts.map((host) => addressOf(host, ports.client));
+  // All members have the same certificate.
+  const trusted = tls && { authority: tls.authority, name: hosts[0] ?? '' };
   // The client's own resolver ignores the pod's search domains and /etc/hosts.
-  const client = await connect({ servers, timeout, reconnect: false, resolve: false });
+  const client = await connectAsClient({ servers, timeout, resolve: false }, { password, tls: trusted });
   const close = () => void client.close();
   signal.addEventListener('abort', close);
   try {

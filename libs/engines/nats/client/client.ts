@@ -1,9 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { connect as connectNats } from '@nats-io/transport-node';
+import type { Credentials } from '../../../members/auth/credentials.ts';
 import { addressOf } from '../../../members/names.ts';
 import type { Connection } from '../../../members/runtime.ts';
 import { natsError } from '../errors.ts';
-import { type NatsMemberStatus, ports, system } from '../rules.ts';
+import { type NatsMemberStatus, ports } from '../rules.ts';
+import { connectAsClient, connectAsSystem } from './login.ts';
 
 /** The admin client for one member: HTTP monitoring, and requests that need the system account. */
 export interface Member extends Connection<NatsMemberStatus> {
@@ -47,15 +48,17 @@ const silentAfterMs = 3000;
 /** A message is refused if it would pass the limit, so the limit itself may never be reached. */
 const fullShare = 0.99;
 
-export function connectMember(ip: string, signal: AbortSignal): Member {
+export function connectMember(ip: string, signal: AbortSignal, { passwords, tls }: Credentials = {}): Member {
+  const options = { servers: addressOf(ip, ports.client), timeout };
+  const access = { password: passwords?.members ?? passwords?.password, tls };
+
   async function ask<Body>(path: string): Promise<{ ok: boolean; body: Body }> {
     const response = await fetch(`http://${addressOf(ip, ports.monitor)}/${path}`, { signal });
     return { ok: response.ok, body: (await response.json()) as Body };
   }
 
   async function request(subject: string, body: object, doneAlready: number): Promise<void> {
-    const servers = addressOf(ip, ports.client);
-    const client = await connectNats({ servers, ...system, timeout, reconnect: false });
+    const client = await connectAsSystem(options, access);
     try {
       const reply = await client.request(subject, JSON.stringify(body), { timeout });
       const { error } = reply.json<{ error?: { err_code: number; description: string } }>();
@@ -102,7 +105,7 @@ export function connectMember(ip: string, signal: AbortSignal): Member {
     removePeer: (id) => request('$JS.API.SERVER.REMOVE', { peer_id: id }, done.notMember),
     streams: listStreams,
     async countStreams() {
-      const client = await connectNats({ servers: addressOf(ip, ports.client), timeout, reconnect: false });
+      const client = await connectAsClient(options, access);
       try {
         const { total, error } = (await client.request('$JS.API.STREAM.NAMES', '{}', { timeout })).json<{
           total: number;

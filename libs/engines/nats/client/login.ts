@@ -1,0 +1,38 @@
+import {
+  AuthorizationError,
+  type ConnectionOptions,
+  connect,
+  type NatsConnection,
+} from '@nats-io/transport-node';
+import type { TrustedName } from '../../../members/auth/credentials.ts';
+
+/** How Quorate logs in. Both of its users have the members' password. */
+export interface Access {
+  password?: string | undefined;
+  tls?: TrustedName | undefined;
+}
+
+type Login = Pick<ConnectionOptions, 'user' | 'pass'>;
+
+/** The system account, which can change the meta group. Pods of earlier releases have a fixed password. */
+export const connectAsSystem = (options: ConnectionOptions, access: Access): Promise<NatsConnection> =>
+  connectAs('system', { user: 'system', pass: 'system' }, options, access);
+
+/** The account that has the streams. Without `spec.password` it has no users, and refuses every login. */
+export const connectAsClient = (options: ConnectionOptions, access: Access): Promise<NatsConnection> =>
+  connectAs('quorate', {}, options, access);
+
+async function connectAs(
+  user: string,
+  otherwise: Login,
+  options: ConnectionOptions,
+  { password: pass, tls }: Access,
+): Promise<NatsConnection> {
+  const trusted = tls && { tls: { ca: tls.authority, servername: tls.name } };
+  const open = (login: Login) => connect({ ...options, ...trusted, ...login, reconnect: false });
+  if (pass === undefined) return open(otherwise);
+  return open({ user, pass }).catch((error: unknown) => {
+    if (error instanceof AuthorizationError) return open(otherwise);
+    throw error;
+  });
+}

@@ -1,0 +1,59 @@
+import { spawn } from 'node:child_process';
+import { randomInt } from 'node:crypto';
+import { chmodSync, chownSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { TestContext } from 'node:test';
+import { bound, endChild } from './child.ts';
+
+/** Runs members' start scripts on loopback. As root, it runs them as a restricted pod would: see `asPod`. */
+
+const isRoot = process.getuid?.() === 0;
+const fsGroup = 54_320;
+
+/** A uid that has no passwd entry, and no capabilities. */
+const asPod = isRoot ? ['setpriv', '--reuid=54321', `--regid=${fsGroup}`, '--clear-groups', '--'] : [];
+
+/** Members use fixed ports, so each gets an address of its own. */
+export function loopbackHosts(count: number): string[] {
+  const network = `127.${randomInt(200, 255)}.${randomInt(1, 255)}`;
+  return Array.from({ length: count }, (_, index) => `${network}.${index + 1}`);
+}
+
+export interface ScriptedMember {
+  host: string;
+  /** In place of `/data`. */
+  folder: string;
+  /** Ends the running process, if any, and starts this one on the same data. */
+  start(script: string, args: string[], variables: Record<string, string>): Promise<void>;
+  stop(): Promise<void>;
+  output(): string;
+}
+
+export function scriptedMember(t: TestContext, host: string): ScriptedMember {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-member-'));
+  if (isRoot) chownSync(folder, 0, fsGroup);
+  chmodSync(folder, 0o2775);
+  let child: ReturnType<typeof spawn> | undefined;
+  let output = '';
+  t.after(async () => {
+    await endChild(child, 'SIGKILL');
+    rmSync(folder, { recursive: true, force: true });
+  });
+  return {
+    host,
+    folder,
+    output: () => output,
+    stop: () => endChild(child, 'SIGTERM'),
+    async start(script, args, variables) {
+      await endChild(child, 'SIGTERM');
+      const text = script.replaceAll(/\/data\b/g, folder).replaceAll('0.0.0.0', host);
+      const [program = '', ...rest] = [...asPod, ...bound, 'sh', '-c', text, 'member', ...args];
+      child = spawn(program, rest, { env: { PATH: `${process.env['PATH']}:/usr/sbin`, ...variables } });
+      for (const stream of [child.stdout, child.stderr])
+        stream?.on('data', (text: Buffer) => {
+          output += text;
+        });
+    },
+  };
+}
