@@ -4,3 +4,5 @@ metadata:
   name: example-zookeeper
 spec:
   members: 3
+  password: {}
+  tls: {}

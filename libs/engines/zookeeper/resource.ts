@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { clusterBackup, ownKind, podSpec, preset, storage } from '../../members/index.ts';
-import { paused, replaceAfter, repository } from '../../members/spec/fields.ts';
+import { password, paused, replaceAfter, repository } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
@@ -29,6 +29,12 @@ export const zookeeperSpec = z.object({
     .superRefine(checkSettings)
     .optional()
     .describe('zoo.cfg settings, e.g. {maxClientCnxns: 100}. A change causes a rolling restart.'),
+  password: password
+    .optional()
+    .describe(
+      'Requires clients to log in by SASL DIGEST-MD5 as the user "app", with a password that is published in the ' +
+        'Secret <name>-app. A change causes a rolling restart.',
+    ),
   tls,
   backup: clusterBackup.optional(),
   pod: podSpec().optional(),

@@ -1,4 +1,4 @@
-import { passwordSecretName } from '../../members/auth/password.ts';
+import { passwordVariables } from '../../members/auth/password.ts';
 import { majorityOf, memberHost, ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
 import { readinessBy } from '../../members/objects/probe.ts';
 import type { MemberProcess, NewMember } from '../../members/rules.ts';
@@ -10,6 +10,7 @@ import { idOf, voterLine } from './ids.ts';
 import { dataFolder, ports, startScript, tlsFolder } from './pod/start.ts';
 import { tie } from './replication.ts';
 import { maxMembers, type ZookeeperSpec, zookeeperResource } from './resource.ts';
+import { zookeeperState } from './state.ts';
 import { listenerSettings } from './tls.ts';
 
 /** The numbers of the voters at its first start. Includes its own if it starts as a voter. */
@@ -18,6 +19,7 @@ export type Start = number[];
 export const zookeeperRules: Rules<ZookeeperSpec, ZookeeperMemberStatus, Start> = {
   name: 'zookeeper',
   resource: zookeeperResource,
+  state: zookeeperState,
   versions: () => versions.zookeeper,
   firstNumber: 1,
   mostMembers: maxMembers,
@@ -32,7 +34,7 @@ export const zookeeperRules: Rules<ZookeeperSpec, ZookeeperMemberStatus, Start> 
 };
 
 function template(spec: ZookeeperSpec): Template {
-  const { version, image, members, storage, config, backup, pod = {}, paused } = spec;
+  const { version, image, members, storage, config, password, backup, pod = {}, paused } = spec;
   return {
     members,
     version,
@@ -40,7 +42,8 @@ function template(spec: ZookeeperSpec): Template {
     pod,
     backup,
     ports,
-    password: { members: 'only' },
+    password: password ? { ...password, members: true } : { members: 'only' },
+    ...(password && { user: 'app' }),
     replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${image}:${tag}`,
     ...pvcFor(storage),
@@ -66,13 +69,8 @@ const isServing = (isTls: boolean | undefined): string =>
     .map((question) => `(${question})`)
     .join(' || ');
 
-function process({
-  cluster,
-  number,
-  start,
-  template: { tls },
-}: NewMember<ZookeeperSpec, Start>): MemberProcess {
-  const password = { secretKeyRef: { name: passwordSecretName(cluster.name), key: 'password' } };
+function process({ cluster, number, start, template }: NewMember<ZookeeperSpec, Start>): MemberProcess {
+  const { tls } = template;
   return {
     command: [
       ...[
@@ -85,7 +83,7 @@ function process({
       ],
       ...start.map((each) => voterLine(cluster, each)),
     ],
-    variables: [{ name: 'PASSWORD', valueFrom: password }],
+    variables: passwordVariables(cluster.name, template),
     dataFolder,
     ...(tls?.members && { secrets: { [tlsFolder]: tls.members.files.secret } }),
     readinessProbe: readinessBy(isServing(tls?.members?.isOnly), 'bash'),

@@ -20,7 +20,7 @@ import { withVoterConfig } from '../../members/scripts/voters.ts';
 import { notBootstrappedWith } from '../../members/situations/bootstrap.ts';
 import { certificateFirst, certificateOverdue } from '../../members/situations/certificates.ts';
 import { configCorrected, configReloaded } from '../../members/situations/config.ts';
-import { passwordMissing } from '../../members/situations/password.ts';
+import { passwordMissing, passwordReplaced, withClientPassword } from '../../members/situations/password.ts';
 import { diskGone } from '../../members/situations/pod-repair.ts';
 import { awaitingClients } from '../../members/situations/tls.ts';
 import { statusOf } from '../../members/status/status.ts';
@@ -30,6 +30,7 @@ import type { ZookeeperSpec } from './resource.ts';
 import { zookeeperRules } from './rules.ts';
 import { dismissing, joining, leaving, scalingOut, votersNoted } from './situations/membership.ts';
 import { correcting, majorityLost, returning, updatingLast } from './situations/recovery.ts';
+import { rootUnprotected } from './situations/root-acl.ts';
 import { votingOf, type World } from './topology.ts';
 
 /** A restore bootstraps one member, because two empty ones could outvote it. The others join later. */
@@ -62,8 +63,10 @@ const runbook: Situation<World>[] = [
     joining,
     scalingOut,
     leaving,
+    passwordReplaced,
     configReloaded,
     rollingUpdate,
+    rootUnprotected,
     awaitingClients,
     healthy,
   ]),
@@ -71,7 +74,7 @@ const runbook: Situation<World>[] = [
 
 export const plan = planBy<ZookeeperSpec, ZookeeperMemberStatus, World>({
   rules: zookeeperRules,
-  see: (world) => ({ ...withVoterConfig(withTlsMode(world)), voting: votingOf(world) }),
+  see: (world) => ({ ...withVoterConfig(withTlsMode(withClientPassword(world))), voting: votingOf(world) }),
   runbook,
   survives: (world, lost) => majorityServes(world, lost, world.voting?.voters ?? []),
   whyIrreplaceable: (world, name) => whyNoMajority(world, name, world.voting?.voters),

@@ -1,10 +1,11 @@
 import { type World as AnyWorld, isKept, memberNumber, pvcOf } from '../../members/index.ts';
 import type { ZookeeperMemberStatus } from './facts.ts';
 import type { ZookeeperSpec } from './resource.ts';
+import type { State } from './state.ts';
 
 /** The voter set, merged from the status of all servers. */
 
-export interface World extends AnyWorld<ZookeeperSpec, ZookeeperMemberStatus> {
+export interface World extends AnyWorld<ZookeeperSpec, ZookeeperMemberStatus, State> {
   /** `undefined` if no member is serving. */
   voting: Voting | undefined;
 }

@@ -44,7 +44,10 @@ export interface Lifecycle {
   services?(members: number, spec: object): number;
   /** The client port. */
   port: number;
-  connect(endpoint: string, options: { timeoutMs: number; tls?: TrustedName | undefined }): Store;
+  connect(
+    endpoint: string,
+    options: { timeoutMs: number; tls?: TrustedName | undefined; password?: string | undefined },
+  ): Store;
   /** A client that works without any replica, if that of `connect` waits for one. Its writes may be lost. */
   connectAlone?: Lifecycle['connect'];
   /** The engine supports `tls: {}`. */

@@ -1,4 +1,5 @@
 import { command } from '../../../libs/engines/zookeeper/client/client.ts';
+import { logIn } from '../../../libs/engines/zookeeper/client/sasl.ts';
 import {
   int,
   openSession,
@@ -7,7 +8,6 @@ import {
   types,
 } from '../../../libs/engines/zookeeper/client/session.ts';
 import { servers } from '../../../libs/engines/zookeeper/local-programs.ts';
-import type { TrustedName } from '../../../libs/members/auth/credentials.ts';
 import type { Store } from '../../support/writer.ts';
 import { canaryEnvironment } from '../canary.ts';
 import { hadLeaderLast } from './leader-last.ts';
@@ -57,13 +57,16 @@ const noNode = -101;
 /** Each value is a znode directly below the root. */
 function connectServer(
   endpoint: string,
-  { timeoutMs, tls }: { timeoutMs: number; tls?: TrustedName | undefined },
+  { timeoutMs, tls, password }: Parameters<Lifecycle['connect']>[1],
 ): Store {
   const [host = '', port] = endpoint.split(':');
   const end = new AbortController();
   let opened: Promise<Session> | undefined;
   async function ask(type: number, ...body: Buffer[]): Promise<Buffer | undefined> {
-    opened ??= openSession(host, Number(port), end.signal, tls);
+    opened ??= openSession(host, Number(port), end.signal, tls).then(async (session) => {
+      if (password !== undefined) await logIn(session, 'app', password);
+      return session;
+    });
     const timer = setTimeout(() => end.abort(), timeoutMs);
     try {
       const { code, body: found } = await (await opened).request(type, Buffer.concat(body));

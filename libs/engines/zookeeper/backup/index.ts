@@ -9,8 +9,7 @@ import { messageOf } from '../../../errors/catalogue.ts';
 import type { TrustedName } from '../../../members/auth/credentials.ts';
 import { compareVersions } from '../../../members/spec/versions.ts';
 import type { BackupAccess, BackupDriver } from '../../../reconciler/backup.ts';
-import { command, connectZookeeper } from '../client/client.ts';
-import { openSession, text, types } from '../client/session.ts';
+import { command, connectZookeeper, openAsSuper } from '../client/client.ts';
 import { zookeeperError } from '../errors.ts';
 import { ports } from '../pod/start.ts';
 import { countNodes, type NodeCounter } from './snapshot-nodes.ts';
@@ -115,13 +114,7 @@ const trusted = (name: string, { tls }: BackupAccess): TrustedName | undefined =
 
 /** Syncs the server with the leader, and returns its last zxid. */
 async function catchUp(host: string, access: BackupAccess): Promise<bigint> {
-  const session = await openSession(host, ports.client, soon(access), trusted(host, access));
-  try {
-    const { code } = await session.request(types.sync, text('/'));
-    if (code !== 0) throw zookeeperError('ZOOKEEPER_REFUSED', `${host}: sync: error ${code}`);
-  } finally {
-    session.close();
-  }
+  (await openAsSuper(host, access.password, soon(access), trusted(host, access))).close();
   const found = /^Zxid: (0x[0-9a-f]+)/m.exec(
     await command(host, 'srvr', soon(access), trusted(host, access)),
   )?.[1];

@@ -4,7 +4,9 @@ import { openSocket } from '../../../members/client/socket.ts';
 import { zookeeperError } from '../errors.ts';
 import { readServer, type ServerFact } from '../facts.ts';
 import { ports } from '../pod/start.ts';
-import { long, openSession, text, types } from './session.ts';
+import { protectRoot } from './root-acl.ts';
+import { logIn } from './sasl.ts';
+import { long, openSession, type Session, text, types } from './session.ts';
 
 /** The admin client for one server. */
 export interface ZookeeperServer extends Connection<ServerFact> {
@@ -13,6 +15,8 @@ export interface ZookeeperServer extends Connection<ServerFact> {
    * cannot.
    */
   reconfigure(members: string[], configuration: string): Promise<string | undefined>;
+  /** See root-acl.ts. */
+  protectRoot(isProtected: boolean): Promise<void>;
 }
 
 export type Connect = ConnectTo<ZookeeperServer>;
@@ -32,9 +36,8 @@ export const connectZookeeper: Connect = (ip, signal, { passwords, tls } = {}) =
     return report;
   },
   async reconfigure(members, configuration) {
-    const session = await openSession(ip, ports.client, signal, tls);
+    const session = await openAsSuper(ip, passwords?.members ?? passwords?.password, signal, tls);
     try {
-      await session.authenticate(passwords?.password ?? '');
       const { code } = await session.request(
         types.reconfigure,
         Buffer.concat([text(null), text(null), text(members.join('\n')), long(BigInt(`0x${configuration}`))]),
@@ -45,7 +48,38 @@ export const connectZookeeper: Connect = (ip, signal, { passwords, tls } = {}) =
       session.close();
     }
   },
+  async protectRoot(isProtected) {
+    const session = await openAsSuper(ip, passwords?.members ?? passwords?.password, signal, tls);
+    await protectRoot(session, isProtected).finally(() => session.close());
+  },
 });
+
+/** The error code with which a server ends a session that has not logged in. */
+const loginRequired = -124;
+
+/** A superuser's session that has synced with the leader. It logs in by SASL only if the server requires that. */
+export async function openAsSuper(
+  host: string,
+  password: string | undefined,
+  signal: AbortSignal,
+  tls?: TrustedName,
+  isRequired = false,
+): Promise<Session> {
+  const session = await openSession(host, ports.client, signal, tls);
+  try {
+    if (isRequired) await logIn(session, 'quorate', password ?? '');
+    await session.authenticate(password ?? '');
+    const { code } = await session.request(types.sync, text('/'));
+    if (code === 0) return session;
+    if (code !== loginRequired || isRequired)
+      throw zookeeperError('ZOOKEEPER_REFUSED', `${host}: sync: error ${code}`);
+  } catch (error) {
+    session.close();
+    throw error;
+  }
+  session.close();
+  return openAsSuper(host, password, signal, tls, true);
+}
 
 /** Sends a four-letter command. The server closes the connection after its reply. */
 export async function command(

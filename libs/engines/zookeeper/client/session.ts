@@ -24,10 +24,13 @@ export const types = {
   create: 1,
   delete: 2,
   getData: 4,
+  getAcl: 6,
+  setAcl: 7,
   getChildren: 8,
   sync: 9,
   reconfigure: 16,
   authenticate: 100,
+  sasl: 102,
   close: -11,
 };
 

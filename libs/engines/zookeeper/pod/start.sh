@@ -40,7 +40,8 @@ elif ! grep -q "^server\.$id=" "$members"; then
 fi
 
 [ ! -e /etc/zookeeper-tls/tls.key ] || cat /etc/zookeeper-tls/tls.key /etc/zookeeper-tls/tls.crt >/data/tls.pem
-digest=$(printf 'super:%s' "$PASSWORD" | sha1sum | cut -c 1-40 | tr a-f A-F | basenc --base16 --decode | base64)
+. libs/engines/zookeeper/pod/sasl.sh
+digest=$(printf 'super:%s' "${MEMBERS_PASSWORD:-$PASSWORD}" | sha1sum | cut -c 1-40 | tr a-f A-F | basenc --base16 --decode | base64)
 tls_lines=$(tls_settings "$@")
 # shellcheck disable=SC2154 # port_setting is set by start.ts
 cat >zoo.cfg.new <<CFG
@@ -67,6 +68,7 @@ standaloneEnabled=false
 DigestAuthenticationProvider.superDigest=super:$digest
 dynamicConfigFile=$members
 $tls_lines
+$sasl_lines
 CFG
 mv zoo.cfg.new zoo.cfg
 rm -f alone
@@ -77,4 +79,5 @@ printf 'networkaddress.cache.%s=0\n' ttl negative.ttl >java.security
 . libs/members/scripts/wait-for-dns.sh
 . libs/engines/zookeeper/pod/heap.sh
 exec java ${heap:+"$heap"} -Djava.security.properties=/data/java.security -cp "/conf:$(echo /apache-zookeeper-*/lib)/*" -XX:+ExitOnOutOfMemoryError \
+  ${sasl_lines:+-Djava.security.auth.login.config=/data/jaas.conf -Dquorate.dollar=\$} \
   org.apache.zookeeper.server.quorum.QuorumPeerMain /data/zoo.cfg

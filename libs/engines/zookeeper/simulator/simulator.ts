@@ -173,6 +173,7 @@ export function zookeeperSimulator(disks: () => Map<string, Disk> = () => new Ma
           configuration: configuration.toString(16).padStart(16, '0'),
         };
       },
+      protectRoot: async () => void at(ip),
       async reconfigure(members, configuration) {
         at(ip);
         if (!leader || leader.data.configuration !== Number.parseInt(configuration, 16))

@@ -13,6 +13,11 @@ export interface Reconfigure {
   members: string[];
 }
 
+export interface ProtectRoot {
+  ip: string;
+  isProtected: boolean;
+}
+
 /** Checked right before a pod or PVC is deleted: the member is not a voter. */
 export interface NonVoterCheck {
   voteless?: { name: string; ips: string[] };
@@ -38,6 +43,10 @@ export function zookeeperSteps(connect: Connect): Record<string, StepAction> {
     takeConfig: takeConfig(async () => undefined),
     deletePod: ofVoteless(shared['deletePod']),
     deleteClaim: ofVoteless(shared['deleteClaim']),
+    async protectRoot({ ip, isProtected }: ProtectRoot, { signal }) {
+      await connect(ip, AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)])).protectRoot(isProtected);
+      return { outcome: 'done' };
+    },
     async reconfigure({ ip, configuration, members }: Reconfigure, { signal }) {
       const soon = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]);
       const obstacle = await connect(ip, soon).reconfigure(members, configuration);
