@@ -4,6 +4,8 @@ metadata:
   name: example-etcd
 spec:
   size: 3
+  password: {}
+  tls: {}
   pod:
     persistentVolumeClaimSpec:
       resources: { requests: { storage: 1Gi } }

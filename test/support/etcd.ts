@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connectEtcd, type EtcdMember } from '../../libs/engines/etcd/client/client.ts';
+import type { Login } from '../../libs/engines/etcd/client/login.ts';
 import { messageOf } from '../../libs/errors/catalogue.ts';
 import { endChild, hasExited } from './child.ts';
 
@@ -25,7 +26,7 @@ export interface EtcdProcess {
    * Restarts it with its data and waits until it sees a leader. etcd does not respond before that, so restart the
    * members needed for quorum together.
    */
-  restart(): Promise<void>;
+  restart(login?: Login): Promise<void>;
 }
 
 export interface EtcdProcesses {
@@ -34,7 +35,7 @@ export interface EtcdProcesses {
   /** The endpoints of all of them, whether they run or not. */
   endpoints(): string[];
   /** Starts one more member. `register` adds its peer URL to the cluster and returns the new member list. */
-  join(register: (peerUrl: string) => Promise<EtcdMember[]>): Promise<EtcdProcess>;
+  join(register: (peerUrl: string) => Promise<EtcdMember[]>, login?: Login): Promise<EtcdProcess>;
   /** Ends all processes and removes their data. */
   stop(): Promise<void>;
 }
@@ -68,23 +69,28 @@ export async function startEtcdProcesses(options: {
     identities.push(identity);
     return identity;
   };
-  const start = async (identity: Identity, initialCluster: string, state: 'new' | 'existing') => {
+  const start = async (
+    identity: Identity,
+    initialCluster: string,
+    state: 'new' | 'existing',
+    login?: Login,
+  ) => {
     const flags = [...flagsOf(identity, dir, initialCluster, state), ...(options.arguments ?? [])];
     const member = createProcess(identity, flags);
     members.push(member);
-    await member.restart();
+    await member.restart(login);
     return member;
   };
   const processes: EtcdProcesses = {
     members,
     endpoints: () => members.map((member) => member.endpoint),
-    async join(register) {
+    async join(register, login) {
       const identity = newIdentity();
       const listed = await register(identity.peerUrl);
       // etcd refuses to start unless this names exactly the listed members, the newcomer among them.
       const nameOf = (url: string) => identities.find((known) => known.peerUrl === url)?.name;
       const urls = listed.flatMap((member) => member.peerUrls);
-      return start(identity, urls.map((url) => `${nameOf(url)}=${url}`).join(','), 'existing');
+      return start(identity, urls.map((url) => `${nameOf(url)}=${url}`).join(','), 'existing', login);
     },
     async stop() {
       await Promise.all(members.map((member) => member.kill9()));
@@ -126,10 +132,10 @@ function createProcess({ name, host, peerUrl }: Identity, flags: string[]): Etcd
     },
     stop: () => endChild(child, 'SIGTERM'),
     kill9: () => endChild(child, 'SIGKILL'),
-    async restart() {
+    async restart(login) {
       await endChild(child, 'SIGTERM');
       child = spawnEtcd(flags);
-      await waitUntilReady(child, endpoint);
+      await waitUntilReady(child, endpoint, login);
     },
   };
 }
@@ -144,7 +150,7 @@ function spawnEtcd(flags: string[]): ChildProcess {
 }
 
 /** Waits until the member serves and sees a leader; at most 20 s. */
-async function waitUntilReady(child: ChildProcess, endpoint: string): Promise<void> {
+async function waitUntilReady(child: ChildProcess, endpoint: string, login?: Login): Promise<void> {
   let output = '';
   child.stderr?.on('data', (chunk: Buffer) => {
     output = (output + chunk.toString()).slice(-4000);
@@ -153,7 +159,7 @@ async function waitUntilReady(child: ChildProcess, endpoint: string): Promise<vo
   child.on('error', (error) => {
     failure = error.message;
   });
-  const client = connectEtcd(endpoint, { timeoutMs: 1000 });
+  const client = connectEtcd(endpoint, { timeoutMs: 1000, login });
   try {
     for (const deadlineMs = Date.now() + 20_000; Date.now() < deadlineMs && !hasExited(child); ) {
       try {

@@ -40,9 +40,15 @@ const unknownMember = '0';
 export const authenticationOn = 'AuthenticationOn';
 
 /** With authentication on, Quorate can read the status but change nothing. */
-function locked({ facts, pods }: World): Cause[] {
+function locked({ facts, pods, notes, cluster }: World): Cause[] {
   const object = pods.map(({ name }) => name).find((name) => facts.members[name]?.asksForUser);
   if (!object) return [];
+  if (notes?.passwordVersion !== undefined) {
+    const problem =
+      'etcd refuses the login of the user quorate: Quorate cannot replace members or take backups';
+    const action = `restore Secret ${cluster.name}-password; or run etcdctl --user root auth disable, and Quorate sets new passwords`;
+    return [{ reason: authenticationOn, object, problem, action, sinceMs: 0 }];
+  }
   const problem =
     'etcd authentication is on (etcdctl auth enable), and Quorate has no credentials: it cannot replace members or take backups';
   const action = 'run etcdctl auth disable; certificates can also restrict access, see tls in the spec';

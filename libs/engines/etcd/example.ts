@@ -3,7 +3,7 @@ import { servers } from './local-programs.ts';
 
 export const example: Example = {
   file: 'etcd-cluster.yaml',
-  required: { size: 3 },
+  required: { size: 3, password: {}, tls: {} },
   servers,
   tries: [
     [

@@ -27,8 +27,10 @@ export interface MemberFact {
   }>;
   /** Whether a linearizable read through this member succeeded. */
   quorum: Answer<true>;
-  /** Authentication is enabled. */
+  /** Authentication is enabled, and Quorate has no valid login. */
   asksForUser?: true;
+  /** Authentication is disabled. Checked only if the cluster has a password. */
+  admitsAnybody?: true;
   /** The members as this one lists them; with `quorum.ok` the list is at least as new as that read. */
   members: Answer<EtcdMember[]>;
 }

@@ -2,9 +2,10 @@ import { z } from 'zod';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import type { ResourceType } from '../../kube/object.ts';
 import { clusterBackup, podSpec, preset } from '../../members/index.ts';
-import { keepAfterDelete, paused, replaceAfter, repository } from '../../members/spec/fields.ts';
+import { keepAfterDelete, password, paused, replaceAfter, repository } from '../../members/spec/fields.ts';
 import { passedOn, variables } from '../../members/spec/pod.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
+import { compareVersions } from '../../members/spec/versions.ts';
 import { memberStatus } from '../../members/status/status.ts';
 import { tls } from '../../members/tls/certificates.ts';
 import type { ResourceDefinition } from '../../reconciler/contract.ts';
@@ -112,6 +113,12 @@ const fields = z.object({
     .describe(
       'etcd settings by flag name, e.g. {quota-backend-bytes: 8589934592}. A change causes a rolling restart.',
     ),
+  password: password
+    .optional()
+    .describe(
+      'Enables authentication. Clients log in as "root", with a password that is published in the Secret <name>-app. ' +
+        'Needs etcd 3.4 or later.',
+    ),
   tls,
   TLS: givenTls,
   pod: pod.optional(),
@@ -123,6 +130,11 @@ export const etcdSpec = fields.superRefine((spec, context) => {
   for (const { name, message } of conflicts(spec)) problem(['config', name], message);
   if (isForcing(spec))
     problem(['pod', 'etcdEnv'], 'members would lose their data with ETCD_FORCE_NEW_CLUSTER: remove it');
+  if (spec.password && compareVersions(spec.version.replace(/^v/, ''), '3.4.0') < 0)
+    problem(
+      ['password'],
+      'needs etcd 3.4 or later: earlier versions also serve the v2 API, which it does not protect',
+    );
   if (made && given?.static)
     problem(['TLS'], 'certificates are either issued (tls) or provided (TLS): remove one');
   const { member: { serverSecret } = {}, operatorSecret } = given?.static ?? {};

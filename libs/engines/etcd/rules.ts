@@ -38,7 +38,7 @@ export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
 const plainVersion = (version: string): string => version.replace(/^v/, '');
 
 function template(spec: EtcdSpec): Template {
-  const { size, repository, version, paused, backup, storage, config, pod = {} } = spec;
+  const { size, repository, version, paused, backup, storage, config, password, pod = {} } = spec;
   const { etcdEnv, persistentVolumeClaimSpec, ClusterDomain, env = [], ...rest } = pod;
   const { busyboxImage: _unused, DNSTimeoutInSecond: _unusedToo, ...passedOn } = rest;
   return {
@@ -50,6 +50,9 @@ function template(spec: EtcdSpec): Template {
     backup,
     ports: { client: clientPort, peer: peerPort },
     scheme: 'http',
+    // Without `spec.password`, a Secret that is left from it is only for disabling authentication.
+    password: password ? { ...password, members: true } : { members: 'only' },
+    ...(password && { user: 'root' }),
     pod: { ...passedOn, env: [...env, ...(etcdEnv ?? [])] },
     claim: persistentVolumeClaimSpec,
     keepAfterDelete: storage?.keepAfterDelete?.toString(),

@@ -31,8 +31,13 @@ export const etcdLifecycle: Lifecycle = {
   },
   port: 2379,
   hasTls: true,
-  connect: (endpoint, { timeoutMs, tls }) =>
-    connectEtcd(endpoint, { timeoutMs, tls: tls && { ...tls, certificate: '', key: '' } }),
+  connect: (endpoint, { timeoutMs, tls, password }) =>
+    connectEtcd(endpoint, {
+      timeoutMs,
+      tls: tls && { ...tls, certificate: '', key: '' },
+      login:
+        password === undefined ? undefined : { user: 'root', password, tokens: new Map(), member: endpoint },
+    }),
   leader: 'leader',
   also: {
     // The newer version logs its settings at startup.

@@ -2,12 +2,14 @@ import { existsSync } from 'node:fs';
 import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { messageOf } from '../../../errors/catalogue.ts';
-import type { BackupDriver, OpenBackup } from '../../../reconciler/backup.ts';
+import type { BackupAccess, BackupDriver, OpenBackup } from '../../../reconciler/backup.ts';
 import { type ClientTls, connectEtcd } from '../client/client.ts';
 import { etcdError } from '../client/errors.ts';
+import { ownUser } from '../client/login.ts';
 import { checkSnapshot, snapshotOf } from '../client/snapshot.ts';
 import { clientPort, dataIn, restoredIn, snapshotName } from '../names.ts';
 import { bumpsRevision, bumpsSince } from '../version-rules.ts';
+import { disableAuthenticationIn } from './auth-store.ts';
 
 const queryTimeoutMs = 5000;
 
@@ -23,9 +25,10 @@ export const backupDriver: BackupDriver = {
     bumpsRevision(version)
       ? undefined
       : `etcd ${version} reverts to the backup's revision, so resumed watches miss events: restart all clients, or use ${bumpsSince} or later`,
-  async copy(hosts, { tls, signal }) {
+  async copy(hosts, access) {
+    const { tls, signal } = access;
     const tlsTo = (host: string) => tls && { ...tls, name: host.replace(port, '') };
-    const asked = await Promise.allSettled(hosts.map((host) => candidateAt(host, tlsTo(host), signal)));
+    const asked = await Promise.allSettled(hosts.map((host) => candidateAt(host, tlsTo(host), access)));
     const answers = asked.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
     const [best] = answers.sort((a, b) => Number(a.leads) - Number(b.leads));
     if (!best) {
@@ -34,16 +37,20 @@ export const backupDriver: BackupDriver = {
     }
     return copyAt(best, tlsTo(best.host), signal, true);
   },
-  async copyOf(host, { tls, signal }) {
+  async copyOf(host, access) {
+    const { tls, signal } = access;
     const own = tls && { ...tls, name: host.replace(port, '') };
-    return copyAt(await candidateAt(host, own, signal, false), own, signal, false);
+    return copyAt(await candidateAt(host, own, access, false), own, signal, false);
   },
   // A snapshot restore refuses an existing data directory.
   beginAgain: (folder) => rm(restoredIn(folder), { recursive: true, force: true }),
   async settle(folder) {
     const [data, restored] = [dataIn(folder), restoredIn(folder)];
     if (existsSync(data)) await rm(restored, { recursive: true, force: true });
-    else await rename(restored, data);
+    else {
+      await disableAuthenticationIn(join(restored, 'member/snap/db'));
+      await rename(restored, data);
+    }
     await rm(join(folder, 'backup'), { recursive: true, force: true });
   },
   file: { name: snapshotName, check: checkSnapshot },
@@ -52,7 +59,7 @@ export const backupDriver: BackupDriver = {
 type Candidate = Awaited<ReturnType<typeof candidateAt>>;
 
 function copyAt(
-  { host, version, revision, dbSizeBytes: expectedBytes }: Candidate,
+  { host, token, version, revision, dbSizeBytes: expectedBytes }: Candidate,
   tls: ClientTls | undefined,
   signal: AbortSignal,
   needsQuorum: boolean,
@@ -63,7 +70,7 @@ function copyAt(
     // The caller of `counts` gets the error.
     keys.catch(() => undefined);
   };
-  const open = () => snapshotOf(endpointAt(host), { tls, signal, needsQuorum, counting });
+  const open = () => snapshotOf(endpointAt(host), { tls, token, signal, needsQuorum, counting });
   return {
     version,
     revision,
@@ -77,14 +84,17 @@ function copyAt(
 async function candidateAt(
   host: string,
   tls: ClientTls | undefined,
-  signal: AbortSignal,
+  { password, signal }: BackupAccess,
   needsQuorum = true,
 ) {
-  const client = connectEtcd(endpointAt(host), { timeoutMs: queryTimeoutMs, signal, tls });
+  const tokens = new Map<string, string>();
+  const login = password === undefined ? undefined : { user: ownUser, password, tokens, member: host };
+  const client = connectEtcd(endpointAt(host), { timeoutMs: queryTimeoutMs, signal, tls, login });
   try {
-    if (needsQuorum) await client.readLinearizable();
+    // A login needs quorum too.
+    if (needsQuorum || (login && !(await client.admitsAnybody()))) await client.readLinearizable();
     const { version, revision, memberId, leaderId, dbSizeBytes } = await client.status();
-    return { host, version, revision, dbSizeBytes, leads: memberId === leaderId };
+    return { host, token: tokens.get(host), version, revision, dbSizeBytes, leads: memberId === leaderId };
   } finally {
     client.close();
   }

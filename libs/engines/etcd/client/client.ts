@@ -1,7 +1,21 @@
-import type { ChannelCredentials, ChannelOptions, Client, ServiceError } from '@grpc/grpc-js';
+import type {
+  CallInvocationTransformer,
+  ChannelCredentials,
+  ChannelOptions,
+  Client,
+  ServiceError,
+} from '@grpc/grpc-js';
 import { limitConnecting } from './connecting.ts';
-import { toEtcdError } from './errors.ts';
+import { isEtcdError, toEtcdError } from './errors.ts';
 import { grpc, methodOf } from './grpc.ts';
+import {
+  type Call,
+  disableAuthentication,
+  enableAuthentication,
+  type Login,
+  loggingIn,
+  requireLeader,
+} from './login.ts';
 import {
   type EtcdKeyValue,
   type EtcdMember,
@@ -34,6 +48,8 @@ export type { EtcdAlarm, EtcdKeyValue, EtcdMember, EtcdStatus } from './messages
  * by seconds. With one of three members frozen, it added a voter and lost quorum.
  */
 export interface EtcdClient {
+  /** It logs in when etcd asks for that. */
+  readonly hasLogin: boolean;
   /** Local state: needs no quorum, and may be stale. */
   status(): Promise<EtcdStatus>;
   /** Sorted by ID. Needs no quorum and may be stale, but is at least as new as an earlier `readLinearizable`. */
@@ -70,6 +86,11 @@ export interface EtcdClient {
   defragment(): Promise<void>;
   /** Raises or disarms a member's NOSPACE alarm. If the database is still full, the next write raises it again. */
   setNoSpace(memberId: string, isRaised: boolean): Promise<void>;
+  /** Whether a client can read without a login. Local state, which may be stale. */
+  admitsAnybody(): Promise<boolean>;
+  /** Sets the passwords of `root` and of Quorate's user, and requires a login. Idempotent. */
+  enableAuthentication(root: string, own: string): Promise<void>;
+  disableAuthentication(): Promise<void>;
   put(key: string, value: string): Promise<void>;
   delete(key: string): Promise<void>;
   /** Linearizable. */
@@ -98,9 +119,6 @@ const channelOptions: ChannelOptions = {
   'grpc.max_receive_message_length': 64 * 1024 * 1024,
 };
 
-/** Makes a member without a leader fail fast instead of waiting for the deadline. */
-const requireLeader = { hasleader: 'true' };
-
 /** Certificates and keys are PEM. */
 export interface ClientTls {
   /** The CA of the member's certificate. */
@@ -123,18 +141,30 @@ function credentialsFor(tls: ClientTls | undefined): [ChannelCredentials, Channe
   ];
 }
 
-export const openClient = (endpoint: string, tls?: ClientTls): Client =>
-  new (grpc().Client)(endpoint, ...credentialsFor(tls));
+/** Every call carries the `token`. */
+export function openClient(endpoint: string, tls?: ClientTls, token?: string): Client {
+  const [credentials, options] = credentialsFor(tls);
+  const callInvocationTransformer: CallInvocationTransformer = (call) => {
+    if (token !== undefined) call.metadata.set('token', token);
+    return call;
+  };
+  return new (grpc().Client)(endpoint, credentials, { ...options, callInvocationTransformer });
+}
 
 /** Connects to `host:port` lazily, so it never throws. An unclosed client keeps the process alive. */
 export function connectEtcd(
   endpoint: string,
-  options: { timeoutMs?: number; signal?: AbortSignal; tls?: ClientTls | undefined } = {},
+  options: {
+    timeoutMs?: number;
+    signal?: AbortSignal;
+    tls?: ClientTls | undefined;
+    login?: Login | undefined;
+  } = {},
 ): EtcdClient {
-  const { timeoutMs = 2000, signal, tls } = options;
+  const { timeoutMs = 2000, signal, tls, login } = options;
   const client = openClient(endpoint, tls);
 
-  function call<Reply>(service: string, name: string, request: object, headers = {}) {
+  function callAnonymously<Reply>(service: string, name: string, request: object, headers = {}) {
     const { Metadata, connectivityState } = grpc();
     const metadata = Metadata.fromHttp2Headers(headers);
     const method = methodOf(service, name);
@@ -163,7 +193,10 @@ export function connectEtcd(
     });
   }
 
+  const call: Call = login ? loggingIn(callAnonymously, login) : callAnonymously;
+
   return {
+    hasLogin: login !== undefined,
     async status() {
       return toStatus(await call<StatusMessage>('Maintenance', 'Status', {}));
     },
@@ -206,6 +239,21 @@ export function connectEtcd(
       const request = { action, memberId: fromHexId(memberId), alarm: 'NOSPACE' };
       await call('Maintenance', 'Alarm', request, requireLeader);
     },
+    async admitsAnybody() {
+      try {
+        await callAnonymously('KV', 'Range', {
+          key: Buffer.from('health'),
+          countOnly: true,
+          serializable: true,
+        });
+        return true;
+      } catch (error) {
+        if (isEtcdError(error, 'ETCD_ASKS_FOR_USER')) return false;
+        throw error;
+      }
+    },
+    enableAuthentication: (root, own) => enableAuthentication(call, root, own),
+    disableAuthentication: () => disableAuthentication(call),
     async put(key, value) {
       await call('KV', 'Put', { key: Buffer.from(key), value: Buffer.from(value) }, requireLeader);
     },

@@ -55,7 +55,7 @@ const entries = {
   ETCD_ASKS_FOR_USER: entry(
     false,
     'etcd authentication is enabled',
-    'Quorate has no etcd credentials. Disable authentication with "etcdctl auth disable".',
+    'Quorate has no valid login. Restore the Secret <name>-password, or run "etcdctl auth disable".',
   ),
   ETCD_REFUSED: entry(false, 'the etcd member refused the request', "See etcd's own message for the reason."),
 };
@@ -99,6 +99,13 @@ const meanings: Record<string, EtcdErrorCode> = {
   'etcdserver: too many learner members in cluster': 'ETCD_TOO_MANY_LEARNERS',
   'etcdserver: not leader': 'ETCD_NOT_LEADER',
   'etcdserver: user name is empty': 'ETCD_ASKS_FOR_USER',
+  'etcdserver: invalid auth token': 'ETCD_ASKS_FOR_USER',
+  'etcdserver: revision of auth store is old': 'ETCD_ASKS_FOR_USER',
+  'etcdserver: authentication failed, invalid user ID or password': 'ETCD_ASKS_FOR_USER',
+  // Before 3.5, calls other than those on keys do not translate these errors.
+  'auth: user name is empty': 'ETCD_ASKS_FOR_USER',
+  'auth: invalid auth token': 'ETCD_ASKS_FOR_USER',
+  'auth: revision in header is old': 'ETCD_ASKS_FOR_USER',
 };
 
 /** Maps a failed call to a catalogue error. `connected` distinguishes a timeout from an unreachable member. */

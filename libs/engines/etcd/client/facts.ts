@@ -33,7 +33,12 @@ export const queryMember =
           ...(alarms.some(({ kind }) => kind === 'NOSPACE') && { database }),
         };
       });
-      if (!status.ok) return { status, quorum: status, members: status };
+      // From 3.6 on, even the status needs a login.
+      if (!status.ok)
+        return {
+          ...{ status, quorum: status, members: status },
+          ...(status.code === 'ETCD_ASKS_FOR_USER' && { asksForUser: true }),
+        };
       const refused: { asksForUser?: true } = {};
       const quorum = await answer(async () => {
         try {
@@ -49,7 +54,8 @@ export const queryMember =
       const members = await answer(async () =>
         (await client.members()).sort((a, b) => (a.id < b.id ? -1 : 1)),
       );
-      return { status, quorum, members, ...refused };
+      const isOpen = client.hasLogin && quorum.ok && (await client.admitsAnybody().catch(() => false));
+      return { status, quorum, members, ...refused, ...(isOpen && { admitsAnybody: true }) };
     } finally {
       client.close();
     }

@@ -1,6 +1,8 @@
-import type { TrustedName } from '../../../members/auth/credentials.ts';
+import type { Credentials, TrustedName } from '../../../members/auth/credentials.ts';
+import { readPassword } from '../../../members/auth/password.ts';
 import type { MemberClient } from '../../../members/client/member-client.ts';
 import type { Observing } from '../../../members/define-engine.ts';
+import { resourceFact } from '../../../members/facts/objects.ts';
 import { type MemberQueries, observe } from '../../../members/facts/observe.ts';
 import { memberHost, memberNumber } from '../../../members/index.ts';
 import { addressOf, type ClusterName } from '../../../members/names.ts';
@@ -14,13 +16,28 @@ import { etcdRules } from '../rules.ts';
 import { filesOf, requestedTls } from '../tls.ts';
 import { type Connect, connectEtcd } from './client.ts';
 import { queryMember } from './facts.ts';
+import { type Login, ownUser } from './login.ts';
+
+interface EtcdCredentials extends Credentials {
+  login?: Login;
+}
+
+/** Each cluster's tokens, by its members' password. */
+const tokensBy = new Map<string, Login['tokens']>();
+
+function loginAt(member: string, password: string): Login {
+  const tokens = tokensBy.get(password) ?? new Map<string, string>();
+  tokensBy.set(password, tokens);
+  return { user: ownUser, password, tokens, member };
+}
 
 export const etcdClient: MemberClient<Connect, MemberFact> = {
   connect: connectEtcd,
   authenticated: (connect, credentials) => (endpoint, options) => {
-    const { authority = '', name = '', pair } = credentials.get(endpoint)?.tls ?? {};
+    const { tls: trusted, login }: EtcdCredentials = credentials.get(endpoint) ?? {};
+    const { authority = '', name = '', pair } = trusted ?? {};
     const tls = pair && { authority, certificate: pair.cert, key: pair.key, name };
-    return connect(endpoint, { ...options, tls });
+    return connect(endpoint, { ...options, tls, login });
   },
   ask: (connect, endpoint, signal) => queryMember(connect)(endpoint, signal),
 };
@@ -33,15 +50,21 @@ export async function observeEtcd(
   const { key, resource } = context;
   const read = secretReader(etcdRules, context);
   const spec = etcdSpec.safeParse(resource?.['spec']).data;
+  const stored = resource && resourceFact(etcdRules, resource).notes;
+  const hasPassword = spec?.password || (stored?.state === 'recorded' && 'passwordVersion' in stored.notes);
+  const { fact, passwords, missingSecret } = hasPassword ? await readPassword(etcdRules, context) : {};
   const questions: MemberQueries<MemberFact> = {
     async ask({ name, ip, tls }, { signal }) {
       const endpoint = addressOf(ip, clientPort);
       const found = tls?.clients && (await clientTls(tls.clients.own, key, name, read));
-      if (found) credentials.set(endpoint, { tls: found });
+      const login = passwords?.members === undefined ? undefined : loginAt(name, passwords.members);
+      const known: EtcdCredentials = { tls: found, ...(login && { login }) };
+      if (found || login) credentials.set(endpoint, known);
       else credentials.delete(endpoint);
       return ask(endpoint, signal);
     },
     isAnswer: ({ status }) => status.ok,
+    password: passwords?.password,
     async authority(pods) {
       const files = clientFiles(pods, spec && requestedTls(spec, key.name).clients?.own);
       return files && (await read(files.secret))?.[files.authority];
@@ -50,7 +73,12 @@ export async function observeEtcd(
   const facts = await observe(etcdRules, questions, context);
   const files = spec ? filesOf(spec, key.name, facts.pods.ok ? facts.pods.value : []) : [];
   const certificates = await readCertificates(etcdRules, files, context, read);
-  return { ...facts, ...(certificates && { certificates }) };
+  return {
+    ...facts,
+    ...(fact && { password: fact }),
+    ...(missingSecret !== undefined && { missingSecret }),
+    ...(certificates && { certificates }),
+  };
 }
 
 /** `undefined` if the Secret is gone; the member then refuses the connection. */

@@ -22,6 +22,8 @@ const hashBytes = 32;
 
 export interface SnapshotOptions {
   tls: ClientTls | undefined;
+  /** Of a login at this member, if it requires one. */
+  token?: string | undefined;
   signal: AbortSignal;
   needsQuorum: boolean;
   /** Called once the snapshot has started, with a lower bound of its keys that have no lease. */
@@ -90,9 +92,9 @@ async function minKeys(client: Client, before: Counted): Promise<number> {
 
 async function* blocksOf(
   endpoint: string,
-  { tls, signal, needsQuorum, counting }: SnapshotOptions,
+  { tls, token, signal, needsQuorum, counting }: SnapshotOptions,
 ): AsyncGenerator<Buffer> {
-  const client = openClient(endpoint, tls);
+  const client = openClient(endpoint, tls, token);
   const { path, requestSerialize, responseDeserialize } = methodOf('Maintenance', 'Snapshot');
   let call: ClientReadableStream<object> | undefined;
   const abort = () => call?.cancel();

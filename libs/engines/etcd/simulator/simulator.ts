@@ -54,6 +54,8 @@ export function etcdSimulator(hasClients: () => boolean = () => true): EtcdSimul
   const violations: string[] = [];
   const databases = new Databases();
   let given = 0;
+  /** Unknown for an observed cluster, until Quorate sets it. */
+  let requiresLogin: boolean | undefined;
   let leaderId: string | undefined;
   /** The lowest minor version of all members; it rises by itself and never falls. */
   let clusterVersion: string | undefined;
@@ -171,6 +173,8 @@ export function etcdSimulator(hasClients: () => boolean = () => true): EtcdSimul
       // A caller without the option is a simulated user, who connects correctly.
       if ('tls' in options && wantsTls(member.process) !== (options.tls !== undefined))
         throw refuse('TLS mismatch');
+      if (requiresLogin && 'login' in options && !options.login)
+        throw refuse('etcdserver: user name is empty');
       return member;
     };
     const isLearner = ({ id, members }: Data) =>
@@ -189,6 +193,16 @@ export function etcdSimulator(hasClients: () => boolean = () => true): EtcdSimul
     };
     const others = () => Promise.reject(new Error('the simulator has no keys'));
     return {
+      hasLogin: options.login !== undefined,
+      admitsAnybody: async () => requiresLogin === false,
+      async enableAuthentication() {
+        quorum();
+        requiresLogin = true;
+      },
+      async disableAuthentication() {
+        quorum();
+        requiresLogin = false;
+      },
       async status() {
         const member = found();
         const { data, version } = member;

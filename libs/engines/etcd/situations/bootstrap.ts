@@ -24,6 +24,7 @@ import type { Blocked } from '../../../reconciler/contract.ts';
 import { isDataGone } from '../facts.ts';
 import type { State } from '../state.ts';
 import type { Situation, World } from '../world.ts';
+import { password, passwordFirst } from './password.ts';
 
 /** How long to wait for all seeds before a quorum of them completes the bootstrap. */
 const seedingTimeoutMs = 20_000;
@@ -144,13 +145,20 @@ const seedLostRule = (trouble: string[]): Blocked => ({
   action: 'delete and recreate the resource: the cluster has not served clients yet',
 });
 
+const beforeClients = ({ reason, decide }: Situation): Situation => ({
+  reason,
+  decide: (world) => (world.notes?.formed ? undefined : decide(world)),
+});
+
 /** In order of precedence. All precede the situations of a bootstrapped cluster. */
 export const bootstrap: Situation[] = [
   ...opening({ instead: { notesOutdated: stateOutdated(otherMembers) }, after: { badName: runByAnother } }),
   certificateMissing,
+  passwordFirst,
   notBootstrapped,
   versionCorrected,
   imageCorrected,
   specCorrected,
+  ...password.map(beforeClients),
   seeding,
 ];

@@ -89,9 +89,7 @@ const locked: Situation = {
   reason: authenticationOn,
   decide(world) {
     const { membership, facts, pods } = world;
-    const isAsking = pods.some(
-      ({ name }) => facts.members[name]?.quorum.ok && facts.members[name].asksForUser,
-    );
+    const isAsking = pods.some(({ name }) => facts.members[name]?.asksForUser);
     if (membership || !isAsking) return undefined;
     const steps = returning(world, undefined);
     return {

@@ -5,6 +5,7 @@ import type { QuorateWorld, Situation } from '../world.ts';
 import { databaseFragmented, databaseFull, databaseShrunk, roomUncounted } from './database.ts';
 import { addOneMember } from './learner.ts';
 import { quorumRule, removal, troubleOf } from './members.ts';
+import { password } from './password.ts';
 import { upgrade, upgradeWaits } from './upgrade.ts';
 
 /** Converges size and version, once the cluster has quorum and its members match their objects. */
@@ -80,7 +81,7 @@ const healthy: SizeSituation = {
 };
 
 export const size: SizeSituation[] = [
-  ...[scaleIn, scaleOut, databaseShrunk, databaseFull],
+  ...[scaleIn, scaleOut, databaseShrunk, databaseFull, ...password],
   ...[...upgradeWaits, unhealthy, ...upgrade],
   ...[roomUncounted, databaseFragmented, healthy],
 ];

@@ -2,6 +2,7 @@ import { sharedSteps } from '../../../members/steps/table.ts';
 import type { StepAction } from '../../../reconciler/contract.ts';
 import type { Connect } from '../client/client.ts';
 import { etcdRules } from '../rules.ts';
+import { setAuthentication } from './authentication.ts';
 import { defragment, disarm, recount } from './database.ts';
 import { withEvidence } from './evidence.ts';
 import { addMember, moveLeader, promoteMember, removeMember, updateMember } from './membership.ts';
@@ -23,5 +24,6 @@ export function etcdSteps(connect: Connect): Record<string, StepAction> {
     defragment: defragment(connect),
     disarm: disarm(connect),
     recount: recount(connect),
+    setAuthentication: setAuthentication(connect),
   };
 }

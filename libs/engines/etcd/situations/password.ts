@@ -1,0 +1,69 @@
+import { recordState } from '../../../members/index.ts';
+import { passwordMissing, passwordReplaced } from '../../../members/situations/password.ts';
+import { hasBootstrapped } from '../../../members/state.ts';
+import type { State } from '../state.ts';
+import type { SetAuthentication } from '../steps/authentication.ts';
+import type { Situation, World } from '../world.ts';
+
+/** `spec.password`. Users are part of etcd's data, so every change is made online, at one member. */
+
+/** No member is created before the password. */
+export const passwordFirst: Situation = {
+  reason: passwordMissing.reason,
+  decide: (world) =>
+    world.spec.password && !hasBootstrapped(world.notes) ? passwordMissing.decide(world) : undefined,
+};
+
+const answersOf = ({ facts, pods }: World) => pods.flatMap(({ name }) => facts.members[name] ?? []);
+
+const authenticationChanging: Situation = {
+  reason: 'AuthenticationChanging',
+  decide(world) {
+    const { spec, notes, facts, membership } = world;
+    if (!notes || !membership) return undefined;
+    const { passwordVersion: applied, ...rest } = notes;
+    const change = (args: Omit<SetAuthentication, 'endpoints'> | undefined, state: State, why: string) => ({
+      message: why,
+      steps: [
+        ...(args
+          ? [{ step: 'setAuthentication', why, args: { ...args, endpoints: membership.endpoints } }]
+          : []),
+        recordState(world, state, why),
+      ],
+      requeueAfterMs: 100,
+    });
+    if (!spec.password)
+      return applied === undefined
+        ? undefined
+        : change({ version: null }, rest, 'disabling authentication, because spec.password was removed');
+    const version = facts.password?.ok && facts.password.value?.keptFor && facts.password.value.version;
+    const isOpen = answersOf(world).some(({ admitsAnybody }) => admitsAnybody);
+    if (!version || (applied === version && !isOpen)) return undefined;
+    if (applied === undefined)
+      return change(
+        undefined,
+        { ...rest, passwordVersion: '' },
+        'recording that authentication will be enabled',
+      );
+    const why = 'setting the passwords of the users root and quorate, and enabling authentication';
+    return change({ version }, { ...rest, passwordVersion: version }, why);
+  },
+};
+
+const whileAsked = ({ reason, decide }: Situation): Situation => ({
+  reason,
+  // Degraded names a missing Secret, and other work goes on meanwhile.
+  decide: (world) =>
+    world.spec.password && world.facts.missingSecret === undefined ? decide(world) : undefined,
+});
+
+/** None applies while etcd refuses Quorate's login: a new Secret would not open it. */
+export const password: Situation[] = [
+  whileAsked(passwordMissing),
+  whileAsked(passwordReplaced),
+  authenticationChanging,
+].map(({ reason, decide }) => ({
+  reason,
+  decide: (world) =>
+    world.membership && !answersOf(world).some(({ asksForUser }) => asksForUser) ? decide(world) : undefined,
+}));
