@@ -4,3 +4,4 @@ metadata:
   name: example-mysql
 spec:
   members: 3
+  tls: {}

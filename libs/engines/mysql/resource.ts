@@ -6,6 +6,7 @@ import { passedOn, podSpec } from '../../members/spec/pod.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { partsOf } from '../../members/spec/versions.ts';
 import { memberColumns, memberStatus } from '../../members/status/status.ts';
+import { tls } from '../../members/tls/certificates.ts';
 import type { ResourceDefinition } from '../../reconciler/contract.ts';
 import { versions } from '../versions.ts';
 
@@ -87,7 +88,10 @@ const fields = z.looseObject({
     'ConfigMap with MySQL settings in the key "my.cnf". Changes are applied online, or by restarts where MySQL ' +
       'requires them. Switching to another ConfigMap restarts the members.',
   ),
-  sslSecret: reference('Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key.'),
+  sslSecret: reference(
+    'Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key. Unlike tls, it admits plaintext clients too.',
+  ),
+  tls,
   resources: z
     .object({
       server: passedOn.optional().describe('Requests and limits of each member, as in a container.'),
@@ -120,6 +124,10 @@ export const mysqlSpec = fields
     if (spec.multiMaster && spec.backup?.continuous) {
       const message = 'needs a single primary to archive the binlog from: remove it or spec.multiMaster';
       context.addIssue({ code: 'custom', path: ['backup', 'continuous'], message });
+    }
+    if (spec.tls && spec.sslSecret) {
+      const message = 'conflicts with spec.tls: remove it, and name your own certificate in spec.tls.secret';
+      context.addIssue({ code: 'custom', path: ['sslSecret'], message });
     }
     for (const [before, now] of Object.entries(renamed))
       if (before in spec)

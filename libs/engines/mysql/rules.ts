@@ -10,6 +10,7 @@ import { hasMajority, isServing, type MysqlStatus } from './facts.ts';
 import { clientFile, clientPort, dataFolder, restore, startScript, tlsFolder } from './pod/start.ts';
 import { tie } from './replication.ts';
 import { type MysqlSpec, maxMembers, mysqlResource } from './resource.ts';
+import { tlsOptions } from './tls.ts';
 
 /** Values of the role label, and suffixes of the Service names. */
 export const roles = { primary: 'primary', replica: 'replica' };
@@ -65,6 +66,7 @@ function template(spec: MysqlSpec): Template {
     imageOf: (tag) => `${repository}:${tag}`,
     ports: { client: clientPort },
     user: 'root',
+    tlsOption: 'ssl-mode=VERIFY_IDENTITY',
     password: { secret: spec.rootPasswordSecret?.name, members: true },
     claim: spec.volumeClaimTemplate.spec,
     keepAfterDelete: storage?.keepAfterDelete?.toString(),
@@ -101,7 +103,7 @@ const asked = (question: string): string =>
 
 const readiness = script('libs/engines/mysql/pod/readiness.sh');
 
-function process({ cluster, spec, number }: NewMember<MysqlSpec, unknown>): MemberProcess {
+function process({ cluster, spec, number, template: { tls } }: NewMember<MysqlSpec, unknown>): MemberProcess {
   const secret = (name: string, key: string, optional = false) => ({
     name,
     valueFrom: { secretKeyRef: { name: passwordSecretName(cluster.name), key, optional } },
@@ -109,6 +111,7 @@ function process({ cluster, spec, number }: NewMember<MysqlSpec, unknown>): Memb
   const settings = spec.config
     ? { valueFrom: { configMapKeyRef: { name: spec.config.name, key: 'my.cnf' } } }
     : { value: '' };
+  const certificate = tls?.members?.files.secret ?? spec.sslSecret?.name;
   const serverId = String(spec.baseServerId + number);
   return {
     command: ['sh', '-c', startScript, 'mysql', serverId, memberHost(cluster, number), cluster.uid],
@@ -119,11 +122,12 @@ function process({ cluster, spec, number }: NewMember<MysqlSpec, unknown>): Memb
       secret('MEMBERS_PASSWORD', 'members'),
       { name: 'MY_CNF', ...settings },
       { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
+      ...(tls ? [{ name: 'TLS_OPTIONS', value: tlsOptions(tls).join('\n') }] : []),
     ],
     dataFolder,
     restore: ['sh', '-c', restore],
     ...(spec.hostNetwork && { hasHostNetwork: true }),
-    ...(spec.sslSecret && { secrets: { [tlsFolder]: spec.sslSecret.name } }),
+    ...(certificate !== undefined && { secrets: { [tlsFolder]: certificate } }),
     // A member outside the group has stale data or none.
     readinessProbe: readinessBy(readiness),
     // Crash recovery or a data upgrade can take arbitrarily long.

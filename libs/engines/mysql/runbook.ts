@@ -15,9 +15,12 @@ import {
   versionProven,
 } from '../../members/index.ts';
 import { allLost, runByAnother } from '../../members/situations/bootstrap.ts';
+import { certificateFirst } from '../../members/situations/certificates.ts';
 import { configCorrected } from '../../members/situations/config.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
+import { awaitingClients } from '../../members/situations/tls.ts';
 import { usersUpdated } from '../../members/situations/users.ts';
+import { withoutUnusedTlsOption, withTlsMode } from '../../members/tls/modes.ts';
 import type { MysqlStatus } from './facts.ts';
 import { switchover, whyIrreplaceable } from './nodes.ts';
 import type { MysqlSpec } from './resource.ts';
@@ -92,6 +95,7 @@ const usersChanged = usersUpdated<World>(
 
 const runbook: Situation<World>[] = [
   ...opening({ after: { badName: runByAnother } }),
+  certificateFirst,
   notBootstrapped,
   passwordMissing,
   settingsAwaited,
@@ -121,13 +125,15 @@ const runbook: Situation<World>[] = [
     rolling,
     modeChanged,
     versionRefused,
+    awaitingClients,
     healthy,
   ]),
 ];
 
 const planWithLines = planBy<MysqlSpec, MysqlStatus, World>({
   rules: mysqlRules,
-  see(world) {
+  see(plain) {
+    const world = withoutUnusedTlsOption(withTlsMode(plain));
     const { version, refusal } = versionToRun(world);
     return {
       ...world,

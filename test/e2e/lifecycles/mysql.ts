@@ -1,4 +1,4 @@
-import { type Connection, createConnection, type RowDataPacket } from 'mysql2/promise';
+import { type Connection, createConnection, type RowDataPacket, type SslOptions } from 'mysql2/promise';
 import { servers } from '../../../libs/engines/mysql/local-programs.ts';
 import type { Store } from '../../support/writer.ts';
 import { canaryEnvironment } from '../canary.ts';
@@ -38,6 +38,7 @@ export const mysqlLifecycle: Lifecycle = {
   upgrade: { spec: { version: newer }, version: newer },
   inGate: { version: older },
   port: 3306,
+  hasTls: true,
   connect: connectServer,
   leader: 'primary',
   also: {
@@ -87,7 +88,13 @@ export async function onPrimary<Result>(
   }
 }
 
-function connectAs(endpoint: string, user: string, own: string, connectTimeout: number): Promise<Connection> {
+function connectAs(
+  endpoint: string,
+  user: string,
+  own: string,
+  connectTimeout: number,
+  ssl: SslOptions | null = { rejectUnauthorized: false },
+): Promise<Connection> {
   const [host = '', port] = endpoint.split(':');
   return createConnection({
     host,
@@ -95,7 +102,7 @@ function connectAs(endpoint: string, user: string, own: string, connectTimeout: 
     user,
     password: own,
     connectTimeout,
-    ssl: { rejectUnauthorized: false },
+    ...(ssl && { ssl }),
   });
 }
 
@@ -105,10 +112,13 @@ function closeSocket(client: Connection): void {
   (client as unknown as { connection: { stream: { destroy(): void } } }).connection.stream.destroy();
 }
 
-function connectServer(endpoint: string, { timeoutMs: timeout }: { timeoutMs: number }): Store {
+function connectServer(
+  endpoint: string,
+  { timeoutMs: timeout, tls }: Parameters<Lifecycle['connect']>[1],
+): Store {
   let connected: Promise<Connection> | undefined;
   const ask = async (sql: string, values: string[] = []) => {
-    connected ??= connectAs(endpoint, 'root', password, timeout);
+    connected ??= connectAs(endpoint, 'root', password, timeout, tls ? { ca: tls.authority } : null);
     const [rows] = await (await connected).query<RowDataPacket[]>({ sql, values, timeout });
     return rows as { key: string; value: string }[];
   };

@@ -25,10 +25,11 @@ printf '%s\n' "$SETTINGS" | sed -n 's/^#| //p' >given.cnf
 case $POD_IP in *:*) any_address=:: ;; *) any_address=0.0.0.0 ;; esac
 cat >my.cnf <<CONF
 [mysqld]
+$(memory_options "$(cat given.cnf)")
+[mysqld]
 binlog_expire_logs_seconds=259200
 max_connect_errors=4294967295
 sql_generate_invisible_primary_key=ON
-$(memory_options "$(cat given.cnf)")
 !include /data/given.cnf
 [mysqld]
 $(if [ -n "$user" ]; then echo "user=$user"; fi)
@@ -63,6 +64,7 @@ CONF
 if [ -e /tls/tls.crt ]; then
   printf 'ssl_ca=%s\nssl_cert=%s\nssl_key=%s\n' /tls/ca.crt /tls/tls.crt /tls/tls.key >>my.cnf
 fi
+printf '%s\n' "${TLS_OPTIONS-}" >>my.cnf
 # INSTALL PLUGIN reads them again, when the server is no longer root.
 owned my.cnf
 owned given.cnf

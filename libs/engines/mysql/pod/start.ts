@@ -22,7 +22,7 @@ export const neededVersion = 'needs-version=';
 export const dumpName = 'all.sql';
 export const restoredFolder = 'restored';
 
-/** The mount path of spec.sslSecret. */
+/** The mount path of the certificate of spec.tls or spec.sslSecret. */
 export const tlsFolder = '/tls';
 
 export const startScript = script('libs/engines/mysql/pod/start.sh');
