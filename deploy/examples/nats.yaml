@@ -4,3 +4,5 @@ metadata:
   name: example-nats
 spec:
   members: 3
+  password: {}
+  tls: {}

@@ -16,9 +16,9 @@ exec nats-server --config /data/nats.conf --name "$1" --addr 0.0.0.0 --http_port
   --cluster_name test --cluster nats://0.0.0.0:6222 --routes "$2"`;
 
 const passwords = { password: 'a "b" \\ $c }\n#é', members: '0123456789abcdef' };
-const open = { PASSWORD: passwords.members };
+const open = { QUORATE_PASSWORD: passwords.members };
 const closed = {
-  PASSWORD: passwords.password,
+  QUORATE_PASSWORD: passwords.password,
   MEMBERS_PASSWORD: passwords.members,
   REQUIRES_PASSWORD: 'yes',
 };
@@ -69,11 +69,11 @@ test('members get passwords one at a time, and the cluster stays whole', { timeo
     await assert.rejects(logIn(first, login), JSON.stringify(login));
 
   const other = scriptedMember(t, stranger);
-  await other.start(start, [stranger, 'test', first.host], { PASSWORD: 'another' });
+  await other.start(start, [stranger, 'test', first.host], { QUORATE_PASSWORD: 'another' });
   await until('its route is refused', () => /Authorization Violation/.test(other.output()), 60_000);
   await other.stop();
 
-  await restart(third, { PASSWORD: passwords.password, MEMBERS_PASSWORD: passwords.members });
+  await restart(third, { QUORATE_PASSWORD: passwords.password, MEMBERS_PASSWORD: passwords.members });
   await untilWhole();
   await logIn(third, {});
 

@@ -31,7 +31,7 @@ test('spec.password locks out anonymous sessions and snapshots', { timeout: 600_
     .replace('getent hosts "$host"', 'true');
   const server = connectZookeeper(host, t.signal, { passwords });
   async function start(variables: Record<string, string>): Promise<void> {
-    const all = { SETTINGS: '', PASSWORD: passwords.password, MEMBERS_PASSWORD: passwords.members };
+    const all = { SETTINGS: '', QUORATE_PASSWORD: passwords.password, MEMBERS_PASSWORD: passwords.members };
     await member.start(script, ['1', host, `server.1=${host}:2888:3888:participant`], {
       ...all,
       ...variables,

@@ -3,6 +3,7 @@ import { servers } from './local-programs.ts';
 
 export const example: Example = {
   file: 'nats.yaml',
+  required: { password: {}, tls: {} },
   servers,
   tries: [
     [

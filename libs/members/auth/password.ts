@@ -73,7 +73,10 @@ export function versionOf(secret: KubeObject | undefined): string {
 
 /** The container's variables for members whose clients may need no password, see `withClientPassword`. */
 export const passwordVariables = (cluster: string, { password }: Template): object[] => [
-  { name: 'PASSWORD', valueFrom: { secretKeyRef: { name: passwordSecretName(cluster), key: 'password' } } },
+  {
+    name: 'QUORATE_PASSWORD',
+    valueFrom: { secretKeyRef: { name: passwordSecretName(cluster), key: 'password' } },
+  },
   {
     name: 'MEMBERS_PASSWORD',
     valueFrom: { secretKeyRef: { name: passwordSecretName(cluster), key: 'members', optional: true } },

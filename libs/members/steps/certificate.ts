@@ -5,6 +5,7 @@ import type { ActContext, StepAction, StepOutcome } from '../../reconciler/contr
 import { dataOf, entriesOf } from '../auth/password.ts';
 import { isMadeFor, isOfPredecessor } from '../objects/owned.ts';
 import { type IssuerRef, issuerAnnotation } from '../tls/issuer.ts';
+import { copyOf, sourceFact } from '../tls/source.ts';
 import { createObject, deleteObject, nameTaken, patchSeen } from './objects.ts';
 
 export interface IssueCertificate {
@@ -42,6 +43,23 @@ export async function issueCertificate(args: IssueCertificate, context: ActConte
   );
   const entries = { 'tls.crt': issued.certificate, 'tls.key': issued.key, 'ca.crt': authority.certificate };
   return keep(metadata, entries, context);
+}
+
+export interface CopyCertificate {
+  /** Of the Secret that members get. */
+  certificate: ObjectMeta;
+  /** The user's Secret, and the version of it that the plan has checked. */
+  from: string;
+  version: string;
+}
+
+export async function copyCertificate(args: CopyCertificate, context: ActContext): Promise<StepOutcome> {
+  const { kube, key, signal } = context;
+  const entries = entriesOf(await kube.get(resourceTypes.secret, key.namespace, args.from, signal));
+  const source = sourceFact(entries);
+  if ('problem' in source || source.version !== args.version)
+    return { outcome: 'moved', detail: `Secret ${args.from} has changed meanwhile` };
+  return keep(args.certificate, copyOf(entries), context);
 }
 
 export interface ChangeIssuer {

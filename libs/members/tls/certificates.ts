@@ -10,7 +10,8 @@ import { externalNames } from '../spec/external-access.ts';
 import type { Cause } from '../status/degraded.ts';
 import type { IssueCertificate } from '../steps/certificate.ts';
 import type { World } from '../world.ts';
-import { isIssuerChanged, issuerRef, issuerSteps, refusedIssuer, whyUnissued } from './issuer.ts';
+import { whyNotCopied } from './given.ts';
+import { isGiven, isIssuerChanged, issuerRef, issuerSteps, refusedIssuer, whyUnissued } from './issuer.ts';
 
 /**
  * A cluster's certificates are in Secrets that members mount. Plans see only their metadata and location, never the
@@ -23,6 +24,13 @@ export const tls = z
     issuerRef: issuerRef
       .optional()
       .describe('cert-manager issuer for the certificates. If unset, Quorate creates a CA for this cluster.'),
+    secret: z
+      .string()
+      .min(1)
+      .optional()
+      .describe(
+        'Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You renew it.',
+      ),
     clientGracePeriod: duration
       .optional()
       .describe(
@@ -30,6 +38,10 @@ export const tls = z
           '<name>-app is updated, e.g. "10m". Defaults to two minutes.',
       ),
   })
+  .refine(
+    ({ issuerRef: issuer, secret }) => !issuer || secret === undefined,
+    'set issuerRef or secret, not both',
+  )
   .optional()
   .describe(
     'Enables TLS between members and for clients. Certificates are issued and renewed automatically.',
@@ -271,12 +283,12 @@ function outdatedCauses(world: World): Cause[] {
   });
 }
 
-/** Why cert-manager has not issued the certificate. `undefined` if it has, or Quorate is the issuer. */
+/** Why cert-manager or the user has not provided the certificate. `undefined` if it has, or Quorate is the issuer. */
 export function unissuedCause(world: World): Cause | undefined {
   const files = ownCertificate(world.cluster.name);
   const known = factsOf(world);
   if (!known || !(files.secret in known.found) || certificateIn(world, files)) return undefined;
-  const why = whyUnissued(world, known, isInUse(world));
+  const why = whyUnissued(world, known, files.secret, isInUse(world));
   return why && { reason: 'CertificateMissing', object: files.secret, ...why };
 }
 
@@ -287,6 +299,7 @@ export function certificateCauses(world: World): Cause[] {
   const isOwn = (secret: string) => template.issuesFor && secret === ownCertificate(cluster.name).secret;
   const isHeld = template.paused && 'set spec.paused to false, so that Quorate can renew it';
   const renewal = (isValid: boolean) => {
+    if (isGiven(resource.issuer)) return 'put a new certificate into the Secret that spec.tls.secret names';
     if (resource.issuer)
       return `see why cert-manager does not renew it: kubectl describe certificate ${ownCertificate(cluster.name).secret}`;
     if (!known?.hasAuthority) return wayOut(world, isValid);
@@ -315,5 +328,11 @@ export function certificateCauses(world: World): Cause[] {
     return [{ reason: 'CertificateExpiring', object: secret, problem, action, sinceMs: untilMs - noticeMs }];
   });
   const { secret: object } = ownCertificate(cluster.name);
-  return [...ofSecrets, ...(refused ? [{ object, ...refused }] : []), ...outdatedCauses(world)];
+  const invalid = known && !unissued && whyNotCopied(world, known, object, isInUse(world));
+  return [
+    ...ofSecrets,
+    ...(refused ? [{ object, ...refused }] : []),
+    ...(invalid ? [{ reason: 'CertificateInvalid', object, ...invalid }] : []),
+    ...outdatedCauses(world),
+  ];
 }

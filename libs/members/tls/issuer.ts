@@ -8,6 +8,7 @@ import type { Cause } from '../status/degraded.ts';
 import type { ChangeIssuer } from '../steps/certificate.ts';
 import type { ApplyObject } from '../steps/objects.ts';
 import type { World } from '../world.ts';
+import { copySteps, whyNotCopied } from './given.ts';
 
 /**
  * Certificates from cert-manager. Quorate creates a Certificate, which fills the Secret that Quorate's own CA would.
@@ -34,9 +35,16 @@ export function parseIssuer(text: string | undefined): IssuerRef | undefined {
   }
 }
 
-const titleOf = ({ kind, name }: IssuerRef): string => `${kind} ${name}`;
+/** Stands for `spec.tls.secret`, whichever Secret that names. See given.ts. */
+const given: IssuerRef = { kind: 'Secret', name: 'spec.tls.secret', group: '' };
 
-const askedOf = ({ spec }: World): IssuerRef | undefined => spec.tls?.issuerRef;
+export const isGiven = (issuer: IssuerRef | undefined): boolean => isDeepStrictEqual(issuer, given);
+
+const titleOf = (issuer: IssuerRef): string =>
+  isGiven(issuer) ? issuer.name : `${issuer.kind} ${issuer.name}`;
+
+const askedOf = ({ spec }: World): IssuerRef | undefined =>
+  spec.tls?.secret === undefined ? spec.tls?.issuerRef : given;
 
 /** The spec names another issuer than the certificate has, or none. */
 export const isIssuerChanged = (world: World): boolean =>
@@ -72,16 +80,19 @@ const asksFor = ({ shape }: Exclude<IssuanceFact, string>, { spec }: KubeObject)
     isDeepStrictEqual((shape as Record<string, unknown>)[field], value),
   );
 
-/** Starts or stops issuance by cert-manager. `undefined` if cert-manager is not involved. */
+/** Starts or stops issuance by cert-manager, or copies the user's Secret. `undefined` if Quorate is the issuer. */
 export function issuerSteps(
   world: World,
-  { issuance = 'absent' }: CertificatesFact,
+  known: CertificatesFact,
   { name, names, isUsed }: { name: string; names: string[]; isUsed: boolean },
 ): Step[] | undefined {
   const { rules, cluster, resource } = world;
+  const { issuance = 'absent' } = known;
   const issuer = issuerOf(world, isUsed);
   const own = typeof issuance === 'object' && issuance.ownerUid === cluster.uid ? issuance : undefined;
-  if ((issuer && issuance === 'unserved') || issuance === 'unread') return [];
+  if ((issuer && !isGiven(issuer) && issuance === 'unserved') || issuance === 'unread') return [];
+  // Changing the issuer empties the members' Secret.
+  if (world.spec.tls?.secret === name && !isUsed) return [];
   if (!isDeepStrictEqual(issuer, resource.issuer)) {
     const args: ChangeIssuer = {
       certificate: metadata(rules, cluster, name),
@@ -89,11 +100,14 @@ export function issuerSteps(
       before: own ? { name, uid: own.uid } : null,
       issuer: issuer ?? null,
     };
-    const now = issuer ? `its issuer is now ${titleOf(issuer)}` : 'cert-manager no longer issues it';
+    const now = issuer
+      ? `its issuer is now ${titleOf(issuer)}`
+      : `${isGiven(resource.issuer) ? 'spec.tls.secret' : 'cert-manager'} no longer issues it`;
     const why = `Certificate ${name}: ${now}`;
     return [{ step: 'changeIssuer', subject: name, why, args, independent: true }];
   }
   if (!issuer) return undefined;
+  if (isGiven(issuer)) return copySteps(world, known, name, isUsed);
   const object = certificateBy(issuer, world, name, names);
   if (own && (own.deleting || asksFor(own, object))) return [];
   const args: ApplyObject = { type: 'certificate', object };
@@ -104,11 +118,14 @@ export function issuerSteps(
 /** Why the issuer has not issued the certificate. `undefined` if Quorate is the issuer. */
 export function whyUnissued(
   world: World,
-  { issuance = 'absent', lacksAuthority }: CertificatesFact,
+  known: CertificatesFact,
+  name: string,
   isUsed: boolean,
 ): Omit<Cause, 'object' | 'reason'> | undefined {
   const issuer = issuerOf(world, isUsed);
   if (!issuer) return undefined;
+  if (isGiven(issuer)) return whyNotCopied(world, known, name, isUsed);
+  const { issuance = 'absent', lacksAuthority } = known;
   const title = titleOf(issuer);
   if (issuance === 'unserved') {
     const problem = `its issuer is ${title}, but cert-manager is not installed`;

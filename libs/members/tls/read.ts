@@ -10,7 +10,8 @@ import { answer } from '../facts/observe.ts';
 import { isMadeFor, isOfPredecessor } from '../objects/owned.ts';
 import type { Rules } from '../rules.ts';
 import { type CertificateFiles, caSecretName, ownCertificate } from './certificates.ts';
-import { issuerAnnotation } from './issuer.ts';
+import { isGiven, issuerAnnotation, parseIssuer } from './issuer.ts';
+import { namesIn, sourceFact } from './source.ts';
 
 export interface ReadSecret {
   /** A Secret's entries. `undefined` if it is missing, or about to be deleted with an earlier cluster of this name. */
@@ -45,10 +46,10 @@ export async function readCertificates(
   read: ReadSecret,
 ): Promise<Answer<CertificatesFact> | undefined> {
   const { key, resource } = context;
-  const { tls } = (resource?.['spec'] ?? {}) as { tls?: { issuerRef?: object } };
-  const hasIssuer =
-    tls?.issuerRef !== undefined || resource?.metadata.annotations?.[issuerAnnotation] !== undefined;
-  if (asked.length === 0 && !hasIssuer) return undefined;
+  const { tls } = (resource?.['spec'] ?? {}) as { tls?: { issuerRef?: object; secret?: string } };
+  const noted = resource?.metadata.annotations?.[issuerAnnotation];
+  const hasIssuer = tls?.issuerRef !== undefined || (noted !== undefined && !isGiven(parseIssuer(noted)));
+  if (asked.length === 0 && !hasIssuer && noted === undefined) return undefined;
   return answer(async () => {
     const own = ownCertificate(key.name);
     const issued = hasIssuer ? await read(own.secret) : undefined;
@@ -64,6 +65,7 @@ export async function readCertificates(
       found: Object.fromEntries(await Promise.all(found)),
       hasAuthority: authority?.['tls.key'] !== undefined,
       ...(hasIssuer && { issuance: await readIssuance(rules, own.secret, context).catch(unread) }),
+      ...(tls?.secret && { source: sourceFact(await read(tls.secret), await read(own.secret)) }),
       ...(issued?.[own.certificate] && !issued[own.authority] && { lacksAuthority: true as const }),
     };
   });
@@ -112,9 +114,7 @@ function certificateFact(files: CertificateFiles, entries: Record<string, string
       own: periodOf(own),
       authority: periodOf(new X509Certificate(authority)),
       trusts: digest(authority),
-      names: (own.subjectAltName ?? '')
-        .split(', ')
-        .flatMap((name) => /^(?:DNS|IP Address):(.*)$/.exec(name)?.[1] ?? []),
+      names: namesIn(own),
       ...(own.subject !== `CN=${files.secret}` && { subject: own.subject?.replaceAll('\n', ', ') ?? '' }),
     };
   } catch {

@@ -25,13 +25,17 @@ const stream = 'writes';
 /** The NATS error code for a deleted message. */
 const noMessage = 10037;
 
-function connectStream(endpoint: string, { timeoutMs: timeout }: { timeoutMs: number }): Store {
+function connectStream(endpoint: string, options: Parameters<Lifecycle['connect']>[1]): Store {
+  const { timeoutMs: timeout, tls, password: pass } = options;
+  const trusted = tls && { tls: { ca: tls.authority, servername: tls.name } };
   const opened = (async () => {
     const client = await connect({
       servers: endpoint,
       timeout,
       reconnect: false,
       ignoreClusterUpdates: true,
+      ...trusted,
+      ...(pass !== undefined && { user: 'app', pass }),
     });
     try {
       const manager = await jetstreamManager(client, { timeout });

@@ -14,7 +14,7 @@ version=$(nats-server --version)
 
 # Writes each byte in hex after the prefix $1, so that no password can end its string.
 escaped() { printf %s "$2" | od -An -v -tx1 | tr -d ' \n' | sed "s/../$1&/g"; }
-members=${MEMBERS_PASSWORD:-$PASSWORD}
+members=${MEMBERS_PASSWORD:-$QUORATE_PASSWORD}
 own=$(escaped '\\x' "$members")
 
 tls=
@@ -23,7 +23,7 @@ tls=
 
 users() {
   echo "authorization { users: ["
-  printf '{ user: %s, password: "%s" }\n' app "$(escaped '\\x' "$PASSWORD")" quorate "$own"
+  printf '{ user: %s, password: "%s" }\n' app "$(escaped '\\x' "$QUORATE_PASSWORD")" quorate "$own"
   case $version in
     # These versions admit anonymous clients beside the users (CVE-2023-47090). They become a user that cannot connect.
     *v2.[2-9].* | *v2.10.[01])

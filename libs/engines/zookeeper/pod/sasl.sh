@@ -10,7 +10,7 @@ if [ -n "${REQUIRES_PASSWORD-}" ]; then
   cat >jaas.conf <<JAAS
 Server {
   org.apache.zookeeper.server.auth.DigestLoginModule required
-  user_app="$(jaas_text "$PASSWORD")"
+  user_app="$(jaas_text "$QUORATE_PASSWORD")"
   user_quorate="$(jaas_text "$MEMBERS_PASSWORD")";
 };
 JAAS

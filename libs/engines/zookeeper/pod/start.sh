@@ -41,7 +41,7 @@ fi
 
 [ ! -e /etc/zookeeper-tls/tls.key ] || cat /etc/zookeeper-tls/tls.key /etc/zookeeper-tls/tls.crt >/data/tls.pem
 . libs/engines/zookeeper/pod/sasl.sh
-digest=$(printf 'super:%s' "${MEMBERS_PASSWORD:-$PASSWORD}" | sha1sum | cut -c 1-40 | tr a-f A-F | basenc --base16 --decode | base64)
+digest=$(printf 'super:%s' "${MEMBERS_PASSWORD:-$QUORATE_PASSWORD}" | sha1sum | cut -c 1-40 | tr a-f A-F | basenc --base16 --decode | base64)
 tls_lines=$(tls_settings "$@")
 # shellcheck disable=SC2154 # port_setting is set by start.ts
 cat >zoo.cfg.new <<CFG

@@ -1,0 +1,74 @@
+import type { Step } from '../../reconciler/contract.ts';
+import type { CertificateFact, CertificatesFact } from '../facts/facts.ts';
+import { roleServiceName } from '../names.ts';
+import { metadata } from '../objects/owned.ts';
+import { externalNames } from '../spec/external-access.ts';
+import type { Cause } from '../status/degraded.ts';
+import type { CopyCertificate } from '../steps/certificate.ts';
+import type { World } from '../world.ts';
+
+/** Decides whether the Secret in `spec.tls.secret` is copied into the members' Secret, see source.ts. Pure. */
+
+/** The names that members, Quorate and clients verify, and that the certificate does not cover. */
+function uncovered({ cluster: { name, namespace }, template }: World, has: string[]): string[] {
+  const domain = `${namespace}.svc`;
+  const services = [
+    name,
+    ...['client', ...(template.roles ?? [])].map((role) => roleServiceName(name, role)),
+  ];
+  const ofServices = has.includes(`*.${domain}`) ? [] : services.map((service) => `${service}.${domain}`);
+  return [`*.${name}.${domain}`, ...ofServices, ...externalNames(template)].filter(
+    (each) => !has.includes(each),
+  );
+}
+
+/** Why that Secret is not used. `target`: the members' Secret. `isUsed`: members trust its present content. */
+export function whyNotCopied(
+  world: World,
+  { source }: CertificatesFact,
+  target: string,
+  isUsed: boolean,
+): Omit<Cause, 'object' | 'reason'> | undefined {
+  const from: string | undefined = world.spec.tls?.secret;
+  if (from === undefined || !source) return undefined;
+  const because = (problem: string, action = 'correct that Secret, or spec.tls.secret') => ({
+    problem: `Secret ${from} of spec.tls.secret ${problem}`,
+    action,
+    sinceMs: 0,
+  });
+  if (from === target)
+    return because("has the name of Quorate's copy of it", 'give that Secret another name');
+  if ('problem' in source) return because(source.problem);
+  const names = uncovered(world, source.names);
+  if (names.length > 0) return because(`has a certificate that does not cover ${names.join(', ')}`);
+  if (source.isCopied) return undefined;
+  if (source.untilMs <= world.nowMs) return because('has a certificate that has expired');
+  if (!isUsed || !source.breaksTrust) return undefined;
+  return because(
+    'has another CA than the running members',
+    'first put both CAs into ca.crt, with the old certificate, and wait until the members have restarted',
+  );
+}
+
+/** Whether a member has yet to restart for the present copy. One that reloads it online records nothing. */
+function isLoading({ pods }: World, copy: CertificateFact): boolean {
+  const current = ['', copy.trusts, `${copy.trusts} ${copy.own.fromMs}`];
+  return pods.some(({ tls }) => !current.includes((tls?.members ?? tls?.clients)?.trusts ?? ''));
+}
+
+export function copySteps(world: World, known: CertificatesFact, target: string, isUsed: boolean): Step[] {
+  const { source } = known;
+  if (!source || 'problem' in source || source.isCopied || whyNotCopied(world, known, target, isUsed))
+    return [];
+  const copy = known.found[target];
+  // Each stage of a CA rotation works only with the one before it.
+  if (copy && !source.isRenewal && isLoading(world, copy)) return [];
+  const from: string = world.spec.tls.secret;
+  const args: CopyCertificate = {
+    certificate: metadata(world.rules, world.cluster, target),
+    from,
+    version: source.version,
+  };
+  const why = `certificate ${target}: copied from Secret ${from}`;
+  return [{ step: 'copyCertificate', subject: target, why, args, independent: true }];
+}
