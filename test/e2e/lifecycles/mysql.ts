@@ -102,7 +102,7 @@ function connectAs(
     user,
     password: own,
     connectTimeout,
-    ...(ssl && { ssl }),
+    ...(ssl ? { ssl } : { allowPublicKeyRetrieval: true }),
   });
 }
 
