@@ -217,19 +217,22 @@ reasons:
     AccountChanged: The user `default` was changed by hand, and is restored.
     AccountRestored: Quorate's own role is missing on a member, and is created.
     AddressesChanging: Peer URLs are being switched to or from TLS.
+    AuthenticationChanging: Users or ACLs in the database are being changed to match `spec.password`.
     AuthenticationOn: Authentication is enabled in the database, and Quorate has no credentials.
     CertificateExpiring: A certificate in use expires soon or has expired.
-    CertificateMissing: The certificate's Secret is missing, or cert-manager has not issued it.
+    CertificateInvalid: The Secret in `spec.tls.secret` cannot be used. Members keep the previous certificate.
+    CertificateMissing: The certificate's Secret is missing or cannot be used, or cert-manager has not issued it.
     CertificateOverdue: A member's certificate is expiring or has expired, so the member restarts to load the new one.
     IssuerKept: The issuer cannot change while TLS is on. The old one stays in use.
     ListenersChanging: The controllers' listeners are being switched to or from TLS.
     MayNotAsk: Quorate lacks the RBAC permission `pods/exec` to run a hook. Set the chart value `worker.exec`.
     MayNotLeave: A member's `leave` hook does not allow it to stop yet.
     MemberStrange: The members' certificate has the wrong subject for `spec.users`.
-    PasswordChanging: The password is being rotated. Members accept both meanwhile.
+    PasswordChanging: The password is being rotated. Where the database can, members accept both meanwhile.
     PasswordMissing: A password Secret is missing, or lacks the key `password`.
     PasswordSet: The default user's password is being set.
     RightsChanged: ACLs are being updated to match `spec.users`.
+    TlsNeedsRestart: A change of `spec.tls` needs a restart of all members at once.
     TlsTurning: TLS is being enabled or disabled.
     UsersChanged: Users or databases are being updated to match the spec.
     UsersUnread: The list of users could not be read, so none is changed.

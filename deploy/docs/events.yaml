@@ -36,6 +36,7 @@ steps:
   changeTopics: Creates or updates topics.
   command: Has a member's pod run a `nodetool` command.
   confirm: Sets the synchronous standbys, or waits until a majority has all writes.
+  copyCertificate: Copies the Secret in `spec.tls.secret` into the members' Secret.
   copyPrimary: Makes a member replicate from the primary.
   createClaim: Creates a PVC.
   createCluster: Creates the target cluster of a Restore.
@@ -82,6 +83,7 @@ steps:
   needCopies: Sets whether the primary requires a replica for writes.
   noteBegun: Records on a pod that its member has completed its first start.
   promoteMember: Promotes a learner to a voter.
+  protectRoot: Moves the admin permission on the root znode to the user `app`, or back.
   raiseFeatures: Raises feature levels.
   readCertificate: Makes a member reload its certificate.
   reconfigure: Changes the voting members.
@@ -95,6 +97,7 @@ steps:
   resizePod: Resizes a pod in place.
   restart: Restarts a member's server.
   restoreAccount: Restores a database account that was changed or is missing.
+  setAuthentication: Sets the database's passwords and enables authentication, or disables it.
   setFeatures: Sets `featureCompatibilityVersion`.
   setImage: Changes a pod's image.
   setLabels: Updates an object's labels, such as a pod's role.

@@ -14,7 +14,7 @@ import { quiesceSetting } from './mongodb/config.ts';
 import * as mongodb from './mongodb/pod/start.ts';
 import { defaults, fileLine } from './mysql/config.ts';
 import * as mysql from './mysql/pod/start.ts';
-import { system } from './nats/rules.ts';
+import * as nats from './nats/rules.ts';
 import { forAnyRole, ownRole, restoreRole } from './postgres/account.ts';
 import { segmentBytes } from './postgres/backup/wal-files.ts';
 import * as postgres from './postgres/pod/files.ts';
@@ -75,7 +75,11 @@ const literals: Record<string, string[]> = {
     `login=${mysql.membersUser}\n`,
   ],
   'mysql/pod/readiness.sh': [`--defaults-file=${mysql.clientFile} `, `TO ${mysql.membersUser}@`],
-  'nats/pod/start.sh': [`user: ${system.user}, password: ${system.pass} `],
+  'nats/pod/start.sh': [
+    `--port ${nats.ports.client} --http_port ${nats.ports.monitor} `,
+    `0.0.0.0:${nats.ports.cluster}"`,
+    `@%s:${nats.ports.cluster}"`,
+  ],
   'postgres/pod/start.sh': [
     postgres.programs,
     `cd ${postgres.dataFolder}\n`,

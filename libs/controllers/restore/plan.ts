@@ -233,11 +233,13 @@ export function sizeIn(spec: object): string | undefined {
 
 /** The smallest cluster that the database allows, with no data retained. */
 const drillSpec = (
-  clusterSpec: { storage?: object; config?: object } | null,
+  clusterSpec: { storage?: object; config?: object; tls?: { secret?: string } } | null,
   smallest: { config?: object },
 ) => ({
   ...smallest,
   ...(smallest.config && { config: { ...clusterSpec?.config, ...smallest.config } }),
+  // The user's certificate does not cover the drill's names.
+  ...(clusterSpec?.tls?.secret !== undefined && { tls: {} }),
   backup: undefined,
   deletionProtection: undefined,
   storage: { ...clusterSpec?.storage, keepAfterDelete: 0 },

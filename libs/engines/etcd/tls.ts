@@ -3,6 +3,7 @@ import { hasBootstrapped } from '../../members/state.ts';
 import {
   type CertificateFiles,
   certificateIn,
+  clusterDomainOf,
   filesUsed,
   hasOwnCertificate,
   type MemberTls,
@@ -119,7 +120,7 @@ function tlsOf(world: World): MemberTls | undefined {
 /** Sets the template to the furthest TLS mode that is safe now. */
 export function withTls(world: World): World {
   const { spec, template } = world;
-  const domain = spec.pod?.ClusterDomain?.replace(/^\.|\.$/g, '') || 'cluster.local';
+  const domain = spec.pod?.ClusterDomain?.replace(/^\.|\.$/g, '') || clusterDomainOf(world);
   // A certificate in use is renewed even if the spec has dropped it and no member can restart yet.
   const issuesFor = spec.tls || hasOwnCertificate(world) ? { domain } : undefined;
   const tls = tlsOf(world);

@@ -10,6 +10,7 @@ import type { Origin } from '../backup/origin.ts';
 import type { StateFact } from '../state.ts';
 import type { MemberTls } from '../tls/certificates.ts';
 import type { IssuerRef } from '../tls/issuer.ts';
+import type { SourceFact } from '../tls/source.ts';
 import type { Installation } from './installation.ts';
 
 /** One observation of a cluster: the answers of Kubernetes and of the members. */
@@ -69,6 +70,8 @@ export interface CertificatesFact {
   issuance?: IssuanceFact;
   /** The issuer provided no CA certificate. */
   lacksAuthority?: true;
+  /** The Secret that `spec.tls.secret` names. */
+  source?: SourceFact;
 }
 
 /** The cert-manager Certificate. `unserved`: cert-manager is not installed. `unread`: the API request failed. */

@@ -3,7 +3,7 @@ import { backupType } from '../backup/backup-resource.ts';
 import { restoreType } from '../backup/restore-resource.ts';
 import type { Rules } from '../rules.ts';
 import { applyBinding } from './binding.ts';
-import { changeIssuer, issueCertificate } from './certificate.ts';
+import { changeIssuer, copyCertificate, issueCertificate } from './certificate.ts';
 import { setImage } from './image.ts';
 import { inheritMetadata } from './inherit-metadata.ts';
 import { applyNetworkPolicy, deleteNetworkPolicy } from './network-policy.ts';
@@ -38,6 +38,7 @@ export const sharedSteps = (rules: Rules): Record<string, StepAction> => ({
   changePassword,
   keepPassword,
   issueCertificate,
+  copyCertificate,
   changeIssuer: changeIssuer(rules.resource),
   applyCertificate: applyObject,
   setLabels,
