@@ -14,6 +14,8 @@ export interface MemberFact {
   racks: Record<string, string>;
   /** The password version of each user. Absent while the default superuser is enabled. */
   users?: Record<string, string>;
+  /** When each user keyspace was created or altered. One that is dropped and created again has lost its permissions. */
+  keyspaces?: Record<string, string>;
   /** Per replicated keyspace: when this process's last successful repair started, in Unix milliseconds, or 0. */
   repaired?: Record<string, number>;
   /** The user keyspace with the highest replication factor. */

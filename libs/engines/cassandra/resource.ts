@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { checkAccess, usersNamed } from '../../members/auth/users.ts';
+import { checkAccess, checkGrants, usersWithGrants } from '../../members/auth/users.ts';
 import { clusterBackup } from '../../members/backup/spec.ts';
 import { duration } from '../../members/spec/duration.ts';
 import { password, paused, preset, replaceAfter, repository, storage } from '../../members/spec/fields.ts';
@@ -14,6 +14,10 @@ export const maxMembers = 50;
 
 /** The application user. It can create keyspaces, owns them, and can grant access to them. */
 export const app = 'app';
+
+/** The system keyspaces. User keyspaces may also start with `system`. */
+export const systemKeyspace =
+  /^system(_(schema|auth|distributed|traces|views|virtual_schema|cluster_metadata))?$/;
 
 const rack = z.object({
   name: z
@@ -69,9 +73,11 @@ const fields = z.object({
     .describe(
       'Password of the user "app", which can create keyspaces. It is published in the Secret <name>-app.',
     ),
-  users: usersNamed()
+  users: usersWithGrants('keyspace')
     .optional()
-    .describe('Users in addition to "app". They have the permissions that "app" grants them.'),
+    .describe(
+      'Users in addition to "app". They have their grants, and the permissions that "app" gives them.',
+    ),
   repairEvery: duration
     .default('7d')
     .describe(
@@ -86,7 +92,9 @@ const fields = z.object({
   paused,
 });
 
-export const cassandraSpec = fields.superRefine(checkAccess(app, /^(cassandra|quorate)$/));
+export const cassandraSpec = fields
+  .superRefine(checkAccess(app, /^(cassandra|quorate)$/))
+  .superRefine(checkGrants((name) => !systemKeyspace.test(name), 'is a system keyspace'));
 
 export type CassandraSpec = z.infer<typeof cassandraSpec>;
 

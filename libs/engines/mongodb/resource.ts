@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { checkAccess, databasesOf, usersNamed } from '../../members/auth/users.ts';
+import { checkAccess, checkGrants, databasesOf, usersWithGrants } from '../../members/auth/users.ts';
 import { clusterBackup, ownKind, podSpec, preset, storage } from '../../members/index.ts';
 import { paused, replaceAfter, repository } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
@@ -59,7 +59,7 @@ const fields = z.object({
     .describe(
       'Password of the user "app", which owns the database "app". It is published in the Secret <name>-app.',
     ),
-  users: usersNamed()
+  users: usersWithGrants()
     .optional()
     .describe(
       'Users in addition to "app". They authenticate against the database "app" and can write to the databases they own.',
@@ -75,7 +75,9 @@ const fields = z.object({
   paused,
 });
 
-export const mongodbSpec = fields.superRefine(checkAccess('app', reserved));
+export const mongodbSpec = fields
+  .superRefine(checkAccess('app', reserved))
+  .superRefine(checkGrants((name) => name === 'app'));
 
 export type MongodbSpec = z.infer<typeof mongodbSpec>;
 

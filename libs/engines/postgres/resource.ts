@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { checkAccess, databasesOf, usersNamed } from '../../members/auth/users.ts';
+import { checkAccess, checkGrants, databasesOf, usersWithGrants } from '../../members/auth/users.ts';
 import { continuousBackup } from '../../members/backup/spec.ts';
 import { ownKind, podSpec, preset, storage } from '../../members/index.ts';
 import { password, paused, replaceAfter, repository } from '../../members/spec/fields.ts';
@@ -47,7 +47,7 @@ const fields = z.object({
     .describe(
       'Password of the user "app", which owns the database "app". It is published in the Secret <name>-app.',
     ),
-  users: usersNamed()
+  users: usersWithGrants()
     .optional()
     .describe(
       'Users in addition to "app". A user removed from the list is set to NOLOGIN. The objects it owns are kept.',
@@ -65,6 +65,7 @@ const fields = z.object({
 
 export const postgresSpec = fields
   .superRefine(checkAccess('app', reserved))
+  .superRefine(checkGrants((name) => name === 'app'))
   .superRefine(({ version, image }, context) => {
     // Older servers lack wal_keep_size and would not start. Other images may use a different tag scheme.
     if (image === officialImage && partsOf(version).major < 13)

@@ -1,5 +1,6 @@
 import type { Situation } from '../../members/index.ts';
 import { ensureLabels, withEnsuredObjects } from '../../members/objects/ensure.ts';
+import { userSteps } from './situations/users.ts';
 import { certificateReloadSteps } from './tls.ts';
 import type { Shard, World } from './topology.ts';
 
@@ -16,15 +17,18 @@ function minAvailable({ ring, pods, claims, template }: World): number {
 }
 
 /**
- * Adds label repair to every decision, because a node whose pod is not found looks unreachable. After bootstrap, it
+ * Adds the ACL users and label repair to every decision, because a node whose pod is not found looks unreachable.
+ * After bootstrap, it
  * also ensures the Services, PDB and PVCs.
  */
 export const withEnsured = <Where extends World>(situations: Situation<Where>[]): Situation<Where>[] =>
   situations.map(({ reason, decide }) => ({
     reason,
     decide(world) {
-      const decided = decide(world);
-      if (!decided) return undefined;
+      const found = decide(world);
+      if (!found) return undefined;
+      const ofUsers = userSteps(world);
+      const decided = ofUsers.length > 0 ? { ...found, steps: [...ofUsers, ...(found.steps ?? [])] } : found;
       const { steps = [] } = decided;
       if (!world.notes?.formed) return { ...decided, steps: [...steps, ...ensureLabels(world)] };
       // A certificate reload neither waits for unavailable members nor delays other steps.

@@ -21,6 +21,8 @@ export interface NodeFact {
   isWhole: boolean;
   /** Login as `default` failed, so this status was read as Quorate's own user. */
   refusesDefault?: true;
+  /** The version of each managed ACL user. */
+  users?: Record<string, string>;
   /** It connects to its peers over TLS. */
   isSecure?: true;
   /** The notBefore time of the certificate it presented. */

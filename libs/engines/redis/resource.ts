@@ -1,11 +1,14 @@
 import { z } from 'zod';
+import { checkAccess } from '../../members/auth/users.ts';
 import { clusterBackup, ownKind, podSpec, preset, storage } from '../../members/index.ts';
 import { password, paused, replaceAfter, repository } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { partsOf } from '../../members/spec/versions.ts';
 import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
+import { ownUser } from './account.ts';
 import { checkForPrimary, checkForTls, checkSettings } from './config.ts';
+import { users } from './users.ts';
 
 /** The Redis resource: a sharded Redis Cluster, or a single primary with replicas. */
 
@@ -61,6 +64,7 @@ const fields = z.object({
       'Requires clients to authenticate with a password, which is published in the Secret <name>-app. Once ' +
         'enabled, it cannot be disabled.',
     ),
+  users: users.optional(),
   tls,
   backup: clusterBackup.optional(),
   pod: podSpec().optional(),
@@ -69,8 +73,15 @@ const fields = z.object({
   paused,
 });
 
-export const redisSpec = fields.superRefine(
-  ({ version, image, shards, config = {}, tls: isAsked }, context) => {
+export const redisSpec = fields
+  .superRefine(checkAccess('default', RegExp(`^(${ownUser}|health)$`)))
+  .superRefine((spec, context) => {
+    if (spec.users?.length && !spec.password) {
+      const message = 'the user "default" would still have all rights without a password: add "password: {}"';
+      context.addIssue({ code: 'custom', path: ['users'], message });
+    }
+  })
+  .superRefine(({ version, image, shards, config = {}, tls: isAsked }, context) => {
     // Redis 6 lacks cluster-port and cluster-announce-hostname, and would not start. Other images may number their tags
     // differently.
     if (shards > 1 && image === officialImage && partsOf(version).major < 7)
@@ -81,8 +92,7 @@ export const redisSpec = fields.superRefine(
       });
     if (shards === 1) checkForPrimary(config, context);
     if (isAsked) checkForTls(config, context);
-  },
-);
+  });
 
 export type RedisSpec = z.infer<typeof redisSpec>;
 

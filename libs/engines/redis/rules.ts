@@ -13,6 +13,7 @@ import { missedAfterSeconds, noPrimary } from './primary/facts.ts';
 import { primaryRole } from './primary/steps/plan.ts';
 import { maxMembers, type RedisSpec, redisResource } from './resource.ts';
 import { wantedNodes } from './topology.ts';
+import { withAclRules } from './users.ts';
 
 export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   name: 'redis',
@@ -45,6 +46,7 @@ function template(spec: RedisSpec): Template {
     paused,
     pod,
     password,
+    users: spec.users?.map(withAclRules),
     backup,
     replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${image}:${tag}`,

@@ -6,6 +6,7 @@ import { ownedFact } from '../facts/objects.ts';
 import { type ClusterName, roleServiceName } from '../names.ts';
 import { isMadeFor, ownerOf } from '../objects/owned.ts';
 import type { Rules, Template } from '../rules.ts';
+import { springEntries } from './binding-spring.ts';
 import { dataOf, entriesOf } from './password.ts';
 
 /**
@@ -71,9 +72,10 @@ export interface ClientAccess {
 
 /** The entries of the Secret, under the names that the specification gives them. */
 export function bindingEntries(
-  { type, host, port: plainPort, scheme, user = '', database, options, tlsOption, tlsPort }: Address,
+  address: Address,
   { password, authority }: ClientAccess,
 ): Record<string, string> {
+  const { type, host, port: plainPort, scheme, user = '', database, options, tlsOption, tlsPort } = address;
   const login = password === undefined ? '' : `${user}:${encodeURIComponent(password)}@`;
   // A TLS scheme is derived from the plaintext one, like `https`.
   const isSecure = authority !== undefined;
@@ -82,7 +84,7 @@ export function bindingEntries(
   const ending = [options, isSecure ? tlsOption : undefined].filter(Boolean).join('&');
   const query = ending && `?${ending}`;
   const path = database === undefined && query === '' ? '' : `/${database ?? ''}${query}`;
-  return {
+  const entries = {
     type,
     host,
     port: String(port),
@@ -91,21 +93,33 @@ export function bindingEntries(
     ...(authority !== undefined && { 'ca.crt': authority }),
     ...(password !== undefined && { username: user, password }),
   };
+  return { ...entries, ...springEntries(address, entries) };
 }
 
 /** `null` if the content cannot be determined: the resource is gone, or its spec is invalid. */
 export async function readBinding(
   rules: Rules,
-  { key, kube, resource, signal }: ObserveContext,
+  context: ObserveContext,
   access: ClientAccess = {},
 ): Promise<BindingFact | null> {
+  const { key, resource } = context;
   const spec = rules.resource.spec.safeParse(resource?.['spec'] ?? {});
   if (!resource || !spec.success) return null;
   const template = rules.template(spec.data);
   const isForClients = template.password?.members !== 'only';
   const given = { ...access, password: isForClients ? access.password : undefined };
-  const wanted = dataOf(bindingEntries(addressFor(rules, key, template), given));
-  const secret = await kube.get(resourceTypes.secret, key.namespace, bindingSecretName(key.name), signal);
+  const entries = bindingEntries(addressFor(rules, key, template), given);
+  return readBindingNamed(rules, context, bindingSecretName(key.name), entries);
+}
+
+export async function readBindingNamed(
+  rules: Rules,
+  { key, kube, resource, signal }: ObserveContext,
+  name: string,
+  entries: Record<string, string>,
+): Promise<BindingFact> {
+  const wanted = dataOf(entries);
+  const secret = await kube.get(resourceTypes.secret, key.namespace, name, signal);
   if (!secret) return { state: 'missing' };
   if (!isBindingOf(rules, key, secret)) return { state: 'foreign' };
   const { ownerUid, labelled } = ownedFact(rules, secret);
@@ -113,7 +127,7 @@ export async function readBinding(
   const timeOf = (annotation: string) => Date.parse(secret.metadata.annotations?.[annotation] ?? '');
   const [changedAtMs, portChangedAtMs] = [timeOf(changedAtAnnotation), timeOf(portChangedAtAnnotation)];
   return {
-    state: isCurrent && labelled && ownerUid === resource.metadata.uid ? 'current' : 'outdated',
+    state: isCurrent && labelled && ownerUid === resource?.metadata.uid ? 'current' : 'outdated',
     ...('ca.crt' in entriesOf(secret) && { hasTls: true }),
     ...(Number.isFinite(changedAtMs) && { changedAtMs }),
     ...(Number.isFinite(portChangedAtMs) && { portChangedAtMs }),

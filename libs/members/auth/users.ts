@@ -3,9 +3,11 @@ import { z } from 'zod';
 import { formatKey } from '../../kube/key.ts';
 import { resourceTypes } from '../../kube/object.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
+import { digest } from '../../reconciler/digest.ts';
 import type { Cause } from '../status/degraded.ts';
 import type { World } from '../world.ts';
 import { entriesOf } from './password.ts';
+import { userBindingCauses } from './user-bindings.ts';
 
 /**
  * Additional users and their databases. What was last applied is stored in the database itself, so it matches the data
@@ -36,6 +38,27 @@ export const usersNamed = (longestName = 63) =>
     }),
   );
 
+export const accessLevel = z.enum(['read', 'readWrite']);
+
+const grant = (what: string) =>
+  z.object({
+    database: accessName(63).describe(`Name of the ${what}.`),
+    access: accessLevel.describe('Whether the user can only read the data, or also change it.'),
+  });
+
+/** As `usersNamed`, with rights. `what`: the database's term for what they apply to. */
+export const usersWithGrants = (what = 'database', longestName = 63) =>
+  z.array(
+    usersNamed(longestName).element.extend({
+      grants: z
+        .array(grant(what))
+        .optional()
+        .describe(
+          `Rights to all data of a ${what}, including what is created later. A grant that is removed is revoked.`,
+        ),
+    }),
+  );
+
 /** `user`: the default user. */
 export const databasesOf = (user: string) =>
   z.array(
@@ -45,7 +68,11 @@ export const databasesOf = (user: string) =>
     }),
   );
 
-export type User = z.infer<ReturnType<typeof usersNamed>>[number];
+export type Grant = z.infer<ReturnType<typeof grant>>;
+export type User = z.infer<ReturnType<typeof usersWithGrants>>[number] & {
+  /** Rights in the database's own syntax, where they do not apply to databases. */
+  rules?: string[];
+};
 export type Database = z.infer<ReturnType<typeof databasesOf>>[number];
 
 interface Asked {
@@ -73,10 +100,26 @@ export const checkAccess =
     }
   };
 
+/** Rejects repeated grants, and those on a database that the user owns. `isKnown`: for databases that the spec does not list. */
+export const checkGrants =
+  (isKnown: (database: string) => boolean, unknown = 'is not in spec.databases') =>
+  ({ users = [], databases = [] }: Asked, context: z.RefinementCtx): void => {
+    for (const [index, { name, grants = [] }] of users.entries())
+      for (const [at, { database }] of grants.entries()) {
+        const path = ['users', index, 'grants', at, 'database'];
+        const refuse = (problem: string) =>
+          context.addIssue({ code: 'custom', path, message: `${database} ${problem}` });
+        const listed = databases.find((each) => each.name === database);
+        if (!listed && !isKnown(database)) refuse(unknown);
+        if (listed?.owner === name) refuse(`is owned by ${name}, which has all rights to it`);
+        if (grants.findIndex((each) => each.database === database) < at) refuse('is listed twice');
+      }
+  };
+
 /** The password version in each user's Secret. `null` if it has no password. */
 export type UsersFact = Record<string, string | null>;
 
-/** What was last applied: each user's password version, and each database's owner. */
+/** What was last applied: the version of each user's password and rights, and each database's owner. */
 export interface AccessFact {
   users: Record<string, string>;
   databases: Record<string, string>;
@@ -94,12 +137,11 @@ const maxRead = 50;
 /** Each cluster's position in that rotation. Any position is valid, so it may be lost. */
 const turns = new Map<string, number>();
 
-/** Reads the current batch only. */
-export async function readUsers(
+/** Reads the current batch only. Returns the passwords by the name of their Secret. */
+export async function readUserPasswords(
   { key, kube, signal }: ObserveContext,
   asked: User[],
-  secret: string,
-): Promise<UsersFact> {
+): Promise<Map<string, string | undefined>> {
   let names = [...new Set(asked.map(({ secret: name }) => name))];
   if (names.length > maxRead) {
     const turn = ((turns.get(formatKey(key)) ?? -1) + 1) % Math.ceil(names.length / maxRead);
@@ -108,19 +150,29 @@ export async function readUsers(
   }
   const read = names.map(async (name) => {
     const { password } = entriesOf(await kube.get(resourceTypes.secret, key.namespace, name, signal));
-    return [name, password === undefined ? null : passwordVersion(password, secret)] as const;
+    return [name, password] as const;
   });
-  const versions = new Map(await Promise.all(read));
-  return Object.fromEntries(
-    asked.flatMap(({ name, secret: from }) =>
-      versions.has(from) ? [[name, versions.get(from) ?? null]] : [],
-    ),
-  );
+  return new Map(await Promise.all(read));
 }
+
+export const usersFact = (
+  asked: User[],
+  passwords: Map<string, string | undefined>,
+  secret: string,
+): UsersFact =>
+  Object.fromEntries(
+    asked
+      .filter(({ secret: from }) => passwords.has(from))
+      .map(({ name, secret: from }) => {
+        const password = passwords.get(from);
+        return [name, password === undefined ? null : passwordVersion(password, secret)];
+      }),
+  );
 
 /** The changes to apply, in this order. */
 export interface AccessChange {
-  users: (User & { version: string })[];
+  /** `version` is that of the password. `withRights` also covers the user's rights, if it has any. */
+  users: (User & { version: string; withRights?: string })[];
   databases: Database[];
   /** These users can no longer log in. Their data is kept. */
   ended: string[];
@@ -133,31 +185,45 @@ export function accessChange(
 ): (AccessChange & { why: string }) | undefined {
   const { users: some = [], databases: others = [] } = template;
   const versions = facts.users?.ok ? facts.users.value : {};
-  const wanted = some.flatMap((user) => {
-    const version = versions[user.name];
-    return typeof version === 'string' && version !== present.users[user.name] ? [{ ...user, version }] : [];
-  });
   const isThere = (owner: string) =>
-    owner === template.user ||
-    Object.hasOwn(present.users, owner) ||
-    wanted.some(({ name }) => name === owner);
+    owner === template.user || Object.hasOwn(present.users, owner) || typeof versions[owner] === 'string';
+  const databases = others
+    .filter(({ name, owner }) => present.databases[name] !== owner && isThere(owner))
+    .map(({ name, owner }) => ({ name, owner }));
+  const owners = new Map([
+    ...Object.entries(present.databases),
+    ...databases.map(({ name, owner }) => [name, owner] as const),
+  ]);
+  const wanted = some.flatMap(({ grants: asked = [], ...user }): AccessChange['users'] => {
+    const version = versions[user.name];
+    if (typeof version !== 'string') return [];
+    // A grant waits for its database. It is renewed for a new owner, whose future tables it must cover.
+    const grants = asked.filter(({ database }) => owners.has(database) || database === template.database);
+    const rights = user.rules ?? grants.map((each) => ({ ...each, owner: owners.get(each.database) }));
+    const withRights = rights.length > 0 ? digest([version, rights]).slice(0, 12) : undefined;
+    if ((withRights ?? version) === present.users[user.name]) return [];
+    return [{ ...user, version, ...(grants.length > 0 && { grants }), ...(withRights && { withRights }) }];
+  });
   const change: AccessChange = {
     users: wanted,
-    databases: others.filter(({ name, owner }) => present.databases[name] !== owner && isThere(owner)),
+    databases,
     ended: Object.keys(present.users)
       .filter((name) => !some.some((user) => user.name === name))
       .sort(),
   };
   const report = [
-    ...change.users.map(({ name }) => `setting the password of user ${name}`),
+    ...change.users.map(
+      ({ name, withRights }) => `setting the password${withRights ? ' and rights' : ''} of user ${name}`,
+    ),
     ...change.databases.map(({ name, owner }) => `database ${name} is owned by ${owner}`),
     ...change.ended.map((name) => `revoking the login of user ${name}`),
   ];
   return report.length === 0 ? undefined : { ...change, why: report.join('; ') };
 }
 
-/** Referenced Secrets that have no password. */
-export function accessCauses({ template, facts }: World): Cause[] {
+/** Referenced Secrets that have no password, and bindings that cannot be written. */
+export function accessCauses(world: World): Cause[] {
+  const { template, facts } = world;
   const versions = facts.users?.ok ? facts.users.value : {};
   const cause = (name: string, secret: string, otherwise: string): Cause => ({
     reason: 'PasswordMissing',
@@ -174,5 +240,6 @@ export function accessCauses({ template, facts }: World): Cause[] {
     ...(template.users ?? [])
       .filter(({ name }) => versions[name] === null)
       .map(({ name, secret }) => cause(name, secret, 'remove the user from spec.users')),
+    ...userBindingCauses(world),
   ];
 }

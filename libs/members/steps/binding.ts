@@ -18,6 +18,8 @@ export interface ApplyBinding {
   address: Address;
   /** The version of the password Secret. `null` if clients need no password. */
   passwordVersion: string | null;
+  /** For a user's binding: the Secret with its password. */
+  passwordFrom?: string;
   /** Where to find the CA certificate, if clients use TLS. */
   authority: CertificateFiles | null;
   /** Recorded when the connection method changes. Members wait for applications to pick that up. */
@@ -40,13 +42,15 @@ function annotationFor(before: Entries, after: Entries): string | undefined {
 export const applyBinding =
   (rules: Rules): StepAction =>
   async (args: ApplyBinding, context: ActContext): Promise<StepOutcome> => {
-    const { metadata, address, passwordVersion, authority: files, nowMs } = args;
+    const { metadata, address, passwordVersion, passwordFrom, authority: files, nowMs } = args;
     const { key, kube, signal } = context;
     const read = (name: string) => kube.get(resourceTypes.secret, key.namespace, name, signal);
     const secret = passwordVersion === null ? undefined : await read(passwordSecretName(key.name));
     if (passwordVersion !== null && versionOf(secret) !== passwordVersion)
       return { outcome: 'moved', detail: 'the password has changed meanwhile' };
-    const { password } = entriesOf(secret);
+    const { password } = entriesOf(passwordFrom === undefined ? secret : await read(passwordFrom));
+    if (passwordFrom !== undefined && password === undefined)
+      return { outcome: 'moved', detail: `Secret ${passwordFrom} has no password` };
     const authority = files ? entriesOf(await read(files.secret))[files.authority] : undefined;
     if (files && authority === undefined)
       return { outcome: 'moved', detail: `Secret ${files.secret} has no CA certificate` };

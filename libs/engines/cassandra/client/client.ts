@@ -4,6 +4,7 @@ import type { UserAdmin } from '../../../members/steps/users.ts';
 import { cassandraError, isCassandraError } from '../errors.ts';
 import type { MemberFact } from '../facts.ts';
 import { ports } from '../pod/start.ts';
+import { systemKeyspace } from '../resource.ts';
 import { cleanupIn, repairPercent, streamsIn } from './progress.ts';
 import { inetOf, type Login, mapOf, openSession, type Session, textOf, timeOf, uuidOf } from './session.ts';
 import {
@@ -64,7 +65,9 @@ async function factOf(session: Session): Promise<MemberFact> {
     .filter(([peer]) => peer)
     .map(([peer, address, rack]) => ({ id: uuidOf(peer), ip: inetOf(address), rack: textOf(rack) }))
     .sort((a, b) => (a.id < b.id ? -1 : 1));
-  const keyspaces = await query('SELECT keyspace_name, replication FROM system_schema.keyspaces');
+  const keyspaces = await query(
+    'SELECT keyspace_name, replication, WRITETIME(durable_writes) FROM system_schema.keyspaces',
+  );
   const copied = keyspaces.map(([name, replication]) => ({
     keyspace: textOf(name),
     copies: replicationFactorOf(mapOf(replication)),
@@ -72,6 +75,9 @@ async function factOf(session: Session): Promise<MemberFact> {
   const ofUsers = copied
     .filter(({ keyspace }) => !systemKeyspace.test(keyspace))
     .sort((a, b) => b.copies - a.copies || (a.keyspace < b.keyspace ? -1 : 1));
+  const created = keyspaces
+    .map(([name, , time]) => [textOf(name), time?.toString('hex') ?? ''] as const)
+    .filter(([name]) => !systemKeyspace.test(name));
   const access = copied.find(({ keyspace }) => keyspace === 'system_auth');
   return {
     id: uuidOf(id),
@@ -79,6 +85,7 @@ async function factOf(session: Session): Promise<MemberFact> {
     peers: Object.fromEntries(known.map((each) => [each.id, each.ip])),
     racks: Object.fromEntries(known.map((each) => [each.id, each.rack])),
     ...(isGuarded(access?.copies ?? 0) && { users: await usersIn(session) }),
+    ...(created.length > 0 && { keyspaces: Object.fromEntries(created) }),
     ...(await repairsIn(
       session,
       copied.flatMap(({ keyspace, copies }) => (copies > 1 ? keyspace : [])),
@@ -92,9 +99,7 @@ async function factOf(session: Session): Promise<MemberFact> {
   };
 }
 
-/** The system keyspaces. User keyspaces may also start with `system`. */
-export const systemKeyspace =
-  /^system(_(schema|auth|distributed|traces|views|virtual_schema|cluster_metadata))?$/;
+export { systemKeyspace };
 
 /** Its data is useful for only a few days, so `nodetool repair` skips it. */
 const leftOut = 'system_distributed';

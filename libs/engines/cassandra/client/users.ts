@@ -1,7 +1,8 @@
+import type { Grant } from '../../../members/auth/users.ts';
 import type { UserAdmin } from '../../../members/steps/users.ts';
 import { app } from '../resource.ts';
 import { quoted, textIn } from './cql.ts';
-import { type Login, type Session, textOf } from './session.ts';
+import { type Login, type Session, textOf, textsOf } from './session.ts';
 
 /**
  * Role management. Cassandra starts with a superuser whose password is public, so Quorate creates its own and disables
@@ -54,10 +55,41 @@ export async function disableDefaultSuperuser(session: Session): Promise<void> {
   );
 }
 
+/** Holds the permissions from the spec, apart from those that were granted to the user itself. */
+const grantsRole = (user: string): string => `${user}:grants`;
+
+const permissions: Record<Grant['access'], string[]> = { read: ['SELECT'], readWrite: ['SELECT', 'MODIFY'] };
+
+async function replaceGrants({ query }: Session, user: string, grants: Grant[]): Promise<void> {
+  const role = quoted(grantsRole(user));
+  if (grants.length === 0) return void (await query(`DROP ROLE IF EXISTS ${role}`));
+  await query(`CREATE ROLE IF NOT EXISTS ${role}`);
+  const wanted = grants.flatMap(({ database, access }) =>
+    permissions[access].map((each) => `${each} ON KEYSPACE ${quoted(database)}`),
+  );
+  const rows = await query('SELECT resource, permissions FROM system_auth.role_permissions WHERE role = ?', [
+    grantsRole(user),
+  ]);
+  const present = rows.flatMap(([resource, held]) => {
+    const [, keyspace] = /^data\/(\w+)$/.exec(textOf(resource)) ?? [];
+    return keyspace ? textsOf(held).map((each) => `${each} ON KEYSPACE ${quoted(keyspace)}`) : [];
+  });
+  for (const each of present) if (!wanted.includes(each)) await query(`REVOKE ${each} FROM ${role}`);
+  for (const each of wanted) await query(`GRANT ${each} TO ${role}`);
+  // Granting a role twice is an error.
+  const [[memberOf] = []] = await query('SELECT member_of FROM system_auth.roles WHERE role = ?', [user]);
+  if (!textsOf(memberOf).includes(grantsRole(user))) await query(`GRANT ${role} TO ${quoted(user)}`);
+}
+
 export function accessKeeper(inSession: (run: (session: Session) => Promise<void>) => Promise<void>) {
   const drop = async (session: Session, isMeant: (role: string) => boolean) => {
     for (const role of (await rolesIn(session)).filter(isMeant))
       await session.query(`DROP ROLE IF EXISTS ${quoted(role)}`);
+  };
+  const mark = async (session: Session, name: string, version: string) => {
+    const text = `${name}:${version}`;
+    await session.query(`CREATE ROLE IF NOT EXISTS ${quoted(text)}`);
+    await drop(session, (role) => markerIn(role)?.[0] === name && role !== text);
   };
   return {
     keepUser: (name, password, version) =>
@@ -66,13 +98,19 @@ export function accessKeeper(inSession: (run: (session: Session) => Promise<void
         await query(`CREATE ROLE IF NOT EXISTS ${quoted(name)} WITH LOGIN = true`);
         await query(`ALTER ROLE ${quoted(name)} WITH PASSWORD = ${textIn(password)}`);
         if (name === app) await query(`GRANT CREATE ON ALL KEYSPACES TO ${quoted(name)}`);
-        const text = `${name}:${version}`;
-        await query(`CREATE ROLE IF NOT EXISTS ${quoted(text)}`);
-        await drop(session, (role) => markerIn(role)?.[0] === name && role !== text);
+        await mark(session, name, version);
+      }),
+    keepGrants: (name, grants, version) =>
+      inSession(async (session) => {
+        await replaceGrants(session, name, grants);
+        await mark(session, name, version);
       }),
     // A keyspace belongs to the user who creates it.
     keepDatabase: async () => undefined,
     endUser: (name) =>
-      inSession((session) => drop(session, (role) => role === name || markerIn(role)?.[0] === name)),
+      inSession(async (session) => {
+        await replaceGrants(session, name, []);
+        await drop(session, (role) => role === name || markerIn(role)?.[0] === name);
+      }),
   } satisfies UserAdmin;
 }

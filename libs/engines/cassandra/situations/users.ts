@@ -42,5 +42,6 @@ export const usersChanged = usersUpdated<World>(({ ring: { members } }) => {
   const [first] = members;
   if (!first) return undefined;
   const { [app]: _, ...users } = first.report.users ?? {};
-  return { name: first.name, access: { users, databases: {} }, place: { ip: first.ip } satisfies Endpoint };
+  const databases = first.report.keyspaces ?? {};
+  return { name: first.name, access: { users, databases }, place: { ip: first.ip } satisfies Endpoint };
 });

@@ -12,10 +12,16 @@ export const app = 'app';
 
 const ownerRole = 'dbOwner';
 
+interface Role {
+  role: string;
+  db: string;
+}
+
 export interface KnownUser {
   user: string;
-  customData?: { password?: string };
-  roles: { role: string; db: string }[];
+  /** `granted`: the roles that came from the spec's grants. */
+  customData?: { password?: string; granted?: Role[] };
+  roles: Role[];
 }
 
 const owns = ({ roles }: KnownUser): string[] =>
@@ -41,9 +47,9 @@ export function accessKeeper(
 ): UserAdmin {
   return {
     async keepUser(name, password, version) {
-      const user = { pwd: password, customData: { password: version } };
-      const isThere = (await users()).some((each) => each.user === name);
-      if (isThere) await ask({ updateUser: name, ...user });
+      const present = (await users()).find((each) => each.user === name);
+      const user = { pwd: password, customData: { ...present?.customData, password: version } };
+      if (present) await ask({ updateUser: name, ...user });
       else
         await ask({ createUser: name, ...user, roles: name === app ? [{ role: ownerRole, db: app }] : [] });
     },
@@ -54,6 +60,21 @@ export function accessKeeper(
       for (const each of await users())
         if (isManaged(each) && each.user !== owner && owns(each).includes(name))
           await ask({ revokeRolesFromUser: each.user, roles });
+    },
+
+    async keepGrants(name, grants, version) {
+      const { roles = [], customData } = (await users()).find((each) => each.user === name) ?? {};
+      const { granted: before = [], ...rest } = customData ?? {};
+      // The levels have the names of MongoDB's built-in roles.
+      const granted = grants.map(({ database, access }): Role => ({ role: access, db: database }));
+      const others = roles.filter(
+        ({ role, db }) => !before.some((each) => each.role === role && each.db === db),
+      );
+      await ask({
+        updateUser: name,
+        roles: [...others, ...granted],
+        customData: { ...rest, password: version, ...(granted.length > 0 && { granted }) },
+      });
     },
 
     async endUser(name) {

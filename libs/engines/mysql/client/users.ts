@@ -1,8 +1,9 @@
+import type { Grant } from '../../../members/auth/users.ts';
 import type { UserAdmin } from '../../../members/steps/users.ts';
 import { membersUser } from '../pod/start.ts';
 
 /**
- * The last applied state is stored in user attributes, which MySQL ignores: the password version on each user, and the
+ * The last applied state is stored in user attributes, which MySQL ignores: the version and the grants on each user, and the
  * database owners on the members' account.
  */
 
@@ -18,9 +19,64 @@ export const managedDatabases = `(SELECT JSON_OBJECTAGG(schema_name, JSON_UNQUOT
 /** `_` and `%` are wildcards in GRANT. */
 const allOf = (database: string): string => `\`${database.replace(/[_%]/g, '\\$&')}\`.*`;
 
-export const userAdmin = (
-  ask: <Row extends object>(sql: string, values?: string[]) => Promise<Row[]>,
-): UserAdmin => ({
+const privileges: Record<Grant['access'], string[]> = {
+  read: ['SELECT', 'SHOW VIEW'],
+  readWrite: [
+    'SELECT',
+    'SHOW VIEW',
+    'INSERT',
+    'UPDATE',
+    'DELETE',
+    'EXECUTE',
+    'LOCK TABLES',
+    'CREATE TEMPORARY TABLES',
+  ],
+};
+
+type Ask = <Row extends object>(sql: string, values?: string[]) => Promise<Row[]>;
+
+async function attributesOf(
+  ask: Ask,
+  user: string,
+): Promise<{ grants?: Grant[]; databases?: Record<string, string> }> {
+  const [row] = await ask<{ text: string | null }>(
+    "SELECT CAST(attribute AS CHAR) AS text FROM information_schema.user_attributes WHERE user = ? AND host = '%'",
+    [user],
+  );
+  return JSON.parse(row?.text ?? '{}');
+}
+
+async function endSessions(ask: Ask, user: string): Promise<void> {
+  const sessions = await ask<{ id: number }>(
+    'SELECT id AS id FROM information_schema.processlist WHERE user = ?',
+    [user],
+  );
+  // The session may already have ended.
+  for (const { id } of sessions) await ask(`KILL ${Number(id)}`).catch(() => undefined);
+}
+
+/** Replaces the privileges that the user's attribute `grants` lists. */
+async function replaceGrants(ask: Ask, name: string, grants: Grant[]): Promise<void> {
+  const { grants: before = [] } = await attributesOf(ask, name);
+  if (before.length + grants.length === 0) return;
+  const { databases: owners = {} } = await attributesOf(ask, membersUser);
+  const revocations = before.flatMap(({ database, access }) => {
+    const kept = grants.find((each) => each.database === database);
+    const lost = privileges[access].filter((each) => !kept || !privileges[kept.access].includes(each));
+    // The user may have become the owner. The name is read from the server, where it can be edited.
+    const isRevoked = lost.length > 0 && owners[database] !== name && /^\w+$/.test(database);
+    return isRevoked ? `REVOKE IF EXISTS ${lost.join(', ')} ON ${allOf(database)} FROM ?` : [];
+  });
+  for (const statement of revocations) await ask(statement, [name]);
+  // A session keeps its privileges on its current database.
+  if (revocations.length > 0) await endSessions(ask, name);
+  // Recorded first, so that no privilege is ever given without a record.
+  await ask('ALTER USER ? ATTRIBUTE ?', [name, JSON.stringify({ grants })]);
+  for (const { database, access } of grants)
+    await ask(`GRANT ${privileges[access].join(', ')} ON ${allOf(database)} TO ?`, [name]);
+}
+
+export const userAdmin = (ask: Ask): UserAdmin => ({
   async keepUser(name, password, version) {
     await ask('CREATE USER IF NOT EXISTS ? IDENTIFIED BY ?', [name, password]);
     const kept = JSON.stringify({ quorate: version });
@@ -40,14 +96,15 @@ export const userAdmin = (
     await ask('ALTER USER ? ATTRIBUTE ?', [membersUser, JSON.stringify({ databases: { [name]: owner } })]);
   },
 
+  async keepGrants(name, grants, version) {
+    await replaceGrants(ask, name, grants);
+    await ask('ALTER USER ? ATTRIBUTE ?', [name, JSON.stringify({ quorate: version })]);
+  },
+
   async endUser(name) {
     await ask('ALTER USER ? ACCOUNT LOCK', [name]);
-    const sessions = await ask<{ id: number }>(
-      'SELECT id AS id FROM information_schema.processlist WHERE user = ?',
-      [name],
-    );
-    // The session may already have ended.
-    for (const { id } of sessions) await ask(`KILL ${Number(id)}`).catch(() => undefined);
+    await replaceGrants(ask, name, []);
+    await endSessions(ask, name);
     await ask('ALTER USER ? ATTRIBUTE ?', [name, JSON.stringify({ quorate: null })]);
   },
 });

@@ -41,7 +41,7 @@ import {
   timeline,
 } from './query.ts';
 import { type SlotAdmin, slotAdmin, withDatabase } from './slots.ts';
-import { userAdmin, verifierOf } from './users.ts';
+import { userAdmin, verifierFor, verifierOf } from './users.ts';
 
 export interface PostgresServer extends Connection<ServerFact>, UserAdmin, SlotAdmin, UpgradeAdmin {
   /** Detaches a replica, so that it acknowledges no more writes. Returns whether it has replayed all its WAL. */
@@ -294,7 +294,7 @@ export const connectPostgres: Connect = (ip, options) => {
       }
       await reloadAccess(text);
       if (clientPassword === undefined || (await queryValue<boolean>('pg_is_in_recovery()'))) return;
-      await ask(`ALTER ROLE app PASSWORD ${escapeLiteral(verifierOf(clientPassword))}`);
+      await ask(`ALTER ROLE app PASSWORD ${escapeLiteral(await verifierFor(ask, 'app', clientPassword))}`);
     },
 
     ...userAdmin(ask, queryValue<boolean>),

@@ -1,6 +1,8 @@
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
 import type { UserAdmin } from '../../../members/steps/users.ts';
+import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
+import { replaceGrants } from './grants.ts';
 
 /** A custom setting that marks the roles and databases managed by Quorate. */
 const managedSetting = 'quorate.kept';
@@ -12,16 +14,31 @@ export const managedUsers = `(SELECT json_object_agg(rolname, split_part(line, '
 export const managedDatabases = `(SELECT json_object_agg(datname, pg_get_userbyid(datdba)) FROM pg_db_role_setting
   JOIN pg_database ON pg_database.oid = setdatabase, unnest(setconfig) AS line WHERE setrole = 0 AND ${isKept})`;
 
-export const userAdmin = (
-  run: (statement: string) => Promise<unknown>,
-  isTrue: (expression: string) => Promise<boolean>,
-): UserAdmin => ({
+/**
+ * The verifier for the role's password. It keeps the salt, so it changes only with the password: PgBouncer logs in with keys
+ * that it derived from the previous verifier.
+ */
+export async function verifierFor(run: RunSql, name: string, password: string): Promise<string> {
+  const [role] = await run<{ stored: string | null }>(
+    `SELECT rolpassword AS stored FROM pg_authid WHERE rolname = ${escapeLiteral(name)}`,
+  );
+  const [, salt] = /^SCRAM-SHA-256\$4096:([^$]+)\$/.exec(role?.stored ?? '') ?? [];
+  const same = salt && verifierOf(password, Buffer.from(salt, 'base64'));
+  return same && same === role?.stored ? same : verifierOf(password);
+}
+
+export const userAdmin = (run: RunSql, isTrue: (expression: string) => Promise<boolean>): UserAdmin => ({
   async keepUser(name, password, version) {
     const role = escapeIdentifier(name);
     const isThere = await isTrue(`EXISTS (SELECT FROM pg_roles WHERE rolname = ${escapeLiteral(name)})`);
-    const verifier = escapeLiteral(verifierOf(password));
+    const verifier = escapeLiteral(await verifierFor(run, name, password));
     await run(`${isThere ? 'ALTER' : 'CREATE'} ROLE ${role} LOGIN PASSWORD ${verifier}`);
     await run(`ALTER ROLE ${role} SET ${managedSetting} = ${escapeLiteral(version)}`);
+  },
+
+  async keepGrants(name, grants, version) {
+    await replaceGrants(run, name, grants);
+    await run(`ALTER ROLE ${escapeIdentifier(name)} SET ${managedSetting} = ${escapeLiteral(version)}`);
   },
 
   async keepDatabase(name, owner) {
@@ -39,13 +56,14 @@ export const userAdmin = (
     await run(
       `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = ${escapeLiteral(name)}`,
     );
+    await replaceGrants(run, name, []);
     await run(`ALTER ROLE ${role} RESET ${managedSetting}`);
   },
 });
 
 /** The SCRAM verifier (RFC 5803). Statements may be logged, so the password itself is never sent. */
-export function verifierOf(password: string): string {
-  const [rounds, salt] = [4096, randomBytes(16)];
+export function verifierOf(password: string, salt: Buffer = randomBytes(16)): string {
+  const rounds = 4096;
   const salted = pbkdf2Sync(password.normalize('NFKC'), salt, rounds, 32, 'sha256');
   const keyed = (text: string) => createHmac('sha256', salted).update(text).digest();
   const stored = createHash('sha256').update(keyed('Client Key')).digest('base64');

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { TLSSocket } from 'node:tls';
 import { Redis } from 'ioredis';
@@ -16,6 +17,7 @@ import {
   positionOf,
   serverFact,
 } from '../primary/facts.ts';
+import { markerOf, userOfMarker, usersIn } from '../users.ts';
 
 /**
  * One Redis server. Every call finishes within the client's timeout. A failed call throws an error from errors.ts, or
@@ -27,6 +29,9 @@ export interface RedisNode extends ClusterCommands, ReplicationCommands {
   configure(settings: Map<string, string>): Promise<void>;
   /** Replaces the accepted passwords. The first is also used as `masterauth`. */
   authorize(passwords: Passwords): Promise<void>;
+  /** Replaces an ACL user, and records its version. Open connections stay. */
+  setUser(name: string, password: string, version: string, rules?: string[]): Promise<void>;
+  deleteUser(name: string): Promise<void>;
   /** Enables or disables TLS for connections to peers. Call it on all members at once. */
   secure(isSecure: boolean): Promise<void>;
   close(): void;
@@ -127,28 +132,47 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
     await call('CONFIG SET', () => redis.config('SET', 'min-replicas-to-write', isNeeded ? 1 : 0));
     await rewriteConfig();
   };
+  const userNames = () => call('ACL USERS', () => redis.call('ACL', 'USERS')) as Promise<string[]>;
+
+  /** One transaction for the user and its markers. The start script takes the users from the config file. */
+  async function changeUser(name: string, commands: string[][], marker?: string): Promise<void> {
+    const outdated = (await userNames()).filter((each) => userOfMarker(each) === name && each !== marker);
+    const all = [...commands, ...outdated.map((each) => ['acl', 'DELUSER', each]), ['config', 'REWRITE']];
+    const replies = await call('ACL', () => redis.multi(all).exec());
+    const refusal = replies?.find(([error]) => error)?.[0];
+    if (refusal) throw redisError('REDIS_REFUSED', `ACL user ${name} on ${ip}: ${refusal.message}`);
+  }
 
   return {
+    setUser(name, secret, version, rules = []) {
+      const marker = markerOf(name, version);
+      const hash = createHash('sha256').update(secret).digest('hex');
+      const user = ['acl', 'SETUSER', name, 'reset', 'resetchannels', 'on', `#${hash}`, ...rules];
+      return changeUser(name, [user, ['acl', 'SETUSER', marker]], marker);
+    },
+    deleteUser: (name) => changeUser(name, [['acl', 'DELUSER', name]]),
     async look() {
       // Pipelined for a consistent view. The first two fail outside cluster mode.
       const ofCluster = Promise.all([cluster('NODES'), cluster('INFO')]);
       ofCluster.catch(() => undefined);
-      const [info, [, value]] = await Promise.all([
+      const [info, [, value], names] = await Promise.all([
         call('INFO', () => redis.info('everything')),
         call('CONFIG GET', () => redis.config('GET', 'tls-replication')) as Promise<string[]>,
+        userNames(),
       ]);
       const shown = redis.stream instanceof TLSSocket && redis.stream.getPeerCertificate()?.valid_from;
-      const secured = {
+      const common = {
+        ...usersIn(names),
         ...(value === 'yes' && { isSecure: true as const }),
         ...(shown && { certificateFromMs: Date.parse(shown) }),
       };
       if (!isInCluster(info)) {
         // While loading, it can be neither primary nor replica.
         if (isLoading(info)) throw redisError('REDIS_UNREACHABLE', `${ip} is still loading its data`);
-        return { ...serverFact(info), ...secured };
+        return { ...serverFact(info), ...common };
       }
       const [nodes, clusterInfo] = await ofCluster;
-      return { ...nodeFact(nodes, clusterInfo, info), ...secured };
+      return { ...nodeFact(nodes, clusterInfo, info), ...common };
     },
     async lead() {
       await needCopies(false);

@@ -32,8 +32,14 @@ fi
 case $POD_IP in *:*) set -- "$@" --bind :: 0.0.0.0 ;; esac
 . libs/members/scripts/container-limits.sh
 limit=$(memory_limit_mib)
-# The file holds passwords, and fsGroup may have made it group-readable.
-rm -f /data/redis.conf
+# The users from spec.users are kept, so that they can log in while Quorate is down. Each has a marker NAME:VERSION.
+managed_users() {
+  sed -n 's/^user \([a-z][a-z0-9_]*\):[0-9a-f]\{12\} .*/\1/p' /data/redis.conf 2>/dev/null | sort -u | while read -r name; do
+    grep -E "^user $name(:[0-9a-f]{12})? " /data/redis.conf
+  done
+}
+# A new file, because it holds passwords and fsGroup makes old ones group-readable.
+rm -f /data/redis.new
 hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
 {
   printf '# %s\n' "$POD_UID"
@@ -50,6 +56,7 @@ hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
   [ -z "$MEMBER_TLS" ] || printf 'tls-cluster %s\ntls-replication %s\ncluster-preferred-endpoint-type %s\n' \
     "$secure" "$secure" "$endpoint"
   printf 'user health on nopass +cluster|info +role\n'
+  managed_users
   if [ -n "$REDISCLI_AUTH" ]; then
     printf 'masterauth "%s"\n' "$(hex "$REDISCLI_AUTH")"
     for user in default quorate; do
@@ -60,4 +67,4 @@ hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
       printf '\n'
     done
   fi
-} >/data/redis.conf && exec redis-server /data/redis.conf "$@"
+} >/data/redis.new && mv /data/redis.new /data/redis.conf && exec redis-server /data/redis.conf "$@"

@@ -4,6 +4,7 @@ import type { Connect, RedisNode } from '../client/client.ts';
 import { redisError } from '../errors.ts';
 import { type NodeFact, type RedisMemberStatus, slotCount } from '../facts.ts';
 import { refusing } from '../simulator/refusals.ts';
+import { aclCommands } from '../simulator/users.ts';
 import { isSecure } from '../tls.ts';
 import { noPrimary } from './facts.ts';
 
@@ -199,7 +200,7 @@ export function groupSimulator({
         ] as const),
         ...(['takeOver', 'openSlot', 'giveSlot', 'countKeys', 'moveKeys'] as const),
       ),
-      look: async () => factOf(await found()),
+      ...aclCommands(found, factOf),
       async lead() {
         const server = await found();
         server.needsCopies = false;

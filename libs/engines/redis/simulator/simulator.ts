@@ -7,6 +7,7 @@ import { keysOf, type Node, newNode, type State, simulatedClient } from './keys.
 import { refusing } from './refusals.ts';
 import { refuse, slotCommands } from './slot-commands.ts';
 import { slotTable } from './slots.ts';
+import { aclCommands } from './users.ts';
 
 /**
  * Simulates a Redis Cluster: gossip, slot ownership, replication and keys. The keys are a few counters, one per slot,
@@ -209,7 +210,7 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
         ...(['REPLICAOF not allowed in cluster mode', 'lead', 'copy', 'needCopies'] as const),
         ...(['position', 'handOver'] as const),
       ),
-      look: async () => factOf(await found()),
+      ...aclCommands(found, factOf),
       async meet(address) {
         const node = await found();
         const other = up().find(({ process }) => process.ip === address);

@@ -1,7 +1,10 @@
 import { messageOf } from '../../../errors/catalogue.ts';
+import { versionKeyOf } from '../../../members/auth/observe-users.ts';
 import type { Passwords } from '../../../members/auth/password.ts';
+import type { AccessChange } from '../../../members/auth/users.ts';
 import { takeConfig } from '../../../members/steps/config.ts';
 import { sharedSteps } from '../../../members/steps/table.ts';
+import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
 import { ownUser } from '../account.ts';
 import type { Connect, RedisNode } from '../client/client.ts';
@@ -149,6 +152,15 @@ export function redisSteps(
         node.close();
       }
     }),
+
+    async changeAccess(args: { ip: string } & AccessChange, context): Promise<StepOutcome> {
+      const passwords = passwordsOf(args.ip);
+      return at(args.ip, context, ({ setUser, deleteUser }) => {
+        // Redis has no databases to create.
+        const admin = { keepUser: setUser, endUser: deleteUser, keepDatabase: async () => undefined };
+        return changeAccess(admin, args, passwords ? versionKeyOf(passwords) : '', context);
+      });
+    },
 
     async restoreAccount({ ip }: { ip: string }, { signal }: ActContext): Promise<StepOutcome> {
       const passwords = passwordsOf(ip);

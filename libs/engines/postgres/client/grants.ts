@@ -1,0 +1,61 @@
+import type { Grant } from '../../../members/auth/users.ts';
+import { digest } from '../../../reconciler/digest.ts';
+import type { RunSql } from './connection.ts';
+import { escapeIdentifier, escapeLiteral } from './driver.ts';
+
+/** A grant is membership in a group role for that database and level. Privileges given by hand are never touched. */
+
+const prefixes: Record<Grant['access'], string> = { read: 'quorate-read-', readWrite: 'quorate-write-' };
+
+/** PostgreSQL truncates names to 63 bytes. */
+const groupOf = ({ database, access }: Grant): string =>
+  prefixes[access] + (database.length > 48 ? `${database.slice(0, 32)}-${digest(database)}` : database);
+
+const privileges: Record<Grant['access'], { tables: string; sequences: string }> = {
+  read: { tables: 'SELECT', sequences: 'SELECT' },
+  readWrite: { tables: 'SELECT, INSERT, UPDATE, DELETE', sequences: 'SELECT, USAGE' },
+};
+
+const isUserSchema = `nspname !~ '^pg_' AND nspname <> 'information_schema'`;
+
+/** Default privileges are per creating role: the database's owner, `postgres`, and every role that owns something there. */
+function privilegesFor(grant: Grant): string {
+  const { tables, sequences } = privileges[grant.access];
+  const block = `DECLARE grantee name := ${escapeLiteral(groupOf(grant))}; found_name name; BEGIN
+    IF NOT EXISTS (SELECT FROM pg_roles WHERE rolname = grantee) THEN EXECUTE format('CREATE ROLE %I', grantee); END IF;
+    EXECUTE format('GRANT CONNECT ON DATABASE %I TO %I', current_database(), grantee);
+    FOR found_name IN SELECT rolname FROM pg_roles WHERE rolname !~ '^pg_' AND (rolname = 'postgres' OR oid IN (
+      SELECT datdba FROM pg_database WHERE datname = current_database()
+      UNION SELECT nspowner FROM pg_namespace WHERE ${isUserSchema}
+      UNION SELECT relowner FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace WHERE ${isUserSchema}))
+    LOOP
+      EXECUTE format('ALTER DEFAULT PRIVILEGES FOR ROLE %1$I GRANT USAGE ON SCHEMAS TO %2$I;
+        ALTER DEFAULT PRIVILEGES FOR ROLE %1$I GRANT ${tables} ON TABLES TO %2$I;
+        ALTER DEFAULT PRIVILEGES FOR ROLE %1$I GRANT ${sequences} ON SEQUENCES TO %2$I', found_name, grantee);
+    END LOOP;
+    FOR found_name IN SELECT nspname FROM pg_namespace WHERE ${isUserSchema} LOOP
+      EXECUTE format('GRANT USAGE ON SCHEMA %1$I TO %2$I; GRANT ${tables} ON ALL TABLES IN SCHEMA %1$I TO %2$I;
+        GRANT ${sequences} ON ALL SEQUENCES IN SCHEMA %1$I TO %2$I', found_name, grantee);
+    END LOOP;
+  END`;
+  // The database's owner could otherwise have a superuser run its functions.
+  return `SET search_path = pg_catalog, pg_temp; DO ${escapeLiteral(block)}`;
+}
+
+export async function replaceGrants(run: RunSql, name: string, grants: Grant[]): Promise<void> {
+  const role = escapeIdentifier(name);
+  const present = await run<{ name: string }>(
+    `SELECT rolname AS name FROM pg_auth_members JOIN pg_roles ON pg_roles.oid = roleid
+      WHERE pg_get_userbyid(member) = ${escapeLiteral(name)} AND rolname ~ '^(${Object.values(prefixes).join('|')})'`,
+  );
+  for (const grant of grants) await run(privilegesFor(grant), grant.database);
+  const wanted = grants.map(groupOf);
+  const statements = [
+    ...wanted.map((group) => `GRANT ${escapeIdentifier(group)} TO ${role}`),
+    ...present.flatMap(({ name: group }) =>
+      wanted.includes(group) ? [] : `REVOKE ${escapeIdentifier(group)} FROM ${role}`,
+    ),
+  ];
+  // One transaction, so that a change of the level interrupts no read.
+  if (statements.length > 0) await run(statements.join('; '));
+}

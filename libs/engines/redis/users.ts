@@ -1,0 +1,61 @@
+import { z } from 'zod';
+import { accessLevel, type User, usersNamed } from '../../members/auth/users.ts';
+
+/** `spec.users`: ACL users. Pure. */
+
+/** Redis writes patterns into redis.conf without quotes. */
+const patterns = z.array(
+  z.string().regex(/^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$/, 'may contain only letters, digits and _.:/@{}*?=+-'),
+);
+
+const user = usersNamed().element.extend({
+  access: accessLevel.describe(
+    'Whether the user can only read and subscribe, or also write, publish and run scripts.',
+  ),
+  keys: patterns
+    .optional()
+    .describe('Patterns of the keys that the user can access, e.g. "cart:*". Defaults to all.'),
+  channels: patterns
+    .optional()
+    .describe('Patterns of the Pub/Sub channels that the user can access. Defaults to all.'),
+});
+
+export const users = z.array(user).describe('ACL users in addition to "default". Requires spec.password.');
+
+const commands: Record<z.infer<typeof accessLevel>, string> = {
+  read: '+@read +subscribe +psubscribe +unsubscribe +punsubscribe',
+  readWrite: '+@read +@write +@pubsub +@scripting',
+};
+
+/** Clients need INFO and the slot map to connect. */
+const forAll =
+  '+@connection +@transaction -@dangerous +info +cluster|slots +cluster|shards +cluster|nodes +cluster|info +cluster|keyslot';
+
+/** Redis refuses a pattern after `*`. */
+const selecting = (sign: string, some: string[] = ['*']): string[] =>
+  (some.includes('*') ? ['*'] : some).map((pattern) => sign + pattern);
+
+export const withAclRules = ({ name, secret, access, keys, channels }: z.infer<typeof user>): User => ({
+  name,
+  secret,
+  rules: [
+    ...selecting('~', keys),
+    ...selecting('&', channels),
+    ...`${commands[access]} ${forAll}`.split(' '),
+  ],
+});
+
+/** A disabled user `NAME:VERSION` records what was last applied. pod/start.sh knows the format too. */
+export const markerOf = (name: string, version: string): string => `${name}:${version}`;
+
+export const userOfMarker = (marker: string): string | undefined =>
+  /^([a-z][a-z0-9_]*):[0-9a-f]{12}$/.exec(marker)?.[1];
+
+/** The version of each managed user, from ACL USERS. A user that was deleted by hand has an empty one. */
+export function usersIn(names: string[]): { users?: Record<string, string> } {
+  const entries = names.flatMap((marker) => {
+    const name = userOfMarker(marker);
+    return name === undefined ? [] : [[name, names.includes(name) ? marker.slice(name.length + 1) : '']];
+  });
+  return entries.length > 0 ? { users: Object.fromEntries(entries) } : {};
+}

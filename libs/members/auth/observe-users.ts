@@ -1,0 +1,35 @@
+import type { ObserveContext } from '../../reconciler/contract.ts';
+import { answer } from '../facts/answer.ts';
+import type { Facts } from '../facts/facts.ts';
+import type { Rules, Template } from '../rules.ts';
+import { type Passwords, passwordSecretName } from './password.ts';
+import { readUserBindings } from './user-bindings.ts';
+import { readUserPasswords, usersFact } from './users.ts';
+
+/** Keys the versions of the users' passwords. */
+export const versionKeyOf = ({ members, password }: Passwords): string => members ?? password;
+
+/** Reads the users' Secrets and their bindings. `authority` gives the CA certificate if clients use TLS. */
+export async function observeUsers(
+  rules: Rules,
+  context: ObserveContext,
+  template: Template,
+  own: Passwords,
+  authority: () => Promise<string | undefined>,
+): Promise<Pick<Facts, 'users' | 'userBindings'>> {
+  const { users } = template;
+  const read = await answer(async () => {
+    const passwords = await readUserPasswords(context, users ?? []);
+    const all = new Map([...passwords, [passwordSecretName(context.key.name), own.password]]);
+    return {
+      versions: usersFact(users ?? [], passwords, versionKeyOf(own)),
+      userBindings: await readUserBindings(rules, context, template, all, await authority()),
+    };
+  });
+  if (!read.ok) return users ? { users: read } : {};
+  const { versions, userBindings } = read.value;
+  return {
+    ...(users && { users: { ok: true, value: versions } }),
+    ...(Object.keys(userBindings).length > 0 && { userBindings }),
+  };
+}

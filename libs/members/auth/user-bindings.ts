@@ -1,0 +1,105 @@
+import type { ObserveContext, Step } from '../../reconciler/contract.ts';
+import type { ClusterName } from '../names.ts';
+import { metadata } from '../objects/owned.ts';
+import type { Rules, Template } from '../rules.ts';
+import type { Cause } from '../status/degraded.ts';
+import type { ApplyBinding } from '../steps/binding.ts';
+import { publishedFiles } from '../tls/certificates.ts';
+import type { World } from '../world.ts';
+import { type Address, addressFor, type BindingFact, bindingEntries, readBindingNamed } from './binding.ts';
+import { springTypes } from './binding-spring.ts';
+import { passwordSecretName } from './password.ts';
+import type { User } from './users.ts';
+
+/** A binding Secret for each user, beside `<name>-app`. */
+
+/** User names have no hyphen, so no two of them share a Secret. */
+export const userBindingName = (cluster: string, user: string): string =>
+  `${cluster}-${user.replaceAll('_', '-')}-binding`;
+
+/** The bindings that are not current, by user. It covers only the users whose passwords were read. */
+export type UserBindingsFact = Record<string, Exclude<BindingFact['state'], 'current'>>;
+
+/** The default user gets one too if the type of `<name>-app` is not the one that Spring expects. */
+function boundUsers(rules: Rules, cluster: ClusterName, { users = [], user }: Template): User[] {
+  const isRenamed = user !== undefined && rules.name in springTypes;
+  return isRenamed ? [{ name: user, secret: passwordSecretName(cluster.name) }, ...users] : users;
+}
+
+/** The database is the first that the user owns, or else the first of its grants. */
+function addressOfUser(rules: Rules, cluster: ClusterName, template: Template, user: User): Address {
+  const address = addressFor(rules, cluster, template);
+  const owned = template.databases?.find(({ owner }) => owner === user.name)?.name;
+  const database = user.name === template.user ? undefined : (owned ?? user.grants?.[0]?.database);
+  // MongoDB would look for the user in the database of the URI.
+  const source = address.scheme === 'mongodb' && {
+    options: `${address.options}&authSource=${address.database}`,
+  };
+  return {
+    ...address,
+    type: springTypes[address.type] ?? address.type,
+    user: user.name,
+    ...(database !== undefined && { database, ...source }),
+  };
+}
+
+/** `passwords`: by the name of their Secret. */
+export async function readUserBindings(
+  rules: Rules,
+  context: ObserveContext,
+  template: Template,
+  passwords: Map<string, string | undefined>,
+  authority: string | undefined,
+): Promise<UserBindingsFact> {
+  const { key } = context;
+  const read = boundUsers(rules, key, template).map(async (user) => {
+    const password = passwords.get(user.secret);
+    if (password === undefined) return [];
+    const entries = bindingEntries(addressOfUser(rules, key, template, user), { password, authority });
+    const { state } = await readBindingNamed(rules, context, userBindingName(key.name, user.name), entries);
+    return state === 'current' ? [] : [[user.name, state] as const];
+  });
+  return Object.fromEntries((await Promise.all(read)).flat());
+}
+
+/**
+ * The steps that follow those of the situation `reason`. A binding is deleted with the user's login, so it is created only once
+ * the database has the user.
+ */
+export function userBindingSteps(
+  { rules, cluster, spec, template, facts, pods }: World,
+  reason: string,
+): Step[] {
+  const { userBindings, binding } = facts;
+  // <name>-app comes first: it waits until the members serve what it says.
+  const isSettled = binding?.ok && ['current', 'foreign'].includes(binding.value?.state ?? '');
+  if (!userBindings || !isSettled || pods.length === 0) return [];
+  const hasUsers = reason === 'Healthy' || reason === 'UsersChanged';
+  const asked = rules.template(spec);
+  return boundUsers(rules, cluster, asked).flatMap((user): Step[] => {
+    const state = userBindings[user.name];
+    if (state !== 'outdated' && !(state === 'missing' && (hasUsers || user.name === asked.user))) return [];
+    const name = userBindingName(cluster.name, user.name);
+    const args: ApplyBinding = {
+      metadata: metadata(rules, cluster, name),
+      address: addressOfUser(rules, cluster, asked, user),
+      passwordVersion: null,
+      passwordFrom: user.secret,
+      authority: publishedFiles(pods, template.tls?.clients?.own, template) ?? null,
+    };
+    const why = `Secret ${name}: holds the connection details of user ${user.name}`;
+    return [{ step: 'applyBinding', subject: name, why, args, independent: true }];
+  });
+}
+
+/** Only for users with rights: other clusters were healthy with such a Secret in earlier releases. */
+export const userBindingCauses = ({ cluster, template, facts }: World): Cause[] =>
+  (template.users ?? [])
+    .filter(({ name, grants, rules }) => (grants ?? rules) && facts.userBindings?.[name] === 'foreign')
+    .map(({ name }) => ({
+      reason: 'BindingNameTaken',
+      object: `user ${name}`,
+      sinceMs: 0,
+      problem: `Secret ${userBindingName(cluster.name, name)} exists and does not belong to this cluster`,
+      action: 'delete that Secret, or rename the user',
+    }));
