@@ -3,12 +3,13 @@ import type { AccessFact } from '../../members/auth/users.ts';
 import type { Facts } from '../../members/facts/facts.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { Behind } from '../../reconciler/lag.ts';
+import type { PoolerFact } from './pooler/observe.ts';
 import type { SlotSync } from './slots.ts';
 
 /** The status of a PostgreSQL server. Omits values that change in steady state. Pure. */
 
 export type PostgresStatus = Answer<ServerFact>;
-export type PostgresFacts = Facts<PostgresStatus>;
+export type PostgresFacts = Facts<PostgresStatus> & { poolers?: Answer<PoolerFact[]> };
 
 export interface Position {
   timeline: number;
@@ -45,6 +46,8 @@ export interface ServerFact {
   isAwaited: boolean;
   /** Primary: the managed users and databases. */
   access: AccessFact;
+  /** Primary: by database, the version of its extensions and init SQL, or a failed attempt and its error. */
+  setups?: Record<string, string>;
   /** The pod is from an earlier release and does not admit Quorate's role yet, or the primary lacks the role. */
   lacksAccount?: true;
   /** Replica that is not streaming: its volume has no space for another WAL segment. */

@@ -5,6 +5,7 @@ import { connectPostgres } from './client/client.ts';
 import { example } from './example.ts';
 import type { PostgresFacts } from './facts.ts';
 import { planner } from './planner.ts';
+import { observePoolers } from './pooler/observe.ts';
 import { postgresRules } from './rules.ts';
 import { postgresSimulator } from './simulator/simulator.ts';
 import { postgresSteps } from './steps/index.ts';
@@ -17,9 +18,17 @@ export const engine = defineEngine({
   credentials: 'password',
   async observe(context, { observeMembers, isSimulated }): Promise<PostgresFacts> {
     const log = observeArchiver(isSimulated ? undefined : pollArchiver, context);
-    return { ...(await observeMembers()), log: await log };
+    const facts = await observeMembers();
+    return { ...facts, ...(await observePoolers(context, facts, isSimulated)), log: await log };
   },
-  look: (defaults) => pollMembers({ ...defaults, watchesPrimary: true }),
+  look(defaults) {
+    const poll = pollMembers({ ...defaults, watchesPrimary: true });
+    // A paused pooler triggers no event, and the members' answers do not show it.
+    const isPaused = ({ poolers }: PostgresFacts): boolean =>
+      poolers !== undefined &&
+      (!poolers.ok || poolers.value.some(({ target }) => typeof target !== 'number'));
+    return { ...poll, answers: (facts) => (isPaused(facts) ? undefined : poll.answers(facts)) };
+  },
   steps: postgresSteps,
   simulator: () => postgresSimulator(),
   copying: backupDriver,

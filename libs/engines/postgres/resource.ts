@@ -8,6 +8,9 @@ import { partsOf } from '../../members/spec/versions.ts';
 import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
+import { pgHba } from './hba.ts';
+import { pooler } from './pooler/spec.ts';
+import { setupFields } from './setup.ts';
 
 /** More replicas only slow down commits, which wait for a share of them. */
 export const maxMembers = 9;
@@ -52,9 +55,13 @@ const fields = z.object({
     .describe(
       'Users in addition to "app". A user removed from the list is set to NOLOGIN. The objects it owns are kept.',
     ),
-  databases: databasesOf('app')
+  databases: z
+    .array(databasesOf('app').element.extend(setupFields('this database')))
     .optional()
     .describe('Databases in addition to "app". Removing one from the list does not drop it.'),
+  ...setupFields('the database "app"'),
+  pgHba: pgHba.optional(),
+  pooler: pooler.optional(),
   tls,
   backup: continuousBackup.optional(),
   pod: podSpec().optional(),

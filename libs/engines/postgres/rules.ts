@@ -6,6 +6,7 @@ import { versions } from '../versions.ts';
 import { ownRole } from './account.ts';
 import { configText } from './config.ts';
 import type { PostgresStatus } from './facts.ts';
+import { hbaLines } from './hba.ts';
 import { clientPort, dataFolder, passwordFile, tlsFolder } from './pod/files.ts';
 import { livenessProbe, preStop, readinessProbe } from './pod/probes.ts';
 import { asPostgres, startScript, unpack } from './pod/start.ts';
@@ -66,8 +67,10 @@ function template(spec: PostgresSpec): Template {
     ...pvcFor(storage),
     config: {
       path: 'spec.config',
-      text: configText(config),
+      text: configText(config) + hbaLines(spec.pgHba),
     },
+    // The start script of an earlier release would drop the rules, so the first ones recreate the pods.
+    ...(spec.pgHba?.length && { settings: { 'spec.pgHba': true } }),
     roles: Object.values(roles),
     paths: ownPaths,
   };

@@ -25,6 +25,7 @@ import { configText, loweredLimits, walRetention } from './config.ts';
 import { fencingStandbys, type PostgresStatus } from './facts.ts';
 import { survives, switchover, whyIrreplaceable } from './nodes.ts';
 import { formedLine } from './pod/files.ts';
+import { poolerCauses, withPooler } from './pooler/plan.ts';
 import type { PostgresSpec } from './resource.ts';
 import { postgresRules, roles } from './rules.ts';
 import {
@@ -38,6 +39,7 @@ import { rollingBack, versionRefused } from './situations/downgrade.ts';
 import { failingOver, leaderOutdated, switchingOver } from './situations/failover.ts';
 import { accountMissing, deposed, joining, syncStandbysChanged, unready } from './situations/replication.ts';
 import { limitsKept, rolling, scalingIn } from './situations/rolling-update.ts';
+import { settingUp, setupCauses } from './situations/setup.ts';
 import { withSlots } from './situations/slots.ts';
 import {
   formerLeaving,
@@ -152,6 +154,7 @@ const runbook: Situation<World>[] = [
     settingsReloaded,
     passwordChanging,
     usersChanged,
+    settingUp,
     upgradeTargetOutdated,
     unready,
     rolling,
@@ -202,8 +205,9 @@ export const plan = planBy<PostgresSpec, PostgresStatus, World>({
     };
     return { ...found, ...withOwnLines(found) };
   },
-  runbook,
+  runbook: withPooler(runbook),
   status: statusOf,
+  causes: (world) => [...setupCauses(world), ...poolerCauses(world)],
   survives,
   whyIrreplaceable,
 });

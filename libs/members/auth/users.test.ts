@@ -2,7 +2,15 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { z } from 'zod';
 import type { World } from '../world.ts';
-import { accessChange, checkAccess, databasesOf, noAccess, usersNamed } from './users.ts';
+import {
+  accessChange,
+  checkAccess,
+  checkGrants,
+  databasesOf,
+  noAccess,
+  usersNamed,
+  usersWithGrants,
+} from './users.ts';
 
 const spec = z
   .object({ users: usersNamed().optional(), databases: databasesOf('app').optional() })
@@ -49,4 +57,33 @@ test('only changes are applied to the database', () => {
 test('a user without a password is not created, nor is its database', () => {
   const asked = { users: [reports], databases: [{ name: 'sales', owner: 'reports' }] };
   assert.equal(accessChange(worldOf(asked, { reports: null }), noAccess), undefined);
+});
+
+const reading = { ...reports, grants: [{ database: 'sales', access: 'read' }] };
+
+test('a grant needs a known database that the user does not own', () => {
+  const withGrants = z
+    .object({ users: usersWithGrants(), databases: databasesOf('app').optional() })
+    .superRefine(checkGrants((name) => name === 'app'));
+  const problemsOf = (asked: object) =>
+    withGrants.safeParse(asked).error?.issues.map(({ message }) => message);
+  const twice = { ...reading, grants: [...reading.grants, ...reading.grants] };
+  assert.equal(problemsOf({ users: [reading], databases: [{ name: 'sales' }] }), undefined);
+  assert.deepEqual(problemsOf({ users: [reading] }), ['sales is not in spec.databases']);
+  assert.deepEqual(problemsOf({ users: [twice], databases: [{ name: 'sales' }] }), ['sales is listed twice']);
+  assert.deepEqual(problemsOf({ users: [reading], databases: [{ name: 'sales', owner: 'reports' }] }), [
+    'sales is owned by reports, which has all rights to it',
+  ]);
+});
+
+test('a grant waits for its database, follows its owner, and is revoked when it leaves the spec', () => {
+  const changed = (users: object[], version: string, databases: Record<string, string>) =>
+    accessChange(worldOf({ users }, { reports: 'one' }), { users: { reports: version }, databases })?.users;
+  assert.equal(changed([reading], 'one', {}), undefined);
+  const [{ withRights = assert.fail(), grants } = assert.fail()] =
+    changed([reading], 'one', { sales: 'app' }) ?? [];
+  assert.deepEqual(grants, reading.grants);
+  assert.equal(changed([reading], withRights, { sales: 'app' }), undefined);
+  assert.deepEqual(changed([reading], withRights, { sales: 'other' })?.[0]?.grants, reading.grants);
+  assert.deepEqual(changed([reports], withRights, { sales: 'app' }), [{ ...reports, version: 'one' }]);
 });

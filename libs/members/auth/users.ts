@@ -131,8 +131,8 @@ export const noAccess: AccessFact = { users: {}, databases: {} };
 export const passwordVersion = (password: string, secret: string): string =>
   createHmac('sha256', secret).update(password).digest('hex').slice(0, 12);
 
-/** Secrets read per reconcile. With more users, reconciles rotate through them. */
-const maxRead = 50;
+/** Passwords read per reconcile, each with its bindings. With more users, reconciles rotate through them. */
+const maxRead = 20;
 
 /** Each cluster's position in that rotation. Any position is valid, so it may be lost. */
 const turns = new Map<string, number>();

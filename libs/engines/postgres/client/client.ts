@@ -19,7 +19,6 @@ import {
   databaseFolder,
   hbaFile,
   hbaRules,
-  onlyTlsLine,
   onlyTlsOptions,
   passedOver,
   passwordFile,
@@ -27,6 +26,7 @@ import {
   resyncFile,
   settingsFile,
 } from '../pod/files.ts';
+import type { Setup } from '../setup.ts';
 import { sqlRunner } from './connection.ts';
 import { hasFreeSpace } from './disk-space.ts';
 import { escapeLiteral } from './driver.ts';
@@ -40,6 +40,7 @@ import {
   statusQuery,
   timeline,
 } from './query.ts';
+import { setUpDatabase } from './setup.ts';
 import { type SlotAdmin, slotAdmin, withDatabase } from './slots.ts';
 import { userAdmin, verifierFor, verifierOf } from './users.ts';
 
@@ -63,6 +64,8 @@ export interface PostgresServer extends Connection<ServerFact>, UserAdmin, SlotA
   /** Marks the server to resync from the primary at its next start, and optionally restarts it. */
   beginAnew(how: 'rewind' | 'copy', isRestarted: boolean): Promise<void>;
   restart(): Promise<void>;
+  /** Creates the extensions, runs the init SQL if it has never run, and records the outcome. */
+  setUp(setup: Setup): Promise<void>;
   /** Reloads the settings. On the primary, also sets the application password. */
   configure(text: string, password: string | undefined): Promise<void>;
 }
@@ -133,7 +136,7 @@ export const connectPostgres: Connect = (ip, options) => {
       TO ${escapeLiteral(file)} (FORMAT csv, DELIMITER E'\\x01', QUOTE E'\\x02')`;
 
   async function reloadAccess(settings: string): Promise<void> {
-    await ask(write(hbaFile, hbaRules(settings.includes(onlyTlsLine) ? 'hostssl' : 'host')));
+    await ask(write(hbaFile, hbaRules(settings)));
     await ask('SELECT pg_reload_conf()');
   }
 
@@ -296,6 +299,8 @@ export const connectPostgres: Connect = (ip, options) => {
       if (clientPassword === undefined || (await queryValue<boolean>('pg_is_in_recovery()'))) return;
       await ask(`ALTER ROLE app PASSWORD ${escapeLiteral(await verifierFor(ask, 'app', clientPassword))}`);
     },
+
+    setUp: (setup) => setUpDatabase(ask, setup),
 
     ...userAdmin(ask, queryValue<boolean>),
     ...slotAdmin(ask, awaitTrue),

@@ -6,6 +6,7 @@ import { bytesOf, noStandbys, type Position, parseSyncStandbys, type ServerFact 
 import { onlyTlsOptions, passwordFile, settingsFile } from '../pod/files.ts';
 import { upgradeLine, upgradeName } from '../pod/major-upgrade.ts';
 import { type SlotSync, slotSyncQuery } from '../slots.ts';
+import { setups } from './setup.ts';
 import { managedDatabases, managedUsers } from './users.ts';
 
 /** The single status query of each reconcile, and its parsing. Pure. */
@@ -49,6 +50,7 @@ export const statusQuery = `SELECT json_build_object(
     AND query_start < clock_timestamp() - interval '${timeoutSeconds} s'),
   'users', ${managedUsers},
   'databases', ${managedDatabases},
+  'setups', ${setups},
   'isGiving', position('${upgradeLine}' IN pg_read_file('${settingsFile}')) > 0,
   'isGetting', EXISTS (SELECT FROM pg_subscription WHERE starts_with(subname, '${upgradeName}')),
   'lacksAccount', NOT starts_with(pg_read_file('${passwordFile}'), '${forAnyRole}')
@@ -74,11 +76,13 @@ export interface MemberStatus
     | 'uncopied'
     | 'lacksAccount'
     | 'slots'
+    | 'setups'
     | 'slotSync'
   > {
   lacksAccount: boolean;
   slots: string[] | null;
   slotSync: SlotSync;
+  setups: Record<string, string> | null;
   isGiving: boolean;
   isGetting: boolean;
   conninfo: string;
@@ -93,7 +97,16 @@ export interface MemberStatus
 
 export function factOf(answer: MemberStatus): ServerFact {
   const { conninfo, position, confirming, copies, users, databases, restartFor, ...rest } = answer;
-  const { isGiving, isGetting, lagSeconds, lacksAccount, slots, slotSync, ...report } = rest;
+  const {
+    isGiving,
+    isGetting,
+    lagSeconds,
+    lacksAccount,
+    slots,
+    slotSync,
+    setups: outcomes,
+    ...report
+  } = rest;
   const { isPrimary } = report;
   const behind = behindByName(Object.entries(lagSeconds ?? {}), 'seconds');
   return {
@@ -107,6 +120,7 @@ export function factOf(answer: MemberStatus): ServerFact {
     access: isPrimary ? { users: users ?? {}, databases: databases ?? {} } : noAccess,
     restartFor: (restartFor ?? []).toSorted(),
     ...(lacksAccount && { lacksAccount }),
+    ...(isPrimary && outcomes && { setups: outcomes }),
     ...(isPrimary && slots && { slots }),
     ...(Object.values(slotSync).some(({ length }) => length > 0) && { slotSync }),
     // Placeholders: the client fills them in per database.

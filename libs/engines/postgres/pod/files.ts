@@ -1,4 +1,5 @@
 import { ownRole } from '../account.ts';
+import { hbaRulesIn } from '../hba.ts';
 
 /** Paths and markers shared with the members' start script. */
 
@@ -39,15 +40,19 @@ export const onlyTlsLine = '# nobody comes without TLS';
 export const onlyTlsOptions = `sslmode=verify-ca sslrootcert=${tlsFolder}/ca.crt`;
 
 export const hbaFile = `${dataFolder}/pg_hba.conf`;
-export const hbaRules = (host: 'host' | 'hostssl'): string =>
+
+/** pg_hba.conf for these settings, as pod/start.sh writes it. The first rule that matches decides. */
+export const hbaRules = (settings: string): string =>
   [
     // Lets the readiness probe detect a changed password.
     `local postgres ${ownRole} scram-sha-256`,
     'local all all trust',
-    `${host} all all all scram-sha-256`,
-    `${host} replication postgres,${ownRole} all scram-sha-256`,
+    `host all ${ownRole} all scram-sha-256`,
+    `host replication postgres,${ownRole} all scram-sha-256`,
+    ...hbaRulesIn(settings),
+    'host all all all scram-sha-256',
   ]
-    .map((line) => `${line}\n`)
+    .map((line) => `${settings.includes(onlyTlsLine) ? line.replace(/^host /, 'hostssl ') : line}\n`)
     .join('');
 
 /** The backup archive, the directory it is unpacked to, and the marker that its passwords are another cluster's. */

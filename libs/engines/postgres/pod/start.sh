@@ -63,18 +63,15 @@ ssl = $tls
 ssl_cert_file = '/data/tls.pem'
 ssl_key_file = '/data/tls.pem'
 CONF
-case "$SETTINGS" in
-  *'# nobody comes without TLS'*) printf %s 'local postgres quorate-admin scram-sha-256
+case "$SETTINGS" in *'# nobody comes without TLS'*) host=hostssl ;; *) host=host ;; esac
+{
+  echo 'local postgres quorate-admin scram-sha-256
 local all all trust
-hostssl all all all scram-sha-256
-hostssl replication postgres,quorate-admin all scram-sha-256
-' ;;
-  *) printf %s 'local postgres quorate-admin scram-sha-256
-local all all trust
-host all all all scram-sha-256
-host replication postgres,quorate-admin all scram-sha-256
-' ;;
-esac >/data/pg_hba.conf
+host all quorate-admin all scram-sha-256
+host replication postgres,quorate-admin all scram-sha-256'
+  sed -n 's/^# hba //p' /data/settings.conf
+  echo 'host all all all scram-sha-256'
+} | sed "s/^host /$host /" >/data/pg_hba.conf
 
 quoted=$(printf %s "$PASSWORD" | sed "s/'/''/g")
 asks() { psql "$primary" --no-psqlrc --tuples-only --no-align --command "$1"; }

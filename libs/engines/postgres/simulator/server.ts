@@ -21,6 +21,7 @@ export interface Data {
   isSecured: boolean;
   confirming: SyncStandbys;
   access: AccessFact;
+  setups?: Record<string, string> | undefined;
   /** Resyncs from the primary at the next start. */
   isRecloning: boolean;
   /** Is a logical subscriber in a major upgrade. */

@@ -57,8 +57,8 @@ export function postgresSimulator({
     one.length <= other.length && one.every((write, index) => write === other[index]);
 
   function copyAll({ data }: Server, { data: from }: Server, behind = 0): void {
-    const { writes, timeline, left, access } = structuredClone(from);
-    Object.assign(data, { writes: writes.slice(0, writes.length - behind), timeline, left, access });
+    const { writes, timeline, left, access, setups } = structuredClone(from);
+    Object.assign(data, { writes: writes.slice(0, writes.length - behind), timeline, left, access, setups });
   }
 
   function link(): void {
@@ -69,6 +69,7 @@ export function postgresSimulator({
         if (primary && isUp(primary) && isLeading(primary)) {
           data.writes = [...primary.data.writes];
           data.access = structuredClone(primary.data.access);
+          data.setups = primary.data.setups;
         }
         continue;
       }
@@ -153,6 +154,7 @@ export function postgresSimulator({
         .sort(),
       isAwaited: isPrimary && awaitedTicks > 3,
       access: isPrimary ? data.access : noAccess,
+      ...(isPrimary && data.setups && { setups: data.setups }),
     };
   }
 
@@ -223,6 +225,10 @@ export function postgresSimulator({
       async configure(text) {
         const server = await at();
         if (server.tls?.withTls) server.tls.without = !isOnlyTls(text);
+      },
+      async setUp({ database, version }) {
+        const { data } = await at();
+        data.setups = { ...data.setups, [database]: version };
       },
       async keepUser(name, _password, version) {
         (await at()).data.access.users[name] = version;
@@ -306,6 +312,7 @@ export function postgresSimulator({
         isSecured,
         confirming,
         access: structuredClone(access),
+        setups: answer.value.setups,
         isRecloning: false,
         isGetting: uncopied !== undefined,
         major: Number.parseInt(version, 10),

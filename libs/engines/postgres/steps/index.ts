@@ -5,7 +5,10 @@ import { takeConfig } from '../../../members/steps/config.ts';
 import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
 import type { Connect, PostgresServer } from '../client/client.ts';
+import { setupLimitMs } from '../client/setup.ts';
 import { fencingStandbys, locationOf, type Position, type ServerFact, type SyncStandbys } from '../facts.ts';
+import { poolerSteps } from '../pooler/console.ts';
+import type { Setup } from '../setup.ts';
 
 /** Steps that act on the servers. Each rechecks its preconditions first. */
 
@@ -164,6 +167,14 @@ export function postgresSteps(
       atPrimary(args, context, (server) =>
         changeAccess(server, args, passwordsOf(args.ip)?.members ?? '', context),
       ),
+
+    setUpDatabase: ({ setup, ...args }: Process & { setup: Setup }, context) =>
+      atPrimary(args, context, async () => {
+        await connect(args.ip, { timeoutMs: setupLimitMs + timeoutMs, signal: context.signal }).setUp(setup);
+        return done;
+      }),
+
+    ...poolerSteps,
 
     restoreAccount: (args: Process, context) =>
       atSeen(args, context, async (server) => {

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { type Decided, memberHost, recordState } from '../../../members/index.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import type { Position, SyncStandbys } from '../facts.ts';
+import { pausePoolers } from '../pooler/plan.ts';
 import {
   isRunningPrimary,
   type Leader,
@@ -63,6 +64,7 @@ export function startSwitchover(
   const replicas = [...streamingReplicas(world).filter(({ name }) => name !== candidate.name), candidate];
   const steps = leader
     ? [
+        ...pausePoolers(world),
         ...recordPrimary(world, { ...leader, heir: candidate.name }, why),
         ...replicas.map((each) => detach(each, why)),
       ]

@@ -1,0 +1,98 @@
+import { resourceTypes } from '../../../kube/object.ts';
+import { entriesOf, passwordSecretName } from '../../../members/auth/password.ts';
+import { clientServiceName } from '../../../members/names.ts';
+import type { ObserveContext, StepAction } from '../../../reconciler/contract.ts';
+import { ownRole } from '../account.ts';
+import { tlsOptions } from '../client/connection.ts';
+import { driver } from '../client/driver.ts';
+import { clientPort } from '../pod/files.ts';
+import { poolerFolder } from './objects.ts';
+
+/** PgBouncer's admin console. */
+
+export interface PoolerAddress {
+  ip: string;
+  /** The Secret with its certificate. */
+  tlsSecret: string | null;
+}
+
+type Context = Pick<ObserveContext, 'key' | 'kube' | 'signal'>;
+type Command = (text: string) => Promise<Record<string, string>[]>;
+
+/** Also how long a switchover waits for open transactions. It must fit into the primary's preStop hook. */
+const timeoutMs = 3000;
+
+async function inConsole<Result>(
+  { ip, tlsSecret }: PoolerAddress,
+  { key, kube, signal }: Context,
+  run: (command: Command) => Promise<Result>,
+): Promise<Result> {
+  const read = async (name: string) =>
+    entriesOf(await kube.get(resourceTypes.secret, key.namespace, name, signal));
+  const { members: password = '' } = await read(passwordSecretName(key.name));
+  const authority = tlsSecret === null ? undefined : (await read(tlsSecret))['ca.crt'];
+  const name = `${clientServiceName(key.name)}.${key.namespace}.svc`;
+  const client = new (driver().Client)({
+    ...{ host: ip, port: clientPort, user: ownRole, password, database: 'pgbouncer' },
+    ...{ connectionTimeoutMillis: 1000, query_timeout: timeoutMs },
+    ...tlsOptions(authority === undefined ? undefined : { authority, name }),
+  });
+  // A lost connection also rejects its pending queries.
+  client.on('error', () => undefined);
+  try {
+    await client.connect();
+    return await run(async (text) => {
+      signal.throwIfAborted();
+      return (await client.query(text)).rows;
+    });
+  } finally {
+    void client.end().catch(() => undefined);
+  }
+}
+
+/**
+ * PgBouncer 1.18 cannot report a pause. So from before PAUSE until after RESUME, `conffile` has a second spelling of the path,
+ * and a change that was interrupted is seen and finished.
+ */
+const useFile = (target: number, isSettled: boolean): string =>
+  `SET conffile = '${poolerFolder}${isSettled ? '' : '/.'}/${target}.ini'`;
+
+/** The member number that it routes to, or 0 for the Service. `held` if it may be paused, and `null` if it does not answer. */
+export const targetOf = (address: PoolerAddress, context: Context): Promise<number | 'held' | null> =>
+  inConsole(address, context, async (command) => {
+    const file = (await command('SHOW CONFIG')).find(({ key }) => key === 'conffile')?.['value'] ?? '';
+    const [, number] = RegExp(`^${poolerFolder}/(\\d+)\\.ini$`).exec(file) ?? [];
+    return number === undefined ? 'held' : Number(number);
+  }).catch(() => null);
+
+export interface PausePoolers {
+  poolers: PoolerAddress[];
+}
+
+export interface RoutePooler extends PoolerAddress {
+  target: number;
+}
+
+export const poolerSteps: Record<string, StepAction> = {
+  /** Never fails: the switchover must not wait for a pooler, nor for a long transaction. */
+  async pausePoolers({ poolers }: PausePoolers, context) {
+    const pause = async (command: Command) => {
+      await command(useFile(0, false));
+      await command('PAUSE');
+    };
+    const results = await Promise.allSettled(poolers.map((each) => inConsole(each, context, pause)));
+    const late = results.filter(({ status }) => status === 'rejected').length;
+    return { outcome: 'done', ...(late > 0 && { detail: `${late} did not pause in time` }) };
+  },
+
+  routePooler: ({ target, ...address }: RoutePooler, context) =>
+    inConsole(address, context, async (command) => {
+      await command(useFile(target, false));
+      await command('RELOAD');
+      await command('RESUME').catch((error: Error) => {
+        if (!error.message.includes('not paused')) throw error;
+      });
+      await command(useFile(target, true));
+      return { outcome: 'done' };
+    }),
+};

@@ -1,0 +1,72 @@
+import { controllerOf, type KubeObject, resourceTypes } from '../../../kube/object.ts';
+import { isReady, readJobPod } from '../../../members/backup/job-pod.ts';
+import { answer } from '../../../members/facts/answer.ts';
+import type { Facts } from '../../../members/facts/facts.ts';
+import { madeForAnnotation } from '../../../members/objects/made-with.ts';
+import type { Answer, ObserveContext } from '../../../reconciler/contract.ts';
+import { targetOf } from './console.ts';
+import { poolerLabels, poolerName } from './objects.ts';
+
+export interface PoolerFact {
+  name: string;
+  uid: string;
+  ip: string | null;
+  tlsSecret: string | null;
+  madeFor: string | null;
+  createdAtMs: number;
+  ready: boolean;
+  deleting: boolean;
+  hasEnded: boolean;
+  /** Why it does not run. */
+  trouble: string | null;
+  /** See `targetOf`. */
+  target: number | 'held' | null;
+}
+
+interface PodShape {
+  spec?: { volumes?: { name: string; secret?: { secretName: string } }[] };
+  status?: { containerStatuses?: { state?: { waiting?: { reason?: string } } }[] };
+}
+
+async function poolerFact(
+  pod: KubeObject,
+  context: ObserveContext,
+  isSimulated: boolean,
+): Promise<PoolerFact> {
+  const { name, uid, ip, createdAtMs, deleting, phase, trouble } = await readJobPod(pod, context);
+  const { spec, status } = pod as PodShape;
+  const tlsSecret = spec?.volumes?.find((volume) => volume.name === 'tls')?.secret?.secretName ?? null;
+  const ready = isReady(pod);
+  return {
+    ...{ name, uid, ip, createdAtMs, deleting, tlsSecret, ready },
+    madeFor: pod.metadata.annotations?.[madeForAnnotation] ?? null,
+    hasEnded: phase === 'Failed' || phase === 'Succeeded',
+    trouble:
+      trouble ??
+      status?.containerStatuses?.find(({ state }) => state?.waiting)?.state?.waiting?.reason ??
+      null,
+    target: ready && ip !== null && !isSimulated ? await targetOf({ ip, tlsSecret }, context) : null,
+  };
+}
+
+/** The Service is created first and deleted last, so a cluster without it and without `spec.pooler` has no such pods. */
+export async function observePoolers(
+  context: ObserveContext,
+  { services }: Facts,
+  isSimulated: boolean,
+): Promise<{ poolers?: Answer<PoolerFact[]> }> {
+  const { key, kube, resource, signal } = context;
+  const isAsked = (resource?.['spec'] as { pooler?: object } | undefined)?.pooler !== undefined;
+  const hasService = services.ok && services.value.some(({ name }) => name === poolerName(key.name));
+  if (!resource || (!isAsked && !hasService)) return {};
+  const poolers = await answer(async () => {
+    const { items } = await kube.list(resourceTypes.pod, {
+      namespace: key.namespace,
+      labels: poolerLabels(key),
+      signal,
+    });
+    const own = items.filter((pod) => controllerOf(pod)?.uid === resource.metadata.uid);
+    return Promise.all(own.map((pod) => poolerFact(pod, context, isSimulated)));
+  });
+  return { poolers };
+}

@@ -1,0 +1,76 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Plan } from '../../../reconciler/contract.ts';
+import { planner } from '../planner.ts';
+import { postgresSpec } from '../resource.ts';
+import { scenarioOf } from '../testing/scenario.ts';
+import type { PoolerFact } from './observe.ts';
+
+const stepsOf = ({ steps }: Plan): string[] => steps.map(({ step, subject }) => `${step} ${subject}`);
+
+/** A healthy cluster, and plans for it with these pooler pods. */
+async function planning() {
+  const { observe, node, edit, pass } = await scenarioOf({ members: 3 });
+  edit({ members: 3, pooler: {} });
+  assert.deepEqual(stepsOf(await pass()), ['applyService example-pooler']);
+  const facts = await observe();
+  const planFor = (pods: Partial<PoolerFact>[], more: object = {}, seen = facts): Plan => {
+    const value = pods.map(
+      (pod, index): PoolerFact => ({
+        ...{
+          name: `example-pooler-${index + 1}`,
+          uid: `uid-${index}`,
+          ip: '127.0.0.1',
+          tlsSecret: null,
+          createdAtMs: 0,
+        },
+        ...{ madeFor, ready: true, deleting: false, hasEnded: false, trouble: null, target: 1, ...pod },
+      }),
+    );
+    const spec = postgresSpec.parse({ members: 3, pooler: {}, ...more });
+    const withPoolers = { ...seen, poolers: { ok: true, value } };
+    return planner.plan(spec, withPoolers, node.nowMs());
+  };
+  let madeFor: string | null = null;
+  const { object: pod } = (planFor([]).steps[0] ?? assert.fail()).args as {
+    object: { metadata: { annotations: Record<string, string> }; spec: object };
+  };
+  madeFor = pod.metadata.annotations['quorate.io/made-for'] ?? null;
+  return { planFor, pod, facts };
+}
+
+const { planFor, pod, facts } = await planning();
+
+test('the pods pass Pod Security restricted', () => {
+  assert.partialDeepStrictEqual(pod.spec, {
+    securityContext: { runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } },
+    containers: [{ securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } } }],
+  });
+});
+
+test('an outdated pod serves until its replacements are ready, and a terminating one is replaced at once', () => {
+  const old = { madeFor: 'before' };
+  assert.deepEqual(stepsOf(planFor([{}, {}])), []);
+  assert.deepEqual(stepsOf(planFor([old, {}])), ['createPod example-pooler-3']);
+  assert.deepEqual(stepsOf(planFor([old, {}, { ready: false, target: null }])), []);
+  assert.deepEqual(stepsOf(planFor([old, {}, {}])), ['deletePod example-pooler-1']);
+  assert.deepEqual(stepsOf(planFor([{ deleting: true }, {}])), ['createPod example-pooler-3']);
+});
+
+test('a pooler that was left paused is resumed, even in a paused cluster', () => {
+  for (const more of [{}, { paused: true }])
+    assert.deepEqual(stepsOf(planFor([{ target: 'held' }, {}], more)), ['routePooler example-pooler-1']);
+});
+
+test('a switchover begins with the pause', () => {
+  const primary = facts.members['example-1'];
+  assert.ok(primary?.ok);
+  const pending = { ok: true as const, value: { ...primary.value, restartFor: ['shared_buffers'] } };
+  const steps = stepsOf(
+    planFor([{ target: 'held' }, {}], {}, { ...facts, members: { ...facts.members, 'example-1': pending } }),
+  );
+  assert.deepEqual(steps.filter((step) => /Pooler|turnAway/.test(step)).slice(0, 2), [
+    'pausePoolers example-pooler',
+    'turnAway example-2',
+  ]);
+});

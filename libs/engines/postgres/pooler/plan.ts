@@ -1,0 +1,140 @@
+import type { Situation } from '../../../members/index.ts';
+import { serviceShape } from '../../../members/objects/services.ts';
+import type { Cause } from '../../../members/status/degraded.ts';
+import type { ApplyObject, CreateObject, DeleteObject } from '../../../members/steps/objects.ts';
+import { byName } from '../../../members/world.ts';
+import type { Step } from '../../../reconciler/contract.ts';
+import type { PostgresFacts } from '../facts.ts';
+import { isRunningPrimary, type World } from '../topology.ts';
+import type { PausePoolers, RoutePooler } from './console.ts';
+import { lastTarget, poolerMadeFor, poolerName, poolerPod, poolerService } from './objects.ts';
+import type { PoolerFact } from './observe.ts';
+
+/** Keeps PgBouncer's pods, pauses them for a switchover, and routes them to the primary. Pure. */
+
+function poolersOf({ facts }: World): PoolerFact[] | undefined {
+  const { poolers }: PostgresFacts = facts;
+  return poolers?.ok ? poolers.value.toSorted(byName) : undefined;
+}
+
+const answering = (world: World) =>
+  (poolersOf(world) ?? []).flatMap(({ ip, ...pod }) =>
+    ip !== null && pod.target !== null ? { ...pod, ip } : [],
+  );
+
+const pauseStep = 'pausePoolers';
+
+/** Comes before the primary is fenced. */
+export function pausePoolers(world: World): Step[] {
+  const poolers = answering(world).map(({ ip, tlsSecret }) => ({ ip, tlsSecret }));
+  const args: PausePoolers = { poolers };
+  const why = 'PgBouncer: holding new transactions during the switchover';
+  return poolers.length > 0 ? [{ step: pauseStep, subject: poolerName(world.cluster.name), why, args }] : [];
+}
+
+/** By the member's name, because the Service may lead to the old primary for some seconds more. */
+function routeSteps(world: World): Step[] {
+  const { primary, notes } = world;
+  if (!isRunningPrimary(primary) || notes?.leader?.heir !== undefined) return [];
+  const target = primary.number > lastTarget ? 0 : primary.number;
+  return answering(world)
+    .filter((pod) => pod.target !== target)
+    .map(({ name, ip, tlsSecret }) => {
+      const args: RoutePooler = { ip, tlsSecret, target };
+      return {
+        step: 'routePooler',
+        subject: name,
+        why: `pod ${name}: routing clients to ${primary.name}`,
+        args,
+      };
+    });
+}
+
+function deletion(
+  type: 'pod' | 'service',
+  { name, uid }: { name: string; uid: string },
+  because: string,
+): Step {
+  const args: DeleteObject = { type, name, uid };
+  const [step, kind] = type === 'pod' ? ['deletePod', 'pod'] : ['deleteService', 'Service'];
+  return { step, subject: name, why: `${kind} ${name}: ${because}`, args };
+}
+
+/** New pods come first, under free names, so a pod that is stuck on a lost node delays nothing. */
+function objectSteps(world: World): Step[] {
+  const { spec, cluster, services, notes } = world;
+  const pods = poolersOf(world);
+  if (!pods) return [];
+  const name = poolerName(cluster.name);
+  const service = services.find((each) => each.name === name);
+  const present = pods.filter(({ deleting }) => !deleting);
+  const { pooler: asked } = spec;
+  if (!asked) {
+    const because = 'spec.pooler was removed';
+    if (present.length > 0) return present.map((pod) => deletion('pod', pod, because));
+    return service && !service.deleting ? [deletion('service', service, because)] : [];
+  }
+  if (!notes?.formed) return [];
+  const object = poolerService(world);
+  if (service?.shape !== serviceShape(object)) {
+    const args: ApplyObject = { type: 'service', object };
+    return [
+      { step: 'applyService', subject: name, why: `Service ${name}: routes clients to PgBouncer`, args },
+    ];
+  }
+  const madeFor = poolerMadeFor(world, asked);
+  const kept = present
+    .filter((pod) => pod.madeFor === madeFor && !pod.hasEnded)
+    .toSorted((a, b) => Number(b.ready) - Number(a.ready))
+    .slice(0, asked.replicas);
+  const isServed = kept.filter(({ ready }) => ready).length === asked.replicas;
+  const surplus = present.filter((pod) => !kept.includes(pod) && (isServed || !pod.ready));
+  const free = Array.from(
+    { length: pods.length + asked.replicas },
+    (_, index) => `${name}-${index + 1}`,
+  ).filter((each) => !pods.some((pod) => pod.name === each));
+  const created = free.slice(0, asked.replicas - kept.length).map((each): Step => {
+    const args: CreateObject = { type: 'pod', object: poolerPod(world, asked, each) };
+    return { step: 'createPod', subject: each, why: `pod ${each}: runs PgBouncer`, args };
+  });
+  return [...created, ...surplus.map((pod) => deletion('pod', pod, 'it is no longer needed'))];
+}
+
+const independent = (step: Step): Step => ({ ...step, independent: true });
+
+/** Adds the pooler's steps to every decision. Clients are released even if the cluster was paused meanwhile. */
+export const withPooler = (situations: Situation<World>[]): Situation<World>[] =>
+  situations.map(({ reason, decide }) => ({
+    reason,
+    decide(world) {
+      const decided = decide(world);
+      const pods = poolersOf(world);
+      if (!decided || !pods) return decided;
+      const { steps = [], requeueAfterMs = Number.POSITIVE_INFINITY } = decided;
+      if (steps.some(({ step }) => step === pauseStep)) return decided;
+      const [first, last] = [routeSteps(world), world.template.paused ? [] : objectSteps(world)];
+      // A console that starts to answer triggers no event.
+      const isUnsettled =
+        first.length + last.length > 0 ||
+        pods.some(({ ready, target }) => ready && (target ?? 'held') === 'held');
+      return {
+        ...decided,
+        steps: [...first.map(independent), ...steps, ...last.map(independent)],
+        ...(isUnsettled && { requeueAfterMs: Math.min(requeueAfterMs, 1000) }),
+      };
+    },
+  }));
+
+/** Time to pull the image. */
+const startMs = 60_000;
+
+export const poolerCauses = (world: World): Cause[] =>
+  (poolersOf(world) ?? [])
+    .filter(({ ready, deleting }) => !ready && !deleting)
+    .map(({ name, trouble, createdAtMs }) => ({
+      reason: 'PoolerNotReady',
+      object: name,
+      sinceMs: createdAtMs + startMs,
+      problem: `PgBouncer is not ready${trouble ? `: ${trouble}` : ''}`,
+      action: `kubectl describe pod ${name}`,
+    }));

@@ -1,0 +1,35 @@
+import { z } from 'zod';
+import { passedOn } from '../../../members/spec/pod.ts';
+
+export const pooler = z
+  .object({
+    replicas: z.number().int().min(1).max(20).default(2).describe('Number of PgBouncer pods.'),
+    image: z
+      .string()
+      .regex(/^\S+$/)
+      .default('ghcr.io/cloudnative-pg/pgbouncer:1.25.2')
+      .describe('Container image with its tag. It needs sh, and PgBouncer 1.18 or later.'),
+    poolSize: z
+      .number()
+      .int()
+      .min(1)
+      .max(10_000)
+      .default(20)
+      .describe('Server connections of each pod, per user and database.'),
+    maxClients: z
+      .number()
+      .int()
+      .min(1)
+      .max(100_000)
+      .default(1000)
+      .describe('Client connections of each pod.'),
+    resources: passedOn.optional().describe('Requests and limits of each pod, as in a container.'),
+    securityContext: passedOn
+      .optional()
+      .describe('Security context of the pods, as in a pod. It replaces the default uid and gid.'),
+  })
+  .describe(
+    'Runs PgBouncer in transaction mode behind the Service <name>-pooler. It holds queries during a switchover.',
+  );
+
+export type PoolerSpec = z.infer<typeof pooler>;

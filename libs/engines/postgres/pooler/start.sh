@@ -1,0 +1,25 @@
+#!/bin/sh
+# Starts PgBouncer. Its console cannot change the server's address, but it can load another file. So there is a file for each
+# member number up to $1, and 0.ini for the Service of the primary.
+
+set -eu
+umask 077
+cd /pooler
+echo "\"quorate-admin\" \"$MEMBERS_PASSWORD\"" >users
+case $POD_IP in *:*) addresses='*' ;; *) addresses=0.0.0.0 ;; esac
+printf '[pgbouncer]\nlisten_addr = %s\n%s\n' "$addresses" "$SETTINGS" >common.ini
+
+to_host() { printf '[databases]\n* = host=%s port=5432 auth_user=quorate-admin\n%%include /pooler/common.ini\n' "$1"; }
+to_host "$CLUSTER-primary.$NAMESPACE.svc" >0.ini
+for number in $(seq "$1"); do to_host "$CLUSTER-$number.$CLUSTER.$NAMESPACE.svc" >"$number.ini"; done
+
+if [ -e /etc/postgres-tls/tls.crt ]; then
+  # The kubelet updates a renewed certificate in place. SIGHUP makes PgBouncer, which is process 1, reload it.
+  loaded=$(cat /etc/postgres-tls/*.crt)
+  while sleep 10; do
+    present=$(cat /etc/postgres-tls/*.crt) || continue
+    [ "$present" = "$loaded" ] || kill -HUP 1
+    loaded=$present
+  done &
+fi
+exec pgbouncer /pooler/0.ini
