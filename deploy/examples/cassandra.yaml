@@ -4,3 +4,4 @@ metadata:
   name: example-cassandra
 spec:
   members: 3
+  tls: {}

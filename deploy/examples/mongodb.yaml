@@ -4,3 +4,4 @@ metadata:
   name: example-mongodb
 spec:
   members: 3
+  tls: {}

@@ -4,3 +4,4 @@ metadata:
   name: example-postgres
 spec:
   members: 3
+  tls: {}

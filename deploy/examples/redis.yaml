@@ -5,3 +5,5 @@ metadata:
 spec:
   shards: 3
   replicas: 1
+  password: {}
+  tls: {}

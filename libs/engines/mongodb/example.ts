@@ -4,6 +4,7 @@ import { servers } from './local-programs.ts';
 export const example: Example = {
   file: 'mongodb.yaml',
   servers,
+  required: { tls: {} },
   tries: [
     [
       'Inspect the cluster; describe shows what Quorate did and why:',
@@ -16,7 +17,7 @@ export const example: Example = {
     ],
     [
       'Write and read, using the application URI:',
-      `kubectl get secret example-mongodb-app -o jsonpath='{.data.uri}' | base64 --decode | kubectl exec -i example-mongodb-2 -- sh -c 'uri=$(cat); echo "$1" | mongoimport --quiet -c greetings "$uri" && mongoexport --quiet -c greetings "$uri"' mongo '{"text": "hello"}'`,
+      `kubectl get secret example-mongodb-app -o jsonpath='{.data.uri}' | base64 --decode | kubectl exec -i example-mongodb-2 -- sh -c 'uri="$(cat)&tlsCAFile=/etc/mongodb-tls/ca.crt"; echo "$1" | mongoimport --quiet -c greetings "$uri" && mongoexport --quiet -c greetings "$uri"' mongo '{"text": "hello"}'`,
     ],
   ],
 };

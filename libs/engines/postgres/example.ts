@@ -4,6 +4,7 @@ import { servers } from './local-programs.ts';
 export const example: Example = {
   file: 'postgres.yaml',
   servers,
+  required: { tls: {} },
   tries: [
     [
       'Inspect the cluster; describe shows what was done and why:',

@@ -4,15 +4,16 @@ import { servers } from './local-programs.ts';
 export const example: Example = {
   file: 'redis.yaml',
   servers,
+  required: { password: {}, tls: {} },
   tries: [
     [
       'Inspect the cluster; describe shows what Quorate did and why:',
       'kubectl get redis,pods && kubectl describe redis example-redis',
     ],
     [
-      'Write on one node and read on another; -c follows the key to its shard:',
-      'kubectl exec example-redis-1 -- redis-cli -c set greeting hello',
-      'kubectl exec example-redis-3 -- redis-cli -c get greeting',
+      'Write on one node and read on another; the pod has the password, and -c follows the key to its shard:',
+      'kubectl exec example-redis-1 -- redis-cli --tls --cacert /etc/redis-tls/ca.crt -p 6380 -c set greeting hello',
+      'kubectl exec example-redis-3 -- redis-cli --tls --cacert /etc/redis-tls/ca.crt -p 6380 -c get greeting',
     ],
     [
       'Spread the keys over four shards:',
