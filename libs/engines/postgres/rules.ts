@@ -4,6 +4,7 @@ import { roleServiceName } from '../../members/names.ts';
 import type { MemberProcess, NewMember } from '../../members/rules.ts';
 import { versions } from '../versions.ts';
 import { ownRole } from './account.ts';
+import { binding } from './binding.ts';
 import { configText } from './config.ts';
 import type { PostgresStatus } from './facts.ts';
 import { hbaLines } from './hba.ts';
@@ -30,6 +31,7 @@ const isMember = (report: PostgresStatus): report is Extract<PostgresStatus, { o
 export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   name: 'postgres',
   resource: postgresResource,
+  binding,
   state: postgresState,
   versions: () => versions.postgres,
   firstNumber: 1,

@@ -6,6 +6,7 @@ import type { MemberProcess, NewMember } from '../../members/rules.ts';
 import { script } from '../../members/scripts/load.ts';
 import { type CertificateFiles, tlsAnnotation } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
+import { binding } from './binding.ts';
 import { configText, settingsOf, startOnly } from './config.ts';
 import type { RedisMemberStatus } from './facts.ts';
 import { busPort, clientPort, tlsPort } from './ports.ts';
@@ -18,6 +19,7 @@ import { withAclRules } from './users.ts';
 export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   name: 'redis',
   resource: redisResource,
+  binding,
   versions: ({ image }) => (/valkey/.test(image) ? versions.valkey : versions.redis),
   firstNumber: 1,
   mostMembers: maxMembers,

@@ -137,20 +137,3 @@ test('with TLS, the binding Secret has a TLS URI and the CA', async () => {
   const read = async (of: object) => (await readBinding(ofPrimary, contextOf(kube), of))?.state;
   assert.deepEqual([await read({ authority }), await read({})], ['current', 'outdated']);
 });
-
-test('bindings have the keys that Spring Cloud Bindings reads', () => {
-  const entriesFor = (type: string, host: string, user: string, authority?: string) =>
-    bindingEntries({ type, scheme: type, host, port: 1, user }, { password: 'p', authority });
-  assert.partialDeepStrictEqual(entriesFor('postgresql', 'h', 'app', 'CA'), {
-    sslmode: 'verify-ca',
-    sslrootcert: 'ca.crt',
-  });
-  assert.partialDeepStrictEqual(entriesFor('cassandra', 'h', 'app'), { 'contact-points': 'h', port: '1' });
-  assert.partialDeepStrictEqual(entriesFor('kafka', 'h', 'app'), { 'bootstrap-servers': 'h:1' });
-  assert.partialDeepStrictEqual(entriesFor('redis', 'a-client.b.svc', 'shop'), {
-    'cluster.nodes': 'a-client.b.svc:1',
-    url: 'redis://shop:p@a-client.b.svc:1',
-  });
-  const usual = ['type', 'host', 'port', 'uri', 'username', 'password'];
-  assert.deepEqual(Object.keys(entriesFor('redis', 'a-client-primary.b-client.svc', 'default')), usual);
-});

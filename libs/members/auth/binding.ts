@@ -6,7 +6,6 @@ import { ownedFact } from '../facts/objects.ts';
 import { type ClusterName, roleServiceName } from '../names.ts';
 import { isMadeFor, ownerOf } from '../objects/owned.ts';
 import type { Rules, Template } from '../rules.ts';
-import { springEntries } from './binding-spring.ts';
 import { dataOf, entriesOf } from './password.ts';
 
 /**
@@ -30,6 +29,16 @@ export interface BindingFact {
 /** On the Secret, as dates. */
 export const changedAtAnnotation = 'quorate.io/changed-at';
 export const portChangedAtAnnotation = 'quorate.io/port-changed-at';
+
+/** What client libraries, such as Spring Cloud Bindings, expect of a database's bindings beyond the specification. */
+export interface BindingDialect {
+  /** The type of the users' bindings. `<name>-app` keeps the engine's name, which applications may compare. */
+  type?: string;
+  /** Additional keys, from the standard ones. */
+  keys?(entries: Record<string, string>): Record<string, string>;
+  /** The URI option that names the database of the accounts, for a user who works in another one. */
+  loginOption?: string;
+}
 
 /** The non-secret connection details. */
 export interface Address {
@@ -74,6 +83,7 @@ export interface ClientAccess {
 export function bindingEntries(
   address: Address,
   { password, authority }: ClientAccess,
+  dialect: BindingDialect = {},
 ): Record<string, string> {
   const { type, host, port: plainPort, scheme, user = '', database, options, tlsOption, tlsPort } = address;
   const login = password === undefined ? '' : `${user}:${encodeURIComponent(password)}@`;
@@ -93,7 +103,7 @@ export function bindingEntries(
     ...(authority !== undefined && { 'ca.crt': authority }),
     ...(password !== undefined && { username: user, password }),
   };
-  return { ...entries, ...springEntries(address, entries) };
+  return { ...entries, ...dialect.keys?.(entries) };
 }
 
 /** `null` if the content cannot be determined: the resource is gone, or its spec is invalid. */
@@ -108,7 +118,7 @@ export async function readBinding(
   const template = rules.template(spec.data);
   const isForClients = template.password?.members !== 'only';
   const given = { ...access, password: isForClients ? access.password : undefined };
-  const entries = bindingEntries(addressFor(rules, key, template), given);
+  const entries = bindingEntries(addressFor(rules, key, template), given, rules.binding);
   return readBindingNamed(rules, context, bindingSecretName(key.name), entries);
 }
 

@@ -7,7 +7,6 @@ import type { ApplyBinding } from '../steps/binding.ts';
 import { publishedFiles } from '../tls/certificates.ts';
 import type { World } from '../world.ts';
 import { type Address, addressFor, type BindingFact, bindingEntries, readBindingNamed } from './binding.ts';
-import { springTypes } from './binding-spring.ts';
 import { passwordSecretName } from './password.ts';
 import type { User } from './users.ts';
 
@@ -20,9 +19,9 @@ export const userBindingName = (cluster: string, user: string): string =>
 /** The bindings that are not current, by user. It covers only the users whose passwords were read. */
 export type UserBindingsFact = Record<string, Exclude<BindingFact['state'], 'current'>>;
 
-/** The default user gets one too if the type of `<name>-app` is not the one that Spring expects. */
+/** The default user gets one too if the type of `<name>-app` is not the one that libraries expect. */
 function boundUsers(rules: Rules, cluster: ClusterName, { users = [], user }: Template): User[] {
-  const isRenamed = user !== undefined && rules.name in springTypes;
+  const isRenamed = user !== undefined && rules.binding?.type !== undefined;
   return isRenamed ? [{ name: user, secret: passwordSecretName(cluster.name) }, ...users] : users;
 }
 
@@ -31,13 +30,13 @@ function addressOfUser(rules: Rules, cluster: ClusterName, template: Template, u
   const address = addressFor(rules, cluster, template);
   const owned = template.databases?.find(({ owner }) => owner === user.name)?.name;
   const database = user.name === template.user ? undefined : (owned ?? user.grants?.[0]?.database);
-  // MongoDB would look for the user in the database of the URI.
-  const source = address.scheme === 'mongodb' && {
-    options: `${address.options}&authSource=${address.database}`,
+  const { type = address.type, loginOption } = rules.binding ?? {};
+  const source = loginOption && {
+    options: [address.options ?? [], `${loginOption}=${address.database}`].flat().join('&'),
   };
   return {
     ...address,
-    type: springTypes[address.type] ?? address.type,
+    type,
     user: user.name,
     ...(database !== undefined && { database, ...source }),
   };
@@ -55,7 +54,11 @@ export async function readUserBindings(
   const read = boundUsers(rules, key, template).map(async (user) => {
     const password = passwords.get(user.secret);
     if (password === undefined) return [];
-    const entries = bindingEntries(addressOfUser(rules, key, template, user), { password, authority });
+    const entries = bindingEntries(
+      addressOfUser(rules, key, template, user),
+      { password, authority },
+      rules.binding,
+    );
     const { state } = await readBindingNamed(rules, context, userBindingName(key.name, user.name), entries);
     return state === 'current' ? [] : [[user.name, state] as const];
   });

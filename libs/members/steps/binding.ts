@@ -54,7 +54,7 @@ export const applyBinding =
     const authority = files ? entriesOf(await read(files.secret))[files.authority] : undefined;
     if (files && authority === undefined)
       return { outcome: 'moved', detail: `Secret ${files.secret} has no CA certificate` };
-    const entries = bindingEntries(address, { password, authority });
+    const entries = bindingEntries(address, { password, authority }, rules.binding);
     const data = dataOf(entries);
     const present = await read(metadata.name);
     if (!present) {
