@@ -110,6 +110,27 @@ spec:
                         minLength: 1
                         description: Secret with the user's password in the key "password". Changing the Secret changes the password
                           in the database.
+                      grants:
+                        description: Rights to all data of a database, including what is created later. A grant that is removed is
+                          revoked.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            database:
+                              type: string
+                              maxLength: 63
+                              pattern: ^[a-z][a-z0-9_]*$
+                              description: Name of the database.
+                            access:
+                              type: string
+                              enum:
+                                - read
+                                - readWrite
+                              description: Whether the user can only read the data, or also change it.
+                          required:
+                            - database
+                            - access
                     required:
                       - name
                       - secret
@@ -154,6 +175,11 @@ spec:
                           type: string
                       required:
                         - name
+                    secret:
+                      description: Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You
+                        renew it.
+                      type: string
+                      minLength: 1
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'

@@ -106,6 +106,27 @@ spec:
                         minLength: 1
                         description: Secret with the user's password in the key "password". Changing the Secret changes the password
                           in the database.
+                      grants:
+                        description: Rights to all data of a database, including what is created later. A grant that is removed is
+                          revoked.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            database:
+                              type: string
+                              maxLength: 63
+                              pattern: ^[a-z][a-z0-9_]*$
+                              description: Name of the database.
+                            access:
+                              type: string
+                              enum:
+                                - read
+                                - readWrite
+                              description: Whether the user can only read the data, or also change it.
+                          required:
+                            - database
+                            - access
                     required:
                       - name
                       - secret
@@ -126,8 +147,85 @@ spec:
                         type: string
                         maxLength: 63
                         pattern: ^[a-z][a-z0-9_]*$
+                      extensions:
+                        description: Extensions to create in this database. The image must have them. Removing one from the list does
+                          not drop it.
+                        type: array
+                        items:
+                          type: string
+                          pattern: ^[a-z0-9][a-z0-9_-]{0,62}$
+                      initSql:
+                        description: SQL that runs once in this database, as its owner and in one transaction. Later changes have no
+                          effect.
+                        type: array
+                        items:
+                          type: string
+                          pattern: ^[^\0]+$
                     required:
                       - name
+                extensions:
+                  description: Extensions to create in the database "app". The image must have them. Removing one from the list
+                    does not drop it.
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^[a-z0-9][a-z0-9_-]{0,62}$
+                initSql:
+                  description: SQL that runs once in the database "app", as its owner and in one transaction. Later changes have
+                    no effect.
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^[^\0]+$
+                pgHba:
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: string
+                    maxLength: 500
+                  description: pg_hba.conf rules, e.g. "host all reports all reject". They come after the rules for Quorate and
+                    replication, and before one that accepts any user with a password.
+                pooler:
+                  type: object
+                  properties:
+                    replicas:
+                      default: 2
+                      description: Number of PgBouncer pods.
+                      type: integer
+                      minimum: 1
+                      maximum: 20
+                      format: int32
+                    image:
+                      default: ghcr.io/cloudnative-pg/pgbouncer:1.25.2
+                      description: Container image with its tag. It needs sh, and PgBouncer 1.18 or later.
+                      type: string
+                      pattern: ^\S+$
+                    poolSize:
+                      default: 20
+                      description: Server connections of each pod, per user and database.
+                      type: integer
+                      minimum: 1
+                      maximum: 10000
+                      format: int32
+                    maxClients:
+                      default: 1000
+                      description: Client connections of each pod.
+                      type: integer
+                      minimum: 1
+                      maximum: 100000
+                      format: int32
+                    resources:
+                      description: Requests and limits of each pod, as in a container.
+                      type: object
+                      properties: {}
+                      x-kubernetes-preserve-unknown-fields: true
+                    securityContext:
+                      description: Security context of the pods, as in a pod. It replaces the default uid and gid.
+                      type: object
+                      properties: {}
+                      x-kubernetes-preserve-unknown-fields: true
+                  description: Runs PgBouncer in transaction mode behind the Service <name>-pooler. It holds queries during a
+                    switchover.
                 tls:
                   description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
                   type: object
@@ -150,6 +248,11 @@ spec:
                           type: string
                       required:
                         - name
+                    secret:
+                      description: Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You
+                        renew it.
+                      type: string
+                      minLength: 1
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'

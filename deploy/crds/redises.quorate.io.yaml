@@ -96,6 +96,44 @@ spec:
                       description: Secret with the password in the key "password". If unset, a password is generated.
                       type: string
                       minLength: 1
+                users:
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      name:
+                        type: string
+                        maxLength: 63
+                        pattern: ^[a-z][a-z0-9_]*$
+                        description: User name.
+                      secret:
+                        type: string
+                        minLength: 1
+                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
+                          in the database.
+                      access:
+                        type: string
+                        enum:
+                          - read
+                          - readWrite
+                        description: Whether the user can only read and subscribe, or also write, publish and run scripts.
+                      keys:
+                        description: Patterns of the keys that the user can access, e.g. "cart:*". Defaults to all.
+                        type: array
+                        items:
+                          type: string
+                          pattern: ^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$
+                      channels:
+                        description: Patterns of the Pub/Sub channels that the user can access. Defaults to all.
+                        type: array
+                        items:
+                          type: string
+                          pattern: ^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$
+                    required:
+                      - name
+                      - secret
+                      - access
+                  description: ACL users in addition to "default". Requires spec.password.
                 tls:
                   description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
                   type: object
@@ -118,6 +156,11 @@ spec:
                           type: string
                       required:
                         - name
+                    secret:
+                      description: Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You
+                        renew it.
+                      type: string
+                      minLength: 1
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'

@@ -62,6 +62,7 @@ reasons:
     PodFinished: A pod has ended for good, for example by eviction. It is deleted so that it can be recreated.
     PodNotStarting: A scheduled pod's container has not started.
     PodTerminating: A pod is still Terminating after its grace period.
+    PoolerNotReady: A PgBouncer pod is not ready a minute after its creation.
     ReplacementRefused: A member is due for replacement, but the others cannot be shown to hold its data.
     ResizePending: The kubelet has not granted an in-place resize of the pod.
     SpecCorrected: A Pending pod or PVC asked for something unavailable and the spec has changed. It is recreated.
@@ -219,10 +220,13 @@ reasons:
     AddressesChanging: Peer URLs are being switched to or from TLS.
     AuthenticationChanging: Users or ACLs in the database are being changed to match `spec.password`.
     AuthenticationOn: Authentication is enabled in the database, and Quorate has no credentials.
+    BindingNameTaken: Another Secret has the name of a user's binding Secret.
     CertificateExpiring: A certificate in use expires soon or has expired.
     CertificateInvalid: The Secret in `spec.tls.secret` cannot be used. Members keep the previous certificate.
     CertificateMissing: The certificate's Secret is missing or cannot be used, or cert-manager has not issued it.
     CertificateOverdue: A member's certificate is expiring or has expired, so the member restarts to load the new one.
+    DatabaseSetup: A database's extensions are being created, or its init SQL is running.
+    DatabaseSetupFailed: A database's extensions or init SQL failed, and were rolled back. The message quotes the error.
     IssuerKept: The issuer cannot change while TLS is on. The old one stays in use.
     ListenersChanging: The controllers' listeners are being switched to or from TLS.
     MayNotAsk: Quorate lacks the RBAC permission `pods/exec` to run a hook. Set the chart value `worker.exec`.

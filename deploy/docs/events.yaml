@@ -14,7 +14,7 @@ transitions:
 steps:
   addMember: Adds a member to the database's membership.
   addVoter: Adds a controller to the quorum.
-  applyBinding: Writes the Secret `<name>-app`.
+  applyBinding: Writes the Secret `<name>-app`, or the binding Secret of a user.
   applyBudget: Creates or updates a PDB.
   applyCertificate: Creates or updates the cert-manager Certificate.
   applyNetworkPolicy: Creates or updates the NetworkPolicy.
@@ -82,6 +82,7 @@ steps:
   moveStreams: Moves streams off a member.
   needCopies: Sets whether the primary requires a replica for writes.
   noteBegun: Records on a pod that its member has completed its first start.
+  pausePoolers: Makes PgBouncer hold new transactions before a switchover.
   promoteMember: Promotes a learner to a voter.
   protectRoot: Moves the admin permission on the root znode to the user `app`, or back.
   raiseFeatures: Raises feature levels.
@@ -98,11 +99,13 @@ steps:
   restart: Restarts a member's server.
   restoreAccount: Restores a database account that was changed or is missing.
   setAuthentication: Sets the database's passwords and enables authentication, or disables it.
+  routePooler: Points a PgBouncer pod at the primary, and resumes it.
   setFeatures: Sets `featureCompatibilityVersion`.
   setImage: Changes a pod's image.
   setLabels: Updates an object's labels, such as a pod's role.
   setLeastInSync: Sets `min.insync.replicas`.
   setPassword: Sets a password in the database.
+  setUpDatabase: Creates a database's extensions, and runs its init SQL.
   setVersion: Sets a cluster's version, for an Upgrade.
   setZone: Gives a pod its node's zone.
   stepUp: Triggers an election.

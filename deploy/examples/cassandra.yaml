@@ -4,3 +4,5 @@ metadata:
   name: example-cassandra
 spec:
   members: 3
+  tls: {}
+  networkPolicy: {}

@@ -6,6 +6,7 @@ spec:
   size: 3
   password: {}
   tls: {}
+  networkPolicy: {}
   pod:
     persistentVolumeClaimSpec:
       resources: { requests: { storage: 1Gi } }

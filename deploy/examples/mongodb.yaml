@@ -4,3 +4,5 @@ metadata:
   name: example-mongodb
 spec:
   members: 3
+  tls: {}
+  networkPolicy: {}

@@ -5,3 +5,4 @@ metadata:
 spec:
   members: 3
   tls: {}
+  networkPolicy: {}

@@ -6,3 +6,4 @@ spec:
   members: 3
   password: {}
   tls: {}
+  networkPolicy: {}

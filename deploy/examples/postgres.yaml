@@ -4,3 +4,5 @@ metadata:
   name: example-postgres
 spec:
   members: 3
+  tls: {}
+  networkPolicy: {}

@@ -5,3 +5,6 @@ metadata:
 spec:
   shards: 3
   replicas: 1
+  password: {}
+  tls: {}
+  networkPolicy: {}

@@ -1360,7 +1360,7 @@ spec:
                       type: string
                       minLength: 1
                 users:
-                  description: Users in addition to "app". They have the permissions that "app" grants them.
+                  description: Users in addition to "app". They have their grants, and the permissions that "app" gives them.
                   type: array
                   items:
                     type: object
@@ -1375,6 +1375,27 @@ spec:
                         minLength: 1
                         description: Secret with the user's password in the key "password". Changing the Secret changes the password
                           in the database.
+                      grants:
+                        description: Rights to all data of a keyspace, including what is created later. A grant that is removed is
+                          revoked.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            database:
+                              type: string
+                              maxLength: 63
+                              pattern: ^[a-z][a-z0-9_]*$
+                              description: Name of the keyspace.
+                            access:
+                              type: string
+                              enum:
+                                - read
+                                - readWrite
+                              description: Whether the user can only read the data, or also change it.
+                          required:
+                            - database
+                            - access
                     required:
                       - name
                       - secret
@@ -1405,6 +1426,11 @@ spec:
                           type: string
                       required:
                         - name
+                    secret:
+                      description: Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You
+                        renew it.
+                      type: string
+                      minLength: 1
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
@@ -2484,6 +2510,15 @@ spec:
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
+                password:
+                  description: Enables authentication. Clients log in as "root", with a password that is published in the Secret
+                    <name>-app. Needs etcd 3.4 or later.
+                  type: object
+                  properties:
+                    secret:
+                      description: Secret with the password in the key "password". If unset, a password is generated.
+                      type: string
+                      minLength: 1
                 tls:
                   description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
                   type: object
@@ -2506,6 +2541,11 @@ spec:
                           type: string
                       required:
                         - name
+                    secret:
+                      description: Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You
+                        renew it.
+                      type: string
+                      minLength: 1
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
@@ -3617,6 +3657,11 @@ spec:
                           type: string
                       required:
                         - name
+                    secret:
+                      description: Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You
+                        renew it.
+                      type: string
+                      minLength: 1
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
@@ -4427,6 +4472,27 @@ spec:
                         minLength: 1
                         description: Secret with the user's password in the key "password". Changing the Secret changes the password
                           in the database.
+                      grants:
+                        description: Rights to all data of a database, including what is created later. A grant that is removed is
+                          revoked.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            database:
+                              type: string
+                              maxLength: 63
+                              pattern: ^[a-z][a-z0-9_]*$
+                              description: Name of the database.
+                            access:
+                              type: string
+                              enum:
+                                - read
+                                - readWrite
+                              description: Whether the user can only read the data, or also change it.
+                          required:
+                            - database
+                            - access
                     required:
                       - name
                       - secret
@@ -4471,6 +4537,11 @@ spec:
                           type: string
                       required:
                         - name
+                    secret:
+                      description: Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You
+                        renew it.
+                      type: string
+                      minLength: 1
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
@@ -5675,7 +5746,8 @@ spec:
                   required:
                     - name
                 sslSecret:
-                  description: "Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key."
+                  description: "Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key. Unlike tls, it
+                    admits plaintext clients too."
                   type: object
                   properties:
                     name:
@@ -5684,6 +5756,37 @@ spec:
                       description: Name of the referenced object.
                   required:
                     - name
+                tls:
+                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
+                  type: object
+                  properties:
+                    issuerRef:
+                      description: cert-manager issuer for the certificates. If unset, Quorate creates a CA for this cluster.
+                      type: object
+                      properties:
+                        name:
+                          type: string
+                          minLength: 1
+                          description: Name of the issuer.
+                        kind:
+                          default: Issuer
+                          description: Issuer, ClusterIssuer, or a kind of another group.
+                          type: string
+                        group:
+                          default: cert-manager.io
+                          description: API group of the issuer.
+                          type: string
+                      required:
+                        - name
+                    secret:
+                      description: Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You
+                        renew it.
+                      type: string
+                      minLength: 1
+                    clientGracePeriod:
+                      description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
+                        the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
+                      x-kubernetes-int-or-string: true
                 resources:
                   description: Compute resources of the members.
                   type: object
@@ -5714,6 +5817,27 @@ spec:
                         minLength: 1
                         description: Secret with the user's password in the key "password". Changing the Secret changes the password
                           in the database.
+                      grants:
+                        description: Rights to all data of a database, including what is created later. A grant that is removed is
+                          revoked.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            database:
+                              type: string
+                              maxLength: 63
+                              pattern: ^[a-z][a-z0-9_]*$
+                              description: Name of the database.
+                            access:
+                              type: string
+                              enum:
+                                - read
+                                - readWrite
+                              description: Whether the user can only read the data, or also change it.
+                          required:
+                            - database
+                            - access
                     required:
                       - name
                       - secret
@@ -6602,6 +6726,47 @@ spec:
                       description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
                         deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
+                password:
+                  description: Requires clients to log in as the user "app", with a password that is published in the Secret
+                    <name>-app. Routes between members then need a login too. A change causes a rolling
+                    restart.
+                  type: object
+                  properties:
+                    secret:
+                      description: Secret with the password in the key "password". If unset, a password is generated.
+                      type: string
+                      minLength: 1
+                tls:
+                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
+                  type: object
+                  properties:
+                    issuerRef:
+                      description: cert-manager issuer for the certificates. If unset, Quorate creates a CA for this cluster.
+                      type: object
+                      properties:
+                        name:
+                          type: string
+                          minLength: 1
+                          description: Name of the issuer.
+                        kind:
+                          default: Issuer
+                          description: Issuer, ClusterIssuer, or a kind of another group.
+                          type: string
+                        group:
+                          default: cert-manager.io
+                          description: API group of the issuer.
+                          type: string
+                      required:
+                        - name
+                    secret:
+                      description: Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You
+                        renew it.
+                      type: string
+                      minLength: 1
+                    clientGracePeriod:
+                      description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
+                        the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
+                      x-kubernetes-int-or-string: true
                 backup:
                   type: object
                   properties:
@@ -7324,6 +7489,27 @@ spec:
                         minLength: 1
                         description: Secret with the user's password in the key "password". Changing the Secret changes the password
                           in the database.
+                      grants:
+                        description: Rights to all data of a database, including what is created later. A grant that is removed is
+                          revoked.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            database:
+                              type: string
+                              maxLength: 63
+                              pattern: ^[a-z][a-z0-9_]*$
+                              description: Name of the database.
+                            access:
+                              type: string
+                              enum:
+                                - read
+                                - readWrite
+                              description: Whether the user can only read the data, or also change it.
+                          required:
+                            - database
+                            - access
                     required:
                       - name
                       - secret
@@ -7344,8 +7530,85 @@ spec:
                         type: string
                         maxLength: 63
                         pattern: ^[a-z][a-z0-9_]*$
+                      extensions:
+                        description: Extensions to create in this database. The image must have them. Removing one from the list does
+                          not drop it.
+                        type: array
+                        items:
+                          type: string
+                          pattern: ^[a-z0-9][a-z0-9_-]{0,62}$
+                      initSql:
+                        description: SQL that runs once in this database, as its owner and in one transaction. Later changes have no
+                          effect.
+                        type: array
+                        items:
+                          type: string
+                          pattern: ^[^\0]+$
                     required:
                       - name
+                extensions:
+                  description: Extensions to create in the database "app". The image must have them. Removing one from the list
+                    does not drop it.
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^[a-z0-9][a-z0-9_-]{0,62}$
+                initSql:
+                  description: SQL that runs once in the database "app", as its owner and in one transaction. Later changes have
+                    no effect.
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^[^\0]+$
+                pgHba:
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: string
+                    maxLength: 500
+                  description: pg_hba.conf rules, e.g. "host all reports all reject". They come after the rules for Quorate and
+                    replication, and before one that accepts any user with a password.
+                pooler:
+                  type: object
+                  properties:
+                    replicas:
+                      default: 2
+                      description: Number of PgBouncer pods.
+                      type: integer
+                      minimum: 1
+                      maximum: 20
+                      format: int32
+                    image:
+                      default: ghcr.io/cloudnative-pg/pgbouncer:1.25.2
+                      description: Container image with its tag. It needs sh, and PgBouncer 1.18 or later.
+                      type: string
+                      pattern: ^\S+$
+                    poolSize:
+                      default: 20
+                      description: Server connections of each pod, per user and database.
+                      type: integer
+                      minimum: 1
+                      maximum: 10000
+                      format: int32
+                    maxClients:
+                      default: 1000
+                      description: Client connections of each pod.
+                      type: integer
+                      minimum: 1
+                      maximum: 100000
+                      format: int32
+                    resources:
+                      description: Requests and limits of each pod, as in a container.
+                      type: object
+                      properties: {}
+                      x-kubernetes-preserve-unknown-fields: true
+                    securityContext:
+                      description: Security context of the pods, as in a pod. It replaces the default uid and gid.
+                      type: object
+                      properties: {}
+                      x-kubernetes-preserve-unknown-fields: true
+                  description: Runs PgBouncer in transaction mode behind the Service <name>-pooler. It holds queries during a
+                    switchover.
                 tls:
                   description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
                   type: object
@@ -7368,6 +7631,11 @@ spec:
                           type: string
                       required:
                         - name
+                    secret:
+                      description: Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You
+                        renew it.
+                      type: string
+                      minLength: 1
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
@@ -8254,6 +8522,44 @@ spec:
                       description: Secret with the password in the key "password". If unset, a password is generated.
                       type: string
                       minLength: 1
+                users:
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      name:
+                        type: string
+                        maxLength: 63
+                        pattern: ^[a-z][a-z0-9_]*$
+                        description: User name.
+                      secret:
+                        type: string
+                        minLength: 1
+                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
+                          in the database.
+                      access:
+                        type: string
+                        enum:
+                          - read
+                          - readWrite
+                        description: Whether the user can only read and subscribe, or also write, publish and run scripts.
+                      keys:
+                        description: Patterns of the keys that the user can access, e.g. "cart:*". Defaults to all.
+                        type: array
+                        items:
+                          type: string
+                          pattern: ^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$
+                      channels:
+                        description: Patterns of the Pub/Sub channels that the user can access. Defaults to all.
+                        type: array
+                        items:
+                          type: string
+                          pattern: ^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$
+                    required:
+                      - name
+                      - secret
+                      - access
+                  description: ACL users in addition to "default". Requires spec.password.
                 tls:
                   description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
                   type: object
@@ -8276,6 +8582,11 @@ spec:
                           type: string
                       required:
                         - name
+                    secret:
+                      description: Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You
+                        renew it.
+                      type: string
+                      minLength: 1
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
@@ -9477,6 +9788,15 @@ spec:
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
+                password:
+                  description: Requires clients to log in by SASL DIGEST-MD5 as the user "app", with a password that is
+                    published in the Secret <name>-app. A change causes a rolling restart.
+                  type: object
+                  properties:
+                    secret:
+                      description: Secret with the password in the key "password". If unset, a password is generated.
+                      type: string
+                      minLength: 1
                 tls:
                   description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
                   type: object
@@ -9499,6 +9819,11 @@ spec:
                           type: string
                       required:
                         - name
+                    secret:
+                      description: Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You
+                        renew it.
+                      type: string
+                      minLength: 1
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
@@ -10315,10 +10640,10 @@ rules:
   - apiGroups: [""]
     resources: [pods/resize]
     verbs: [patch]
-  # For passwords and binding Secrets. Their names are not known in advance. Secrets are never listed or watched.
+  # For passwords and binding Secrets. Only the binding of a removed user is deleted. Their names are not known in advance. Secrets are never listed or watched.
   - apiGroups: [""]
     resources: [secrets]
-    verbs: [create, get, patch]
+    verbs: [create, delete, get, patch]
   # For spec.networkPolicy.
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]

@@ -1,5 +1,6 @@
 import type { Blocked, ClusterStatus, Plan } from '../reconciler/contract.ts';
 import { bindingSecretName } from './auth/binding.ts';
+import { userBindingSteps } from './auth/user-bindings.ts';
 import { archiverSteps, archivingCondition } from './backup/archiving.ts';
 import { backedUp, nextBackupMs, withBackup } from './backup/schedule.ts';
 import type { Facts } from './facts/facts.ts';
@@ -120,6 +121,7 @@ export const planBy =
           ...own,
           ...replaced.steps,
           ...aside.steps,
+          ...userBindingSteps(world, reason),
           // They annotate the resource, which would fail the precondition of recording state.
           ...ensureNetworkPolicy(world),
           ...ensureInheritedMetadata(world),

@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import type { ReplicationLink, ResourceDefinition } from '../reconciler/contract.ts';
+import type { BindingDialect } from './auth/binding.ts';
 import type { Database, User } from './auth/users.ts';
 import type { ClusterBackup } from './backup/spec.ts';
 import type { Cluster, ClusterName } from './names.ts';
@@ -78,6 +79,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
    * update.
    */
   takes?(text: string, before: string): boolean;
+  /** Additions to the binding Secrets. */
+  binding?: BindingDialect;
   /** How the process of a member is started. */
   process(member: NewMember<Spec, Start>): MemberProcess;
 }

@@ -103,8 +103,10 @@ export function watch({ kubeconfigPath, namespace, operator: { natsUrl } }: Stag
 
 function clusterOf({ kind, metadata }: KubeObject): string {
   if (clusterTypes.some((type) => type.kind === kind)) return metadata.name;
-  // The pod that archives WAL or binlogs is not a member.
-  return metadata.labels?.[labels.engine] === 'log' ? '' : (metadata.labels?.[labels.cluster] ?? '');
+  // PgBouncer and the pod that archives WAL or binlogs are not members.
+  return ['log', 'pooler'].includes(metadata.labels?.[labels.engine] ?? '')
+    ? ''
+    : (metadata.labels?.[labels.cluster] ?? '');
 }
 
 interface PodShape {

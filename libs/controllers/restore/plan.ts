@@ -242,5 +242,6 @@ const drillSpec = (
   ...(clusterSpec?.tls?.secret !== undefined && { tls: {} }),
   backup: undefined,
   deletionProtection: undefined,
+  pooler: undefined,
   storage: { ...clusterSpec?.storage, keepAfterDelete: 0 },
 });

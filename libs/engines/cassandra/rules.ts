@@ -3,6 +3,7 @@ import { memberHost, ownPaths, pvcFor, type Rules, type Template } from '../../m
 import type { Groups, MemberProcess, NewMember } from '../../members/rules.ts';
 import { versions } from '../versions.ts';
 import { agent } from './backup/agent.ts';
+import { binding } from './binding.ts';
 import { configText } from './config.ts';
 import type { CassandraMemberStatus } from './facts.ts';
 import { dataFolder, ports, startScript, tlsFolder } from './pod/start.ts';
@@ -18,6 +19,7 @@ export type Start =
 export const cassandraRules: Rules<CassandraSpec, CassandraMemberStatus, Start> = {
   name: 'cassandra',
   resource: cassandraResource,
+  binding,
   state: cassandraState,
   membersInState: ({ places = {} }: State) => Object.keys(places),
   versions: () => versions.cassandra,

@@ -3,7 +3,7 @@ import { servers } from './local-programs.ts';
 
 export const example: Example = {
   file: 'etcd-cluster.yaml',
-  required: { size: 3, password: {}, tls: {} },
+  required: { size: 3, password: {}, tls: {}, networkPolicy: {} },
   servers,
   tries: [
     [

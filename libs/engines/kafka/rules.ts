@@ -5,6 +5,7 @@ import type { Groups, MemberProcess, NewMember } from '../../members/rules.ts';
 import { withoutVoters } from '../../members/scripts/voters.ts';
 import type { PodSpec } from '../../members/spec/pod.ts';
 import { versions } from '../versions.ts';
+import { binding } from './binding.ts';
 import { configText } from './config.ts';
 import type { KafkaMemberStatus } from './facts.ts';
 import { dataFolder, externalPort, ports, startScript, tlsFolder, tlsPorts } from './pod/start.ts';
@@ -22,6 +23,7 @@ export type Start = number[];
 export const kafkaRules: Rules<KafkaSpec, KafkaMemberStatus, Start> = {
   name: 'kafka',
   resource: kafkaResource,
+  binding,
   state: kafkaState,
   versions: () => versions.kafka,
   uid: 1000,

@@ -2,6 +2,7 @@ import { passwordSecretName } from '../../members/auth/password.ts';
 import { majorityOf, memberHost, ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
 import type { MemberProcess, NewMember } from '../../members/rules.ts';
 import { versions } from '../versions.ts';
+import { binding } from './binding.ts';
 import { configText, layoutFlags, withSetting } from './config.ts';
 import type { MongodbMemberStatus } from './facts.ts';
 import { dataFolder, restore, startScript, tlsFolder } from './pod/start.ts';
@@ -13,6 +14,7 @@ import { canSwitchOnline, modeIn } from './tls.ts';
 export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   name: 'mongodb',
   resource: mongodbResource,
+  binding,
   versions: () => versions.mongodb,
   uid: 999,
   sizesMemory: true,

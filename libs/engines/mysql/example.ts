@@ -3,7 +3,7 @@ import { servers } from './local-programs.ts';
 
 export const example: Example = {
   file: 'mysql.yaml',
-  required: { tls: {} },
+  required: { tls: {}, networkPolicy: {} },
   servers,
   tries: [
     [

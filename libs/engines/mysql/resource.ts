@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { checkAccess, databasesOf, usersNamed } from '../../members/auth/users.ts';
+import { checkAccess, checkGrants, databasesOf, usersWithGrants } from '../../members/auth/users.ts';
 import { continuousBackup } from '../../members/backup/spec.ts';
 import { withSharedFields } from '../../members/spec/cluster-fields.ts';
 import { keepAfterDelete, paused, preset, replaceAfter, repository } from '../../members/spec/fields.ts';
@@ -100,7 +100,7 @@ const fields = z.looseObject({
     })
     .optional()
     .describe('Compute resources of the members.'),
-  users: usersNamed(longestUserName)
+  users: usersWithGrants('database', longestUserName)
     .optional()
     .describe(
       'Users in addition to "root". A user removed from the list can no longer log in. Its data is kept.',
@@ -121,6 +121,7 @@ export const reservedNames = /^(quorate|mysql|sys|information_schema|performance
 
 export const mysqlSpec = fields
   .superRefine(checkAccess('root', reservedNames))
+  .superRefine(checkGrants(() => false))
   .superRefine((spec, context) => {
     if (spec.multiMaster && spec.backup?.continuous) {
       const message = 'needs a single primary to archive the binlog from: remove it or spec.multiMaster';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { checkAccess, databasesOf, usersNamed } from '../../members/auth/users.ts';
+import { checkAccess, checkGrants, databasesOf, usersWithGrants } from '../../members/auth/users.ts';
 import { continuousBackup } from '../../members/backup/spec.ts';
 import { ownKind, podSpec, preset, storage } from '../../members/index.ts';
 import { password, paused, replaceAfter, repository } from '../../members/spec/fields.ts';
@@ -8,6 +8,9 @@ import { partsOf } from '../../members/spec/versions.ts';
 import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
+import { pgHba } from './hba.ts';
+import { pooler } from './pooler/spec.ts';
+import { setupFields } from './setup.ts';
 
 /** More replicas only slow down commits, which wait for a share of them. */
 export const maxMembers = 9;
@@ -47,14 +50,18 @@ const fields = z.object({
     .describe(
       'Password of the user "app", which owns the database "app". It is published in the Secret <name>-app.',
     ),
-  users: usersNamed()
+  users: usersWithGrants()
     .optional()
     .describe(
       'Users in addition to "app". A user removed from the list is set to NOLOGIN. The objects it owns are kept.',
     ),
-  databases: databasesOf('app')
+  databases: z
+    .array(databasesOf('app').element.extend(setupFields('this database')))
     .optional()
     .describe('Databases in addition to "app". Removing one from the list does not drop it.'),
+  ...setupFields('the database "app"'),
+  pgHba: pgHba.optional(),
+  pooler: pooler.optional(),
   tls,
   backup: continuousBackup.optional(),
   pod: podSpec().optional(),
@@ -65,6 +72,7 @@ const fields = z.object({
 
 export const postgresSpec = fields
   .superRefine(checkAccess('app', reserved))
+  .superRefine(checkGrants((name) => name === 'app'))
   .superRefine(({ version, image }, context) => {
     // Older servers lack wal_keep_size and would not start. Other images may use a different tag scheme.
     if (image === officialImage && partsOf(version).major < 13)

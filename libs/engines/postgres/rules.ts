@@ -4,8 +4,10 @@ import { roleServiceName } from '../../members/names.ts';
 import type { MemberProcess, NewMember } from '../../members/rules.ts';
 import { versions } from '../versions.ts';
 import { ownRole } from './account.ts';
+import { binding } from './binding.ts';
 import { configText } from './config.ts';
 import type { PostgresStatus } from './facts.ts';
+import { hbaLines } from './hba.ts';
 import { clientPort, dataFolder, passwordFile, tlsFolder } from './pod/files.ts';
 import { livenessProbe, preStop, readinessProbe } from './pod/probes.ts';
 import { asPostgres, startScript, unpack } from './pod/start.ts';
@@ -29,6 +31,7 @@ const isMember = (report: PostgresStatus): report is Extract<PostgresStatus, { o
 export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   name: 'postgres',
   resource: postgresResource,
+  binding,
   state: postgresState,
   versions: () => versions.postgres,
   uid: 999,
@@ -68,8 +71,10 @@ function template(spec: PostgresSpec): Template {
     ...pvcFor(storage),
     config: {
       path: 'spec.config',
-      text: configText(config),
+      text: configText(config) + hbaLines(spec.pgHba),
     },
+    // The start script of an earlier release would drop the rules, so the first ones recreate the pods.
+    ...(spec.pgHba?.length && { settings: { 'spec.pgHba': true } }),
     roles: Object.values(roles),
     paths: ownPaths,
   };

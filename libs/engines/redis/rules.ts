@@ -6,6 +6,7 @@ import type { MemberProcess, NewMember } from '../../members/rules.ts';
 import { script } from '../../members/scripts/load.ts';
 import { type CertificateFiles, tlsAnnotation } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
+import { binding } from './binding.ts';
 import { configText, settingsOf, startOnly } from './config.ts';
 import type { RedisMemberStatus } from './facts.ts';
 import { busPort, clientPort, tlsPort } from './ports.ts';
@@ -13,10 +14,12 @@ import { missedAfterSeconds, noPrimary } from './primary/facts.ts';
 import { primaryRole } from './primary/steps/plan.ts';
 import { maxMembers, type RedisSpec, redisResource } from './resource.ts';
 import { wantedNodes } from './topology.ts';
+import { withAclRules } from './users.ts';
 
 export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   name: 'redis',
   resource: redisResource,
+  binding,
   versions: ({ image }) => (/valkey/.test(image) ? versions.valkey : versions.redis),
   uid: 999,
   sizesMemory: true,
@@ -48,6 +51,7 @@ function template(spec: RedisSpec): Template {
     paused,
     pod,
     password,
+    users: spec.users?.map(withAclRules),
     backup,
     replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${image}:${tag}`,

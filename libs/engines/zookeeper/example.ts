@@ -3,7 +3,7 @@ import { servers } from './local-programs.ts';
 
 export const example: Example = {
   file: 'zookeeper.yaml',
-  required: { password: {}, tls: {} },
+  required: { password: {}, tls: {}, networkPolicy: {} },
   servers,
   tries: [
     [

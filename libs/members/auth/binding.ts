@@ -30,6 +30,16 @@ export interface BindingFact {
 export const changedAtAnnotation = 'quorate.io/changed-at';
 export const portChangedAtAnnotation = 'quorate.io/port-changed-at';
 
+/** What client libraries, such as Spring Cloud Bindings, expect of a database's bindings beyond the specification. */
+export interface BindingDialect {
+  /** The type of the users' bindings. `<name>-app` keeps the engine's name, which applications may compare. */
+  type?: string;
+  /** Additional keys, from the standard ones. */
+  keys?(entries: Record<string, string>): Record<string, string>;
+  /** The URI option that names the database of the accounts, for a user who works in another one. */
+  loginOption?: string;
+}
+
 /** The non-secret connection details. */
 export interface Address {
   type: string;
@@ -71,9 +81,11 @@ export interface ClientAccess {
 
 /** The entries of the Secret, under the names that the specification gives them. */
 export function bindingEntries(
-  { type, host, port: plainPort, scheme, user = '', database, options, tlsOption, tlsPort }: Address,
+  address: Address,
   { password, authority }: ClientAccess,
+  dialect: BindingDialect = {},
 ): Record<string, string> {
+  const { type, host, port: plainPort, scheme, user = '', database, options, tlsOption, tlsPort } = address;
   const login = password === undefined ? '' : `${user}:${encodeURIComponent(password)}@`;
   // A TLS scheme is derived from the plaintext one, like `https`.
   const isSecure = authority !== undefined;
@@ -82,7 +94,7 @@ export function bindingEntries(
   const ending = [options, isSecure ? tlsOption : undefined].filter(Boolean).join('&');
   const query = ending && `?${ending}`;
   const path = database === undefined && query === '' ? '' : `/${database ?? ''}${query}`;
-  return {
+  const entries = {
     type,
     host,
     port: String(port),
@@ -91,21 +103,33 @@ export function bindingEntries(
     ...(authority !== undefined && { 'ca.crt': authority }),
     ...(password !== undefined && { username: user, password }),
   };
+  return { ...entries, ...dialect.keys?.(entries) };
 }
 
 /** `null` if the content cannot be determined: the resource is gone, or its spec is invalid. */
 export async function readBinding(
   rules: Rules,
-  { key, kube, resource, signal }: ObserveContext,
+  context: ObserveContext,
   access: ClientAccess = {},
 ): Promise<BindingFact | null> {
+  const { key, resource } = context;
   const spec = rules.resource.spec.safeParse(resource?.['spec'] ?? {});
   if (!resource || !spec.success) return null;
   const template = rules.template(spec.data);
   const isForClients = template.password?.members !== 'only';
   const given = { ...access, password: isForClients ? access.password : undefined };
-  const wanted = dataOf(bindingEntries(addressFor(rules, key, template), given));
-  const secret = await kube.get(resourceTypes.secret, key.namespace, bindingSecretName(key.name), signal);
+  const entries = bindingEntries(addressFor(rules, key, template), given, rules.binding);
+  return readBindingNamed(rules, context, bindingSecretName(key.name), entries);
+}
+
+export async function readBindingNamed(
+  rules: Rules,
+  { key, kube, resource, signal }: ObserveContext,
+  name: string,
+  entries: Record<string, string>,
+): Promise<BindingFact> {
+  const wanted = dataOf(entries);
+  const secret = await kube.get(resourceTypes.secret, key.namespace, name, signal);
   if (!secret) return { state: 'missing' };
   if (!isBindingOf(rules, key, secret)) return { state: 'foreign' };
   const { ownerUid, labelled } = ownedFact(rules, secret);
@@ -113,7 +137,7 @@ export async function readBinding(
   const timeOf = (annotation: string) => Date.parse(secret.metadata.annotations?.[annotation] ?? '');
   const [changedAtMs, portChangedAtMs] = [timeOf(changedAtAnnotation), timeOf(portChangedAtAnnotation)];
   return {
-    state: isCurrent && labelled && ownerUid === resource.metadata.uid ? 'current' : 'outdated',
+    state: isCurrent && labelled && ownerUid === resource?.metadata.uid ? 'current' : 'outdated',
     ...('ca.crt' in entriesOf(secret) && { hasTls: true }),
     ...(Number.isFinite(changedAtMs) && { changedAtMs }),
     ...(Number.isFinite(portChangedAtMs) && { portChangedAtMs }),

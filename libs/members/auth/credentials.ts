@@ -1,12 +1,12 @@
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import type { Facts } from '../facts/facts.ts';
-import { answer, type MemberQueries, observe } from '../facts/observe.ts';
+import { type MemberQueries, observe } from '../facts/observe.ts';
 import { memberHost, memberNumber } from '../names.ts';
 import type { Rules } from '../rules.ts';
 import { filesUsed, ownCertificate, publishedFiles } from '../tls/certificates.ts';
 import { readCertificates, secretReader } from '../tls/read.ts';
+import { observeUsers } from './observe-users.ts';
 import { type Passwords, readPassword } from './password.ts';
-import { readUsers } from './users.ts';
 
 /** Credentials for a member. Never part of a fact, a plan or a message. */
 export interface Credentials {
@@ -72,13 +72,13 @@ export async function observeWithCredentials<MemberStatus>(
     authority: async (pods) =>
       publishedFiles(pods, isAsked ? own : undefined, template ?? {}) ? authority() : undefined,
   };
-  const users = template?.users;
-  const secret = passwords?.members;
+  const observed = await observe(rules, questions, context);
+  const published = async () => questions.authority?.(observed.pods.ok ? observed.pods.value : []);
   const facts = {
-    ...(await observe(rules, questions, context)),
+    ...observed,
     ...(fact && { password: fact }),
     ...(missingSecret !== undefined && { missingSecret }),
-    ...(users && secret !== undefined && { users: await answer(() => readUsers(context, users, secret)) }),
+    ...(template && passwords && (await observeUsers(rules, context, template, passwords, published))),
   };
   const isUsed = facts.pods.ok && filesUsed(facts.pods.value).length > 0;
   const noted = facts.resource?.notes;

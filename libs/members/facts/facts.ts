@@ -3,6 +3,7 @@ import type { Answer } from '../../reconciler/contract.ts';
 import type { InheritedMetadata } from '../../reconciler/inherited-metadata.ts';
 import type { BindingFact } from '../auth/binding.ts';
 import type { PasswordFact } from '../auth/password.ts';
+import type { UserBindingsFact } from '../auth/user-bindings.ts';
 import type { UsersFact } from '../auth/users.ts';
 import type { ArchiverFact, LoaderFact } from '../backup/facts.ts';
 import type { Outcome } from '../backup/last-outcome.ts';
@@ -33,6 +34,8 @@ export interface Facts<MemberStatus = unknown> {
   missingSecret?: string;
   /** The users' Secrets, if the spec has users. */
   users?: Answer<UsersFact>;
+  /** Absent if the bindings of all users are current. */
+  userBindings?: UserBindingsFact;
   /** The log archiver, if the database has one. */
   log?: Answer<ArchiverFact>;
   /** The pods that run a logical restore. */

@@ -16,7 +16,7 @@ function networkPolicy(world: World, asked: NonNullable<SharedSpec['networkPolic
   const { rules, cluster, template, facts } = world;
   const { clients, ingress = [] } = asked;
   const members = { matchLabels: selector(rules, cluster) };
-  // Backup, restore and archiver pods. The members of other clusters are excluded.
+  // Backup, restore, archiver and pooler pods. The members of other clusters are excluded.
   const jobs = {
     matchLabels: { [labels.managedBy]: labels.managedByValue },
     matchExpressions: [{ key: labels.member, operator: 'DoesNotExist' }],
@@ -31,7 +31,11 @@ function networkPolicy(world: World, asked: NonNullable<SharedSpec['networkPolic
     ...(template.external ? [template.external.port] : []),
   ]);
   const spec = {
-    podSelector: members,
+    // A connection pooler would otherwise be a way around `clients`.
+    podSelector: {
+      matchLabels: { [labels.cluster]: cluster.name },
+      matchExpressions: [{ key: labels.engine, operator: 'In', values: [rules.name, 'pooler'] }],
+    },
     policyTypes: ['Ingress'],
     ingress: [
       { from: [{ podSelector: members }, { podSelector: jobs }, ...(quorate ? [quorate] : [])] },

@@ -112,7 +112,7 @@ spec:
                       type: string
                       minLength: 1
                 users:
-                  description: Users in addition to "app". They have the permissions that "app" grants them.
+                  description: Users in addition to "app". They have their grants, and the permissions that "app" gives them.
                   type: array
                   items:
                     type: object
@@ -127,6 +127,27 @@ spec:
                         minLength: 1
                         description: Secret with the user's password in the key "password". Changing the Secret changes the password
                           in the database.
+                      grants:
+                        description: Rights to all data of a keyspace, including what is created later. A grant that is removed is
+                          revoked.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            database:
+                              type: string
+                              maxLength: 63
+                              pattern: ^[a-z][a-z0-9_]*$
+                              description: Name of the keyspace.
+                            access:
+                              type: string
+                              enum:
+                                - read
+                                - readWrite
+                              description: Whether the user can only read the data, or also change it.
+                          required:
+                            - database
+                            - access
                     required:
                       - name
                       - secret
@@ -157,6 +178,11 @@ spec:
                           type: string
                       required:
                         - name
+                    secret:
+                      description: Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You
+                        renew it.
+                      type: string
+                      minLength: 1
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'

@@ -210,6 +210,15 @@ spec:
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
+                password:
+                  description: Enables authentication. Clients log in as "root", with a password that is published in the Secret
+                    <name>-app. Needs etcd 3.4 or later.
+                  type: object
+                  properties:
+                    secret:
+                      description: Secret with the password in the key "password". If unset, a password is generated.
+                      type: string
+                      minLength: 1
                 tls:
                   description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
                   type: object
@@ -232,6 +241,11 @@ spec:
                           type: string
                       required:
                         - name
+                    secret:
+                      description: Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You
+                        renew it.
+                      type: string
+                      minLength: 1
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'

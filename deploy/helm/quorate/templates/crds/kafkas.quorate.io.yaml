@@ -331,6 +331,11 @@ spec:
                           type: string
                       required:
                         - name
+                    secret:
+                      description: Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You
+                        renew it.
+                      type: string
+                      minLength: 1
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'

@@ -151,7 +151,8 @@ spec:
                   required:
                     - name
                 sslSecret:
-                  description: "Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key."
+                  description: "Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key. Unlike tls, it
+                    admits plaintext clients too."
                   type: object
                   properties:
                     name:
@@ -160,6 +161,37 @@ spec:
                       description: Name of the referenced object.
                   required:
                     - name
+                tls:
+                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
+                  type: object
+                  properties:
+                    issuerRef:
+                      description: cert-manager issuer for the certificates. If unset, Quorate creates a CA for this cluster.
+                      type: object
+                      properties:
+                        name:
+                          type: string
+                          minLength: 1
+                          description: Name of the issuer.
+                        kind:
+                          default: Issuer
+                          description: Issuer, ClusterIssuer, or a kind of another group.
+                          type: string
+                        group:
+                          default: cert-manager.io
+                          description: API group of the issuer.
+                          type: string
+                      required:
+                        - name
+                    secret:
+                      description: Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You
+                        renew it.
+                      type: string
+                      minLength: 1
+                    clientGracePeriod:
+                      description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
+                        the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
+                      x-kubernetes-int-or-string: true
                 resources:
                   description: Compute resources of the members.
                   type: object
@@ -190,6 +222,27 @@ spec:
                         minLength: 1
                         description: Secret with the user's password in the key "password". Changing the Secret changes the password
                           in the database.
+                      grants:
+                        description: Rights to all data of a database, including what is created later. A grant that is removed is
+                          revoked.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            database:
+                              type: string
+                              maxLength: 63
+                              pattern: ^[a-z][a-z0-9_]*$
+                              description: Name of the database.
+                            access:
+                              type: string
+                              enum:
+                                - read
+                                - readWrite
+                              description: Whether the user can only read the data, or also change it.
+                          required:
+                            - database
+                            - access
                     required:
                       - name
                       - secret

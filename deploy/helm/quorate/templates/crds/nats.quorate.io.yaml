@@ -77,6 +77,47 @@ spec:
                       description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
                         deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
+                password:
+                  description: Requires clients to log in as the user "app", with a password that is published in the Secret
+                    <name>-app. Routes between members then need a login too. A change causes a rolling
+                    restart.
+                  type: object
+                  properties:
+                    secret:
+                      description: Secret with the password in the key "password". If unset, a password is generated.
+                      type: string
+                      minLength: 1
+                tls:
+                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
+                  type: object
+                  properties:
+                    issuerRef:
+                      description: cert-manager issuer for the certificates. If unset, Quorate creates a CA for this cluster.
+                      type: object
+                      properties:
+                        name:
+                          type: string
+                          minLength: 1
+                          description: Name of the issuer.
+                        kind:
+                          default: Issuer
+                          description: Issuer, ClusterIssuer, or a kind of another group.
+                          type: string
+                        group:
+                          default: cert-manager.io
+                          description: API group of the issuer.
+                          type: string
+                      required:
+                        - name
+                    secret:
+                      description: Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You
+                        renew it.
+                      type: string
+                      minLength: 1
+                    clientGracePeriod:
+                      description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
+                        the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
+                      x-kubernetes-int-or-string: true
                 backup:
                   type: object
                   properties:
