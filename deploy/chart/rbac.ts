@@ -134,8 +134,8 @@ export function rightsTemplates(engines: readonly Engine[]): string {
       {
         apiGroup: '',
         resources: ['secrets'],
-        verbs: ['create', 'delete', 'get', 'patch'],
-        why: 'For passwords and binding Secrets. Only the binding of a removed user is deleted. Their names are not known in advance. Secrets are never listed or watched.',
+        verbs: ['create', 'get', 'patch'],
+        why: 'For passwords and binding Secrets. Their names are not known in advance. Secrets are never listed or watched.',
       },
       ...rulesFor(
         [resourceTypes.networkPolicy],

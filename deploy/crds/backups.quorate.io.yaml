@@ -257,8 +257,6 @@ spec:
                 completedAt:
                   description: Completion time.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

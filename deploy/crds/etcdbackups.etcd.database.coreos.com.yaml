@@ -233,8 +233,6 @@ spec:
                 lastSuccessDate:
                   description: Completion time of the last successful backup.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

@@ -770,8 +770,6 @@ spec:
                 targetVersion:
                   description: Target version of the upgrade in progress, if any.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
         scale:

@@ -201,8 +201,6 @@ spec:
                 reason:
                   description: Why the restore has not succeeded.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

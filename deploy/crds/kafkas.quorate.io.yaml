@@ -998,8 +998,6 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
         scale:

@@ -197,8 +197,6 @@ spec:
                 timeCompleted:
                   description: Completion time.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

@@ -197,8 +197,6 @@ spec:
                 lastBackup:
                   description: Scheduled time of the last Backup created.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

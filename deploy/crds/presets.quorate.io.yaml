@@ -142,8 +142,6 @@ spec:
                   enum:
                     - Valid
                     - Invalid
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

@@ -282,8 +282,6 @@ spec:
                     - Running
                     - Complete
                     - Failed
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

@@ -163,8 +163,6 @@ spec:
                 upgraded:
                   description: Number of healthy clusters on the new version, e.g. "3 of 30".
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

@@ -928,8 +928,6 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
         scale:
@@ -1220,8 +1218,6 @@ spec:
                 completedAt:
                   description: Completion time.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -2016,8 +2012,6 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
         scale:
@@ -2284,8 +2278,6 @@ spec:
                 lastSuccessDate:
                   description: Completion time of the last successful backup.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -3073,8 +3065,6 @@ spec:
                 targetVersion:
                   description: Target version of the upgrade in progress, if any.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
         scale:
@@ -3314,8 +3304,6 @@ spec:
                 reason:
                   description: Why the restore has not succeeded.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -4327,8 +4315,6 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
         scale:
@@ -5127,8 +5113,6 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
         scale:
@@ -5359,8 +5343,6 @@ spec:
                 timeCompleted:
                   description: Completion time.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -5579,8 +5561,6 @@ spec:
                 lastBackup:
                   description: Scheduled time of the last Backup created.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -6455,8 +6435,6 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
         scale:
@@ -6629,8 +6607,6 @@ spec:
                 timeCompleted:
                   description: Completion time.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -7348,8 +7324,6 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
         scale:
@@ -8226,8 +8200,6 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
         scale:
@@ -8403,8 +8375,6 @@ spec:
                   enum:
                     - Valid
                     - Invalid
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -9172,8 +9142,6 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -9485,8 +9453,6 @@ spec:
                     - Running
                     - Complete
                     - Failed
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -9675,8 +9641,6 @@ spec:
                 upgraded:
                   description: Number of healthy clusters on the new version, e.g. "3 of 30".
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -10409,8 +10373,6 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
         scale:
@@ -10640,10 +10602,10 @@ rules:
   - apiGroups: [""]
     resources: [pods/resize]
     verbs: [patch]
-  # For passwords and binding Secrets. Only the binding of a removed user is deleted. Their names are not known in advance. Secrets are never listed or watched.
+  # For passwords and binding Secrets. Their names are not known in advance. Secrets are never listed or watched.
   - apiGroups: [""]
     resources: [secrets]
-    verbs: [create, delete, get, patch]
+    verbs: [create, get, patch]
   # For spec.networkPolicy.
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]

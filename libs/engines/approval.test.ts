@@ -107,7 +107,7 @@ for (const [name, world] of Object.entries(worlds))
         conditions
           .filter(({ reason }) => reason === 'ApprovalRequired')
           .map(({ type, status }) => `${type}=${status}`),
-        ['SpecApplied=False', 'Blocked=True'],
+        ['SpecApplied=False', 'Blocked=True', 'Ready=False', 'Stalled=True'],
       );
       const { name: lost, uid = '' } = cluster.pods()[1]?.metadata ?? assert.fail();
       await cluster.node.kube.delete(resourceTypes.pod, 'default', lost, { uid });

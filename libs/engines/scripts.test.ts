@@ -89,8 +89,9 @@ const literals: Record<string, string[]> = {
     `include '${postgres.settingsFile}'`,
     `${postgres.tlsFolder}/tls.crt`,
     `*'${postgres.formedLine}'*`,
-    `*'${postgres.onlyTlsLine}'*) printf %s '${postgres.hbaRules('hostssl')}'`,
-    `*) printf %s '${postgres.hbaRules('host')}'`,
+    `*'${postgres.onlyTlsLine}'*) host=hostssl ;;`,
+    // The spec's rules stand before the last line.
+    `echo '${postgres.hbaRules('').replace(/\n(.*)\n$/, `'\n  sed -n 's/^# hba //p' ${postgres.settingsFile}\n  echo '$1'`)}`,
     `grep -qF '${postgres.onlyTlsLine}' ${postgres.settingsFile} || echo '${postgres.onlyTlsOptions}'`,
     `hba_file=${postgres.hbaFile} `,
     `[ -e ${postgres.resyncFile} ] || [ -e ${postgres.restartFile} ]`,

@@ -93,8 +93,8 @@ test('a planned PostgreSQL switchover is not reported as PrimaryLost', async () 
 });
 
 test('unknown fields of MySQL are named', async () => {
-  const plan = await simulated('mysql', { tls: {}, memebrs: 5 }).settle();
-  assert.match(conditionOf(plan, 'SpecUnderstood')?.message ?? '', /spec\.memebrs, spec\.tls$/);
+  const plan = await simulated('mysql', { tsl: {}, memebrs: 5 }).settle();
+  assert.match(conditionOf(plan, 'SpecUnderstood')?.message ?? '', /spec\.memebrs, spec\.tsl$/);
 });
 
 test("an engine's error comes with its remedy", async () => {

@@ -48,8 +48,7 @@ function rootSchemaOf({ description, spec, status }: ResourceDefinition): object
       kind: { type: 'string', description: 'The kind of this object.' },
       metadata: { type: 'object' },
       spec: structuralSchemaOf(spec),
-      // kstatus takes a resource without a status for ready.
-      status: { ...structuralSchemaOf(status), default: { observedGeneration: -1 } },
+      status: structuralSchemaOf(status),
     },
   };
 }

@@ -258,8 +258,8 @@ describe('users with rights', { concurrency: 2 }, () => {
 
       await cluster.patch({ users: usersWith({}) });
       await cluster.until(
-        'the binding is deleted',
-        async () => !(await stage.get('secret', `${name}-writer-binding`)),
+        'the binding is emptied',
+        async () => Object.keys(await bindingOf('writer')).length === 0,
       );
       await ends(
         lowered,

@@ -202,6 +202,8 @@ describe('the values of the chart', () => {
       QUORATE_USAGE_MS: '900000',
       // Backup pods run the worker's image.
       QUORATE_IMAGE: container?.image,
+      QUORATE_NAMESPACE: 'quorate',
+      QUORATE_CLUSTER_DOMAIN: 'cluster.local',
       QUORATE_CLUSTER_WIDE: 'all',
       NATS_URL: 'tls://nats-1.example,tls://nats-2.example:4223',
       NATS_USER: { name: 'nats-login', key: 'user' },

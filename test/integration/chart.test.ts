@@ -189,9 +189,13 @@ describe('the chart', () => {
     },
   );
 
-  test('binds all its own roles and no others', () => {
+  test('binds all its own roles and no others, and leaves those of users to aggregation', () => {
     for (const [what, objects] of rendered) {
-      const roles = objects.filter(({ kind }) => /Role$/.test(kind));
+      const isAggregated = (labels = {}) =>
+        Object.keys(labels).some((label) => label.includes('/aggregate-to-'));
+      const roles = objects.filter(
+        ({ kind, metadata }) => /Role$/.test(kind) && !isAggregated(metadata.labels),
+      );
       const bound = objects.flatMap((object) => {
         const { kind, name } = (object['roleRef'] ?? {}) as { kind?: string; name?: string };
         return kind === undefined ? [] : [`${object.metadata.namespace}/${kind}/${name}`];

@@ -79,10 +79,15 @@ describe('documentation', () => {
   test('every example of chart values is valid', async () => {
     const values = examples.filter((example) => !isResource(example));
     assert.ok(values.length >= 3);
-    const defaults = JSON.stringify(await render({}));
+    const apis = ['admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy'];
+    const defaults = JSON.stringify(await render({}, undefined, apis));
     for (const example of values) {
       const report = JSON.stringify(example);
-      assert.notEqual(JSON.stringify(await render(example)), defaults, `changes nothing: ${report}`);
+      assert.notEqual(
+        JSON.stringify(await render(example, undefined, apis)),
+        defaults,
+        `changes nothing: ${report}`,
+      );
     }
   });
 

@@ -66,7 +66,7 @@ export async function readUserBindings(
 }
 
 /**
- * The steps that follow those of the situation `reason`. A binding is deleted with the user's login, so it is created only once
+ * The steps that follow those of the situation `reason`. A binding is emptied with the user's login, so it is created only once
  * the database has the user.
  */
 export function userBindingSteps(

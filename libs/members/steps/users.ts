@@ -50,7 +50,14 @@ export async function changeAccess(
     );
     if (binding && isOfCluster(binding, key)) {
       const { uid = '' } = binding.metadata;
-      await kube.delete(resourceTypes.secret, key.namespace, binding.metadata.name, { uid }, signal);
+      // Quorate may not delete Secrets. This one goes with its cluster.
+      await kube.patch(
+        resourceTypes.secret,
+        key.namespace,
+        binding.metadata.name,
+        { metadata: { uid }, data: null },
+        signal,
+      );
     }
     await keeper.endUser(name);
   }

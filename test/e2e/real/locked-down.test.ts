@@ -40,7 +40,6 @@ const review = `({ spec: { securityContext = {}, containers, initContainers = []
 }`;
 
 await enforceRestricted(stage);
-after(() => removeWebhook(stage, 'Mutating'));
 await registerWebhook(stage, 'Mutating', await serveWebhook(stage, review));
 await stage.apply({
   apiVersion: 'v1',
@@ -63,6 +62,7 @@ const check = {
 };
 
 describe('in a locked-down namespace', { concurrency: 3 }, () => {
+  after(() => removeWebhook(stage, 'Mutating'));
   for (const [name, lifecycle] of chosenLifecycles((process.env['LIFE'] ?? 'postgres').split(','))) {
     const gated = inGate(lifecycle);
     smokeTest(seen, name, { ...gated, spec: mergePatch(gated.spec, { pod }) as object }, check);

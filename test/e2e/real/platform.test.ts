@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, type TestContext, test } from 'node:test';
+import { parse } from 'yaml';
 import { entriesOf } from '../../../libs/members/auth/password.ts';
 import { freshFolder } from '../../support/command.ts';
 import { until } from '../../support/wait.ts';
@@ -131,6 +132,29 @@ describe('platform', { concurrency: 3 }, () => {
   test('kstatus waits for the members, and does not take a blocked cluster for done', async (t) => {
     const helm = helmOf(stage.bench);
     if (!(await helm('version', '--short')).startsWith('v4')) return t.skip('it needs Helm 4');
+    const flags = [
+      '--set',
+      'crds.initialStatus=true',
+      '--show-only',
+      'templates/crds/redises.quorate.io.yaml',
+    ];
+    const setVersions = (versions: unknown) =>
+      stage.kubectl(
+        'patch',
+        'crd',
+        'redises.quorate.io',
+        '--type=merge',
+        '--field-manager=helm',
+        '-p',
+        JSON.stringify({ spec: { versions } }),
+      );
+    const { versions } = ((await stage.get('crd', 'redises.quorate.io')) ?? assert.fail())['spec'] as {
+      versions: unknown;
+    };
+    await setVersions(
+      parse(await helm('template', 'quorate', 'deploy/helm/quorate', ...flags)).spec.versions,
+    );
+    t.after(() => setVersions(versions));
     const chart = freshFolder(t);
     mkdirSync(join(chart, 'templates'));
     writeFileSync(join(chart, 'Chart.yaml'), '{apiVersion: v2, name: judged, version: 1.0.0}');

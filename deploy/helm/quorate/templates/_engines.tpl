@@ -85,10 +85,10 @@
 - apiGroups: [""]
   resources: [pods/resize]
   verbs: [patch]
-# For passwords and binding Secrets. Only the binding of a removed user is deleted. Their names are not known in advance. Secrets are never listed or watched.
+# For passwords and binding Secrets. Their names are not known in advance. Secrets are never listed or watched.
 - apiGroups: [""]
   resources: [secrets]
-  verbs: [create, delete, get, patch]
+  verbs: [create, get, patch]
 # For spec.networkPolicy.
 - apiGroups: [networking.k8s.io]
   resources: [networkpolicies]

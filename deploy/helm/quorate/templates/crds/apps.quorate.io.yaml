@@ -515,6 +515,9 @@ spec:
               required:
                 - image
             status:
+{{- if .Values.crds.initialStatus }}
+              default: { observedGeneration: -1 }
+{{- end }}
               type: object
               properties:
                 conditions:
@@ -708,8 +711,6 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
         scale:

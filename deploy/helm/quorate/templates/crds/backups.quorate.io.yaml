@@ -169,6 +169,9 @@ spec:
               required:
                 - cluster
             status:
+{{- if .Values.crds.initialStatus }}
+              default: { observedGeneration: -1 }
+{{- end }}
               type: object
               properties:
                 conditions:
@@ -260,8 +263,6 @@ spec:
                 completedAt:
                   description: Completion time.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

@@ -153,6 +153,9 @@ spec:
                 - etcdEndpoints
                 - storageType
             status:
+{{- if .Values.crds.initialStatus }}
+              default: { observedGeneration: -1 }
+{{- end }}
               type: object
               properties:
                 conditions:
@@ -236,8 +239,6 @@ spec:
                 lastSuccessDate:
                   description: Completion time of the last successful backup.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

@@ -563,6 +563,9 @@ spec:
               required:
                 - size
             status:
+{{- if .Values.crds.initialStatus }}
+              default: { observedGeneration: -1 }
+{{- end }}
               type: object
               properties:
                 conditions:
@@ -773,8 +776,6 @@ spec:
                 targetVersion:
                   description: Target version of the upgrade in progress, if any.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
         scale:

@@ -131,6 +131,9 @@ spec:
                 - etcdCluster
                 - backupStorageType
             status:
+{{- if .Values.crds.initialStatus }}
+              default: { observedGeneration: -1 }
+{{- end }}
               type: object
               properties:
                 conditions:
@@ -204,8 +207,6 @@ spec:
                 reason:
                   description: Why the restore has not succeeded.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

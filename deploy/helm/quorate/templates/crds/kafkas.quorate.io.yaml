@@ -808,6 +808,9 @@ spec:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
             status:
+{{- if .Values.crds.initialStatus }}
+              default: { observedGeneration: -1 }
+{{- end }}
               type: object
               properties:
                 conditions:
@@ -1001,8 +1004,6 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
         scale:

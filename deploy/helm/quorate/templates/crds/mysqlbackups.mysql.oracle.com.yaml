@@ -120,6 +120,9 @@ spec:
                 - executor
                 - storageProvider
             status:
+{{- if .Values.crds.initialStatus }}
+              default: { observedGeneration: -1 }
+{{- end }}
               type: object
               properties:
                 conditions:
@@ -200,8 +203,6 @@ spec:
                 timeCompleted:
                   description: Completion time.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

@@ -130,6 +130,9 @@ spec:
                 - schedule
                 - backupTemplate
             status:
+{{- if .Values.crds.initialStatus }}
+              default: { observedGeneration: -1 }
+{{- end }}
               type: object
               properties:
                 conditions:
@@ -200,8 +203,6 @@ spec:
                 lastBackup:
                   description: Scheduled time of the last Backup created.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

@@ -667,6 +667,9 @@ spec:
                   type: boolean
               x-kubernetes-preserve-unknown-fields: true
             status:
+{{- if .Values.crds.initialStatus }}
+              default: { observedGeneration: -1 }
+{{- end }}
               type: object
               properties:
                 conditions:
@@ -860,8 +863,6 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
         scale:

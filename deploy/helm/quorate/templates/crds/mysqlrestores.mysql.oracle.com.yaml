@@ -69,6 +69,9 @@ spec:
                 - cluster
                 - backup
             status:
+{{- if .Values.crds.initialStatus }}
+              default: { observedGeneration: -1 }
+{{- end }}
               type: object
               properties:
                 conditions:
@@ -142,8 +145,6 @@ spec:
                 timeCompleted:
                   description: Completion time.
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

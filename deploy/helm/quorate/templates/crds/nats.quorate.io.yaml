@@ -506,6 +506,9 @@ spec:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
             status:
+{{- if .Values.crds.initialStatus }}
+              default: { observedGeneration: -1 }
+{{- end }}
               type: object
               properties:
                 conditions:
@@ -699,8 +702,6 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
         scale:

@@ -73,6 +73,9 @@ spec:
               required:
                 - kind
             status:
+{{- if .Values.crds.initialStatus }}
+              default: { observedGeneration: -1 }
+{{- end }}
               type: object
               properties:
                 conditions:
@@ -145,8 +148,6 @@ spec:
                   enum:
                     - Valid
                     - Invalid
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

@@ -556,6 +556,9 @@ spec:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
             status:
+{{- if .Values.crds.initialStatus }}
+              default: { observedGeneration: -1 }
+{{- end }}
               type: object
               properties:
                 conditions:
@@ -749,8 +752,6 @@ spec:
                       description: Name of the Secret.
                   required:
                     - name
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

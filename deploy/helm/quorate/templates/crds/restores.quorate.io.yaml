@@ -210,6 +210,9 @@ spec:
               required:
                 - cluster
             status:
+{{- if .Values.crds.initialStatus }}
+              default: { observedGeneration: -1 }
+{{- end }}
               type: object
               properties:
                 conditions:
@@ -285,8 +288,6 @@ spec:
                     - Running
                     - Complete
                     - Failed
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:

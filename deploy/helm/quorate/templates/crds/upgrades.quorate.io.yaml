@@ -84,6 +84,9 @@ spec:
                 - kind
                 - to
             status:
+{{- if .Values.crds.initialStatus }}
+              default: { observedGeneration: -1 }
+{{- end }}
               type: object
               properties:
                 conditions:
@@ -166,8 +169,6 @@ spec:
                 upgraded:
                   description: Number of healthy clusters on the new version, e.g. "3 of 30".
                   type: string
-              default:
-                observedGeneration: -1
       subresources:
         status: {}
       additionalPrinterColumns:
