@@ -184,6 +184,8 @@ export interface Member<Value> {
   claim: PvcFact | undefined;
   /** `undefined` if it does not answer. */
   report: Value | undefined;
+  /** @deprecated Use `report`. */
+  said?: Value | undefined;
 }
 
 /** Every member that has a pod or a PVC, sorted by number. */
@@ -198,7 +200,7 @@ export function membersOf<Value>(
       const name = memberName(cluster.name, number);
       const answer = facts.members[name];
       const report = answer?.ok ? answer.value : undefined;
-      return { name, number, pod: podOf(world, number), claim: pvcOf(world, number), report };
+      return { name, number, pod: podOf(world, number), claim: pvcOf(world, number), report, said: report };
     });
 }
 

@@ -22,13 +22,13 @@ export const poolerLabels = ({ namespace, name }: ClusterName): Record<string, s
 
 export const poolerFolder = '/pooler';
 
-/** The highest member number that has a configuration file, see start.sh. */
+/** The highest member number that has a configuration file, see pod/pooler.sh. */
 export const lastTarget = 999;
 
 /** The user of the default image. */
 const userId = 998;
 
-const startScript = script('libs/engines/postgres/pooler/start.sh');
+const startScript = script('libs/engines/postgres/pod/pooler.sh');
 
 export const poolerService = ({ rules, cluster }: World): KubeObject => ({
   apiVersion: 'v1',
