@@ -30,6 +30,7 @@ reasons:
     ClientsRestricted: Clients need no password, but the NetworkPolicy names who may connect.
     LoginRequired: Clients must authenticate.
     NoPassword: Any pod can read and delete all data.
+    PasswordPending: The spec has a password that some members may not require yet.
     NotReconciling: Nothing is in progress.
     NotStalled: The resource is not blocked, and has not failed.
     Reconciled: The spec is in force.

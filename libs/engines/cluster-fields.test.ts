@@ -162,6 +162,20 @@ test('the NetworkPolicy opens only the client port, is restored, and leaves with
   assert.deepEqual(policies(), []);
 });
 
+test('a cluster counts as protected, and is exposed, only once its members require the password', async () => {
+  const { kube, edit, pass, settle } = await running({});
+  const isExposed = () =>
+    kube.kept(resourceTypes.service).some(({ metadata }) => metadata.name === 'example-external');
+  edit({ password: { secret: 'absent' }, externalAccess: { type: 'NodePort' } });
+  assert.match(
+    conditionOf(await pass(), 'Open')?.message ?? '',
+    /may not be in force: Secret absent has no password/,
+  );
+  assert.ok(!isExposed());
+  assert.equal(conditionOf(await settle({ password: {} }), 'Open')?.reason, 'LoginRequired');
+  assert.ok(isExposed());
+});
+
 test("another's NetworkPolicy of that name is neither overwritten nor deleted", async () => {
   const { kube, edit, pass, settle } = await running({});
   const metadata = { namespace: 'default', name: 'example', uid: 'theirs' };

@@ -21,7 +21,7 @@ import {
   tabTo,
   untilTexts,
 } from './browser.ts';
-import { folder, quorate } from './command.ts';
+import { folder, quorate, startUi } from './command.ts';
 
 /** The page as a file, with no server at all, on the recording of a real run: a person deletes a pod of a cluster of three. */
 const recording = join(import.meta.dirname, '../../libs/inspect/timeline/testing/pod-replaced.quorate');
@@ -155,4 +155,11 @@ test(`${records} records of one cluster: the page renders only what is visible, 
   });
   t.diagnostic(`opened in ${openMs} ms, why in ${whyMs} ms, a key in ${keyMs} ms`);
   assert.ok(openMs < 40_000 && whyMs < 3000 && keyMs < 3000);
+});
+
+test('quorate ui --from keeps its page until it is stopped', async (t) => {
+  const ui = await startUi(['--from', recording, '--no-open'], {});
+  t.after(ui.stop);
+  await untilMembers(await open(t, ui.address), 'db-1,db-3,db-4');
+  assert.equal(await ui.stop(), 0);
 });

@@ -48,6 +48,7 @@ test('the status has every field that users of the etcd operator know', async ()
     currentVersion: version,
     observedGeneration: resource.metadata.generation,
     binding: { name: `${name}-app` },
+    selector: `quorate.io/engine=etcd,quorate.io/cluster=${name}`,
   });
   const held = Object.fromEntries(conditions.map(({ type, status: holds }) => [type, holds]));
   assert.deepEqual(held, {
@@ -58,6 +59,10 @@ test('the status has every field that users of the etcd operator know', async ()
     SpecApplied: 'True',
     Degraded: 'False',
     Blocked: 'False',
+    Ready: 'True',
+    Reconciling: 'False',
+    Stalled: 'False',
+    Open: 'True',
     // The example of the etcd operator names a version of 2018.
     VersionSupported: 'False',
     // The sandbox has one node, without a zone.

@@ -6,6 +6,7 @@ import type { OwnedFact, ShapedFact } from '../facts/facts.ts';
 import { kindName } from '../names.ts';
 import { ensurePassword } from '../situations/password.ts';
 import { amountOf, isSameAmount } from '../spec/quantity.ts';
+import { whyLoginPending } from '../status/open.ts';
 import type { ApplyBinding } from '../steps/binding.ts';
 import { deletions } from '../steps/deletions.ts';
 import type { ApplyObject, GrowPvc, MarkBootstrapped, SetLabels } from '../steps/objects.ts';
@@ -89,7 +90,9 @@ export function ensureServices(world: World, formed: boolean): Step[] {
 
 /** An unobtainable load balancer or port does not block other steps. */
 function ensureExternalServices(world: World, formed: boolean): Step[] {
-  const missing = externalServices(world, formed).filter((service) => {
+  // A database is exposed only once its password is in force.
+  const isHeld = world.template.exposed && whyLoginPending(world) !== undefined;
+  const missing = (isHeld ? [] : externalServices(world, formed)).filter((service) => {
     const present = named(world.services, service.metadata.name);
     const { type, annotations } = externalFact(service) ?? {};
     const { external } = present ?? {};

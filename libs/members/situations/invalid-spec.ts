@@ -1,5 +1,5 @@
 import { externalServiceName } from '../names.ts';
-import { authenticatesClients } from '../status/open.ts';
+import { asksForLogin } from '../status/open.ts';
 import type { Decided, World } from '../world.ts';
 
 /** Refuses a spec whose shared fields conflict with the engine, which their schema cannot know. Pure. */
@@ -15,7 +15,7 @@ function problemOf(world: World): [evidence: string, action: string] | undefined
   if ([...sidecars, ...initContainers].some(({ name }) => name === rules.name))
     return [`spec.pod: the container name ${rules.name} is reserved`, 'choose another name'];
   if (!shared?.externalAccess) return undefined;
-  if (rules.authField !== undefined && !authenticatesClients(world))
+  if (rules.authField !== undefined && !asksForLogin(world))
     return [
       'spec.externalAccess: any external client could read and delete all data without a password',
       `set ${rules.authField}, or remove spec.externalAccess`,

@@ -1,25 +1,45 @@
 import type { Condition } from '../../reconciler/contract.ts';
+import type { Template } from '../rules.ts';
 import type { World } from '../world.ts';
+import { differingFields } from './spec-applied.ts';
 
 /** Whether clients must authenticate, by a password or by a certificate. Pure. */
-export const authenticatesClients = ({ template }: World): boolean =>
-  (template.password !== undefined && template.password.members !== 'only') ||
-  template.tls?.clients?.isChecked === true;
 
-/** The condition Open: anyone who reaches the client port can read and delete all data. Pure. */
+const hasLogin = ({ password, tls }: Template): boolean =>
+  (password !== undefined && password.members !== 'only') || tls?.clients?.isChecked === true;
+
+/** An engine may leave the password out of `world.template` until its members can take it. */
+export const asksForLogin = ({ rules, spec, template }: World): boolean =>
+  hasLogin(template) || hasLogin(rules.template(spec));
+
+/** Why an optional password may not be in force yet. */
+export function whyLoginPending(world: World): string | undefined {
+  const { rules, template, facts, pods } = world;
+  const { authField } = rules;
+  if (authField === undefined) return undefined;
+  if (facts.missingSecret !== undefined) return `Secret ${facts.missingSecret} has no password`;
+  const isPending =
+    !hasLogin(template) || pods.some((pod) => differingFields(world, pod).includes(authField));
+  return isPending ? 'it is being applied' : undefined;
+}
+
+/** The condition Open: anyone who reaches the client port can read and delete all data. */
 export function openCondition(world: World): Condition[] {
   const { rules, shared } = world;
-  if (rules.authField === undefined && !authenticatesClients(world)) return [];
   const condition = (status: Condition['status'], reason: string, message: string): Condition[] => [
     { type: 'Open', status, reason, message },
   ];
-  if (authenticatesClients(world)) return condition('False', 'LoginRequired', 'clients must authenticate');
-  if (shared?.networkPolicy?.clients)
-    return condition(
-      'False',
-      'ClientsRestricted',
-      'clients need no password, but the NetworkPolicy admits only spec.networkPolicy.clients',
-    );
+  if (asksForLogin(world)) {
+    const why = whyLoginPending(world);
+    return why === undefined
+      ? condition('False', 'LoginRequired', 'clients must authenticate')
+      : condition('Unknown', 'PasswordPending', `${rules.authField} may not be in force: ${why}`);
+  }
+  if (rules.authField === undefined) return [];
+  if (shared?.networkPolicy?.clients) {
+    const message = 'clients need no password, but the NetworkPolicy admits only spec.networkPolicy.clients';
+    return condition('False', 'ClientsRestricted', message);
+  }
   const action = `Set ${rules.authField}, or spec.networkPolicy.clients`;
   return condition(
     'True',

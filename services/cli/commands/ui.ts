@@ -117,7 +117,10 @@ async function showRecordings(options: UiOptions, signal: AbortSignal): Promise<
     return console.log(`${options.export}: open it in a browser; it needs no server`);
   }
   announce(`file://${privateFile(page)}`, options);
+  // A signal handler does not keep Node alive, and the file is deleted on exit.
+  const alive = setInterval(() => undefined, 3_600_000);
   await once(signal, 'abort');
+  clearInterval(alive);
 }
 
 function announce(address: string, { open }: UiOptions): void {

@@ -120,13 +120,22 @@ export const isTold = (resource: KubeObject, field: string): boolean =>
 export function ignoredFields(resource: KubeObject, changed: string[]): string[] {
   const status = statusOf(resource);
   const spec = resource['spec'] as Record<string, unknown>;
+  const { annotations = {} } = resource.metadata;
   const isDone: Record<string, () => boolean> = {
     size: () => status.size === spec['size'],
     version: () => status['currentVersion'] === String(spec['version']).replace(/^v/, ''),
     paused: () => status['controlPaused'] === spec['paused'],
+    password: () => conditionOf(resource, 'Open')?.reason === 'LoginRequired',
+    networkPolicy: () => 'quorate.io/network-policy' in annotations,
+    inheritedMetadata: () =>
+      isDeepStrictEqual(
+        JSON.parse(annotations['quorate.io/inherited-metadata'] ?? '{}'),
+        spec['inheritedMetadata'],
+      ),
     // These only matter for backups, cluster deletion or node loss.
     backup: () => true,
     storage: () => true,
+    deletionProtection: () => true,
     replaceAfter: () => true,
   };
   // A blocked or paused resource only needs to say why.
