@@ -102,4 +102,4 @@ function plan(spec: EtcdRestoreSpec | undefined, facts: EtcdRestoreFacts, nowMs:
 }
 
 /** Increment the version whenever the same facts lead to a different plan. */
-export const planner = { name: asking.engine, version: 1, resource: etcdRestoreResource, plan };
+export const planner = { name: asking.engine, version: 2, resource: etcdRestoreResource, plan };

@@ -123,4 +123,4 @@ function loaded(spec: MysqlRestoreSpec, facts: MysqlRestoreFacts & Asked, nowMs:
 }
 
 /** Increment the version whenever the same facts lead to a different plan. */
-export const planner = { name: asking.engine, version: 1, resource: mysqlRestoreResource, plan };
+export const planner = { name: asking.engine, version: 2, resource: mysqlRestoreResource, plan };

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { after, test } from 'node:test';
 import { promisify } from 'node:util';
-import { createCa, yearFrom } from '../certificates/ca.ts';
+import { createCa, yearFrom } from '../../libs/certificates/ca.ts';
 
 /** What a backup pod takes from its environment: a private CA, a proxy and a workload identity. All servers are on loopback. */
 
