@@ -96,7 +96,8 @@ function securityContextOf({ pod, isNonRoot }: Inherited, place: BackupDestinati
   const seccompProfile = { type: 'RuntimeDefault' };
   const asked = userAsked(pod);
   // Earlier releases wrote to the PVC as root, and hostPath and NFS ignore `fsGroup`. All capabilities are dropped.
-  const isRoot = isMounted(place) && (asked === 'root' || !(isNonRoot || pod.securityContext?.['runAsNonRoot']));
+  const isRoot =
+    isMounted(place) && (asked === 'root' || !(isNonRoot || pod.securityContext?.['runAsNonRoot']));
   if (isRoot) return { runAsUser: 0, fsGroup: nonRootUid, seccompProfile };
   const { fsGroup, ...own } = restrictedPod(nonRootUid);
   return { ...own, ...(isMounted(place) && { fsGroup }), ...(asked !== 'root' && pod.securityContext) };
