@@ -69,6 +69,8 @@ export interface ClusterCommands {
   takeOver(): Promise<void>;
   /** Marks a slot as MIGRATING or IMPORTING. */
   openSlot(slot: number, move: { to: string } | { from: string }): Promise<void>;
+  /** Its config epoch, and the highest epoch that it knows. The simulator has none. */
+  epochs?(): Promise<{ own: number; current: number }>;
   /** Sets a slot's owner and clears its migration state. */
   giveSlot(slot: number, id: string): Promise<void>;
   /** Counts local keys in a slot, regardless of its owner. */
@@ -231,6 +233,11 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
     async openSlot(slot, move) {
       if ('to' in move) await cluster('SETSLOT', slot, 'MIGRATING', move.to);
       else await cluster('SETSLOT', slot, 'IMPORTING', move.from);
+    },
+    async epochs() {
+      const info = String(await cluster('INFO'));
+      const of = (name: string): number => Number(RegExp(`cluster_${name}_epoch:(\\d+)`).exec(info)?.[1]);
+      return { own: of('my'), current: of('current') };
     },
     async giveSlot(slot, id) {
       await cluster('SETSLOT', slot, 'NODE', id);

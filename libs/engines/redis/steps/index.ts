@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../errors/catalogue.ts';
 import { versionKeyOf } from '../../../members/auth/observe-users.ts';
 import type { Passwords } from '../../../members/auth/password.ts';
@@ -256,6 +257,11 @@ export function redisSteps(
         const isTheirs = (slot: number) => hasSlot(has.slots, slot) || hasSlot(takes.slots, slot);
         const left = [...slotsIn(slots)];
         if (!left.every(isTheirs)) return { outcome: 'moved', detail: 'another node now owns the slots' };
+        const rest = bystanders.filter((_, index) => others[index] !== to.ip);
+        if (!(await areEpochsSettled([source, target, ...rest]))) {
+          await sleep(200, undefined, { signal });
+          return { outcome: 'moved', detail: 'the primaries are still resolving their config epochs' };
+        }
         const untilMs = now() + moveForMs;
         let moved = 0;
         while (left.length > 0 && (moved === 0 || now() < untilMs)) {
@@ -279,6 +285,17 @@ export function redisSteps(
       }
     },
   };
+}
+
+/**
+ * New nodes start with equal config epochs, and the loser of each collision raises its own. If that is the source of a
+ * migration, its gossip takes slots back that the target has just received, and then no node claims them.
+ */
+async function areEpochsSettled(primaries: RedisNode[]): Promise<boolean> {
+  const answers = await Promise.all(primaries.map((node) => node.epochs?.().catch(() => undefined)));
+  const known = answers.flatMap((answer) => answer ?? []);
+  const areDistinct = new Set(known.map(({ own }) => own)).size === known.length;
+  return areDistinct && new Set(known.map(({ current }) => current)).size <= 1;
 }
 
 /** The target is out of memory or has a different password. The user needs to see this error. */
