@@ -13,8 +13,7 @@ import { phases } from '../lifecycles/lifecycle.ts';
 import { postgresLifecycle } from '../lifecycles/postgres.ts';
 import { redisPrimaryLifecycle } from '../lifecycles/redis-primary.ts';
 import { runningCluster, watchedCluster } from '../lifecycles/running-cluster.ts';
-import { conditionOf, openStage } from '../stage.ts';
-import { isReady } from '../watched.ts';
+import { conditionOf, openStage, statusOf } from '../stage.ts';
 
 /** The fields and conditions that platform teams use, on a real API server and kubelet. */
 
@@ -176,12 +175,12 @@ describe('platform', { concurrency: 3 }, () => {
         timeout,
       );
     };
-    const readyPods = async () =>
-      (await stage.list('pods', 'quorate.io/cluster=judged')).filter(isReady).length;
+    // A replica counts once it has synced, which may be before the kubelet's next probe.
+    const readyMembers = async () => statusOf(await stage.get('redis', 'judged')).readyMembers;
     await deploy({}, '4m');
-    assert.equal(await readyPods(), 2);
+    assert.equal(await readyMembers(), 2);
     await deploy({ replicas: 2 }, '4m');
-    assert.equal(await readyPods(), 3);
+    assert.equal(await readyMembers(), 3);
 
     const exposed = { replicas: 2, externalAccess: { type: 'NodePort' } };
     await assert.rejects(deploy(exposed, '1s'), /InProgress|Failed/);
