@@ -2,6 +2,7 @@ import type { Engine, Plan } from '../reconciler/contract.ts';
 import type { Facts } from './facts/facts.ts';
 import { faultToleranceOf } from './facts/serving.ts';
 import type { Rules } from './rules.ts';
+import { volumesOf } from './storage/use.ts';
 
 /** The pure part of an engine: planning, reporting and forecasting. */
 export type MembersPlanner<Spec, MemberStatus> = Omit<
@@ -20,6 +21,7 @@ export const plannerFor = <Spec, MemberStatus>(
   resource: rules.resource,
   plan,
   margin: (facts) => faultToleranceOf(rules, facts),
+  volumes: volumesOf,
   roles: ({ members }) =>
     Object.fromEntries(
       Object.entries(members).flatMap(([name, report]) => {

@@ -36,6 +36,8 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   roles?(facts: Facts): Record<string, string>;
   /** Each member's replication link, by pod name. For the topology view. */
   ties?(facts: Facts): Record<string, ReplicationLink>;
+  /** How full each member's volume is, by pod name. A member whose use is unknown is absent. */
+  volumes?(facts: Facts): Record<string, VolumeUse>;
   /** The remaining fault tolerance. `undefined` if unknown. */
   margin?(facts: Facts): FaultTolerance | undefined;
   /**
@@ -78,6 +80,12 @@ export interface FaultTolerance {
   needed: number;
   /** Names of the unavailable members. */
   away: string[];
+}
+
+/** The use of a member's volume. It is rounded, and estimated for a database that cannot see its file system. */
+export interface VolumeUse {
+  usedBytes: number;
+  capacityBytes: number;
 }
 
 /** A member's replication link. Fields that the database does not report are absent. */

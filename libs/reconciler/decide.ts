@@ -3,7 +3,10 @@ import type { Engine, Plan } from './contract.ts';
 import { notOurs } from './scope.ts';
 
 /** The pure part of an engine, without `observe` and the steps. */
-export type Planner = Pick<Engine, 'name' | 'version' | 'resource' | 'plan' | 'roles' | 'ties' | 'margin'>;
+export type Planner = Pick<
+  Engine,
+  'name' | 'version' | 'resource' | 'plan' | 'roles' | 'ties' | 'volumes' | 'margin'
+>;
 
 /** The inputs of a decision. The decision record stores all of them. */
 export interface Given {

@@ -239,6 +239,8 @@ export interface PvcFact extends OwnedFact {
   storageClass: string | null;
   /** The requested size, e.g. "10Gi". */
   size: string | null;
+  /** The size of the volume, if it is larger than requested. */
+  capacity?: string;
   /** The volume is smaller than requested. `words` is from the PVC's conditions. */
   growing?: { capacity: string; words: string; sinceMs: number };
   /** It is a copy of a PVC that Quorate has seen, as Velero makes one. */

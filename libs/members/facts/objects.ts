@@ -110,7 +110,7 @@ export function pvcFact(rules: Rules, claim: KubeObject): PvcFact {
   };
 }
 
-function growthOf({ metadata, spec, status }: KubeObject): Pick<PvcFact, 'growing'> {
+function growthOf({ metadata, spec, status }: KubeObject): Pick<PvcFact, 'growing' | 'capacity'> {
   const { capacity: { storage: capacity = '' } = {}, conditions = [] } = (status ?? {}) as {
     capacity?: { storage?: string };
     conditions?: KubeCondition[];
@@ -118,7 +118,8 @@ function growthOf({ metadata, spec, status }: KubeObject): Pick<PvcFact, 'growin
   const [has, asked = 0] = [capacity, (spec as PvcSpec | undefined)?.resources?.requests?.storage ?? ''].map(
     amountOf,
   );
-  if (has === undefined || has >= asked) return {};
+  if (has === undefined || has === asked) return {};
+  if (has > asked) return { capacity };
   const words = conditions.map(({ type, message }) => (message ? `${type}: ${message}` : type)).join('; ');
   // The request was its last change. A condition's time starts again with each of the resizer's attempts.
   const changes = ((metadata.managedFields ?? []) as { subresource?: string; time?: string }[]).filter(

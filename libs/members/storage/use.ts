@@ -1,0 +1,35 @@
+import type { VolumeUse } from '../../reconciler/contract.ts';
+import type { Facts, PvcFact } from '../facts/facts.ts';
+import { amountOf } from '../spec/quantity.ts';
+
+/** How full the members' volumes are. Pure. */
+
+/** What a member reports of its volume, in the field `volume` of its answer. */
+export interface VolumeReading {
+  usedBytes: number;
+  /** The size of the file system. Absent if the database knows only the size of its own files. */
+  capacityBytes?: number;
+  /** The file system has no free space. */
+  isFull?: true;
+}
+
+export const readingOf = ({ members }: Pick<Facts, 'members'>, name: string): VolumeReading | undefined =>
+  (members[name] as { volume?: VolumeReading } | undefined)?.volume;
+
+/** The size that the volume has now, in bytes. 0 if unknown. */
+export const capacityOf = ({ growing, capacity, size }: PvcFact): number =>
+  amountOf(growing?.capacity ?? capacity ?? size ?? '') ?? 0;
+
+export function useOf(facts: Pick<Facts, 'members'>, claim: PvcFact): VolumeUse | undefined {
+  const { usedBytes, capacityBytes = capacityOf(claim) } = readingOf(facts, claim.name) ?? {};
+  return usedBytes === undefined || capacityBytes === 0 ? undefined : { usedBytes, capacityBytes };
+}
+
+/** By member name. */
+export const volumesOf = (facts: Facts): Record<string, VolumeUse> =>
+  Object.fromEntries(
+    (facts.claims.ok ? facts.claims.value : []).flatMap((claim) => {
+      const use = useOf(facts, claim);
+      return use ? [[claim.name, use]] : [];
+    }),
+  );
