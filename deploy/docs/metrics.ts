@@ -3,6 +3,7 @@ import type { Health } from '../../libs/service/health.ts';
 import { createMetrics, reportKubes } from '../../libs/service/metrics.ts';
 import { countingKubes } from '../../services/observer/metrics.ts';
 import { backupMetrics } from '../../services/watcher/backup-metrics.ts';
+import { fleetMetrics } from '../../services/watcher/fleet-metrics.ts';
 import { changeLag, observedBus } from '../../services/watcher/metrics.ts';
 import { workerMetrics } from '../../services/worker/metrics.ts';
 import { usageMetrics } from '../../services/worker/usage.ts';
@@ -14,7 +15,7 @@ type Registry = ReturnType<typeof createMetrics>;
 const bus = {} as Bus;
 
 const services: Record<string, ((registry: Registry) => unknown)[]> = {
-  watcher: [(registry) => observedBus(bus, registry, {} as Health), changeLag, backupMetrics],
+  watcher: [(registry) => observedBus(bus, registry, {} as Health), changeLag, backupMetrics, fleetMetrics],
   worker: [(registry) => workerMetrics(registry, bus), usageMetrics],
   observer: [(registry) => countingKubes(registry, bus)],
 };

@@ -1,6 +1,7 @@
 import type { Engine, Plan } from '../reconciler/contract.ts';
 import type { Facts } from './facts/facts.ts';
 import { faultToleranceOf } from './facts/serving.ts';
+import { vitalsOf } from './facts/vitals.ts';
 import type { Rules } from './rules.ts';
 import { volumesOf } from './storage/use.ts';
 
@@ -20,6 +21,7 @@ export const plannerFor = <Spec, MemberStatus>(
   version,
   resource: rules.resource,
   plan,
+  vitals: vitalsOf,
   margin: (facts) => faultToleranceOf(rules, facts),
   volumes: volumesOf,
   roles: ({ members }) =>

@@ -6,6 +6,7 @@ import { type KubeObject, labels, type ResourceType } from '../kube/object.ts';
 import type { BackupDriver } from './backup.ts';
 import type { Blocked } from './blocked.ts';
 import type { Example } from './example.ts';
+import type { Vitals } from './health.ts';
 import type { Behind } from './lag.ts';
 
 export type { ResourceDefinition } from '../kube/definition.ts';
@@ -40,6 +41,8 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   volumes?(facts: Facts): Record<string, VolumeUse>;
   /** The remaining fault tolerance. `undefined` if unknown. */
   margin?(facts: Facts): FaultTolerance | undefined;
+  /** With it, the status gets the fields of health.ts and failovers.ts, and the cluster has all fleet metrics. */
+  vitals?(facts: Facts): Vitals;
   /**
    * An isolated simulation of the observed cluster, for forecasts. `undefined` if something could not be read. Nothing
    * external happens in it: a stuck or unreachable member stays so until a step repairs it.

@@ -3,6 +3,7 @@ import { refuseNewer } from '../compat/format.ts';
 import { currentDecision, highestDecisionFormat } from '../compat/records.ts';
 import { QuorateError } from '../errors/catalogue.ts';
 import { type Blocked, blockedSchema } from './blocked.ts';
+import { healthSchema } from './health.ts';
 
 /**
  * The decision record is a published format. docs/reference/decision-record.md and deploy/schemas/decision.schema.json
@@ -173,6 +174,11 @@ export const decisionSchema = z
       ),
     nowMs: z.number().describe('The time passed to the planner, in Unix milliseconds.'),
     plan: plan.optional().describe('The plan. Absent if the reconcile ended before planning.'),
+    health: healthSchema
+      .optional()
+      .describe(
+        'What the facts say of the members, for the status and the fleet metrics. Only for database clusters.',
+      ),
     approval: approval.optional().describe('Outcome of an edit that needs approval or is refused.'),
     repeats: z
       .object({

@@ -3,6 +3,7 @@ import { type BlockedStatus, blockedText } from './blocked.ts';
 import { approvalRequired, type BlockedState, blockedStateOf, failing } from './blocked-status.ts';
 import type { Condition } from './contract.ts';
 import type { Decision } from './decision.ts';
+import { type Failovers, nextFailovers } from './failovers.ts';
 import { readinessOf } from './readiness.ts';
 
 /** Minimum time before a reworded error replaces the one in the status. */
@@ -18,6 +19,7 @@ export interface WrittenCondition extends Condition {
 export interface WrittenStatus {
   conditions?: WrittenCondition[];
   blocked?: BlockedStatus;
+  failovers?: Failovers;
   [field: string]: unknown;
 }
 
@@ -66,7 +68,16 @@ export function nextStatus(
   for (const { condition: each, by } of asked) set(each, by);
   for (const each of readinessOf(conditions, (wanted ?? rest)['state'] === 'Failed')) set(each, last);
   const observedGeneration = last.resource?.generation;
-  const next = { ...(wanted ?? rest), observedGeneration, conditions, ...(blocked && { blocked }) };
+  const { processes: _, ...health } = planned?.health ?? {};
+  const failovers = saying.reduce(nextFailovers, current.failovers);
+  const next = {
+    ...(wanted ?? rest),
+    ...health,
+    ...(failovers && { failovers }),
+    observedGeneration,
+    conditions,
+    ...(blocked && { blocked }),
+  };
   return isDeepStrictEqual(next, current) ? undefined : next;
 }
 

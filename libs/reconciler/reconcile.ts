@@ -18,6 +18,7 @@ import { type Elsewhere, elsewhere, mainChannel } from './channel.ts';
 import type { Engine, Plan, StepAction } from './contract.ts';
 import { decide } from './decide.ts';
 import { type Approval, type Decision, decisionFormat } from './decision.ts';
+import { healthOf } from './health.ts';
 import { withInheritedMetadata } from './inherited-metadata.ts';
 import { nextStatus, type WrittenStatus } from './next-status.ts';
 import { patchAsRead } from './patch.ts';
@@ -126,6 +127,8 @@ async function attemptReconcile(options: ReconcileOptions, acceptancesLeft: numb
       await annotate(type, edited)(accepting(edited), { key, kube, signal });
       return await attemptReconcile(options, acceptancesLeft - 1);
     }
+    const health = plan.status && healthOf(engine, facts);
+    if (health) decision.health = health;
     const plannedMs = now();
     decision.durationMs.plan = plannedMs - decision.nowMs;
 

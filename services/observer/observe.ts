@@ -5,6 +5,7 @@ import type { Kube } from '../../libs/kube/kube.ts';
 import { type KubeObject, resourceTypes } from '../../libs/kube/object.ts';
 import type { Engine } from '../../libs/reconciler/contract.ts';
 import type { Decision } from '../../libs/reconciler/decision.ts';
+import { nextFailovers } from '../../libs/reconciler/failovers.ts';
 import { nextStatus, shareOf, statusPatch, type WrittenStatus } from '../../libs/reconciler/next-status.ts';
 import { eventsOf } from './events.ts';
 
@@ -56,7 +57,11 @@ async function write({ kube, engines, later, now }: Writing, decision: Decision)
     const nowIso = `${now().toISOString().slice(0, 19)}Z`;
     // Most decisions leave the status unchanged, and need no check for later ones.
     const isNews = nextStatus(before, [decision], nowIso) !== undefined;
-    const after = !isNews ? undefined : nextStatus(before, await latestDecisions(decision, later), nowIso);
+    // Later decisions may no longer show that a primary was lost, or that its restart was planned.
+    const isLasting = nextFailovers(before.failovers, decision) !== before.failovers;
+    const after = !isNews
+      ? undefined
+      : nextStatus(before, await latestDecisions(decision, later, isLasting), nowIso);
     try {
       if (after) {
         const { uid, resourceVersion } = resource.metadata;
@@ -73,13 +78,20 @@ async function write({ kube, engines, later, now }: Writing, decision: Decision)
   }
 }
 
-/** The decision and its successors, or none if one supersedes it. A lost task or another uid supersedes nothing. */
-async function latestDecisions(decision: Decision, later: Writing['later']): Promise<Decision[]> {
+/**
+ * The decision and its successors, or none if one supersedes it. A lost task or another uid supersedes nothing,
+ * and nothing supersedes a decision that `isLasting`.
+ */
+async function latestDecisions(
+  decision: Decision,
+  later: Writing['later'],
+  isLasting = false,
+): Promise<Decision[]> {
   if (shareOf(decision) === 'nothing') return [];
   const standing = [decision];
   for await (const next of later()) {
     if (next.resource?.uid !== decision.resource?.uid) continue;
-    if (shareOf(next) === 'everything') return [];
+    if (shareOf(next) === 'everything' && !isLasting) return [];
     standing.push(next);
   }
   return standing;

@@ -7,6 +7,7 @@ import { digestKeyOf } from '../../libs/service/digest-key.ts';
 import { reportKubes } from '../../libs/service/metrics.ts';
 import type { Service } from '../../libs/service/run.ts';
 import { backupMetrics } from './backup-metrics.ts';
+import { fleetMetrics } from './fleet-metrics.ts';
 import { changeLag, observedBus } from './metrics.ts';
 import type { watcherSettings } from './settings.ts';
 import { runWatcher, type WatchedEngine } from './watcher.ts';
@@ -26,7 +27,7 @@ export function watcherService(engines: WatchedEngine[]): Service<typeof watcher
     });
     const bus = observedBus(connected, metrics, health);
     const noteLag = changeLag(metrics);
-    const backups = backupMetrics(metrics);
+    const ofClusters = [backupMetrics(metrics), fleetMetrics(metrics)];
     const digestKey = digestKeyOf(config);
     health.ready({ NATS: bus.connected, 'Kubernetes API': kubes.home.answers });
     try {
@@ -44,8 +45,12 @@ export function watcherService(engines: WatchedEngine[]): Service<typeof watcher
             log: kubeLog,
             signal: kubeSignal,
             published: (changed) => noteLag(kube.id, changed),
-            seen: backups.see,
-          }).finally(() => backups.forget(kube.id)),
+            seen(subject, resource) {
+              for (const each of ofClusters) each.see(subject, resource);
+            },
+          }).finally(() => {
+            for (const each of ofClusters) each.forget(kube.id);
+          }),
       });
     } finally {
       await bus.close();

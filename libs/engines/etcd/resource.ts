@@ -10,6 +10,8 @@ import { compareVersions } from '../../members/spec/versions.ts';
 import { memberStatus } from '../../members/status/status.ts';
 import { tls } from '../../members/tls/certificates.ts';
 import type { ResourceDefinition } from '../../reconciler/contract.ts';
+import { failoversField } from '../../reconciler/failovers.ts';
+import { healthFields } from '../../reconciler/health.ts';
 import { observedStatus } from '../../reconciler/status.ts';
 import { versions } from '../versions.ts';
 import { checkSettings, conflicts, isForcing } from './config.ts';
@@ -177,6 +179,8 @@ export const etcdStatus = observedStatus(conditionTypes).extend({
     .optional()
     .describe('Member names, by readiness.'),
   placement,
+  ...healthFields,
+  failovers: failoversField,
   selector,
   readyMembers,
   currentVersion,

@@ -1,6 +1,8 @@
 import { z } from 'zod';
 import type { PrinterColumn, ScalePaths } from '../../kube/definition.ts';
 import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
+import { failoversField } from '../../reconciler/failovers.ts';
+import { healthFields } from '../../reconciler/health.ts';
 import { observedStatus } from '../../reconciler/status.ts';
 import { neededOf, servesIn } from '../facts/serving.ts';
 import { roleServiceName } from '../names.ts';
@@ -32,6 +34,8 @@ export const memberStatus = observedStatus(conditionTypes).extend({
     .optional()
     .describe('Member names, by readiness.'),
   placement: placementSchema.optional(),
+  ...healthFields,
+  failovers: failoversField,
   selector: z.string().optional().describe('Label selector of the member pods, for HPA and VPA.'),
   readyMembers: z.number().int().optional().describe('Number of ready members.'),
   currentVersion: z.string().optional().describe('Lowest version that any member runs.'),

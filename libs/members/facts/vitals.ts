@@ -1,0 +1,22 @@
+import { digest } from '../../reconciler/digest.ts';
+import type { Vitals } from '../../reconciler/health.ts';
+import { isCordoned } from '../nodes/state.ts';
+import type { Facts } from './facts.ts';
+
+/** See `Engine.vitals`. Pure. */
+export function vitalsOf(facts: Facts): Vitals {
+  const { pods, certificates, resource } = facts;
+  const own = pods.ok ? pods.value.filter(({ ownerUid }) => ownerUid === resource?.uid) : [];
+  const processes = own.map((pod) => {
+    const id = digest([pod.uid, pod.containerId]).slice(0, 12);
+    return [
+      pod.name,
+      { id, ...(pod.deleting && isCordoned({ facts }, pod) && { isDrained: true as const }) },
+    ] as const;
+  });
+  const periods = Object.values(certificates?.ok ? certificates.value.found : {}).flatMap((found) =>
+    found ? [found.own, found.authority] : [],
+  );
+  const [certificate] = periods.sort((a, b) => a.untilMs - b.untilMs);
+  return { processes: Object.fromEntries(processes), certificate };
+}
