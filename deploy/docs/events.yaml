@@ -40,6 +40,7 @@ steps:
   copyPrimary: Makes a member replicate from the primary.
   createClaim: Creates a PVC.
   createCluster: Creates the target cluster of a Restore.
+  createMetricsPassword: Creates the Secret with the password of the metrics exporter.
   createPassword: Creates the Secret with a generated password.
   createPod: Creates a pod.
   createRequest: Creates a scheduled Backup or drill.

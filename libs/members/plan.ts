@@ -4,6 +4,7 @@ import { userBindingSteps } from './auth/user-bindings.ts';
 import { archiverSteps, archivingCondition } from './backup/archiving.ts';
 import { backedUp, nextBackupMs, withBackup } from './backup/schedule.ts';
 import type { Facts } from './facts/facts.ts';
+import { ensureMetricsPassword } from './monitoring/login.ts';
 import { type Replacing, replacementsIn } from './nodes/replace.ts';
 import { drainable, enoughServe, placementOf, type Survives, survivalConditions } from './nodes/survival.ts';
 import { annotateZones } from './nodes/zone.ts';
@@ -118,6 +119,7 @@ export const planBy =
           ...ofPvcs,
           ...archiverSteps(seen),
           ...annotateZones(seen),
+          ...ensureMetricsPassword(seen),
           ...own,
           ...replaced.steps,
           ...aside.steps,

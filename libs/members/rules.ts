@@ -3,6 +3,8 @@ import type { ReplicationLink, ResourceDefinition } from '../reconciler/contract
 import type { BindingDialect } from './auth/binding.ts';
 import type { Database, User } from './auth/users.ts';
 import type { ClusterBackup } from './backup/spec.ts';
+import type { MetricsSource } from './monitoring/source.ts';
+import type { Monitoring } from './monitoring/spec.ts';
 import type { Cluster, ClusterName } from './names.ts';
 import type { PvcSpec } from './objects/made-with.ts';
 import type { ExternalAccess, ServiceAccess } from './spec/external-access.ts';
@@ -81,6 +83,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   takes?(text: string, before: string): boolean;
   /** Additions to the binding Secrets. */
   binding?: BindingDialect;
+  /** Where `spec.monitoring` gets its metrics. Without it, the template must have a port named `metrics`. */
+  metrics?: MetricsSource;
   /** How the process of a member is started. */
   process(member: NewMember<Spec, Start>): MemberProcess;
 }
@@ -164,6 +168,8 @@ export interface Template {
   external?: (ExternalAccess & { port: number }) | undefined;
   /** `spec.externalAccess` of a database that advertises no external address. The shared part sets it. */
   exposed?: ServiceAccess | undefined;
+  /** `spec.monitoring`. The shared part sets it. */
+  monitoring?: Monitoring | undefined;
   /** Clients connect to particular members, so external access needs a Service for each. */
   hasMemberAddresses?: true | undefined;
   /** The external address, once known, in a template for a single member. */

@@ -11,6 +11,7 @@ import {
   type ServiceFact,
   type ShapedFact,
 } from './facts/facts.ts';
+import { withMonitoring } from './monitoring/source.ts';
 import { type Cluster, memberName, memberNumber } from './names.ts';
 import type { Rules, Template } from './rules.ts';
 import { type SharedSpec, sharedOf } from './spec/cluster-fields.ts';
@@ -92,7 +93,7 @@ export function worldOf<Spec, MemberStatus>(
   const shared = sharedOf(rules.resource.spec, spec);
   const { externalAccess: exposed, deletionProtection } = shared;
   const template = {
-    ...withPassword(rules.template(spec), facts),
+    ...withPassword(withMonitoring(rules, rules.template(spec), facts.name, shared.monitoring), facts),
     ...(exposed && { exposed }),
     // If the resource is deleted in spite of it, as before Kubernetes 1.30, the data stays.
     ...(deletionProtection && { keepAfterDelete: '3650d' }),

@@ -6,6 +6,7 @@ import { agent } from './backup/agent.ts';
 import { binding } from './binding.ts';
 import { configText } from './config.ts';
 import type { CassandraMemberStatus } from './facts.ts';
+import { metrics } from './metrics.ts';
 import { dataFolder, ports, startScript, tlsFolder } from './pod/start.ts';
 import { app, type CassandraSpec, cassandraResource, maxMembers } from './resource.ts';
 import { cassandraState, type State } from './state.ts';
@@ -25,6 +26,7 @@ export const cassandraRules: Rules<CassandraSpec, CassandraMemberStatus, Start> 
   versions: () => versions.cassandra,
   uid: 999,
   sizesMemory: true,
+  metrics,
   firstNumber: 1,
   mostMembers: maxMembers,
   isLoaded: true,

@@ -13,7 +13,7 @@ export const clientPort = 2379;
 export const peerPort = 2380;
 /** Peer TLS has its own port, so that both listeners are open during a migration. */
 export const peerTlsPort = 2382;
-/** Serves health and metrics without a certificate while client TLS is on. */
+/** Serves health and metrics without a certificate while client TLS or monitoring is on. */
 export const metricsPort = 2381;
 
 function hostOf(cluster: ClusterName, spec: EtcdSpec, number: number): string {

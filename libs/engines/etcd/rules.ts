@@ -1,7 +1,7 @@
 import type { Rules, Template } from '../../members/index.ts';
 import { versions } from '../versions.ts';
 import type { MemberFact } from './facts.ts';
-import { clientPort, nameFromPeerUrls, peerPort } from './names.ts';
+import { clientPort, metricsPort, nameFromPeerUrls, peerPort } from './names.ts';
 import { process, type Start } from './pod/start.ts';
 import { tie } from './replication.ts';
 import { type EtcdSpec, etcdResource, maxMembers } from './resource.ts';
@@ -13,6 +13,7 @@ export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
   state: etcdState,
   versions: () => versions.etcd,
   uid: 1000,
+  metrics: { port: metricsPort },
   authField: 'spec.password',
   firstNumber: 1,
   mostMembers: maxMembers,

@@ -8,6 +8,7 @@ import { versions } from '../versions.ts';
 import { binding } from './binding.ts';
 import { configText } from './config.ts';
 import type { KafkaMemberStatus } from './facts.ts';
+import { metrics } from './metrics.ts';
 import { dataFolder, externalPort, ports, startScript, tlsFolder, tlsPorts } from './pod/start.ts';
 import { tie } from './replication.ts';
 import { groups, type KafkaSpec, kafkaResource, maxMembers } from './resource.ts';
@@ -28,6 +29,7 @@ export const kafkaRules: Rules<KafkaSpec, KafkaMemberStatus, Start> = {
   versions: () => versions.kafka,
   uid: 1000,
   sizesMemory: true,
+  metrics,
   authField: 'spec.users',
   firstNumber: 1,
   mostMembers: maxMembers,

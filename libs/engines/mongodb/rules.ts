@@ -5,6 +5,7 @@ import { versions } from '../versions.ts';
 import { binding } from './binding.ts';
 import { configText, layoutFlags, withSetting } from './config.ts';
 import type { MongodbMemberStatus } from './facts.ts';
+import { metrics } from './metrics.ts';
 import { dataFolder, restore, startScript, tlsFolder } from './pod/start.ts';
 import { clientPort, setName } from './ports.ts';
 import { tie } from './replication.ts';
@@ -18,6 +19,7 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   versions: () => versions.mongodb,
   uid: 999,
   sizesMemory: true,
+  metrics,
   firstNumber: 1,
   mostMembers: maxMembers,
   template,

@@ -7,6 +7,7 @@ import { script } from '../../members/scripts/load.ts';
 import { versions } from '../versions.ts';
 import { canApplyOnline } from './config.ts';
 import { hasMajority, isServing, type MysqlStatus } from './facts.ts';
+import { metrics } from './metrics.ts';
 import { clientFile, clientPort, dataFolder, restore, startScript, tlsFolder } from './pod/start.ts';
 import { tie } from './replication.ts';
 import { type MysqlSpec, maxMembers, mysqlResource } from './resource.ts';
@@ -21,6 +22,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
   versions: () => versions.mysql,
   uid: 999,
   sizesMemory: true,
+  metrics,
   firstNumber: 1,
   mostMembers: maxMembers,
   formerLabels: ({ name }) => ({ 'v1alpha1.mysql.oracle.com/cluster': name }),

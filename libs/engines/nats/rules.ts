@@ -6,6 +6,7 @@ import { script } from '../../members/scripts/load.ts';
 import { ownPaths, pvcFor } from '../../members/spec/fields.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import { versions } from '../versions.ts';
+import { metrics } from './metrics.ts';
 import { tie } from './replication.ts';
 import { type NatsSpec, natsResource } from './resource.ts';
 
@@ -51,6 +52,7 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
   versions: () => versions.nats,
   uid: 1000,
   sizesMemory: true,
+  metrics,
   authField: 'spec.password',
   firstNumber: 1,
   mostMembers: 5,

@@ -8,6 +8,7 @@ import { binding } from './binding.ts';
 import { configText } from './config.ts';
 import type { PostgresStatus } from './facts.ts';
 import { hbaLines } from './hba.ts';
+import { metrics } from './metrics.ts';
 import { clientPort, dataFolder, passwordFile, tlsFolder } from './pod/files.ts';
 import { livenessProbe, preStop, readinessProbe } from './pod/probes.ts';
 import { asPostgres, startScript, unpack } from './pod/start.ts';
@@ -36,6 +37,7 @@ export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   versions: () => versions.postgres,
   uid: 999,
   sizesMemory: true,
+  metrics,
   firstNumber: 1,
   mostMembers: maxMembers,
   template,

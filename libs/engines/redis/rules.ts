@@ -9,6 +9,7 @@ import { versions } from '../versions.ts';
 import { binding } from './binding.ts';
 import { configText, settingsOf, startOnly } from './config.ts';
 import type { RedisMemberStatus } from './facts.ts';
+import { metrics } from './metrics.ts';
 import { busPort, clientPort, tlsPort } from './ports.ts';
 import { missedAfterSeconds, noPrimary } from './primary/facts.ts';
 import { primaryRole } from './primary/steps/plan.ts';
@@ -23,6 +24,7 @@ export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   versions: ({ image }) => (/valkey/.test(image) ? versions.valkey : versions.redis),
   uid: 999,
   sizesMemory: true,
+  metrics,
   authField: 'spec.password',
   firstNumber: 1,
   mostMembers: maxMembers,

@@ -7,6 +7,7 @@ import { versions } from '../versions.ts';
 import { configText } from './config.ts';
 import type { ZookeeperMemberStatus } from './facts.ts';
 import { idOf, voterLine } from './ids.ts';
+import { metrics, metricsSettings } from './metrics.ts';
 import { dataFolder, ports, startScript, tlsFolder } from './pod/start.ts';
 import { tie } from './replication.ts';
 import { maxMembers, type ZookeeperSpec, zookeeperResource } from './resource.ts';
@@ -23,6 +24,7 @@ export const zookeeperRules: Rules<ZookeeperSpec, ZookeeperMemberStatus, Start> 
   versions: () => versions.zookeeper,
   uid: 1000,
   sizesMemory: true,
+  metrics,
   authField: 'spec.password',
   firstNumber: 1,
   mostMembers: maxMembers,
@@ -73,13 +75,14 @@ const isServing = (isTls: boolean | undefined): string =>
     .join(' || ');
 
 function process({ cluster, number, start, template }: NewMember<ZookeeperSpec, Start>): MemberProcess {
-  const { tls } = template;
+  const { tls, monitoring } = template;
+  const { port, settings } = listenerSettings(tls);
   return {
     command: [
       ...[
         'sh',
         '-c',
-        startScript(listenerSettings(tls)),
+        startScript({ port, settings: [...settings, ...(monitoring ? metricsSettings : [])] }),
         'zookeeper',
         String(idOf(number)),
         memberHost(cluster, number),

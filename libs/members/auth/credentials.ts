@@ -1,8 +1,10 @@
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import type { Facts } from '../facts/facts.ts';
 import { type MemberQueries, observe } from '../facts/observe.ts';
+import { withMonitoring } from '../monitoring/source.ts';
 import { memberHost, memberNumber } from '../names.ts';
 import type { Rules } from '../rules.ts';
+import { sharedOf } from '../spec/cluster-fields.ts';
 import { filesUsed, ownCertificate, publishedFiles } from '../tls/certificates.ts';
 import { readCertificates, secretReader } from '../tls/read.ts';
 import { observeUsers } from './observe-users.ts';
@@ -52,7 +54,10 @@ export async function observeWithCredentials<MemberStatus>(
   const own = ownCertificate(cluster.name);
   const authority = async () => (await read(own.secret))?.[own.authority];
   const parsed = rules.resource.spec.safeParse(resource?.['spec'] ?? {});
-  const template = parsed.success ? rules.template(parsed.data) : undefined;
+  const { monitoring } = sharedOf(rules.resource.spec, parsed.data);
+  const template = parsed.success
+    ? withMonitoring(rules, rules.template(parsed.data), cluster.name, monitoring)
+    : undefined;
   const isAsked = (resource?.['spec'] as { tls?: object } | undefined)?.tls !== undefined;
   const questions: MemberQueries<MemberStatus> = {
     async ask({ name, ip, tls }, { signal }) {

@@ -20,7 +20,8 @@ export const userBindingName = (cluster: string, user: string): string =>
 export type UserBindingsFact = Record<string, Exclude<BindingFact['state'], 'current'>>;
 
 /** The default user gets one too if the type of `<name>-app` is not the one that libraries expect. */
-function boundUsers(rules: Rules, cluster: ClusterName, { users = [], user }: Template): User[] {
+function boundUsers(rules: Rules, cluster: ClusterName, { users: all = [], user }: Template): User[] {
+  const users = all.filter(({ isOwn }) => !isOwn);
   const isRenamed = user !== undefined && rules.binding?.type !== undefined;
   return isRenamed ? [{ name: user, secret: passwordSecretName(cluster.name) }, ...users] : users;
 }

@@ -72,6 +72,8 @@ export type Grant = z.infer<ReturnType<typeof grant>>;
 export type User = z.infer<ReturnType<typeof usersWithGrants>>[number] & {
   /** Rights in the database's own syntax, where they do not apply to databases. */
   rules?: string[];
+  /** Quorate added this user, and creates its Secret. It gets no binding. */
+  isOwn?: true;
 };
 export type Database = z.infer<ReturnType<typeof databasesOf>>[number];
 
@@ -238,7 +240,7 @@ export function accessCauses(world: World): Cause[] {
       ? [cause(template.user ?? 'default', missingSecret, 'correct its name in the spec')]
       : []),
     ...(template.users ?? [])
-      .filter(({ name }) => versions[name] === null)
+      .filter(({ name, isOwn }) => versions[name] === null && !isOwn)
       .map(({ name, secret }) => cause(name, secret, 'remove the user from spec.users')),
     ...userBindingCauses(world),
   ];

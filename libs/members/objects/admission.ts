@@ -1,6 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { KubeObject } from '../../kube/object.ts';
 import { jobVariable } from '../backup/job.ts';
+import { exporterUid } from '../monitoring/pod.ts';
+import { metricsName } from '../monitoring/source.ts';
 import { chownContainerName, defaultUidAnnotation, restrictedContainer, restrictedPod } from './security.ts';
 
 /**
@@ -50,9 +52,17 @@ function restricted(spec: Spec, uid: number): Spec {
   );
 }
 
+const withoutExporterUid = (container: Container): Container =>
+  container.name === metricsName
+    ? {
+        ...container,
+        securityContext: without(container.securityContext, (_field, value) => value === exporterUid),
+      }
+    : container;
+
 /** OpenShift assigns the ids that a pod leaves out. */
 function withoutIds(spec: Spec, uid: number): Spec {
-  const { securityContext, ...rest } = restricted(spec, uid);
+  const { securityContext, ...rest } = mapContainers(restricted(spec, uid), withoutExporterUid);
   return { ...rest, securityContext: without(securityContext, (_field, value) => value === uid) };
 }
 
@@ -64,7 +74,7 @@ const withoutResources = (container: Container): Container => {
 
 const withCpuLimit = (container: Container): Container => {
   const { resources } = container;
-  return isJob(container) && resources
+  return (isJob(container) || container.name === metricsName) && resources
     ? { ...container, resources: { ...resources, limits: { cpu: '1', ...resources.limits } } }
     : container;
 };

@@ -1,6 +1,7 @@
 import { type KubeObject, labels } from '../../kube/object.ts';
 import type { Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
+import { metricsPortOf } from '../monitoring/source.ts';
 import type { SharedSpec } from '../spec/cluster-fields.ts';
 import type { ApplyNetworkPolicy, DeleteNetworkPolicy } from '../steps/network-policy.ts';
 import type { World } from '../world.ts';
@@ -30,6 +31,8 @@ function networkPolicy(world: World, asked: NonNullable<SharedSpec['networkPolic
     ...clientPorts(template).map(([, port]) => port),
     ...(template.external ? [template.external.port] : []),
   ]);
+  const metricsPort = metricsPortOf(rules, template);
+  const { scrapers } = template.monitoring ?? {};
   const spec = {
     // A connection pooler would otherwise be a way around `clients`.
     podSelector: {
@@ -41,6 +44,7 @@ function networkPolicy(world: World, asked: NonNullable<SharedSpec['networkPolic
       { from: [{ podSelector: members }, { podSelector: jobs }, ...(quorate ? [quorate] : [])] },
       // In a NetworkPolicy, an empty `from` admits everyone.
       ...(clients?.length === 0 ? [] : [{ ports, ...(clients && { from: clients }) }]),
+      ...(metricsPort ? [{ ports: tcp([metricsPort]), ...(scrapers && { from: scrapers }) }] : []),
       ...ingress,
     ],
   };

@@ -3,6 +3,7 @@ import { sortedJson } from '../../reconciler/digest.ts';
 import type { Share } from '../backup/job.ts';
 import type { Origin } from '../backup/origin.ts';
 import { jobVolumes, restoringContainers } from '../backup/pod.ts';
+import { metricsParts, withPrelude } from '../monitoring/pod.ts';
 import { type Cluster, memberName } from '../names.ts';
 import { affinityOf } from '../nodes/spread.ts';
 import type { MemberProcess, Rules, Template } from '../rules.ts';
@@ -139,12 +140,14 @@ export function memberPod<Spec, Start>(
     ...(security.others && { securityContext: security.others }),
     ...container,
   });
+  const metrics = metricsParts(rules, template);
   const initContainers = [
     ...(security.newOwner === undefined
       ? []
       : [chownContainer(security.newOwner, image, data, pod.resources)]),
     // A proxy that runs as a native sidecar must be there for the download.
     ...(pod.initContainers ?? []).map(secured),
+    ...metrics.initContainers.map(secured),
     ...(beginning
       ? restoringContainers({
           engine: rules.name,
@@ -197,12 +200,15 @@ export function memberPod<Spec, Start>(
         {
           name: rules.name,
           image,
-          ...(command && { command }),
+          ...(command && { command: withPrelude(command, metrics) }),
           env: [...variables, ...(pod.env ?? [])],
-          ports: Object.entries(template.ports).map(([port, containerPort]) => ({
-            name: port,
-            containerPort,
-          })),
+          ports: [
+            ...Object.entries(template.ports).map(([port, containerPort]) => ({
+              name: port,
+              containerPort,
+            })),
+            ...metrics.ports,
+          ],
           ...(pod.resources && { resources: pod.resources }),
           ...(security.container && { securityContext: security.container }),
           ...probes,
@@ -216,9 +222,11 @@ export function memberPod<Spec, Start>(
               mountPath: commandFolder,
               readOnly: true,
             })),
+            ...metrics.mounts,
             ...(pod.volumeMounts ?? []),
           ],
         },
+        ...metrics.sidecars,
         ...(pod.sidecars ?? []).map(secured),
       ],
       volumes: [
@@ -228,6 +236,7 @@ export function memberPod<Spec, Start>(
         ...(beginning ? jobVolumes(beginning.origin, cluster.name) : []),
         ...folders.map(({ volume }) => volume),
         ...reported,
+        ...metrics.volumes,
         ...(pod.volumes ?? []),
       ],
     },

@@ -1,10 +1,11 @@
+import { monitoringProblem } from '../monitoring/source.ts';
 import { externalServiceName } from '../names.ts';
 import { asksForLogin } from '../status/open.ts';
 import type { Decided, World } from '../world.ts';
 
 /** Refuses a spec whose shared fields conflict with the engine, which their schema cannot know. Pure. */
 export function sharedFieldsRefused(world: World): Decided | undefined {
-  const [evidence, action] = problemOf(world) ?? [];
+  const [evidence, action] = problemOf(world) ?? monitoringProblem(world.rules, world.template) ?? [];
   if (evidence === undefined || action === undefined) return undefined;
   return { message: evidence, blocked: { rule: 'an invalid spec is not applied', evidence, action } };
 }

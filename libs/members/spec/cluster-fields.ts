@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { inheritedMetadata } from '../../reconciler/inherited-metadata.ts';
+import { monitoring } from '../monitoring/spec.ts';
 import { serviceAccess } from './external-access.ts';
 import { passedOn } from './pod.ts';
 
@@ -25,6 +26,7 @@ const sharedFields = {
     })
     .optional()
     .describe('Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.'),
+  monitoring,
   externalAccess: serviceAccess,
   deletionProtection: z
     .boolean()

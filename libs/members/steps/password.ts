@@ -1,8 +1,8 @@
-import { randomBytes } from 'node:crypto';
+import { createHmac, randomBytes } from 'node:crypto';
 import { isError } from '../../errors/catalogue.ts';
 import { type ObjectMeta, type OwnerReference, resourceTypes } from '../../kube/object.ts';
 import type { ActContext, StepOutcome } from '../../reconciler/contract.ts';
-import { dataOf, entriesOf } from '../auth/password.ts';
+import { dataOf, entriesOf, passwordSecretName } from '../auth/password.ts';
 import { createObject, patchSeen } from './objects.ts';
 
 export interface SetPassword {
@@ -22,6 +22,23 @@ export async function createPassword(args: SetPassword, context: ActContext): Pr
   if (password === undefined) return missing(args);
   const data = dataOf({ password, ...(args.hasMembers && { members: randomPassword() }) });
   const object = { apiVersion: 'v1', kind: 'Secret', metadata: args.metadata, data };
+  return createObject({ type: 'secret', object }, context);
+}
+
+export interface CreateMetricsPassword {
+  metadata: ObjectMeta;
+}
+
+/** Derived from the members' password if there is one, so that a deleted Secret returns as running exporters know it. */
+export async function createMetricsPassword(
+  { metadata }: CreateMetricsPassword,
+  context: ActContext,
+): Promise<StepOutcome> {
+  const { key, kube, signal } = context;
+  const own = await kube.get(resourceTypes.secret, key.namespace, passwordSecretName(key.name), signal);
+  const { members = randomPassword() } = entriesOf(own);
+  const password = createHmac('sha256', members).update('the metrics exporter').digest('hex').slice(0, 32);
+  const object = { apiVersion: 'v1', kind: 'Secret', metadata, data: dataOf({ password }) };
   return createObject({ type: 'secret', object }, context);
 }
 

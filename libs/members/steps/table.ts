@@ -16,7 +16,7 @@ import {
   setLabels,
   setZone,
 } from './objects.ts';
-import { changePassword, createPassword, keepPassword } from './password.ts';
+import { changePassword, createMetricsPassword, createPassword, keepPassword } from './password.ts';
 import { keepPvc, takePvc } from './pvcs.ts';
 import { createRequest } from './requests.ts';
 import { resizePod } from './resize.ts';
@@ -35,6 +35,7 @@ export const sharedSteps = (rules: Rules): Record<string, StepAction> => ({
   createPod: createObject,
   createClaim: createObject,
   createPassword,
+  createMetricsPassword,
   changePassword,
   keepPassword,
   issueCertificate,

@@ -62,7 +62,7 @@ export function process(member: NewMember<EtcdSpec, Start>): MemberProcess {
       `--initial-cluster-token=${cluster.uid}`,
       ...(members ? [...certificateFlags('peer-', folders.members, members.files, true)] : []),
       ...(clients ? certificateFlags('', folders.clients, clients.files, clients.isChecked) : []),
-      ...(clients && hasMetricsPort(template.version)
+      ...((clients || template.monitoring) && hasMetricsPort(template.version)
         ? [`--listen-metrics-urls=http://0.0.0.0:${metricsPort}`]
         : []),
     ],

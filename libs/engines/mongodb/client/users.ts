@@ -46,12 +46,14 @@ export function accessKeeper(
   users: () => Promise<KnownUser[]>,
 ): UserAdmin {
   return {
-    async keepUser(name, password, version) {
+    async keepUser(name, password, version, adminRoles = []) {
       const present = (await users()).find((each) => each.user === name);
       const user = { pwd: password, customData: { ...present?.customData, password: version } };
       if (present) await ask({ updateUser: name, ...user });
       else
         await ask({ createUser: name, ...user, roles: name === app ? [{ role: ownerRole, db: app }] : [] });
+      const roles = adminRoles.map((role): Role => ({ role, db: 'admin' }));
+      if (roles.length > 0) await ask({ grantRolesToUser: name, roles });
     },
 
     async keepDatabase(name, owner) {

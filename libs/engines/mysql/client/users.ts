@@ -77,8 +77,9 @@ async function replaceGrants(ask: Ask, name: string, grants: Grant[]): Promise<v
 }
 
 export const userAdmin = (ask: Ask): UserAdmin => ({
-  async keepUser(name, password, version) {
+  async keepUser(name, password, version, rights = []) {
     await ask('CREATE USER IF NOT EXISTS ? IDENTIFIED BY ?', [name, password]);
+    for (const each of rights) await ask(`GRANT ${each} TO ?`, [name]);
     const kept = JSON.stringify({ quorate: version });
     await ask('ALTER USER ? IDENTIFIED BY ? ACCOUNT UNLOCK ATTRIBUTE ?', [name, password, kept]);
   },

@@ -28,11 +28,12 @@ export async function verifierFor(run: RunSql, name: string, password: string): 
 }
 
 export const userAdmin = (run: RunSql, isTrue: (expression: string) => Promise<boolean>): UserAdmin => ({
-  async keepUser(name, password, version) {
+  async keepUser(name, password, version, roles = []) {
     const role = escapeIdentifier(name);
     const isThere = await isTrue(`EXISTS (SELECT FROM pg_roles WHERE rolname = ${escapeLiteral(name)})`);
     const verifier = escapeLiteral(await verifierFor(run, name, password));
     await run(`${isThere ? 'ALTER' : 'CREATE'} ROLE ${role} LOGIN PASSWORD ${verifier}`);
+    for (const each of roles) await run(`GRANT ${escapeIdentifier(each)} TO ${role}`);
     await run(`ALTER ROLE ${role} SET ${managedSetting} = ${escapeLiteral(version)}`);
   },
 

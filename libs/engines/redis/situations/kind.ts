@@ -1,4 +1,5 @@
 import type { World as AnyWorld, Facts, Situation } from '../../../members/index.ts';
+import { withMonitoring } from '../../../members/monitoring/source.ts';
 import { hasBootstrapped } from '../../../members/state.ts';
 import { forPrimary } from '../config.ts';
 import type { RedisMemberStatus } from '../facts.ts';
@@ -37,7 +38,7 @@ export function withCurrentMode<Where extends AnyWorld<RedisSpec, RedisMemberSta
     askedShards,
     spec: kept,
     template: {
-      ...redisRules.template(kept),
+      ...withMonitoring(redisRules, redisRules.template(kept), world.cluster.name, template.monitoring),
       version,
       ...(config && { config: { ...config, text: present === 1 ? forPrimary(config.text) : config.text } }),
     },

@@ -1,0 +1,88 @@
+import { restrictedContainer } from '../objects/security.ts';
+import type { Rules, Template } from '../rules.ts';
+import { script } from '../scripts/load.ts';
+import { type Exporter, type JmxAgent, metricsName, metricsUserOf } from './source.ts';
+
+/** What `spec.monitoring` adds to a member's pod. Pure. */
+
+export interface MetricsParts {
+  /** Of the member's container. */
+  ports: object[];
+  mounts: object[];
+  /** Runs before the member's start script, in the same shell. */
+  prelude?: string;
+  initContainers: object[];
+  sidecars: object[];
+  volumes: object[];
+}
+
+const nothing: MetricsParts = { ports: [], mounts: [], initContainers: [], sidecars: [], volumes: [] };
+
+/** The JMX exporter has no image of its own. This one has its agent in /opt/prometheus-jmx-exporter. */
+export const jmxImage = 'quay.io/strimzi/kafka:1.2.0-kafka-4.3.1';
+
+/** Another uid than the server's. A pod may share its process namespace, where that uid could read the server's passwords. */
+export const exporterUid = 65_534;
+
+const defaultResources = { requests: { cpu: '10m', memory: '32Mi' }, limits: { memory: '256Mi' } };
+
+const keepRunning = script('libs/members/scripts/keep-running.sh');
+const copyAgent = script('libs/members/scripts/copy-jmx-agent.sh');
+const loadAgent = script('libs/members/scripts/load-jmx-agent.sh');
+
+export function metricsParts({ metrics }: Rules, template: Template): MetricsParts {
+  if (!template.monitoring || !metrics) return nothing;
+  const { port, exporter, jmx } = metrics;
+  const ports = [{ name: metricsName, containerPort: port }];
+  if (exporter) return { ...nothing, sidecars: [{ ...sidecar(exporter, template), ports }] };
+  return { ...nothing, ports, ...(jmx && agentParts(jmx, port, template)) };
+}
+
+export const withPrelude = (command: string[], { prelude }: MetricsParts): string[] =>
+  prelude === undefined ? command : command.with(2, `${prelude}\n${command[2]}`);
+
+/** It has no probes, because an unready container takes the member out of its Services. */
+function sidecar(exporter: Exporter, template: Template): object {
+  const { image = exporter.image, args = [], resources = defaultResources } = template.monitoring ?? {};
+  const { program, hasShell, login } = exporter;
+  const user = metricsUserOf(template);
+  const variables = {
+    ...exporter.variables?.(template),
+    ...(user && login?.userVariable && { [login.userVariable]: user.name }),
+  };
+  const password = user && { secretKeyRef: { name: user.secret, key: 'password' } };
+  const { runAsUser } = template.pod.securityContext ?? {};
+  return {
+    name: metricsName,
+    image,
+    command: [...(hasShell ? ['sh', '-c', keepRunning, metricsName] : []), program],
+    // Flags come before positional arguments.
+    args: [...args, ...exporter.args(template)],
+    env: [
+      ...Object.entries(variables).map(([name, value]) => ({ name, value })),
+      ...(password && login ? [{ name: login.passwordVariable, valueFrom: password }] : []),
+    ],
+    resources,
+    securityContext: {
+      ...restrictedContainer,
+      runAsNonRoot: true,
+      readOnlyRootFilesystem: true,
+      // A uid in the spec may be the only one that the namespace admits.
+      ...(!runAsUser && { runAsUser: exporterUid }),
+    },
+    terminationMessagePolicy: 'FallbackToLogsOnError',
+  };
+}
+
+function agentParts(jmx: JmxAgent, port: number, { monitoring }: Template): Partial<MetricsParts> {
+  const { image = jmxImage, resources = defaultResources } = monitoring ?? {};
+  const mount = { name: metricsName, mountPath: '/metrics' };
+  const config = { lowercaseOutputName: true, includeObjectNames: jmx.beans, rules: jmx.rules };
+  const command = ['sh', '-c', copyAgent, metricsName, JSON.stringify(config)];
+  return {
+    prelude: `metrics_port=${port} metrics_variable=${jmx.optionsVariable}\n${loadAgent}`,
+    mounts: [{ ...mount, readOnly: true }],
+    initContainers: [{ name: metricsName, image, command, resources, volumeMounts: [mount] }],
+    volumes: [{ name: metricsName, emptyDir: {} }],
+  };
+}
