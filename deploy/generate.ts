@@ -20,6 +20,8 @@ import { metricsMarkdown } from './docs/metrics.ts';
 import { settingsMarkdown } from './docs/settings.ts';
 import { readSources } from './docs/sources.ts';
 import { versionsMarkdown } from './docs/versions.ts';
+import { rulesFile } from './monitoring/alerts.ts';
+import { dashboards } from './monitoring/dashboards.ts';
 import { decisionJsonSchema, decisionMarkdown } from './records/documents.ts';
 
 /**
@@ -88,6 +90,12 @@ generate(`${chart}/templates/_engines.tpl`, [rightsTemplates(engines), ...firstC
 generate(`${chart}/templates/_defaults.tpl`, replicatedDefaults());
 generate(`${chart}/values.yaml`, valuesYaml());
 generate(`${chart}/values.schema.json`, valuesSchema());
+generate(
+  `${chart}/monitoring/rules.yaml`,
+  `# Generated from deploy/monitoring/alerts.ts by "npm run generate".\n${stringify(rulesFile, { lineWidth: 0 })}`,
+);
+for (const [name, dashboard] of Object.entries(dashboards))
+  generate(`${chart}/monitoring/quorate-${name}.json`, `${JSON.stringify(dashboard, null, 2)}\n`);
 generate('docs/reference/chart-values.md', valuesMarkdown());
 generate('docs/reference/decision-record.md', decisionMarkdown());
 generate('deploy/schemas/decision.schema.json', decisionJsonSchema());

@@ -260,6 +260,34 @@ export const values = z.strictObject({
       .default({})
       .describe('Labels by which your Prometheus selects ServiceMonitors.'),
   }),
+  podMonitor: group('Metrics of the clusters that have `spec.monitoring`, for the Prometheus operator.', {
+    enabled: z.boolean().default(false).describe('Creates a PodMonitor. Its CRD must be installed.'),
+    interval: z.string().default('30s').describe('Scrape interval.'),
+    labels: z
+      .record(z.string(), z.string())
+      .default({})
+      .describe('Labels by which your Prometheus selects PodMonitors.'),
+  }),
+  prometheusRule: group('Alert rules for the Prometheus operator. They need the ServiceMonitor.', {
+    enabled: z.boolean().default(false).describe('Creates a PrometheusRule. Its CRD must be installed.'),
+    labels: z
+      .record(z.string(), z.string())
+      .default({})
+      .describe('Labels by which your Prometheus selects PrometheusRules.'),
+    disabled: z.array(z.string()).default([]).describe('Names of the alerts to leave out.'),
+    sourceUrl: url(
+      /^(https?:\/\/[^@\s]+)?$/,
+      "URL at which your team browses Quorate's source. Each `runbook_url` is a path below it.",
+    ),
+  }),
+  dashboards: group('Grafana dashboards.', {
+    enabled: z.boolean().default(false).describe("Creates a ConfigMap for Grafana's dashboard sidecar."),
+    namespace: text("Namespace of the ConfigMap. Defaults to the release's."),
+    labels: z
+      .record(z.string(), z.string())
+      .default({ grafana_dashboard: '1' })
+      .describe('Labels by which the sidecar selects ConfigMaps.'),
+  }),
   tracing: group('OpenTelemetry traces, which follow a change across the services.', {
     endpoint: url(
       /^(https?:\/\/[^@,\s]+)?$/,

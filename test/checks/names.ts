@@ -25,6 +25,7 @@ const mayName = [
   /^(libs\/engines|deploy\/examples)\//,
   /^test\/|\.test\.ts$|\/testing\//,
   /^deploy\/(.+\/)?(crds\/|manifests\/|_engines\.tpl$)/,
+  /^deploy\/helm\/quorate\/monitoring\//,
 ];
 
 export function nameFindings(files: SourceFile[]): string[] {
