@@ -68,6 +68,11 @@ export const releaseParts: Part[] = [
     commands: [['test/kubernetes/four-nodes.sh', KUBE_NODES, '--current']],
   },
   {
+    name: 'monitoring',
+    about: 'Prometheus scrapes every engine on four nodes, every query has data, and alerts fire in faults',
+    commands: [['test/kubernetes/four-nodes.sh', KUBE_NODES, '--monitoring']],
+  },
+  {
     name: 'kubernetes',
     about: 'all other end-to-end tests on four nodes, and the audit of RBAC',
     commands: [['test/kubernetes/four-nodes.sh', KUBE_NODES, '--except', 'life']],

@@ -61,6 +61,7 @@ const alone: Record<'sandbox' | 'real', string[]> = {
     'versions',
     'node-failures',
     'standby',
+    'monitoring',
   ],
 };
 
@@ -82,7 +83,7 @@ const sandboxOnly = [
 ];
 
 /** They need images, an installation or a quiet machine of their own. */
-const namedOnly = ['release-upgrade', 'versions', 'node-failures', 'standby', 'stalls', 'idle'];
+const namedOnly = ['release-upgrade', 'versions', 'node-failures', 'standby', 'stalls', 'idle', 'monitoring'];
 
 async function runWanted(
   files: string[],

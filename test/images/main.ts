@@ -8,6 +8,7 @@ import { runProgram } from '../support/program.ts';
 import { buildRoot, digestOf } from './build.ts';
 import { buildGoPrograms } from './go.ts';
 import { type Ctr, hasImage, importImage } from './import.ts';
+import { monitoringImages } from './monitoring.ts';
 import { importQuorate, importRelease } from './quorate.ts';
 import { bundledImages, currentRecipes, recipes } from './recipes.ts';
 
@@ -16,6 +17,7 @@ const usage = `node test/images/main.ts [--only SET] CTR…
 Builds Quorate's image, and the stand-ins for the official images that a node lacks, and imports them. Needs root.
   CTR         for each node, a shell command that runs ctr against its containerd
   --only SET  gate: the images of the smoke test. current: those of today's versions.
+              monitoring: those of the gate, and the exporters.
               The commit of a release: those of the gate, and that release's own`;
 
 interface Options {
@@ -47,7 +49,11 @@ async function provide(all: Ctr[], recipe: ImageRecipe, root: string): Promise<s
 /** The first recipe for a name wins: the chart's NATS may have the same tag as a tested version. */
 function recipesOf(only: string | undefined): ImageRecipe[] {
   const gate = recipes.filter(({ isInGate }) => isInGate);
-  const sets: Record<string, ImageRecipe[]> = { gate, current: [...currentRecipes, ...bundledImages('.')] };
+  const sets: Record<string, ImageRecipe[]> = {
+    gate,
+    monitoring: [...gate, ...monitoringImages],
+    current: [...currentRecipes, ...bundledImages('.')],
+  };
   const all = only === undefined ? recipes : (sets[only] ?? [...gate, ...bundledImages(checkoutOf(only))]);
   return all.filter(
     ({ reference }, index) => all.findIndex((each) => each.reference === reference) === index,

@@ -12,6 +12,7 @@ import * as redis from '../../libs/engines/redis/testing/images.ts';
 import { versions } from '../../libs/engines/versions.ts';
 import * as zookeeper from '../../libs/engines/zookeeper/testing/images.ts';
 import type { ImageRecipe } from '../../libs/members/testing/image-recipe.ts';
+import { monitoringImages } from './monitoring.ts';
 
 type Values = Record<'nats' | 'redis', { image: { repository: string; tag: string } }>;
 
@@ -42,6 +43,7 @@ export const recipes: ImageRecipe[] = [
     ({ images }) => images,
   ),
   ...currentRecipes,
+  ...monitoringImages,
   // No package has the default itself.
   under(`docker.io/library/redis:${versions.redis.default}`, redis.images.at(-1)),
   ...bundledImages('.'),

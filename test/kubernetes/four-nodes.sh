@@ -2,6 +2,7 @@
 # Starts a local four-node Kubernetes cluster, runs end-to-end tests on it, and stops it:
 #   four-nodes.sh FOLDER --gate                    the smoke tests, the tenant rules and the loss of Quorate's node, with the chart's defaults
 #   four-nodes.sh FOLDER --current                 the same on today's versions of the databases
+#   four-nodes.sh FOLDER --monitoring              Prometheus scrapes every engine, and alerts fire
 #   four-nodes.sh FOLDER --from-release COMMIT     the upgrade from that release of Quorate
 #   four-nodes.sh FOLDER --chart-defaults NAME…    these test files, with the chart's defaults
 #   four-nodes.sh FOLDER [options of npm run e2e]  with `size: replicated`, and the audit of RBAC

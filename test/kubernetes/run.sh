@@ -33,7 +33,7 @@ P
 audit_flags="--audit-log-path=$work/audit.log --audit-log-maxsize=100000 --audit-policy-file=$work/audit.yaml"
 
 # The audit needs `size: replicated`, where each service has its own account.
-case ${1:-} in --gate | --chart-defaults | --current | --from-release) audit_flags='' ;; esac
+case ${1:-} in --gate | --chart-defaults | --current | --monitoring | --from-release) audit_flags='' ;; esac
 
 run_tests() {
   local images=() options=("$@") status=0
@@ -41,6 +41,7 @@ run_tests() {
   case ${1:-} in
   --gate) images=(--only gate) options=(--chart-defaults smoke locked-down tenants standby) ;;
   --current) images=(--only current) options=(--chart-defaults versions) ;;
+  --monitoring) images=(--only monitoring) options=(--chart-defaults monitoring) ;;
   --from-release) images=(--only "$2") options+=(release-upgrade) ;;
   esac
   node test/images/main.ts "${images[@]}" "${nodes[@]}"

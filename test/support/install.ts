@@ -13,17 +13,21 @@ export async function installForTests(servers: Servers[]): Promise<Record<string
   return programVariables(await ensurePrograms(needed, console.log, { servers }));
 }
 
+/** Installs the package if its program is missing. */
+export async function installFromDebian(program: string, debianPackage: string): Promise<void> {
+  if (!spawnSync(program, ['--version']).error) return;
+  const privilege = hasApt() ? await findPrivilege(async () => true) : undefined;
+  if (!privilege) throw new Error(`${program} is missing: install it with your package manager`);
+  console.log(`Installing for tests: ${debianPackage}`);
+  const { exitCode, output } = await installPackages([debianPackage], privilege);
+  if (exitCode !== 0) throw new Error(`apt-get could not install ${debianPackage}:\n${output}`);
+}
+
 const ruffVersion = '0.17.8';
 
 /** Installs Debian's shellcheck and PyPI's ruff if they are missing. Returns the programs. */
 export async function installLinters(): Promise<{ shellcheck: string; ruff: string }> {
-  if (spawnSync('shellcheck', ['--version']).error) {
-    const privilege = hasApt() ? await findPrivilege(async () => true) : undefined;
-    if (!privilege) throw new Error('shellcheck is missing: install it with your package manager');
-    console.log('Installing for tests: shellcheck');
-    const { exitCode, output } = await installPackages(['shellcheck'], privilege);
-    if (exitCode !== 0) throw new Error(`apt-get could not install shellcheck:\n${output}`);
-  }
+  await installFromDebian('shellcheck', 'shellcheck');
   const folder = cacheFolder(`ruff-${ruffVersion}`);
   const ruff = join(folder, 'bin/ruff');
   if (!existsSync(ruff)) {
