@@ -17,5 +17,8 @@ end
 if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
 if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
 if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+  if condition(type).status == "True" then return health("Suspended", condition(type)) end
+end
 if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
 return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))

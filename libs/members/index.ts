@@ -3,6 +3,7 @@
 export { clusterBackup } from './backup/spec.ts';
 export { type Facts, isKept, type PodFact, type PvcFact } from './facts/facts.ts';
 export { majorityOf } from './facts/serving.ts';
+export { planned } from './maintenance/hold.ts';
 export { memberHost, memberName, memberNumber } from './names.ts';
 export { ensuringObjects } from './objects/ensure.ts';
 export { giveRole, takeRole } from './objects/role-labels.ts';

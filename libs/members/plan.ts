@@ -3,7 +3,12 @@ import { bindingSecretName } from './auth/binding.ts';
 import { userBindingSteps } from './auth/user-bindings.ts';
 import { archiverSteps, archivingCondition } from './backup/archiving.ts';
 import { backedUp, nextBackupMs, withBackup } from './backup/schedule.ts';
+import { invalidTimes, nextRestartMs } from './commands/restart.ts';
+import { stopped, stoppedStatus, stopRefused } from './commands/stop.ts';
+import { switchoverRequest } from './commands/switchover.ts';
 import type { Facts } from './facts/facts.ts';
+import { withHold } from './maintenance/hold.ts';
+import { pendingWork, withPending } from './maintenance/pending.ts';
 import { type Replacing, replacementsIn } from './nodes/replace.ts';
 import { drainable, enoughServe, placementOf, type Survives, survivalConditions } from './nodes/survival.ts';
 import { annotateZones } from './nodes/zone.ts';
@@ -24,7 +29,7 @@ import { statusOf } from './status/status.ts';
 import { deleteExpiredPvcs } from './storage/keep-until.ts';
 import { ensurePvcs, returned, withState } from './storage/pvc-retention.ts';
 import { unissuedCause } from './tls/certificates.ts';
-import { type Decided, type Situation, type World, worldOf } from './world.ts';
+import { type Choice, type Decided, type Situation, type World, worldOf } from './world.ts';
 
 /** The operational logic of a database, which complements its `Rules`. */
 export interface Operation<
@@ -74,28 +79,31 @@ export const planBy =
     }
     // A cluster is deleted because its resource is, never because its spec is missing.
     if (spec === undefined) throw new Error('the resource exists, but there is no spec to plan for');
-    const { rules, see, runbook, status = statusOf, causes, survives = enoughServe } = operation;
+    const { rules, see, status = statusOf, causes, survives = enoughServe } = operation;
     const { resource } = facts;
-    const seen = worldOf(rules, spec, facts, resource, nowMs);
+    const seen = withHold(worldOf(rules, spec, facts, resource, nowMs));
     const tooSmall = sizeRefused(seen);
     if (tooSmall) return complete('InvalidSpec', tooSmall, undefined);
     const understand = (plain: World<Spec, MemberStatus>): Where => (see ? see(plain) : (plain as Where));
     const trial = tryConfig(understand(seen), (other) =>
-      understand(worldOf(rules, other, facts, resource, nowMs)),
+      understand(withHold(worldOf(rules, other, facts, resource, nowMs))),
     );
     const world = { ...trial.world, drainable: drainable(trial.world, survives) };
     const conflict = sharedFieldsRefused(world);
     if (conflict) return complete('InvalidSpec', conflict, undefined);
     const replaced = replacementsIn(world, operation);
-    const [reason, found] = trial.decided
+    const held: Choice = trial.decided
       ? ['SettingsChanged', trial.decided]
-      : replaced.decided
-        ? ['MemberReplaced', replaced.decided]
-        : withTrial(trial, classify(runbook, world));
+      : withTrial(trial, choose(operation, world));
+    const pending = pendingWork(world, held, () =>
+      withTrial(trial, choose(operation, understand(worldOf(rules, world.spec, facts, resource, nowMs)))),
+    );
+    const [reason, found] = pending.choice;
     const decided = withBackup(world, found);
     const { condition, requeueAfterMs = Number.POSITIVE_INFINITY } = degraded(world, [
       ...(causes?.(world) ?? []),
       ...replaced.causes,
+      ...invalidTimes(world),
     ]);
     // The data that a restore replaced may be the last good copy until the cluster has formed again.
     const isFormed = isOpen(seen.notes) && !facts.resource.replacement;
@@ -121,7 +129,7 @@ export const planBy =
           ...own,
           ...replaced.steps,
           ...aside.steps,
-          ...userBindingSteps(world, reason),
+          ...userBindingSteps(world, held[0]),
           // They annotate the resource, which would fail the precondition of recording state.
           ...ensureNetworkPolicy(world),
           ...ensureInheritedMetadata(world),
@@ -140,7 +148,9 @@ export const planBy =
     const report = status(world, reason, decided);
     const isBound = facts.binding?.ok && ['current', 'outdated'].includes(facts.binding.value?.state ?? '');
     const dueAtMs = Math.min(
-      ...[nextBackupMs(world), decided.dueAtMs].map((dueMs) => dueMs ?? Number.POSITIVE_INFINITY),
+      ...[nextBackupMs(world), nextRestartMs(world), pending.dueAtMs, decided.dueAtMs].map(
+        (dueMs) => dueMs ?? Number.POSITIVE_INFINITY,
+      ),
     );
     const versions = rules.versions?.(spec);
     const placement = placementOf(world, survives);
@@ -151,9 +161,12 @@ export const planBy =
       ...(isBound && { binding: { name: bindingSecretName(facts.name) } }),
       conditions: [
         ...report.conditions.map((each) =>
-          each.type === 'SpecApplied' && trial.blocked ? notApplied(trial.blocked) : each,
+          each.type === 'SpecApplied' && trial.blocked
+            ? notApplied(trial.blocked)
+            : withPending(each, pending.conditions),
         ),
         condition,
+        ...pending.conditions,
         ...survivalConditions(world, placement, report['phase'] === 'Creating'),
         ...(facts.installation ? openCondition(world) : []),
         ...returned(seen),
@@ -164,10 +177,29 @@ export const planBy =
           : []),
       ],
     };
-    return { ...complete(reason, due, whole), ...(Number.isFinite(dueAtMs) && { dueAtMs }) };
+    const shown = reason === stopped.reason ? stoppedStatus(world, whole, decided.message) : whole;
+    return { ...complete(reason, due, shown), ...(Number.isFinite(dueAtMs) && { dueAtMs }) };
   };
 
-function classify<Where>(runbook: Situation<Where>[], world: Where): [string, Decided] {
+/** The runbook's decision, unless something that all engines share overrides it. */
+function choose<Where extends World>(
+  operation: Replacing<Where> & { runbook: Situation<Where>[] },
+  world: Where,
+): Choice {
+  const { runbook } = operation;
+  const { decided: replacement } = replacementsIn(world, operation);
+  if (replacement) return ['MemberReplaced', replacement];
+  // Every kind has `spec.stopped`, also one whose runbook does not start with `opening`.
+  const stops = runbook.some(({ reason }) => reason === stopped.reason);
+  const [reason, decided] = classify(stops ? runbook : [stopped, ...runbook], world);
+  const refusal = reason === 'Healthy' && stopRefused.decide(world);
+  return (
+    switchoverRequest(world, decided) ??
+    (refusal ? [stopRefused.reason, { ...decided, ...refusal }] : [reason, decided])
+  );
+}
+
+function classify<Where>(runbook: Situation<Where>[], world: Where): Choice {
   for (const { reason, decide } of runbook) {
     const decided = decide(world);
     if (decided) return [reason, decided];

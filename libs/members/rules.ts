@@ -72,6 +72,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   needed?(members: number): number;
   /** The member's role in the database's own term, e.g. "leader". */
   role?(report: MemberStatus): string | undefined;
+  /** Its runbook switches over when `whyLeaving` holds for the primary, so users can choose the next one. */
+  switchesOver?: true;
   /** The member's replication link, from its own answer and those of all members. */
   tie?(report: MemberStatus, name: string, all: Record<string, MemberStatus>): ReplicationLink;
   /**

@@ -39,6 +39,8 @@ const stateSchema = z.object({
   backedUpAtMs: z.number().int().optional(),
   /** When the last drill was requested. */
   drilledAtMs: z.number().int().optional(),
+  /** The requested switchover in progress, and when it was accepted. */
+  switchover: z.object({ to: z.string(), atMs: z.number() }).optional(),
   /** The previous version, while an upgrade is in progress. */
   upgradingFrom: z.string().optional(),
   /** Members may list each other under TLS addresses, with this certificate. */

@@ -40,6 +40,8 @@ export interface World<Spec = any, MemberStatus = any, Stored extends StoredStat
   listed: string[];
   /** The members that the PDB does not cover, so that the drain of their node can end. */
   drainable?: string[];
+  /** Planned disruptions must wait for a maintenance window, see maintenance/hold.ts. */
+  isHeld?: true;
   nowMs: number;
 }
 
@@ -54,6 +56,9 @@ export interface Decided {
   dueAtMs?: number;
   blocked?: Blocked;
 }
+
+/** A decision with the reason of its situation. */
+export type Choice = [reason: string, decided: Decided];
 
 /** One runbook rule. It returns `undefined` if it does not apply. */
 export interface Situation<Where = World> {

@@ -49,6 +49,8 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   copying?: BackupDriver;
   /** The spec field that makes clients authenticate, if that is optional. */
   authField?: string;
+  /** Users can choose its primary, with `quorate switchover`. */
+  switchesOver?: true;
   /** For `quorate up --example`. */
   example?: Example;
 }

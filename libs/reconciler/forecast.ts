@@ -1,5 +1,6 @@
 import { currentObject } from '../compat/objects.ts';
 import type { Blocked, ClusterStatus, Engine, FaultTolerance, Observed } from './contract.ts';
+import { awaitingWindow, withoutWindows } from './maintenance.ts';
 
 /** What an engine would do from now on, if nothing else happened. */
 export interface Forecast {
@@ -16,6 +17,8 @@ export interface Forecast {
   marginAtEnd: FaultTolerance | undefined;
   /** Simulated time until the last step. It is no estimate of real time. */
   simulatedMs: number;
+  /** The steps from this index on wait for a maintenance window. */
+  window?: { fromStep: number; message: string };
 }
 
 export interface ForecastStep {
@@ -52,7 +55,9 @@ export async function forecast<Spec, Facts>(
     resource: observed.resource && currentObject(observed.resource),
   });
   if (!simulation) return undefined;
-  const { spec, nowMs } = observed;
+  const { nowMs } = observed;
+  let { spec } = observed;
+  let window: Forecast['window'];
   const toleranceNow = async () => engine.margin?.(await simulation.facts());
   const margin = await toleranceNow();
   const steps: ForecastStep[] = [];
@@ -62,6 +67,11 @@ export async function forecast<Spec, Facts>(
     const last = steps.at(-1);
     if (last) last.margin = narrower(last.margin, engine.margin?.(facts));
     const plan = engine.plan(spec, facts, simulation.nowMs());
+    if (plan.reason === awaitingWindow && plan.steps.length === 0) {
+      window = { fromStep: steps.length, message: plan.message };
+      spec = withoutWindows(spec);
+      continue;
+    }
     for (const planned of plan.steps) {
       const outcome = await simulation.act(planned);
       if (outcome === 'done') {
@@ -84,7 +94,18 @@ export async function forecast<Spec, Facts>(
       const { reason, message, status, blocked } = plan;
       const end = !isAtRest ? 'unfinished' : blocked ? 'blocked' : 'rests';
       const [marginAtEnd, simulatedMs] = [await toleranceNow(), lastStepMs - nowMs];
-      return { margin, steps, end, reason, message, status, blocked, marginAtEnd, simulatedMs };
+      return {
+        margin,
+        steps,
+        end,
+        reason,
+        message,
+        status,
+        blocked,
+        marginAtEnd,
+        simulatedMs,
+        ...(window && { window }),
+      };
     }
     simulation.tick();
     await giveWay?.();

@@ -8,6 +8,9 @@ import { readinessOf } from './readiness.ts';
 /** Minimum time before a reworded error replaces the one in the status. */
 const tellAgainMs = 10 * 60_000;
 
+/** These belong to optional spec fields, and are removed with them. Any other condition stays until it is set again. */
+const optional = ['Stopped', 'MaintenancePending'];
+
 /** A condition as it stands in the resource. */
 export interface WrittenCondition extends Condition {
   lastTransitionTime: string;
@@ -56,7 +59,9 @@ export function nextStatus(
     ...(wanted?.conditions ?? []).map((each) => ({ condition: withHeldEdit(each, planned), by: planned })),
     ...(condition ? [{ condition, by: judged }] : []),
   ];
-  const conditions = [...(current.conditions ?? [])];
+  const isOver = ({ type }: Condition): boolean =>
+    optional.includes(type) && wanted?.conditions.every((each) => each.type !== type) === true;
+  const conditions = (current.conditions ?? []).filter((each) => !isOver(each));
   const set = (each: Condition, by: Decision | undefined): void => {
     const index = conditions.findIndex((present) => present.type === each.type);
     const next = written(each, conditions[index], by?.resource?.generation, nowIso);

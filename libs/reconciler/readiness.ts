@@ -16,6 +16,7 @@ const stalled: Sign[] = [
 /** Most significant first. */
 const inProgress: Sign[] = [
   ['Complete', 'False'],
+  ['Stopped', 'False'],
   ['Available', 'False'],
   ['Upgrading', 'True'],
   ['Scaling', 'True'],
@@ -31,7 +32,7 @@ export function readinessOf(conditions: readonly Condition[], hasFailed: boolean
     )[0];
   const failure = first(stalled) ?? (hasFailed ? first(inProgress) : undefined);
   // kstatus reads Reconciling before Stalled, and would wait for a blocked resource until its timeout.
-  const work = failure ? undefined : first(inProgress);
+  const work = failure || first([['Stopped', 'True']]) ? undefined : first(inProgress);
   const from = (type: string, cause: Condition | undefined, reason: string, message: string): Condition =>
     cause
       ? { type, status: 'True', reason: cause.reason, message: cause.message }

@@ -149,11 +149,12 @@ export function healthOf(cluster: KubeObject, status: Status): Health {
   if (trouble)
     return { unwell: describe(trouble), troubledSinceMs: timeOf(trouble.lastTransitionTime), changedAtMs };
   if (paused) return busy('it is paused');
-  const work = holding('Upgrading', 'Scaling');
+  const work = holding('Stopped', 'Upgrading', 'Scaling');
   if (work) return busy(describe(work));
   const recovery = holding('Recovering');
   if (recovery || !holding('Available'))
     return { unwell: recovery ? describe(recovery) : 'it is unavailable', changedAtMs };
   const runsIt = version === undefined ? currentVersion === image : compare(currentVersion, version) === 0;
-  return runsIt ? { changedAtMs } : busy(`it runs ${currentVersion}`);
+  const waiting = holding('MaintenancePending');
+  return runsIt ? { changedAtMs } : busy(waiting ? describe(waiting) : `it runs ${currentVersion}`);
 }

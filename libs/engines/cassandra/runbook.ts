@@ -14,6 +14,7 @@ import {
   versionProven,
   waiting,
 } from '../../members/index.ts';
+import { planned } from '../../members/maintenance/hold.ts';
 import { notBootstrappedWith } from '../../members/situations/bootstrap.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
 import { configCorrected, configReloaded } from '../../members/situations/config.ts';
@@ -85,7 +86,7 @@ const runbook: Situation<World>[] = [
     rollingUpdate,
     loadingInto(numbersIn),
     cleaningUp,
-    leaving,
+    planned(leaving),
     awaitingClients,
     repairing,
     healthyUntilRepair,

@@ -160,7 +160,7 @@ const { readyMembers, currentVersion, targetVersion, serviceName, binding, place
 
 export const etcdStatus = observedStatus(conditionTypes).extend({
   phase: z
-    .enum(['Creating', 'Running', 'Failed'])
+    .enum(['Creating', 'Running', 'Failed', 'Stopped'])
     .optional()
     .describe('Creating until all initial members respond, Failed while quorum is lost, otherwise Running.'),
   reason: z.string().optional().describe('Why the phase is Failed.'),

@@ -14,6 +14,7 @@ export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
   versions: () => versions.etcd,
   uid: 1000,
   authField: 'spec.password',
+  switchesOver: true,
   firstNumber: 1,
   mostMembers: maxMembers,
   // Users of the coreos etcd-operator select by these.

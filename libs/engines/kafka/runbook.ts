@@ -12,6 +12,7 @@ import {
   versionProven,
   waiting,
 } from '../../members/index.ts';
+import { planned } from '../../members/maintenance/hold.ts';
 import { type MinAvailable, withEnsuredObjects } from '../../members/objects/ensure.ts';
 import { withVoterConfig } from '../../members/scripts/voters.ts';
 import { notBootstrappedWith } from '../../members/situations/bootstrap.ts';
@@ -133,14 +134,14 @@ const runbook: Situation<World>[] = [
     throttleEnded,
     unlessPaused(restoringCopies),
     partitionsLost,
-    unlessPaused(leaving),
+    planned(unlessPaused(leaving)),
     voteTaken,
     configReloaded,
     minInSyncSet,
     passwordChanging,
     listenersChanging,
     rolling,
-    spreading,
+    planned(spreading),
     featuresNoted,
     featuresRaised,
     topicsChanged,
@@ -149,8 +150,8 @@ const runbook: Situation<World>[] = [
     usersUnread,
     awaitingClients,
     restoringCopies,
-    leaving,
-    movesPaused,
+    planned(leaving),
+    planned(movesPaused),
     settingsNoted,
     healthy,
   ]),

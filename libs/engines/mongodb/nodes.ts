@@ -2,7 +2,7 @@ import type { Situation } from '../../members/index.ts';
 import { type WhyIrreplaceable, whyNoMajority } from '../../members/nodes/replace.ts';
 import { staying, whyLeaving } from '../../members/nodes/state.ts';
 import { majorityServes, type Survives } from '../../members/nodes/survival.ts';
-import { handOver } from './steps/plan.ts';
+import { handOver, handOverTo } from './steps/plan.ts';
 import { electableIn, type World } from './topology.ts';
 
 /** Handles the loss or drain of a Kubernetes node. */
@@ -17,7 +17,7 @@ export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
   return primary.name === name ? 'it is the primary' : whyNoMajority(world, name, set?.voters);
 };
 
-/** MongoDB chooses the next primary. A member that has stepped down is unelectable for a minute. */
+/** MongoDB chooses the next primary, unless a user did. A member that has stepped down is unelectable for a minute. */
 export const switchover: Situation<World> = {
   reason: 'Switchover',
   decide(world) {
@@ -29,6 +29,11 @@ export const switchover: Situation<World> = {
     if (!primary || !because || !hasCandidate || !survives(world, [primary.name]) || primary.pod.deleting)
       return undefined;
     const why = `switchover from ${primary.name}, because ${because}`;
-    return { message: why, steps: [handOver(primary, why)], requeueAfterMs: 500 };
+    const target = members.find(({ name }) => name === world.notes?.switchover?.to);
+    return {
+      message: why,
+      steps: [target ? handOverTo(primary, target, members, why) : handOver(primary, why)],
+      requeueAfterMs: 500,
+    };
   },
 };

@@ -18,6 +18,7 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   versions: () => versions.mongodb,
   uid: 999,
   sizesMemory: true,
+  switchesOver: true,
   firstNumber: 1,
   mostMembers: maxMembers,
   template,

@@ -21,6 +21,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
   versions: () => versions.mysql,
   uid: 999,
   sizesMemory: true,
+  switchesOver: true,
   firstNumber: 1,
   mostMembers: maxMembers,
   formerLabels: ({ name }) => ({ 'v1alpha1.mysql.oracle.com/cluster': name }),

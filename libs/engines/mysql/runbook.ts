@@ -14,6 +14,7 @@ import {
   versionCorrected,
   versionProven,
 } from '../../members/index.ts';
+import { planned } from '../../members/maintenance/hold.ts';
 import { allLost, runByAnother } from '../../members/situations/bootstrap.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
 import { configCorrected } from '../../members/situations/config.ts';
@@ -123,7 +124,7 @@ const runbook: Situation<World>[] = [
     settingsMissing,
     unready,
     rolling,
-    modeChanged,
+    planned(modeChanged),
     versionRefused,
     awaitingClients,
     healthy,

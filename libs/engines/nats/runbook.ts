@@ -21,6 +21,7 @@ import {
   type World,
   waiting,
 } from '../../members/index.ts';
+import { planned } from '../../members/maintenance/hold.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
 import { passwordMissing, passwordReplaced, withClientPassword } from '../../members/situations/password.ts';
 import { loaderLeft, loadingInto } from '../../members/situations/restore.ts';
@@ -176,7 +177,7 @@ export const plan = planBy<NatsSpec, Answer<NatsMemberStatus>>({
       versionProven,
       voterGone,
       scalingOut,
-      leaving,
+      planned(leaving),
       passwordReplaced,
       rollingUpdate,
       tlsNeedsRestart,

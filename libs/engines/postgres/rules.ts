@@ -36,6 +36,7 @@ export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   versions: () => versions.postgres,
   uid: 999,
   sizesMemory: true,
+  switchesOver: true,
   firstNumber: 1,
   mostMembers: maxMembers,
   template,

@@ -24,6 +24,7 @@ export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   uid: 999,
   sizesMemory: true,
   authField: 'spec.password',
+  switchesOver: true,
   firstNumber: 1,
   mostMembers: maxMembers,
   template,

@@ -7,6 +7,7 @@ import {
   specCorrected,
   versionCorrected,
 } from '../../members/index.ts';
+import { planned } from '../../members/maintenance/hold.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
 import { configReloaded } from '../../members/situations/config.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
@@ -84,18 +85,18 @@ const runbook: RedisSituation[] = [
     bootstrapping,
     switchover,
     scalingOut,
-    moving,
+    planned(moving),
     replicaMoved,
     leaving,
     configReloaded,
     passwordChanging,
     stranded,
     unready,
-    tlsSwitchStarted,
+    planned(tlsSwitchStarted),
     rolling,
     refused,
     modeChangeRefused,
-    awaitingClients,
+    planned(awaitingClients),
     pairsRepaired,
     primariesSpread,
     healthy,

@@ -106,7 +106,9 @@ export function viewCluster(
   );
   const warned = ['VersionSupported', isNodeFatal ? 'SurvivesNodeLoss' : 'SurvivesZoneLoss'];
   const warnings = (status.conditions ?? [])
-    .filter(({ type, status: held }) => warned.includes(type) && held === 'False')
+    .filter(({ type, status: held }) =>
+      type === 'MaintenancePending' ? held === 'True' : warned.includes(type) && held === 'False',
+    )
     .map(({ message = '' }) => message);
   // A Backup or Restore has no phase. Its progress is the reason of `Complete`.
   const progress = status.phase || status.conditions?.find(({ type }) => type === 'Complete')?.reason;
@@ -122,7 +124,11 @@ export function viewCluster(
     notes,
     backups,
     ...(warnings.length > 0 && { warnings }),
-    settled: holds('Available') === true && isWhole && notes.length === 0 && isCurrent && !deletionTimestamp,
+    settled:
+      (holds('Stopped') === true || (holds('Available') === true && isWhole)) &&
+      notes.length === 0 &&
+      isCurrent &&
+      !deletionTimestamp,
     blocked: isCurrent && holds('Blocked') === true,
     members,
     ...(last ? { lastPass: viewReconcile(last.decision) } : {}),

@@ -3,6 +3,7 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import type { Kube } from '../../kube/kube.ts';
 import { isFields, mergePatch } from '../../kube/merge-patch.ts';
 import type { KubeObject } from '../../kube/object.ts';
+import { commandAnnotations } from '../../members/commands/annotations.ts';
 import { approvalAnnotations } from '../../reconciler/approval.ts';
 import { sortedJson } from '../../reconciler/digest.ts';
 import type { Manifest } from './manifest.ts';
@@ -89,7 +90,11 @@ const notPatched = new Set([
   'deletionGracePeriodSeconds',
 ]);
 
-const setByUsers: string[] = [approvalAnnotations.approval, approvalAnnotations.approvedPlan];
+const setByUsers: string[] = [
+  approvalAnnotations.approval,
+  approvalAnnotations.approvedPlan,
+  ...Object.values(commandAnnotations),
+];
 
 /** Omits Quorate's own annotations, which may be outdated in an exported manifest. */
 export const ownOf = ({ metadata }: Partial<KubeObject>): Record<string, string> =>

@@ -7,6 +7,7 @@ import { type ClusterKey, formatKey } from '../../kube/key.ts';
 import type { Kube, ReadableKube } from '../../kube/kube.ts';
 import { mergePatch } from '../../kube/merge-patch.ts';
 import type { KubeObject } from '../../kube/object.ts';
+import { commandAnnotations } from '../../members/commands/annotations.ts';
 import { approveCommand, planHash, requiresApproval } from '../../reconciler/approval.ts';
 import type { BlockedStatus } from '../../reconciler/blocked.ts';
 import type { Condition, Engine, FaultTolerance, Plan } from '../../reconciler/contract.ts';
@@ -51,7 +52,10 @@ export async function forecastEdit(looking: ForecastContext, manifest: Manifest)
   const type = resourceTypeOf(engine.resource);
   const present = await looking.kube.get(type, key.namespace, key.name, looking.signal);
   const { resource, isTried } = await tryEdit(looking.dryKube, manifest, present);
-  const changes = differences(specOf(engine, present), specOf(engine, resource), ['spec']);
+  const changes = [
+    ...differences(specOf(engine, present), specOf(engine, resource), ['spec']),
+    ...differences(commandsOf(present), commandsOf(resource), ['metadata', 'annotations']),
+  ];
   const edit = !present ? 'create' : changes.length > 0 ? 'change' : 'nothing';
   const empty = Object.entries(manifest.object['spec'] ?? {}).filter(([, value]) => value === null);
   const notes = [
@@ -197,6 +201,13 @@ function specOf({ resource: { spec } }: Engine, resource: KubeObject | undefined
   const read = spec.safeParse(resource['spec']);
   return read.success ? read.data : resource['spec'];
 }
+
+const commandsOf = (resource: KubeObject | undefined): object =>
+  Object.fromEntries(
+    Object.entries(resource?.metadata.annotations ?? {}).filter(([name]) =>
+      Object.values<string>(commandAnnotations).includes(name),
+    ),
+  );
 
 interface Status {
   conditions?: Condition[];

@@ -8,7 +8,7 @@ import type { EditForecast } from './forecast.ts';
 /** A forecast as text: each step with the available members, then the result. Pure. */
 export function forecastLines(editForecast: EditForecast, paint: Paint, wantsHash = false): string[] {
   const { key, edit, changes, notes, forecast, blocked, approval } = editForecast;
-  const { steps, margin, marginAtEnd, reason, message, end } = forecast;
+  const { steps, margin, marginAtEnd, reason, message, end, window } = forecast;
   const what = {
     create: 'is created',
     delete: 'is deleted',
@@ -24,6 +24,9 @@ export function forecastLines(editForecast: EditForecast, paint: Paint, wantsHas
     `${paint('bold', key)}: ${what[edit]}`,
     ...(margin ? [`Now: ${faultToleranceText(margin)}`] : []),
     ...notes.map((note) => `${paint('yellow', 'Note')}: ${note}`),
+    ...(window
+      ? [`${paint('yellow', 'Maintenance window')}, from step ${window.fromStep + 1} on: ${window.message}`]
+      : []),
     ...(steps.length > 0 ? ['', ...stepLines(steps, paint), ''] : ['No step would be taken.']),
     ...(narrowest?.margin
       ? [

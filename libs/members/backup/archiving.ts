@@ -1,6 +1,7 @@
 import type { KubeObject } from '../../kube/object.ts';
 import { type Condition, labelsOf, type Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
+import { isStopped } from '../commands/stop.ts';
 import { roleServiceName } from '../names.ts';
 import { isAsAsked, madeForAnnotation } from '../objects/made-with.ts';
 import { ownerReference } from '../objects/owned.ts';
@@ -30,6 +31,8 @@ function logPod(world: World, image: string): KubeObject | undefined {
   const { backup, roles: [leading = 'client'] = [] } = template;
   // During an in-place restore, the new log must not be mistaken for the old one.
   if (!backup?.continuous || !notes?.formed || resource.replacement) return undefined;
+  // It stops last, to archive what the members wrote until then.
+  if (isStopped(world) && pods.length === 0) return undefined;
   const { name, namespace, uid } = cluster;
   const tls = clientFiles(pods, template.tls?.clients?.own);
   const job: LogJob = {
@@ -89,7 +92,7 @@ export function archiverSteps(world: World): Step[] {
   if (pod.deleting || (wanted && isAsWanted && !isEnded)) return [];
   const { name, uid } = pod;
   const args: DeleteObject = { type: 'pod', name, uid };
-  const why = `pod ${name}: ${wanted ? 'is recreated' : 'continuous archiving is disabled'}`;
+  const why = `pod ${name}: ${wanted ? 'is recreated' : isStopped(world) ? 'the cluster is stopped' : 'continuous archiving is disabled'}`;
   return [{ step: 'deletePod', subject: name, why, args, independent: true }];
 }
 

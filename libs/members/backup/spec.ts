@@ -35,6 +35,11 @@ export const schedule = z
   .string()
   .refine((text) => isSchedule(text), { error: 'must be a cron schedule, e.g. "0 3 * * *"' });
 
+export const timeZone = z
+  .string()
+  .refine((zone) => isSchedule('@daily', zone), { error: 'must be a time zone, e.g. "Europe/Berlin"' })
+  .default('UTC');
+
 /** `spec.backup` of a cluster. */
 export const clusterBackup = backupDestination
   .extend({
@@ -43,11 +48,7 @@ export const clusterBackup = backupDestination
       .describe(
         'Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only when you create a Backup.',
       ),
-    timeZone: z
-      .string()
-      .refine((zone) => isSchedule('@daily', zone), { error: 'must be a time zone, e.g. "Europe/Berlin"' })
-      .default('UTC')
-      .describe('The time zone of the schedule.'),
+    timeZone: timeZone.describe('The time zone of the schedule.'),
     keep: keep
       .default(7)
       .describe(

@@ -8,6 +8,7 @@ import type { UsersFact } from '../auth/users.ts';
 import type { ArchiverFact, LoaderFact } from '../backup/facts.ts';
 import type { Outcome } from '../backup/last-outcome.ts';
 import type { Origin } from '../backup/origin.ts';
+import type { Commands } from '../commands/annotations.ts';
 import type { StateFact } from '../state.ts';
 import type { MemberTls } from '../tls/certificates.ts';
 import type { IssuerRef } from '../tls/issuer.ts';
@@ -126,6 +127,7 @@ export interface ResourceFact {
   backTo?: string;
   /** The member that the user asked to replace. */
   replace?: string;
+  commands?: Commands;
   /** Outcomes of the latest backup and drill. */
   lastBackup?: Outcome;
   lastDrill?: Outcome;
@@ -148,6 +150,8 @@ export interface OwnedFact {
 
 export interface PodFact extends OwnedFact {
   resourceVersion: string;
+  /** Absent in the records of earlier releases. */
+  createdAtMs?: number;
   ip: string | null;
   /** `null` until the pod is scheduled. */
   nodeName: string | null;

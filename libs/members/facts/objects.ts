@@ -5,6 +5,7 @@ import { inheritedMetadata } from '../../reconciler/inherited-metadata.ts';
 import { lastAnnotations, parseOutcome } from '../backup/last-outcome.ts';
 import { originAnnotation, parseOrigin, replacementAnnotation } from '../backup/origin.ts';
 import { readAs } from '../backup/state.ts';
+import { commandsIn } from '../commands/annotations.ts';
 import { zoneLabel } from '../nodes/spread.ts';
 import { replaceAnnotation } from '../nodes/state.ts';
 import { madeForAnnotation, type PvcSpec } from '../objects/made-with.ts';
@@ -34,6 +35,7 @@ export function resourceFact(rules: Rules, { metadata }: KubeObject): ResourceFa
   const acceptedLoss = annotations?.[acceptLossAnnotation];
   const backTo = annotations?.[backToAnnotation];
   const replace = annotations?.[replaceAnnotation];
+  const commands = commandsIn(annotations);
   const inherited = readAs(inheritedMetadata, annotations?.[inheritedAnnotation] ?? '');
   const lastBackup = parseOutcome(annotations?.[lastAnnotations.backup]);
   const lastDrill = parseOutcome(annotations?.[lastAnnotations.drill]);
@@ -56,6 +58,7 @@ export function resourceFact(rules: Rules, { metadata }: KubeObject): ResourceFa
     ...(acceptedLoss !== undefined && { acceptedLoss }),
     ...(backTo !== undefined && { backTo }),
     ...(replace && { replace }),
+    ...(commands && { commands }),
     ...(lastBackup && { lastBackup }),
     ...(lastDrill && { lastDrill }),
     ...(issuer && { issuer }),

@@ -96,6 +96,7 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
   return {
     ...ownedFact(rules, pod),
     resourceVersion,
+    createdAtMs: timeOf(creationTimestamp),
     // A terminated container without a network does not even refuse connections, so a query would cost every reconcile
     // the full timeout.
     ip: (!container?.state?.terminated && status?.podIP) || null,

@@ -1,4 +1,5 @@
 import type { Step } from '../../reconciler/contract.ts';
+import { isStopped } from '../commands/stop.ts';
 import { isKept, type PodFact } from '../facts/facts.ts';
 import { servesIn } from '../facts/serving.ts';
 import { defaultKeep, keepUntilText } from '../objects/pvc.ts';
@@ -58,7 +59,8 @@ export function replacementsIn<Where extends World>(
   { whyIrreplaceable, beforeReplacing }: Replacing<Where>,
 ): Replacements {
   const { pods, notes, template, resource, nowMs } = world;
-  const isLeftAlone = !isOpen(notes) || template.paused || resource.replacement !== undefined;
+  const isLeftAlone =
+    !isOpen(notes) || template.paused || isStopped(world) || resource.replacement !== undefined;
   if (isLeftAlone || !whyIrreplaceable) return { steps: [], causes: [], dueMs: Number.POSITIVE_INFINITY };
   const wanted = pods.flatMap((pod) => {
     const due = dueOf(world, pod);

@@ -13,6 +13,9 @@ export const canReplace = ({ resource }: Pick<Engine, 'resource'>): boolean =>
 
 type Seen = Pick<World, 'facts'>;
 
+/** With the state that names the target of a requested switchover. */
+type Chosen = Seen & Partial<Pick<World, 'notes'>>;
+
 /** The node that it runs on. For a Pending pod, the node of its local volume. */
 export const hostOf = ({ facts }: Seen, { nodeName, name }: PodFact): string | undefined =>
   nodeName ?? facts.volumeNodes?.[name];
@@ -26,8 +29,10 @@ export function nodeOf(world: Seen, pod: PodFact): NodeFact | null | undefined {
 export const isCordoned = (world: Seen, pod: PodFact): boolean => nodeOf(world, pod)?.cordoned === true;
 
 /** Why this member should not lead; `undefined` if it may. */
-export function whyLeaving(world: Seen, pod: PodFact | undefined): string | undefined {
+export function whyLeaving(world: Chosen, pod: PodFact | undefined): string | undefined {
   if (!pod) return undefined;
+  const { to = pod.name } = world.notes?.switchover ?? {};
+  if (to !== pod.name) return `${to} was requested as primary`;
   if (world.facts.resource?.replace === pod.name) return 'it is being replaced';
   return isCordoned(world, pod) ? `its node ${hostOf(world, pod)} is cordoned` : undefined;
 }
@@ -41,7 +46,7 @@ export function whySwitchOver(world: World, pod: PodFact, preStopSeconds: number
 
 /** Those of these members that a switchover may choose. */
 export const staying = <Member extends { pod: PodFact | undefined }>(
-  world: Seen,
+  world: Chosen,
   members: Member[],
 ): Member[] => members.filter(({ pod }) => pod && !pod.deleting && whyLeaving(world, pod) === undefined);
 

@@ -1,7 +1,13 @@
 import { isTerminating } from '../facts/facts.ts';
 import { servesIn } from '../facts/serving.ts';
 import { hasBootstrapped } from '../state.ts';
-import { certificateIn, certificateSteps, outdatedUntilMs, unissuedCause } from '../tls/certificates.ts';
+import {
+  certificateIn,
+  certificateSteps,
+  isCertificateUrgent,
+  outdatedUntilMs,
+  unissuedCause,
+} from '../tls/certificates.ts';
 import type { Decided, Situation, World } from '../world.ts';
 import { rollingUpdate } from './ordered-set.ts';
 
@@ -57,9 +63,6 @@ export const certificateFirst: Situation = {
   decide: (world) => (hasBootstrapped(world.notes) && world.pods.length > 0 ? undefined : awaited(world)),
 };
 
-/** This close to expiry, renewal no longer waits for all members to be ready. */
-const urgentMs = 21 * 24 * 3_600_000;
-
 /**
  * Restarts members that load certificates only at start, and whose restart an unready member has delayed for weeks.
  * `restarting` picks those that can be spared. An unreachable member with an expired certificate can always restart.
@@ -69,13 +72,13 @@ export const certificateOverdue = <Where extends World>(restarting: Situation<Wh
   decide(world) {
     const { pods, nowMs } = world;
     if (pods.some((pod) => pod.ready && isTerminating(pod))) return undefined;
-    const endingBy = (ms: number) =>
-      pods.filter((pod) => (outdatedUntilMs(world, pod) ?? Number.POSITIVE_INFINITY) <= ms);
-    const ended = endingBy(nowMs).filter((pod) => !servesIn(world, pod));
+    const ended = pods.filter(
+      (pod) => (outdatedUntilMs(world, pod) ?? Number.POSITIVE_INFINITY) <= nowMs && !servesIn(world, pod),
+    );
     const decided =
       ended.length > 0
         ? rollingUpdate.decide({ ...world, pods: ended })
-        : restarting.decide({ ...world, pods: endingBy(nowMs + urgentMs) });
+        : restarting.decide({ ...world, pods: pods.filter((pod) => isCertificateUrgent(world, pod)) });
     return decided?.steps?.length ? decided : undefined;
   },
 });

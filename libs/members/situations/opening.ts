@@ -1,3 +1,4 @@
+import { stopped } from '../commands/stop.ts';
 import type { Situation, World } from '../world.ts';
 import { badName, dataFound, originDamaged, paused, predecessorLeft } from './bootstrap.ts';
 import { replacing } from './restore-in-place.ts';
@@ -8,6 +9,7 @@ const shared = {
   badName,
   predecessorLeft,
   dataFound,
+  stopped,
   replacing,
   notesDamaged: stateDamaged,
   notesLost: stateLost,

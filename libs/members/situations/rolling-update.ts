@@ -1,13 +1,15 @@
 import type { Blocked, Step } from '../../reconciler/contract.ts';
+import { isRestartDue } from '../commands/restart.ts';
 import { isKept, type PodFact } from '../facts/facts.ts';
 import { servesIn } from '../facts/serving.ts';
 import { formatMadeWith, podMadeFor } from '../objects/made-with.ts';
 import { templateOf } from '../objects/member-template.ts';
 import { amountOf } from '../spec/quantity.ts';
-import { isSameVersion } from '../spec/versions.ts';
+import { isSameRelease } from '../spec/versions.ts';
 import { differingFields } from '../status/spec-applied.ts';
 import { deletePod, restartAs } from '../steps/plan.ts';
 import type { ResizePod } from '../steps/resize.ts';
+import { isCertificateUrgent } from '../tls/certificates.ts';
 import { pvcOfPod, type World } from '../world.ts';
 import { canReloadConfig, hasExited } from './config.ts';
 
@@ -22,7 +24,7 @@ export interface PodUpdate {
 }
 
 /**
- * `undefined` if the pod matches the spec. PVC settings cannot be changed this way. An unproven version is tried in
+ * `undefined` if the pod matches the spec, or if its update waits for a maintenance window. PVC settings cannot be changed this way. An unproven version is tried in
  * the existing pod, because new pods use only proven ones. `version` is the spec's, unless the database refuses that.
  * Pure.
  */
@@ -31,9 +33,23 @@ export function pendingUpdateOf(
   pod: PodFact,
   version: string = world.wantedVersion,
 ): PodUpdate | undefined {
+  const update = updateOf(world, pod, version);
+  return update && world.isHeld && canWait(world, pod, update) ? undefined : update;
+}
+
+/** A member that is down is corrected at once. A request, an upgrade or a Restore is finished. */
+const canWait = (world: World, pod: PodFact, { by, version }: PodUpdate): boolean =>
+  pod.ready &&
+  by !== 'resources' &&
+  isSameRelease(pod.version, version) &&
+  !isRestartDue(world, pod) &&
+  !mountsBackup(world, pod) &&
+  !isCertificateUrgent(world, pod);
+
+function updateOf(world: World, pod: PodFact, version: string): PodUpdate | undefined {
   const { template } = world;
   const { paths: path } = template;
-  const isOther = !isSame(pod.version, version);
+  const isOther = !isSameRelease(pod.version, version);
   const isTaken = (field: string) => field === template.config?.path && canReloadConfig(world, pod);
   const fields = differingFields(world, pod).filter((each) => each !== path.claim && !isTaken(each));
   const paths = [...new Set([...(isOther ? [path.version] : []), ...fields])];
@@ -41,7 +57,7 @@ export function pendingUpdateOf(
   if (paths.length === 0 && !isRestoring) return undefined;
   const changed = paths.length > 0 ? [`${paths.join(', ')} changed`] : [];
   const because = [...changed, ...(isRestoring ? ['its restore has finished'] : [])].join(', and ');
-  if (isOther && !isSame(template.version, version)) return { because, by: 'image', version };
+  if (isOther && !isSameRelease(template.version, version)) return { because, by: 'image', version };
   const isOnly = (...some: string[]) => !isRestoring && paths.every((each) => some.includes(each));
   if (isOnly(path.version, path.image)) return { because, by: 'image', version };
   const by =
@@ -49,7 +65,7 @@ export function pendingUpdateOf(
       ? 'resources'
       : 'pod';
   // Recreating the pod during a version trial would revert it. A pod that cannot start is still corrected.
-  const isOnTrial = !isOther && !isSame(template.version, version) && pod.hindrance === null;
+  const isOnTrial = !isOther && !isSameRelease(template.version, version) && pod.hindrance === null;
   return by === 'pod' && isOnTrial ? undefined : { because, by, version };
 }
 
@@ -90,10 +106,6 @@ export function lossBy(world: World, pod: PodFact, { by, because }: PodUpdate): 
     action: `check that other members have its data, or back it up; then kubectl delete pod ${name}`,
   };
 }
-
-/** A version may be a whole image, with its tag. */
-const isSame = (one: string, other: string): boolean =>
-  one === other || (/^\d/.test(one) && /^\d/.test(other) && isSameVersion(one, other));
 
 /**
  * Except for a resize, the step takes the member down briefly, and a recreated pod keeps its data only on a PVC. The

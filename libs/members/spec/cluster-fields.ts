@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { inheritedMetadata } from '../../reconciler/inherited-metadata.ts';
+import { maintenance } from '../maintenance/windows.ts';
 import { serviceAccess } from './external-access.ts';
 import { passedOn } from './pod.ts';
 
@@ -30,6 +31,13 @@ const sharedFields = {
     .boolean()
     .optional()
     .describe('While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.'),
+  stopped: z
+    .boolean()
+    .optional()
+    .describe('While true, the cluster has no pods. Its PVCs, passwords and CA are kept.'),
+  maintenance: maintenance
+    .optional()
+    .describe('Upgrades, restarts and rebalancing wait for these windows. Healing never waits.'),
 };
 
 export type SharedSpec = z.infer<z.ZodObject<typeof sharedFields>>;

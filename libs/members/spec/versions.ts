@@ -23,3 +23,7 @@ export function partsOf(version: string): { major: number; minor: number; patch:
 
 /** "3.5" */
 export const minorOf = (version: string): string => `${partsOf(version).major}.${partsOf(version).minor}`;
+
+/** As `isSameVersion`, where a version may be a whole image with its tag. */
+export const isSameRelease = (one: string, other: string): boolean =>
+  one === other || (/^\d/.test(one) && /^\d/.test(other) && isSameVersion(one, other));

@@ -1,4 +1,6 @@
 import type { Condition } from '../../reconciler/contract.ts';
+import { commandAnnotations } from '../commands/annotations.ts';
+import { isRestartDue } from '../commands/restart.ts';
 import type { PodFact, PvcFact } from '../facts/facts.ts';
 import { memberNumber } from '../names.ts';
 import { externalPath, isAddressAwaited, whyNotExposed } from '../objects/external-services.ts';
@@ -52,6 +54,7 @@ export function differingFields(world: World, pod: PodFact): string[] {
   const template = templateOf(world, pod);
   const { paths } = template;
   const found: string[] = [];
+  if (isRestartDue(world, pod)) found.push(commandAnnotations.restartAt);
   if (pod.image !== template.imageOf(pod.version)) found.push(paths.image);
   const { config } = template;
   if (config && pod.config !== config.text) found.push(config.path);

@@ -19,10 +19,10 @@ const conditionTypes =
 
 export const memberStatus = observedStatus(conditionTypes).extend({
   phase: z
-    .enum(['Creating', 'Running', 'Failed'])
+    .enum(['Creating', 'Running', 'Failed', 'Stopped'])
     .optional()
     .describe(
-      'Creating until the cluster is first available, Failed while it is unavailable after that, otherwise Running.',
+      'Creating until the cluster is first available, Failed while it is unavailable after that, Stopped with spec.stopped, otherwise Running.',
     ),
   members: z
     .object({

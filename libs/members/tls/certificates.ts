@@ -230,6 +230,12 @@ export function outdatedUntilMs(world: World, pod: PodFact): number | undefined 
   return fromMs < own.fromMs ? fromMs + own.untilMs - own.fromMs : undefined;
 }
 
+/** This close to expiry, renewal waits neither for a maintenance window nor for all members to be ready. */
+const urgentMs = 21 * 24 * 3_600_000;
+
+export const isCertificateUrgent = (world: World, pod: PodFact): boolean =>
+  (outdatedUntilMs(world, pod) ?? Number.POSITIVE_INFINITY) <= world.nowMs + urgentMs;
+
 /**
  * For members that interoperate only across adjacent modes. All move one mode at a time, up to `last` (TLS only) or
  * back. `present`: the current members' modes.

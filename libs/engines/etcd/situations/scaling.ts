@@ -1,3 +1,4 @@
+import { planned } from '../../../members/maintenance/hold.ts';
 import { replaced } from '../pending-updates.ts';
 import { health, mayRemove } from '../quorum.ts';
 import type { Member } from '../topology.ts';
@@ -83,5 +84,5 @@ const healthy: SizeSituation = {
 export const size: SizeSituation[] = [
   ...[scaleIn, scaleOut, databaseShrunk, databaseFull, ...password],
   ...[...upgradeWaits, unhealthy, ...upgrade],
-  ...[roomUncounted, databaseFragmented, healthy],
+  ...[roomUncounted, planned(databaseFragmented), healthy],
 ];

@@ -35,6 +35,8 @@ export interface MongodbMember extends Connection<MemberFact>, UserAdmin {
   confirm(): Promise<unknown>;
   /** Steps down in favour of a caught-up secondary. */
   handOver(): Promise<void>;
+  /** Keeps this secondary from standing for election. 0 ends that. */
+  freeze(seconds: number): Promise<void>;
   /** Calls an election. Members that are ahead of this one vote against it. */
   stepUp(): Promise<void>;
   setFeatures(version: string): Promise<void>;
@@ -246,6 +248,10 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
 
     async handOver() {
       await ask({ replSetStepDown: 60, secondaryCatchUpPeriodSecs: Math.floor(timeoutMs / 2000) });
+    },
+
+    async freeze(seconds) {
+      await ask({ replSetFreeze: seconds });
     },
 
     async stepUp() {

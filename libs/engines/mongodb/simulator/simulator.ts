@@ -46,6 +46,7 @@ export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map(
   const servers = new Map<string, Server>();
   const confirmed = new Set<number>();
   const violations: string[] = [];
+  const frozen = new WeakSet<Server>();
   let given = 0;
 
   const up = () => [...servers.values()].filter(({ process }) => process.frozenTicks === 0);
@@ -243,7 +244,7 @@ export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map(
       async handOver() {
         const server = await atPrimary();
         const candidate = votersUp(server.data.config).find(
-          (each) => each !== server && !isBehind(each, server),
+          (each) => each !== server && !isBehind(each, server) && !frozen.has(each),
         );
         if (!candidate) throw mongoError('MONGODB_BUSY', 'no secondary has caught up');
         const { config } = server.data;
@@ -252,8 +253,12 @@ export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map(
         candidate.data.config = { ...structuredClone(config), term: candidate.data.votedIn };
         candidate.isPrimary = true;
       },
+      async freeze(seconds) {
+        frozen[seconds > 0 ? 'add' : 'delete'](await at());
+      },
       async stepUp() {
-        if (!stand(await at())) throw mongoError('MONGODB_BUSY', `${ip} was not elected`);
+        const server = await at();
+        if (!server.isPrimary && !stand(server)) throw mongoError('MONGODB_BUSY', `${ip} was not elected`);
       },
       async setFeatures(version) {
         (await atPrimary()).data.features = version;

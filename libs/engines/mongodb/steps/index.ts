@@ -36,6 +36,15 @@ export interface GiveVote extends Named {
   memberIp: string;
 }
 
+export interface HandOverTo extends Endpoint {
+  /** The IP of the next primary, and those of the other secondaries. */
+  target: string;
+  others: string[];
+}
+
+/** Limits how long a worker that dies mid-step leaves members unelectable. */
+const frozenSeconds = 15;
+
 export interface SetFeatures extends Endpoint {
   version: string;
 }
@@ -144,6 +153,33 @@ export function mongodbSteps(
         await primary.handOver();
         return done;
       }),
+
+    /** `replSetStepDown` takes no target, so the other secondaries are frozen meanwhile. */
+    async handOverTo({ target, others, ...place }: HandOverTo, context) {
+      const freeze = (ip: string, seconds: number): Promise<StepOutcome> =>
+        at({ ip }, context, async (member) => {
+          await member.freeze(seconds);
+          return done;
+        });
+      // It may have stepped down less than a minute ago.
+      await freeze(target, 0);
+      try {
+        await Promise.all(others.map((ip) => freeze(ip, frozenSeconds)));
+        const outcome = await at(place, context, async (primary) => {
+          await primary.handOver();
+          return done;
+        });
+        // The old primary may have asked a frozen member to step up.
+        return outcome.outcome !== 'done'
+          ? outcome
+          : await at({ ip: target }, context, async (member) => {
+              await member.stepUp();
+              return done;
+            });
+      } finally {
+        await Promise.allSettled(others.map((ip) => freeze(ip, 0)));
+      }
+    },
 
     /** Tries each candidate until one is elected. Skips those that already know a new primary. */
     async stepUp({ before, ips }: StepUp, context) {

@@ -3,7 +3,16 @@ import { deletePod, deletePvc } from '../../../members/steps/plan.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { clientPort } from '../ports.ts';
 import type { Member, ReachableMember, World } from '../topology.ts';
-import type { Endpoint, GiveVote, Join, Named, SetFeatures, SetPassword, StepUp } from './index.ts';
+import type {
+  Endpoint,
+  GiveVote,
+  HandOverTo,
+  Join,
+  Named,
+  SetFeatures,
+  SetPassword,
+  StepUp,
+} from './index.ts';
 
 /** Builds plan steps for the replica set. */
 
@@ -51,6 +60,17 @@ export const handOver = (primary: ReachableMember, why: string): Step => ({
   why,
   args: endpointOf(primary),
 });
+
+export function handOverTo(primary: ReachableMember, target: Member, members: Member[], why: string): Step {
+  const ipsOf = (some: Member[]): string[] => some.flatMap(({ pod, report }) => (report && pod?.ip) || []);
+  const others = members.filter(({ name }) => name !== primary.name && name !== target.name);
+  const args: HandOverTo = {
+    ...endpointOf(primary),
+    target: ipsOf([target])[0] ?? '',
+    others: ipsOf(others),
+  };
+  return { step: 'handOverTo', subject: primary.name, why, args };
+}
 
 export function stepUp(before: string | null, members: ReachableMember[], why: string): Step {
   const args: StepUp = { before, ips: members.map((member) => endpointOf(member).ip) };

@@ -1,3 +1,4 @@
+import { isStopped } from '../../../members/commands/stop.ts';
 import type { Situation } from '../../../members/index.ts';
 import { serviceShape } from '../../../members/objects/services.ts';
 import type { Cause } from '../../../members/status/degraded.ts';
@@ -74,6 +75,7 @@ function objectSteps(world: World): Step[] {
     if (present.length > 0) return present.map((pod) => deletion('pod', pod, because));
     return service && !service.deleting ? [deletion('service', service, because)] : [];
   }
+  if (isStopped(world)) return present.map((pod) => deletion('pod', pod, 'the cluster is stopped'));
   if (!notes?.formed) return [];
   const object = poolerService(world);
   if (service?.shape !== serviceShape(object)) {

@@ -26,7 +26,7 @@ export const rolling: Situation<World> = {
   decide(world) {
     const { primary, replicas, notes } = world;
     const server = [...replicas, ...(primary ? [primary] : [])].find(
-      (each) => updateIn(world, each) !== undefined || settingsFor(each).length > 0,
+      (each) => updateIn(world, each) !== undefined || (!world.isHeld && settingsFor(each).length > 0),
     );
     if (!server || !isResponding(server) || !notes?.leader) return undefined;
     const update = updateIn(world, server);

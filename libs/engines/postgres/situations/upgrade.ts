@@ -268,6 +268,8 @@ export const upgrading: Situation<World> = {
     }
     if (report.uncopied > 0)
       return { message: `${name} has ${report.uncopied} tables left to copy`, ...waits };
+    // The copy may end at any hour, and the switchover blocks writes.
+    if (world.isHeld) return undefined;
     const againMs = (notes.successor.triedAtMs ?? 0) + pauseMs - world.nowMs;
     if (againMs > 0)
       return {

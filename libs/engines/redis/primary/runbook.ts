@@ -10,6 +10,7 @@ import {
   takeRole,
   versionCorrected,
 } from '../../../members/index.ts';
+import { planned } from '../../../members/maintenance/hold.ts';
 import { certificateFirst } from '../../../members/situations/certificates.ts';
 import { configReloaded } from '../../../members/situations/config.ts';
 import { passwordChanging, passwordMissing } from '../../../members/situations/password.ts';
@@ -95,11 +96,11 @@ const runbook: Situation<World>[] = [
       passwordChanging,
       stranded,
       unready,
-      tlsSwitchStarted,
+      planned(tlsSwitchStarted),
       rolling,
       refused,
       modeChangeRefused,
-      awaitingClients,
+      planned(awaitingClients),
       healthy,
     ]),
   ),

@@ -1,0 +1,46 @@
+import { z } from 'zod';
+
+/** The annotations by which users give a cluster a command. The CLI writes the same ones. */
+export const commandAnnotations = {
+  /** A member's name. Quorate removes it when the switchover has ended. */
+  switchoverTo: 'quorate.io/switchover-to',
+  /** A time. From then on, members whose pods are older are restarted. */
+  restartAt: 'quorate.io/restart-at',
+  /** A time. Until then, a maintenance window is open. */
+  maintenanceUntil: 'quorate.io/maintenance-until',
+} as const;
+
+/** Quorate writes how the last requested switchover ended. */
+export const switchoverResultAnnotation = 'quorate.io/switchover-result';
+
+export interface Commands {
+  switchoverTo?: string;
+  restartAtMs?: number;
+  maintenanceUntilMs?: number;
+  /** The annotations whose value is not a time. */
+  invalid?: string[];
+}
+
+const time = z.iso.datetime({ offset: true });
+
+/** `undefined` if there is none. */
+export function commandsIn(annotations: Record<string, string> = {}): Commands | undefined {
+  const { switchoverTo, restartAt, maintenanceUntil } = commandAnnotations;
+  // A pod's creation time has whole seconds.
+  const msOf = (name: string): number | undefined =>
+    time.safeParse(annotations[name]).success
+      ? Math.ceil(Date.parse(annotations[name] ?? '') / 1000) * 1000
+      : undefined;
+  const [restartAtMs, maintenanceUntilMs] = [msOf(restartAt), msOf(maintenanceUntil)];
+  const invalid = [restartAt, maintenanceUntil].filter(
+    (name) => annotations[name] && msOf(name) === undefined,
+  );
+  const commands: Commands = {
+    // No pod has a longer name.
+    ...(annotations[switchoverTo] && { switchoverTo: annotations[switchoverTo].slice(0, 253) }),
+    ...(restartAtMs !== undefined && { restartAtMs }),
+    ...(maintenanceUntilMs !== undefined && { maintenanceUntilMs }),
+    ...(invalid.length > 0 && { invalid }),
+  };
+  return Object.keys(commands).length > 0 ? commands : undefined;
+}

@@ -1,0 +1,25 @@
+import type { PodFact } from '../facts/facts.ts';
+import type { Cause } from '../status/degraded.ts';
+import type { World } from '../world.ts';
+
+/** A rolling restart on request. The engine's rolling update does it, as for a changed pod setting. Pure. */
+
+export function isRestartDue({ resource, nowMs }: World, { createdAtMs }: PodFact): boolean {
+  const atMs = resource.commands?.restartAtMs;
+  return atMs !== undefined && atMs <= nowMs && createdAtMs !== undefined && createdAtMs < atMs;
+}
+
+/** The time of a restart that is yet to start. */
+export function nextRestartMs({ resource, nowMs }: World): number | undefined {
+  const atMs = resource.commands?.restartAtMs;
+  return atMs !== undefined && atMs > nowMs ? atMs : undefined;
+}
+
+export const invalidTimes = ({ resource }: World): Cause[] =>
+  (resource.commands?.invalid ?? []).map((object) => ({
+    reason: 'AnnotationInvalid',
+    object,
+    problem: 'the value of this annotation is not a time, so it is ignored',
+    action: 'write it as in 2026-01-31T12:00:00Z, or remove the annotation',
+    sinceMs: 0,
+  }));

@@ -1,0 +1,74 @@
+import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
+import { isKept } from '../facts/facts.ts';
+import { deletions } from '../steps/deletions.ts';
+import { certificateSteps } from '../tls/certificates.ts';
+import { pvcOfPod, type Situation, type World } from '../world.ts';
+
+/**
+ * `spec.stopped` deletes the members' pods and nothing else. All stop at once, so that none fails over to another.
+ * Starting needs no code: every runbook recreates the pods of members that have a PVC. Pure.
+ */
+
+const isStopping = ({ shared, template }: World): boolean => shared?.stopped === true && !template.paused;
+
+/** Members that are not numbered like a StatefulSet's always have data. */
+const withoutPvc = (world: World): string[] =>
+  world.pods
+    .filter((pod) => !pod.deleting && (pod.claimName !== null || !world.rules.isGapless))
+    .filter((pod) => pod.hasRun && !isKept(pvcOfPod(world, pod)))
+    .map(({ name }) => name);
+
+/** The stop is in force or under way. A refused one leaves the cluster to its runbook. */
+export const isStopped = (world: World): boolean => isStopping(world) && withoutPvc(world).length === 0;
+
+export const stopped: Situation = {
+  reason: 'Stopped',
+  decide(world) {
+    if (!isStopped(world)) return undefined;
+    const { pods, notes } = world;
+    const why = 'spec.stopped is true';
+    const about = pods.map(({ name }) => name);
+    const ending = deletions({ type: 'pod', objects: pods }, `${why}; its PVC is retained`);
+    return {
+      message:
+        pods.length > 0 ? `${why}: waiting for ${about.join(', ')} to terminate` : `${why}: no member runs`,
+      about,
+      // The members must not start with an expired certificate.
+      steps: [...ending, ...(notes?.formed && pods.length === 0 ? certificateSteps(world) : [])],
+    };
+  },
+};
+
+/** Repairs continue meanwhile. Once none is left, the cluster is blocked. */
+export const stopRefused: Situation = {
+  reason: 'StopRefused',
+  decide(world) {
+    if (!isStopping(world) || isStopped(world)) return undefined;
+    const about = withoutPvc(world);
+    const evidence = `${about.join(', ')}: no PVC, or one that is being deleted`;
+    const blocked = {
+      rule: 'a cluster is not stopped if that would lose data',
+      evidence,
+      action: `remove spec.stopped; or give every member a PVC with ${world.template.paths.claim}`,
+    };
+    return { message: evidence, about, blocked, requeueAfterMs: 10_000 };
+  },
+};
+
+/** An engine would report an outage. Late backups are no fault either. */
+export function stoppedStatus({ pods }: World, status: ClusterStatus, message: string): ClusterStatus {
+  const { reason } = stopped;
+  const idle = ['Available', 'Recovering', 'Scaling', 'Upgrading'];
+  const conditions = status.conditions
+    .filter(({ type }) => !['BackedUp', 'Repaired'].includes(type))
+    .map((each): Condition => {
+      if (each.type === 'BackedUpContinuously') return { ...each, status: 'Unknown', reason, message };
+      return idle.includes(each.type) ? { ...each, status: 'False', reason, message } : each;
+    });
+  const own: Condition =
+    pods.length > 0
+      ? { type: 'Stopped', status: 'False', reason: 'Stopping', message }
+      : { type: 'Stopped', status: 'True', reason, message };
+  const { reason: _ofFailure, ...rest } = status;
+  return { ...rest, phase: 'Stopped', conditions: [...conditions, own] };
+}

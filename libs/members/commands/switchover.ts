@@ -1,0 +1,65 @@
+import { servesIn } from '../facts/serving.ts';
+import { leads, whyLeaving } from '../nodes/state.ts';
+import { isOpen } from '../state.ts';
+import { recordState } from '../steps/plan.ts';
+import type { Choice, Decided, World } from '../world.ts';
+import { commandAnnotations, switchoverResultAnnotation } from './annotations.ts';
+
+/**
+ * A switchover on request. The engine's own situation does it, because `whyLeaving` then holds for every member but the
+ * target. This file accepts the request and ends it. A request never lingers: it would undo a later failover, or
+ * strike when nobody watches. Pure.
+ */
+
+const timeoutMs = 60_000;
+
+/** How `quorate.io/switchover-result` begins after a success. */
+export const switchoverDone = 'done';
+
+/** `current`: what the runbook would do otherwise. */
+export function switchoverRequest(world: World, current: Decided): Choice | undefined {
+  const { notes, resource, template, pods, nowMs } = world;
+  const to = resource.commands?.switchoverTo;
+  if (!notes || template.paused || (to === undefined && !notes.switchover)) return undefined;
+  const { switchover: accepted, ...rest } = notes;
+  const ended = (reason: string, result: string): Choice => {
+    const message = `switchover to ${to ?? accepted?.to} ${result}`;
+    const annotations = { [commandAnnotations.switchoverTo]: null, [switchoverResultAnnotation]: result };
+    return [
+      reason,
+      { message, steps: [recordState(world, rest, message, annotations)], requeueAfterMs: 100 },
+    ];
+  };
+  if (to === undefined) return ended('SwitchoverFailed', 'cancelled: its annotation was removed');
+  const pod = pods.find(({ name }) => name === to);
+  // The old primary may not have noticed yet, or the role labels may be behind.
+  if (pod && leads(world, pod) && current.steps?.length && accepted?.to === to && !isLate(world))
+    return undefined;
+  if (pod && leads(world, pod)) return ended('SwitchoverDone', `${switchoverDone}: ${to} is primary`);
+  if (accepted?.to === to)
+    return isLate(world)
+      ? ended(
+          'SwitchoverFailed',
+          `failed: ${to} is not primary after ${timeoutMs / 1000} s; ${current.message}`,
+        )
+      : undefined;
+  const refusal = whyRefused(world, to);
+  if (refusal) return ended('SwitchoverFailed', `refused: ${refusal}`);
+  const message = `switchover to ${to} was requested`;
+  const state = { ...rest, switchover: { to, atMs: nowMs } };
+  const steps = [recordState(world, state, message, { [switchoverResultAnnotation]: null })];
+  return ['SwitchoverRequested', { message, about: [to], steps, requeueAfterMs: 100 }];
+}
+
+const isLate = ({ notes, nowMs }: World): boolean =>
+  Math.abs(nowMs - (notes?.switchover?.atMs ?? 0)) > timeoutMs;
+
+function whyRefused(world: World, to: string): string | undefined {
+  const { rules, pods, notes, cluster } = world;
+  if (!rules.switchesOver) return `${rules.resource.kind} has no primary that can be chosen`;
+  const pod = pods.find(({ name }) => name === to);
+  if (!pod) return `${to} is not a running member of ${cluster.name}`;
+  if (!isOpen(notes) || !servesIn(world, pod)) return `${to} is not available`;
+  const leaving = whyLeaving({ facts: world.facts }, pod);
+  return leaving && `${to} cannot be primary, because ${leaving}`;
+}

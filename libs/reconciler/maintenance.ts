@@ -1,0 +1,8 @@
+/** The reason of a plan whose only work waits for a window of `spec.maintenance`. */
+export const awaitingWindow = 'AwaitingMaintenanceWindow';
+
+/** The same spec in an open window. */
+export function withoutWindows<Spec>(spec: Spec): Spec {
+  const { maintenance: _, ...rest } = spec as { maintenance?: unknown };
+  return rest as Spec;
+}
