@@ -9,6 +9,8 @@ types:
   Scaling: Members are being added or removed, or data is being rebalanced.
   Upgrading: A version change is in progress. The reason `Upgrading` is one of its steps.
   SpecApplied: Every member runs with the current spec.
+  MaintenancePending: Present with `spec.maintenance`. A planned disruption waits for the next window.
+  Stopped: Present with `spec.stopped`. No member runs. On an Upgrade, the reason means that a failure has ended it.
   SpecUnderstood: Present and `False` if the spec has unknown fields.
   Degraded: A problem needs a person. The message names the object, the problem and the fix.
   Blocked: A rule stops Quorate. The message has the rule, the evidence, the start time and your options.
@@ -45,6 +47,16 @@ reasons:
     Serving: The cluster accepts clients.
     SizeReached: No member is being added or removed.
     Supported: The version is supported upstream.
+  Commands and maintenance windows:
+    AnnotationInvalid: The value of `quorate.io/restart-at` or `quorate.io/maintenance-until` is not a time.
+    AwaitingMaintenanceWindow: A planned disruption waits. The message names it and the next window.
+    NothingPending: Nothing waits for a maintenance window.
+    OtherWorkFirst: The cluster is busy, so it is not known yet whether anything waits for a window.
+    StopRefused: The cluster is not stopped, because a member would lose its data.
+    SwitchoverDone: The requested member is the primary.
+    SwitchoverFailed: The requested switchover was refused, cancelled, or did not finish within 60 s.
+    SwitchoverRequested: A switchover to a chosen member is accepted.
+    WindowOpen: A maintenance window is open.
   Pods, volumes and nodes:
     ClaimMissing: A Pending pod refers to a PVC that does not exist. Quorate creates it.
     ClaimPending: A PVC is unbound, so its pod cannot be scheduled. Check the StorageClass.
@@ -183,7 +195,7 @@ reasons:
     ScaleOut: A member is being added.
     SlotsMoving: Hash slots are migrating between shards.
     Spreading: Partitions are being rebalanced over the brokers.
-    Stopping: The last member is stopped for a scale-in. On an Upgrade, a failure stops it permanently.
+    Stopping: The last member is stopped for a scale-in, or all are for `spec.stopped`. On an Upgrade, a failure stops it permanently.
     ThrottleEnded: Reassignments are done, and the replication throttle is removed.
     VoteTaken: A surplus controller is removed from the quorum.
     Voting: A member has caught up, and becomes a voter.
@@ -303,7 +315,6 @@ reasons:
     NextWave: The next wave starts.
     Overreaching: The selected clusters have different images, or one needs `spec.allowMajor`.
     SpecChanged: The kind, version, selector or waves changed after the Upgrade had started.
-    Stopped: A failure has stopped the Upgrade permanently.
     TooMany: The Upgrade selects more than 1,000 clusters.
     Valid: The Preset fits its kind.
     Waiting: The Upgrade waits for clusters to become healthy.

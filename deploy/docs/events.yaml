@@ -60,6 +60,7 @@ steps:
   goOnAlone: Reconfigures the replica set around one surviving member.
   growClaim: Expands a PVC.
   guard: Disables the default superuser.
+  handOverTo: Steps the primary down in favour of a chosen member.
   handOver: Performs a switchover. Also moves a resource to another Quorate release.
   inherit: Assigns a lost shard's slots to another primary.
   initiate: Initiates the replica set.

@@ -8,6 +8,9 @@ Annotations that you set on a cluster:
   approval: "`required` holds every spec edit until its plan is approved."
   approved-plan: The hash of the approved plan.
   back-to: Confirms the rollback of a major upgrade to this version, without the writes since.
+  maintenance-until: A time, until which a maintenance window is open.
+  restart-at: A time. From then on, older pods are restarted one at a time. It can stay afterwards.
+  switchover-to: The name of the next primary. Quorate removes it when the switchover has ended.
   replace: The name of a member to replace. It can stay afterwards.
 Labels that Quorate sets:
   cluster: On every owned object. The cluster's name.
@@ -32,6 +35,7 @@ Internal annotations on resources:
   preset: The preset that the cluster has taken, and its limits.
   replace-with: The backup of a pending in-place restore.
   restored-from: The backup that the cluster starts from.
+  switchover-result: How the last requested switchover ended.
   upgrade: The uid of the Upgrade that set the version.
 Internal annotations on pods:
   changed-from: The id of the container that ran before a version change.

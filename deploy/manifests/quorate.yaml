@@ -732,6 +732,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
               required:
                 - image
             status:
@@ -808,13 +838,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -1818,6 +1849,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
             status:
               type: object
               properties:
@@ -1892,13 +1953,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -2852,6 +2914,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
               required:
                 - size
             status:
@@ -2938,6 +3030,7 @@ spec:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 reason:
                   description: Why the phase is Failed.
                   type: string
@@ -4121,6 +4214,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
             status:
               type: object
               properties:
@@ -4195,13 +4318,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -4919,6 +5043,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
             status:
               type: object
               properties:
@@ -4993,13 +5147,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -6240,6 +6395,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
               x-kubernetes-preserve-unknown-fields: true
             status:
               type: object
@@ -6315,13 +6500,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -7130,6 +7316,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
             status:
               type: object
               properties:
@@ -7204,13 +7420,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -8006,6 +8223,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
             status:
               type: object
               properties:
@@ -8080,13 +8327,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -8948,6 +9196,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
             status:
               type: object
               properties:
@@ -9022,13 +9300,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -10179,6 +10458,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
             status:
               type: object
               properties:
@@ -10253,13 +10562,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object

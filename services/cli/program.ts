@@ -6,6 +6,7 @@ import { version } from '../../libs/service/version.ts';
 import { addApply } from './commands/apply.ts';
 import { addCompletion, completionLines } from './commands/completion.ts';
 import { addCrd } from './commands/crd.ts';
+import { addDaily } from './commands/daily.ts';
 import { addEvents } from './commands/events.ts';
 import { addNew } from './commands/new.ts';
 import { addPlan } from './commands/plan.ts';
@@ -43,6 +44,7 @@ export function createProgram(isPlugin = false): Command {
   addPlan(program);
   addApply(program);
   addUpgrade(program);
+  addDaily(program);
   addReplace(program);
   addRecover(program);
   addReplay(program);

@@ -52,6 +52,7 @@ const alone: Record<'sandbox' | 'real', string[]> = {
   real: [
     'life',
     'smoke',
+    'daily',
     'interrupted',
     'mishaps',
     'installed',
@@ -71,7 +72,7 @@ const alone: Record<'sandbox' | 'real', string[]> = {
 const last = ['console', 'sizes'];
 
 /** In parallel, these starve their members on two cores. Not applied when files are named explicitly. */
-const heavy = ['life', 'secure', 'smoke', 'pages', 'kafka', 'cassandra'];
+const heavy = ['life', 'secure', 'smoke', 'daily', 'pages', 'kafka', 'cassandra'];
 
 const isLong = (file: string): boolean => ['pages', 'life'].includes(nameOf(file));
 

@@ -20,6 +20,9 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))
   resource.customizations.health.quorate.io_Redis: |
@@ -42,6 +45,9 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))
   resource.customizations.health.quorate.io_Postgres: |
@@ -64,6 +70,9 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))
   resource.customizations.health.mysql.oracle.com_Cluster: |
@@ -86,6 +95,9 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))
   resource.customizations.health.quorate.io_MongoDB: |
@@ -108,6 +120,9 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))
   resource.customizations.health.quorate.io_ZooKeeper: |
@@ -130,6 +145,9 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))
   resource.customizations.health.quorate.io_Kafka: |
@@ -152,6 +170,9 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))
   resource.customizations.health.quorate.io_Cassandra: |
@@ -174,6 +195,9 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))
   resource.customizations.health.quorate.io_Nats: |
@@ -196,6 +220,9 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))
   resource.customizations.health.quorate.io_App: |
@@ -218,6 +245,9 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))
   resource.customizations.health.quorate.io_Backup: |
@@ -240,6 +270,9 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))
   resource.customizations.health.quorate.io_Restore: |
@@ -262,6 +295,9 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))
   resource.customizations.health.etcd.database.coreos.com_EtcdBackup: |
@@ -284,6 +320,9 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))
   resource.customizations.health.etcd.database.coreos.com_EtcdRestore: |
@@ -306,6 +345,9 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))
   resource.customizations.health.mysql.oracle.com_Backup: |
@@ -328,6 +370,9 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))
   resource.customizations.health.mysql.oracle.com_BackupSchedule: |
@@ -350,6 +395,9 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))
   resource.customizations.health.mysql.oracle.com_Restore: |
@@ -372,6 +420,9 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))
   resource.customizations.health.quorate.io_Preset: |
@@ -394,6 +445,9 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))
   resource.customizations.health.quorate.io_Upgrade: |
@@ -416,5 +470,8 @@ data:
     if condition("Stalled").status == "True" then return health("Degraded", condition("Stalled")) end
     if obj.spec.paused then return { status = "Suspended", message = "spec.paused is true" } end
     if condition("Degraded").status == "True" then return health("Degraded", condition("Degraded")) end
+    for _, type in ipairs({ "Stopped", "MaintenancePending" }) do
+      if condition(type).status == "True" then return health("Suspended", condition(type)) end
+    end
     if condition("Reconciling").status == "True" then return health("Progressing", condition("Reconciling")) end
     return health(condition("Ready").status == "True" and "Healthy" or "Progressing", condition("Ready"))

@@ -183,6 +183,7 @@ function created(
     ...clusterSpec,
     // The copy must not claim the DNS name of its source.
     externalAccess: undefined,
+    stopped: undefined,
     ...(spec.drill && drillSpec(clusterSpec, smallest)),
     ...spec.cluster.spec,
   };
@@ -242,6 +243,7 @@ const drillSpec = (
   ...(clusterSpec?.tls?.secret !== undefined && { tls: {} }),
   backup: undefined,
   deletionProtection: undefined,
+  maintenance: undefined,
   pooler: undefined,
   storage: { ...clusterSpec?.storage, keepAfterDelete: 0 },
 });

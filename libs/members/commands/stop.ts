@@ -27,11 +27,12 @@ export const stopped: Situation = {
     if (!isStopped(world)) return undefined;
     const { pods, notes } = world;
     const why = 'spec.stopped is true';
+    const restore = world.resource.replacement ? '; a Restore replaces the data at the next start' : '';
     const about = pods.map(({ name }) => name);
     const ending = deletions({ type: 'pod', objects: pods }, `${why}; its PVC is retained`);
     return {
       message:
-        pods.length > 0 ? `${why}: waiting for ${about.join(', ')} to terminate` : `${why}: no member runs`,
+        pods.length > 0 ? `${why}: waiting for ${about.join(', ')} to terminate` : `${why}: no member runs${restore}`,
       about,
       // The members must not start with an expired certificate.
       steps: [...ending, ...(notes?.formed && pods.length === 0 ? certificateSteps(world) : [])],

@@ -40,10 +40,10 @@ export function pendingWork(world: World, held: Choice, unheld: () => Choice): P
   // A refusal is reported now, and not in the middle of the night.
   if (other.blocked && isHealthy) {
     const choice: Choice = [otherReason, { ...decided, message: other.message, blocked: other.blocked }];
-    return report('False', 'Blocked', `nothing waits, because the change is blocked; ${next}`, choice);
+    return report('False', 'NothingPending', `nothing waits, because the change is blocked; ${next}`, choice);
   }
   const what = isUpgrade ? `the upgrade from ${wantedVersion} to ${version}` : other.message;
-  const now = `quorate maintenance ${rules.name}/${cluster.namespace}/${cluster.name} --now`;
+  const now = `quorate maintenance ${rules.name}/${cluster.namespace}/${cluster.name}`;
   const message = `waiting: ${what}. ${next.replace(/^./, (first) => first.toUpperCase())}. To start now: ${now}`;
   return report(
     'True',

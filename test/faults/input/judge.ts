@@ -127,6 +127,8 @@ export function ignoredFields(resource: KubeObject, changed: string[]): string[]
     paused: () => status['controlPaused'] === spec['paused'],
     password: () => conditionOf(resource, 'Open')?.reason === 'LoginRequired',
     networkPolicy: () => 'quorate.io/network-policy' in annotations,
+    stopped: () => (conditionOf(resource, 'Stopped') !== undefined) === spec['stopped'],
+    maintenance: () => conditionOf(resource, 'MaintenancePending') !== undefined,
     inheritedMetadata: () =>
       isDeepStrictEqual(
         JSON.parse(annotations['quorate.io/inherited-metadata'] ?? '{}'),

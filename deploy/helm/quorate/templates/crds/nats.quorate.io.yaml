@@ -505,6 +505,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
             status:
 {{- if .Values.crds.initialStatus }}
               default: { observedGeneration: -1 }
@@ -582,13 +612,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object

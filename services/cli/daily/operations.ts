@@ -1,0 +1,154 @@
+import { QuorateError } from '../../../libs/errors/catalogue.ts';
+import type { EditForecast } from '../../../libs/inspect/forecast/forecast.ts';
+import type { KubeCondition, KubeObject } from '../../../libs/kube/object.ts';
+import {
+  commandAnnotations,
+  switchoverResultAnnotation,
+} from '../../../libs/members/commands/annotations.ts';
+import { switchoverDone } from '../../../libs/members/commands/switchover.ts';
+import { timeOf } from '../../../libs/members/facts/objects.ts';
+
+/** Each daily command is one edit of the resource, and a way to tell that it has ended. Pure. */
+
+export interface Cluster {
+  resource: KubeObject;
+  /** The members' pods. */
+  pods: KubeObject[];
+}
+
+export interface Edit {
+  spec?: Record<string, unknown>;
+  annotations?: Record<string, string | null>;
+}
+
+export interface Result {
+  isDone: boolean;
+  message: string;
+}
+
+export interface Operation {
+  /** The start of the confirmation prompt, before the cluster's name. */
+  verb: string;
+  /** Throws KUBE_REFUSED if the command does not fit the cluster's state. */
+  edit(cluster: Cluster, nowMs: number): Edit;
+  /** Why the forecast shows that the edit would have no effect. */
+  whyFutile?(forecast: EditForecast['forecast']): string | undefined;
+  /** `undefined` while it is in progress. */
+  result(cluster: Cluster, nowMs: number): Result | undefined;
+}
+
+/** Only a condition of the current spec counts. */
+export function holding({ metadata, status }: KubeObject, type: string): KubeCondition | undefined {
+  const { conditions = [], observedGeneration } = (status ?? {}) as {
+    conditions?: KubeCondition[];
+    observedGeneration?: number;
+  };
+  const found = conditions.find((each) => each.type === type && each.status === 'True');
+  return observedGeneration === metadata.generation ? found : undefined;
+}
+
+const done = (message: string): Result => ({ isDone: true, message });
+
+const specOf = ({ resource }: Cluster) =>
+  (resource['spec'] ?? {}) as { paused?: boolean; stopped?: boolean; maintenance?: object };
+
+function refuseIf(cluster: Cluster, ...fields: ('paused' | 'stopped')[]): void {
+  const field = fields.find((each) => specOf(cluster)[each]);
+  if (field)
+    throw new QuorateError('KUBE_REFUSED', `${cluster.resource.metadata.name} has spec.${field}: true`);
+}
+
+/** The API of another operator may define Ready as "available". */
+const isInForce = (resource: KubeObject): boolean =>
+  holding(resource, 'Ready') !== undefined && holding(resource, 'Reconciling') === undefined;
+
+/** Work that waits for a maintenance window keeps Ready false. */
+const isSettled = ({ resource }: Cluster): boolean =>
+  isInForce(resource) ||
+  (['MaintenancePending', 'Available'].every((type) => holding(resource, type)) &&
+    !holding(resource, 'Recovering'));
+
+export const switchover = (member: string): Operation => ({
+  verb: `Make ${member} the primary of`,
+  edit(cluster) {
+    refuseIf(cluster, 'paused', 'stopped');
+    return { annotations: { [commandAnnotations.switchoverTo]: member } };
+  },
+  whyFutile: ({ steps }) => steps.find(({ reason }) => reason === 'SwitchoverFailed')?.why,
+  result({ resource: { metadata } }) {
+    const { [commandAnnotations.switchoverTo]: asked, [switchoverResultAnnotation]: result = '' } =
+      metadata.annotations ?? {};
+    if (asked !== undefined) return undefined;
+    return { isDone: result.startsWith(`${switchoverDone}: ${member} `), message: `Switchover ${result}` };
+  },
+});
+
+const createdAtMs = ({ metadata }: KubeObject): number => timeOf(metadata.creationTimestamp);
+
+const isReady = ({ status }: KubeObject): boolean =>
+  ((status ?? {}) as { conditions?: KubeCondition[] }).conditions?.some(
+    (each) => each.type === 'Ready' && each.status === 'True',
+  ) === true;
+
+export const restart: Operation = {
+  verb: 'Restart the members of',
+  edit(cluster, nowMs) {
+    refuseIf(cluster, 'paused', 'stopped');
+    // This machine's clock may be behind the API server's.
+    const atMs = Math.max(nowMs, ...cluster.pods.map((pod) => createdAtMs(pod) + 1000));
+    return { annotations: { [commandAnnotations.restartAt]: new Date(atMs).toISOString() } };
+  },
+  whyFutile({ steps, status, end }) {
+    const applied = status?.conditions.find(({ type }) => type === 'SpecApplied');
+    const isLeft = applied?.status === 'False' && !steps.some(({ disruptive }) => disruptive);
+    return end === 'rests' && isLeft ? applied.message : undefined;
+  },
+  result(cluster) {
+    const { resource, pods } = cluster;
+    const atMs = timeOf(resource.metadata.annotations?.[commandAnnotations.restartAt]);
+    const isOver = pods.length > 0 && pods.every((pod) => createdAtMs(pod) >= atMs && isReady(pod));
+    return isOver && isSettled(cluster) ? done(`Restarted ${pods.length} members.`) : undefined;
+  },
+};
+
+export const stop: Operation = {
+  verb: 'Stop all members of',
+  edit(cluster) {
+    refuseIf(cluster, 'paused');
+    return { spec: { stopped: true } };
+  },
+  result: ({ resource }) => holding(resource, 'Stopped') && done('Stopped. The PVCs and Secrets are kept.'),
+};
+
+export const start: Operation = {
+  verb: 'Start',
+  edit(cluster) {
+    refuseIf(cluster, 'paused');
+    return { spec: { stopped: null } };
+  },
+  result: (cluster) => (isSettled(cluster) ? done(`Started ${cluster.pods.length} members.`) : undefined),
+};
+
+export const maintenance = (lengthMs: number): Operation => ({
+  verb: 'Open a maintenance window for',
+  edit(cluster, nowMs) {
+    refuseIf(cluster, 'paused', 'stopped');
+    if (!specOf(cluster).maintenance)
+      throw new QuorateError(
+        'KUBE_REFUSED',
+        `${cluster.resource.metadata.name} has no spec.maintenance, so nothing waits`,
+      );
+    return {
+      annotations: { [commandAnnotations.maintenanceUntil]: new Date(nowMs + lengthMs).toISOString() },
+    };
+  },
+  result({ resource }, nowMs) {
+    const pending = holding(resource, 'MaintenancePending');
+    const untilMs = timeOf(resource.metadata.annotations?.[commandAnnotations.maintenanceUntil]);
+    if (pending)
+      return untilMs < nowMs
+        ? { isDone: false, message: `The window has closed; ${pending.message}` }
+        : undefined;
+    return isInForce(resource) ? done('Nothing waits any more.') : undefined;
+  },
+});

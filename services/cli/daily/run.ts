@@ -1,0 +1,141 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describeError, isError, QuorateError } from '../../../libs/errors/catalogue.ts';
+import type { EditForecast } from '../../../libs/inspect/forecast/forecast.ts';
+import { forecastLines } from '../../../libs/inspect/forecast/text.ts';
+import { paintFor } from '../../../libs/inspect/text/paint.ts';
+import { connectKube, type WatchableKube } from '../../../libs/kube/client.ts';
+import { resourceTypeOf } from '../../../libs/kube/definition.ts';
+import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
+import { mergePatch } from '../../../libs/kube/merge-patch.ts';
+import { type KubeObject, labels, resourceTypes } from '../../../libs/kube/object.ts';
+import { type Engine, labelsOf } from '../../../libs/reconciler/contract.ts';
+import { planEdit } from '../remote/forecast.ts';
+import { confirm } from '../show/confirm.ts';
+import { logTo } from '../show/log.ts';
+import { showProgress } from '../show/progress.ts';
+import { openScreen, type Screen } from '../show/screen.ts';
+import { type Cluster, type Edit, holding, type Operation } from './operations.ts';
+
+/** What all daily commands do: forecast the edit, ask, write it, and follow it to its end. */
+
+export interface RunOptions {
+  dryRun?: true;
+  yes?: true;
+  wait: boolean;
+}
+
+export interface Target {
+  kube: WatchableKube;
+  kubeconfigPath: string | undefined;
+  natsUrl: string | undefined;
+  engine: Engine;
+  key: ClusterKey;
+}
+
+const exitCodes = { done: 0, failed: 1, blocked: 3 };
+
+/** A shorter block may clear with the next reconcile. */
+const blockedMs = 5000;
+
+/** Returns the exit code. */
+export async function runOperation(
+  target: Target,
+  operation: Operation,
+  options: RunOptions,
+): Promise<number> {
+  const { kube, engine, key } = target;
+  const screen = openScreen(process.stdout);
+  const before = await read(target);
+  const shown = await forecastOf(target, before.resource, operation.edit(before, Date.now())).catch(
+    (error: unknown) => {
+      // A laptop may be allowed to edit the resource, and be unable to reach its members.
+      if (options.dryRun || !(isError(error, 'PLAN_UNFORESEEN') || isError(error, 'KUBE_FORBIDDEN')))
+        throw error;
+      screen.line(`No forecast: ${error.message}`);
+    },
+  );
+  if (shown) for (const line of [...forecastLines(shown, paintFor(process.stdout)), '']) screen.line(line);
+  const futile = shown && (operation.whyFutile?.(shown.forecast) ?? whyNeverEnds(shown));
+  if (futile) throw new QuorateError('KUBE_REFUSED', `nothing was changed: ${futile}`);
+  if (options.dryRun) return exitCodes.done;
+  if (
+    !options.yes &&
+    !(await confirm(`${operation.verb} ${formatKey(key)}?`, process.stdin, process.stderr))
+  ) {
+    screen.line('Nothing was changed.');
+    return exitCodes.failed;
+  }
+  const since = new Date();
+  const { spec, annotations } = operation.edit(await read(target), since.getTime());
+  const patch = { metadata: { uid: before.resource.metadata.uid, annotations }, spec };
+  await kube.patch(resourceTypeOf(engine.resource), key.namespace, key.name, patch);
+  if (options.wait) return follow(target, operation, since, screen);
+  screen.line(`Requested. To follow it: quorate status ${formatKey(key)} --watch`);
+  return exitCodes.done;
+}
+
+/** A cluster that is blocked for another reason may still do what it is told. */
+const whyNeverEnds = ({ forecast, blocked }: EditForecast): string | undefined =>
+  forecast.steps.length === 0 && blocked ? blocked.evidence : undefined;
+
+async function read({ kube, engine, key }: Target): Promise<Cluster> {
+  const { namespace, name } = key;
+  // The pods first: a status that is older than they are could report an operation as finished.
+  const { items } = await kube.list(resourceTypes.pod, { namespace, labels: labelsOf(key) });
+  const resource = await kube.get(resourceTypeOf(engine.resource), namespace, name);
+  if (!resource) throw new QuorateError('KUBE_REFUSED', `there is no ${formatKey(key)}`);
+  return { resource, pods: items.filter(({ metadata }) => metadata.labels?.[labels.member] !== undefined) };
+}
+
+async function forecastOf(
+  target: Target,
+  resource: KubeObject,
+  { spec, annotations }: Edit,
+): Promise<EditForecast> {
+  const { kube, kubeconfigPath, engine, key } = target;
+  const edited = mergePatch(resource, { metadata: { annotations: annotations ?? {} } }) as KubeObject;
+  // A manifest removes a field only if the last applied one had it.
+  const fields = Object.entries(spec ?? {}).map(([field, value]) => [field, value ?? false]);
+  const object = { ...edited, spec: { ...(edited['spec'] as object), ...Object.fromEntries(fields) } };
+  const dryKube = connectKube({ id: kube.id, kubeconfigPath, dryRun: true });
+  try {
+    const { signal } = new AbortController();
+    return await planEdit({ kube, dryKube, now: Date.now, signal }, { engine, key, object });
+  } finally {
+    await dryKube.close();
+  }
+}
+
+async function follow(target: Target, operation: Operation, since: Date, screen: Screen): Promise<number> {
+  const { kube, natsUrl, engine, key } = target;
+  const stop = new AbortController();
+  const say = (line: string): void => screen.line(line);
+  const { ended } = showProgress({
+    ...{ kube, natsUrl, since, screen, say, log: logTo(say), signal: stop.signal },
+    engines: [engine],
+    only: [formatKey(key)],
+    paint: paintFor(process.stdout),
+  });
+  async function untilEnded(): Promise<[number, string]> {
+    for (let freeAtMs = performance.now(); ; await sleep(500, undefined, { signal: stop.signal })) {
+      const cluster = await read(target).catch((error: unknown) => {
+        if (!describeError(error).retryable) throw error;
+      });
+      if (!cluster) continue;
+      const result = operation.result(cluster, Date.now());
+      if (result) return [result.isDone ? exitCodes.done : exitCodes.failed, result.message];
+      const blocked = holding(cluster.resource, 'Blocked');
+      if (!blocked) freeAtMs = performance.now();
+      else if (performance.now() - freeAtMs > blockedMs)
+        return [exitCodes.blocked, `Blocked: ${blocked.message}`];
+    }
+  }
+  try {
+    const [[code, message]] = await Promise.all([untilEnded().finally(() => stop.abort()), ended]);
+    screen.region([]);
+    say(message);
+    return code;
+  } finally {
+    stop.abort();
+  }
+}
