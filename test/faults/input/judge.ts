@@ -107,6 +107,7 @@ export function stateOf(resource: KubeObject | undefined): 'blocked' | 'paused' 
   if (status.observedGeneration !== resource.metadata.generation) return undefined;
   if (holds('Blocked')) return 'blocked';
   if (status['controlPaused'] === true) return 'paused';
+  if (holds('Stopped')) return 'settled';
   const { size } = resource['spec'] as { size: number };
   const settles = !holds('Scaling') && !holds('Recovering') && !holds('Upgrading') && holds('Available');
   return settles && status.phase === 'Running' && status.readyMembers === size ? 'settled' : undefined;
