@@ -15,6 +15,7 @@ export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
   uid: 1000,
   metrics: { port: metricsPort },
   authField: 'spec.password',
+  switchesOver: true,
   firstNumber: 1,
   mostMembers: maxMembers,
   // Users of the coreos etcd-operator select by these.

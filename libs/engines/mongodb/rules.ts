@@ -20,6 +20,7 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   uid: 999,
   sizesMemory: true,
   metrics,
+  switchesOver: true,
   firstNumber: 1,
   mostMembers: maxMembers,
   template,

@@ -23,6 +23,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
   uid: 999,
   sizesMemory: true,
   metrics,
+  switchesOver: true,
   firstNumber: 1,
   mostMembers: maxMembers,
   formerLabels: ({ name }) => ({ 'v1alpha1.mysql.oracle.com/cluster': name }),

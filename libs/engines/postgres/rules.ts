@@ -38,6 +38,7 @@ export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   uid: 999,
   sizesMemory: true,
   metrics,
+  switchesOver: true,
   firstNumber: 1,
   mostMembers: maxMembers,
   template,

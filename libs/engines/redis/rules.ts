@@ -26,6 +26,7 @@ export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   sizesMemory: true,
   metrics,
   authField: 'spec.password',
+  switchesOver: true,
   firstNumber: 1,
   mostMembers: maxMembers,
   template,
