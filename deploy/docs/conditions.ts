@@ -15,7 +15,9 @@ const contexts = [
   /\bexport const \w+ = /,
 ];
 
-const writesStatus = /^(libs\/(reconciler|members|controllers|engines)|services\/observer)\//;
+/** The MBean names in an engine's metrics.ts only look like reasons. */
+const writesStatus =
+  /^(libs\/(reconciler|members|controllers|engines)|services\/observer)\/(?!\w+\/metrics\.ts)/;
 
 /** docs/reference/conditions.md. */
 export function conditionsReference(all: Source[]): Reference {

@@ -320,4 +320,4 @@ reasons:
     Waiting: The Upgrade waits for clusters to become healthy.
     Watching: The upgraded clusters must stay healthy for `spec.wellFor`.
 # Words that the source spells like a reason.
-other: [Always, Bootstrap, ContainerCreating, Failover, 'False', Ingress, LoadBalancer, Never, Normal, NotReady, PodInitializing, ReadWriteOnce, RuntimeDefault, Succeeded, ToBeDeletedByClusterAutoscaler, 'True', Unknown, Waits]
+other: [Always, Bootstrap, ContainerCreating, Failover, 'False', Ingress, InSync, LoadBalancer, Never, Normal, NotReady, PodInitializing, ReadWriteOnce, RuntimeDefault, Succeeded, ToBeDeletedByClusterAutoscaler, 'True', Unknown, Waits]

@@ -1,33 +1,44 @@
 import { engineSignals } from '../../libs/engines/signals.ts';
 import type { Alert } from '../../libs/members/monitoring/signals.ts';
 
-/** The alert rules of the chart. rules.test.yaml in test/monitoring tests them. */
+/** The alert rules of the chart. test/integration/alerts.test.ts tests them with promtool. */
 
 const cluster = 'kube, cluster_namespace, engine, cluster';
 
 /** Every watcher reports the same values. A reason that changes must not restart an alert's `for`, either. */
-const once = (query: string, ...labels: string[]): string => `max by (${[cluster, ...labels].join(', ')}) (${query})`;
+const once = (query: string, ...labels: string[]): string =>
+  `max by (${[cluster, ...labels].join(', ')}) (${query})`;
 
-const condition = (type: string, more = ''): string => `quorate_cluster_condition{condition="${type}"${more}}`;
+const condition = (type: string, more = ''): string =>
+  `quorate_cluster_condition{condition="${type}"${more}}`;
 
 /** After `spec.stopped`, the members get ten minutes to start. */
 const stopped = `max_over_time(${condition('Stopped')}[10m]) == 1`;
 
 const volumeUse = once('quorate_member_volume_used_bytes / quorate_member_volume_capacity_bytes', 'member');
 
-const [expiry, start] = ['expiry', 'start'].map((end) => once(`quorate_certificate_${end}_timestamp_seconds`));
+const [expiry, start] = ['expiry', 'start'].map((end) =>
+  once(`quorate_certificate_${end}_timestamp_seconds`),
+);
+
+/** A ServiceMonitor gives each target a label `service`, which renames ours. */
+const isUp = (service: string): string =>
+  ['service', 'exported_service']
+    .map((label) => `quorate_build_info{${label}=~"operator|${service}"}`)
+    .join(' or ');
 
 const ofOperator: Alert[] = [
   {
     name: 'QuorateAbsent',
     // Only a worker that is active, and reaches its queue, reports tasks. A standby does not.
-    measure: ['quorate_tasks', ...['watcher', 'observer'].map((part) => `quorate_build_info{service=~"operator|${part}"}`)]
+    measure: ['quorate_tasks', ...['watcher', 'observer'].map(isUp)]
       .map((query) => `count(${query})`)
       .join(' and '),
     firesIf: 'absent',
     for: '3m',
     severity: 'critical',
-    summary: 'Quorate is not running, or is not scraped. Its failovers and backups, and the alerts on clusters, have stopped',
+    summary:
+      'Quorate is not running, or is not scraped. Its failovers and backups, and the alerts on clusters, have stopped',
     entry: 'quorate-is-absent',
   },
   {
@@ -131,7 +142,10 @@ const ofFleet: Alert[] = [
   })),
   {
     name: 'QuorateBackupFailing',
-    measure: once('quorate_cluster_condition{condition=~"BackedUp|BackedUpContinuously",reason!="NoneYet"}', 'condition'),
+    measure: once(
+      'quorate_cluster_condition{condition=~"BackedUp|BackedUpContinuously",reason!="NoneYet"}',
+      'condition',
+    ),
     firesIf: '== 0',
     for: '15m',
     severity: 'warning',
@@ -196,7 +210,10 @@ const ruleOf =
 export const rulesFile = {
   groups: [
     { name: 'quorate', rules: ofOperator.map(ruleOf('')) },
-    { name: 'quorate-clusters', rules: ofFleet.map(ruleOf(clusterName, ` unless on (${cluster}) ${stopped}`)) },
+    {
+      name: 'quorate-clusters',
+      rules: ofFleet.map(ruleOf(clusterName, ` unless on (${cluster}) ${stopped}`)),
+    },
     { name: 'quorate-databases', rules: ofDatabases.map(ruleOf(clusterName)) },
   ],
 };

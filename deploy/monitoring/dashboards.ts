@@ -15,35 +15,102 @@ const memberName = '{{cluster_namespace}}/{{member}}';
 const ofCondition = (type: string): string => once('quorate_cluster_condition', '', `,condition="${type}"`);
 
 const fleet: Panel[] = [
-  { title: 'Clusters by phase', queries: { '{{phase}}': `count by (phase) (${once('quorate_cluster_phase', 'phase')})` } },
-  { title: 'Clusters that need you', queries: { Degraded: `sum(${ofCondition('Degraded')})`, Blocked: `sum(${ofCondition('Blocked')})` } },
+  {
+    title: 'Clusters by phase',
+    queries: { '{{phase}}': `count by (phase) (${once('quorate_cluster_phase', 'phase')})` },
+  },
+  {
+    title: 'Clusters that need you',
+    queries: { Degraded: `sum(${ofCondition('Degraded')})`, Blocked: `sum(${ofCondition('Blocked')})` },
+  },
   { title: 'Available', queries: { [clusterName]: ofCondition('Available') } },
-  { title: 'Members that may still be lost', queries: { [clusterName]: once('quorate_cluster_fault_tolerance') } },
-  { title: 'Ready members', queries: { [clusterName]: `sum by (cluster_namespace, cluster) (${once('quorate_member_ready', 'member')})` } },
-  { title: 'Primaries and leaders', queries: { [memberName]: once('quorate_member_role', 'member', ',role=~"primary|leader"') } },
-  { title: 'Replicas in sync', queries: { [memberName]: once('quorate_member_replication_in_sync', 'member') } },
-  { title: 'Replication lag, lower bound', queries: { [`${memberName} {{unit}}`]: once('quorate_member_replication_lag', 'member, unit') } },
+  {
+    title: 'Members that may still be lost',
+    queries: { [clusterName]: once('quorate_cluster_fault_tolerance') },
+  },
+  {
+    title: 'Ready members',
+    queries: {
+      [clusterName]: `sum by (cluster_namespace, cluster) (${once('quorate_member_ready', 'member')})`,
+    },
+  },
+  {
+    title: 'Primaries and leaders',
+    queries: { [memberName]: once('quorate_member_role', 'member', ',role=~"primary|leader"') },
+  },
+  {
+    title: 'Replicas in sync',
+    queries: { [memberName]: once('quorate_member_replication_in_sync', 'member') },
+  },
+  {
+    title: 'Replication lag, lower bound',
+    queries: { [`${memberName} {{unit}}`]: once('quorate_member_replication_lag', 'member, unit') },
+  },
   { title: 'Failovers', queries: { [clusterName]: once('quorate_failovers_total') } },
-  { title: 'Duration of the last failover', unit: 's', queries: { [clusterName]: once('quorate_failover_last_duration_seconds') } },
-  { title: 'Volume use', unit: 'percentunit', queries: { [memberName]: `${once('quorate_member_volume_used_bytes', 'member')} / ${once('quorate_member_volume_capacity_bytes', 'member')}` } },
-  { title: 'Time until a certificate expires', unit: 's', queries: { [clusterName]: `${once('quorate_certificate_expiry_timestamp_seconds')} - time()` } },
-  { title: 'Age of the last backup', unit: 's', queries: { [clusterName]: `time() - ${once('quorate_backup_success_timestamp_seconds')}` } },
-  { title: 'Age of the last proven restore', unit: 's', queries: { [clusterName]: `time() - ${once('quorate_drill_success_timestamp_seconds')}` } },
+  {
+    title: 'Duration of the last failover',
+    unit: 's',
+    queries: { [clusterName]: once('quorate_failover_last_duration_seconds') },
+  },
+  {
+    title: 'Volume use',
+    unit: 'percentunit',
+    queries: {
+      [memberName]: `${once('quorate_member_volume_used_bytes', 'member')} / ${once('quorate_member_volume_capacity_bytes', 'member')}`,
+    },
+  },
+  {
+    title: 'Time until a certificate expires',
+    unit: 's',
+    queries: { [clusterName]: `${once('quorate_certificate_expiry_timestamp_seconds')} - time()` },
+  },
+  {
+    title: 'Age of the last backup',
+    unit: 's',
+    queries: { [clusterName]: `time() - ${once('quorate_backup_success_timestamp_seconds')}` },
+  },
+  {
+    title: 'Age of the last proven restore',
+    unit: 's',
+    queries: { [clusterName]: `time() - ${once('quorate_drill_success_timestamp_seconds')}` },
+  },
 ];
 
-const rateBy = (label: string, counter: string): string => `sum by (${label}) (rate(${counter}[$__rate_interval]))`;
+const rateBy = (label: string, counter: string): string =>
+  `sum by (${label}) (rate(${counter}[$__rate_interval]))`;
 
 const ofServices = (query: string): string => `${query} and on (job, instance) quorate_build_info`;
 
 const operator: Panel[] = [
-  { title: 'Reconciles', unit: 'ops', queries: { '{{engine}}': rateBy('engine', 'quorate_pass_duration_seconds_count') } },
-  { title: 'Reconcile duration, 99th percentile', unit: 's', queries: { '{{engine}}': `histogram_quantile(0.99, ${rateBy('engine, le', 'quorate_pass_duration_seconds_bucket')})` } },
+  {
+    title: 'Reconciles',
+    unit: 'ops',
+    queries: { '{{engine}}': rateBy('engine', 'quorate_pass_duration_seconds_count') },
+  },
+  {
+    title: 'Reconcile duration, 99th percentile',
+    unit: 's',
+    queries: {
+      '{{engine}}': `histogram_quantile(0.99, ${rateBy('engine, le', 'quorate_pass_duration_seconds_bucket')})`,
+    },
+  },
   { title: 'Steps', unit: 'ops', queries: { '{{outcome}}': rateBy('outcome', 'quorate_steps_total') } },
-  { title: 'Health polls', unit: 'ops', queries: { '{{outcome}}': rateBy('outcome', 'quorate_looks_total') } },
+  {
+    title: 'Health polls',
+    unit: 'ops',
+    queries: { '{{outcome}}': rateBy('outcome', 'quorate_looks_total') },
+  },
   { title: 'Tasks', queries: { '{{kube}} {{state}}': 'max by (kube, state) (quorate_tasks)' } },
-  { title: 'Wait for a worker', unit: 's', queries: { '{{kube}}': 'max by (kube) (quorate_task_age_seconds)' } },
+  {
+    title: 'Wait for a worker',
+    unit: 's',
+    queries: { '{{kube}}': 'max by (kube) (quorate_task_age_seconds)' },
+  },
   { title: 'Memory', unit: 'bytes', queries: { '{{pod}}': ofServices('process_resident_memory_bytes') } },
-  { title: 'CPU cores', queries: { '{{pod}}': ofServices('rate(process_cpu_seconds_total[$__rate_interval])') } },
+  {
+    title: 'CPU cores',
+    queries: { '{{pod}}': ofServices('rate(process_cpu_seconds_total[$__rate_interval])') },
+  },
 ];
 
 /** A choice among the values of a label. */
@@ -54,12 +121,23 @@ const variable = (name: string, label: string, series: string, isMulti: boolean)
   query: `label_values(${series}, ${label})`,
   refresh: 2,
   sort: 1,
-  ...(isMulti && { multi: true, includeAll: true, allValue: '.*', current: { text: 'All', value: '$__all' } }),
+  ...(isMulti && {
+    multi: true,
+    includeAll: true,
+    allValue: '.*',
+    current: { text: 'All', value: '$__all' },
+  }),
 });
 
 const [width, height] = [12, 8];
 
-function dashboard(uid: string, title: string, panels: Panel[], scope = '', variables: object[] = []): object {
+function dashboard(
+  uid: string,
+  title: string,
+  panels: Panel[],
+  scope = '',
+  variables: object[] = [],
+): object {
   return {
     uid,
     title,
@@ -106,8 +184,15 @@ export const dashboards: Record<string, object> = {
   clusters: dashboard('quorate-clusters', 'Quorate / Clusters', fleet, `engine=~"$engine",${chosen}`, [
     variable('engine', 'engine', 'quorate_cluster_phase', true),
     variable('namespace', 'cluster_namespace', 'quorate_cluster_phase{engine=~"$engine"}', true),
-    variable('cluster', 'cluster', 'quorate_cluster_phase{engine=~"$engine",cluster_namespace=~"$namespace"}', true),
+    variable(
+      'cluster',
+      'cluster',
+      'quorate_cluster_phase{engine=~"$engine",cluster_namespace=~"$namespace"}',
+      true,
+    ),
   ]),
   operator: dashboard('quorate-operator', 'Quorate / Operator', operator),
-  ...Object.fromEntries(Object.entries(engineSignals).map(([engine, signals]) => [engine, ofEngine(engine, signals)])),
+  ...Object.fromEntries(
+    Object.entries(engineSignals).map(([engine, signals]) => [engine, ofEngine(engine, signals)]),
+  ),
 };

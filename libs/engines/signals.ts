@@ -10,4 +10,14 @@ import { signals as redis } from './redis/signals.ts';
 import { signals as zookeeper } from './zookeeper/signals.ts';
 
 /** By engine. The metrics of an App are unknown. */
-export const engineSignals: Record<string, Signals> = { etcd, redis, postgres, mysql, mongodb, zookeeper, kafka, cassandra, nats };
+export const engineSignals: Record<string, Signals> = {
+  etcd,
+  redis,
+  postgres,
+  mysql,
+  mongodb,
+  zookeeper,
+  kafka,
+  cassandra,
+  nats,
+};

@@ -97,8 +97,15 @@ export function worldOf<Spec, MemberStatus>(
   const notes = resource.notes.state === 'recorded' ? resource.notes.notes : undefined;
   const shared = sharedOf(rules.resource.spec, spec);
   const { externalAccess: exposed, deletionProtection } = shared;
+  const hasPassword = facts.password?.ok === true && facts.password.value !== null;
+  const asked = withMonitoring(
+    rules,
+    rules.template(spec),
+    { name: facts.name, hasPassword },
+    shared.monitoring,
+  );
   const template = {
-    ...withPassword(withMonitoring(rules, rules.template(spec), facts.name, shared.monitoring), facts),
+    ...withPassword(asked, facts),
     ...(exposed && { exposed }),
     // If the resource is deleted in spite of it, as before Kubernetes 1.30, the data stays.
     ...(deletionProtection && { keepAfterDelete: '3650d' }),

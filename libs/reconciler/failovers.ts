@@ -57,7 +57,9 @@ export function nextFailovers(before: Failovers | undefined, decision: Decision)
   const now = new Date(nowMs).toISOString();
   const roles = new Map(health.topology?.map(({ name, role }) => [name, role]));
   const leads = (name: string): boolean => /^(primary|leader)$/i.test(roles.get(name) ?? '');
-  const inSync = (health.topology ?? []).flatMap(({ name, replication }) => (replication === 'InSync' ? name : []));
+  const inSync = (health.topology ?? []).flatMap(({ name, replication }) =>
+    replication === 'InSync' ? name : [],
+  );
   const processOf = (name: string): string => health.processes[name]?.id ?? '';
   const leading = ({ name, plannedAt }: Pick<Primary, 'name' | 'plannedAt'>): Primary => {
     const ageMs = plannedAt === undefined ? plannedForMs : nowMs - Date.parse(plannedAt);

@@ -126,7 +126,8 @@ function spelledOut(): string[] {
   const files = globSync('{libs,services}/**/*.ts').filter((path) => !notPublic.test(path));
   return files.flatMap((path) => {
     const text = readFileSync(path, 'utf8');
-    const isOfStatus = /^(libs\/(reconciler|members|controllers|engines)|services\/observer)\//.test(path);
+    const isOfStatus =
+      /^(libs\/(reconciler|members|controllers|engines)|services\/observer)\/(?!\w+\/metrics\.ts)/.test(path);
     return Object.entries(spellings)
       .filter(([what]) => what !== 'reason' || isOfStatus)
       .flatMap(([what, pattern]) => [...text.matchAll(pattern)].map(([, name]) => `${what} ${name}`));

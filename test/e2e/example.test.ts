@@ -36,12 +36,14 @@ test('the status has every field that users of the etcd operator know', async ()
     const now = watched.resource(name);
     return statusOf(now).readyMembers === 3 && conditionOf(now, 'Recovering')?.status === 'False' && now;
   });
-  const { conditions = [], placement: _, ...status } = statusOf(resource);
+  const { conditions = [], placement: _, topology, failovers, ...status } = statusOf(resource);
+  assert.deepEqual([(topology as object[]).length, (failovers as { count: number }).count], [3, 0]);
   assert.deepEqual(status, {
     phase: 'Running',
     controlPaused: false,
     size: 3,
     readyMembers: 3,
+    faultTolerance: 1,
     serviceName: `${name}-client`,
     clientPort: 2379,
     members: { ready: members, unready: [] },

@@ -25,10 +25,31 @@ export const signals: Signals = {
   panels: [
     { title: 'Messages in', unit: 'ops', queries: { '': ofBroker('messagesin') } },
     { title: 'Network', unit: 'Bps', queries: { in: ofBroker('bytesin'), out: ofBroker('bytesout') } },
-    { title: 'Partitions in trouble', queries: { 'under-replicated': amountOf('kafka_server_replicamanager_underreplicatedpartitions'), 'under min ISR': amountOf(underMinIsr), offline: amountOf(offline) } },
-    { title: 'Partitions', queries: { replicas: amountOf('kafka_server_replicamanager_partitioncount'), leaders: amountOf('kafka_server_replicamanager_leadercount') } },
-    { title: 'ISR shrinks', unit: 'ops', queries: { '': rateOf('kafka_server_replicamanager_isrshrinks_total') } },
+    {
+      title: 'Partitions in trouble',
+      queries: {
+        'under-replicated': amountOf('kafka_server_replicamanager_underreplicatedpartitions'),
+        'under min ISR': amountOf(underMinIsr),
+        offline: amountOf(offline),
+      },
+    },
+    {
+      title: 'Partitions',
+      queries: {
+        replicas: amountOf('kafka_server_replicamanager_partitioncount'),
+        leaders: amountOf('kafka_server_replicamanager_leadercount'),
+      },
+    },
+    {
+      title: 'ISR shrinks',
+      unit: 'ops',
+      queries: { '': rateOf('kafka_server_replicamanager_isrshrinks_total') },
+    },
     { title: 'Log size', unit: 'bytes', queries: { '': amountOf('kafka_log_log_size') } },
-    { title: 'JVM memory', unit: 'bytes', queries: { '{{area}}': amountOf('jvm_memory_used_bytes', 'area') } },
+    {
+      title: 'JVM memory',
+      unit: 'bytes',
+      queries: { '{{area}}': amountOf('jvm_memory_used_bytes', 'area') },
+    },
   ],
 };

@@ -56,7 +56,12 @@ export async function observeWithCredentials<MemberStatus>(
   const parsed = rules.resource.spec.safeParse(resource?.['spec'] ?? {});
   const { monitoring } = sharedOf(rules.resource.spec, parsed.data);
   const template = parsed.success
-    ? withMonitoring(rules, rules.template(parsed.data), cluster.name, monitoring)
+    ? withMonitoring(
+        rules,
+        rules.template(parsed.data),
+        { name: cluster.name, hasPassword: passwords !== undefined },
+        monitoring,
+      )
     : undefined;
   const isAsked = (resource?.['spec'] as { tls?: object } | undefined)?.tls !== undefined;
   const questions: MemberQueries<MemberStatus> = {

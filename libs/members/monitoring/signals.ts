@@ -40,11 +40,13 @@ export const rateOf = (counter: string, ...labels: string[]): string =>
 /** As `rateOf`, for a gauge. */
 export const amountOf = (gauge: string, ...labels: string[]): string => sumOf(`${gauge}{$scope}`, labels);
 
-const sumOf = (query: string, labels: string[]): string => `sum by (${['member', ...labels].join(', ')}) (${query})`;
+const sumOf = (query: string, labels: string[]): string =>
+  `sum by (${['member', ...labels].join(', ')}) (${query})`;
 
 /** An alert on the share of a limit that a member uses. A limit of 0 means none. */
 export const nearLimit = (name: string, what: string, used: string, limit: string, entry: string): Alert => {
-  const ofMember = (query: string): string => `sum by (cluster_namespace, engine, cluster, member) (${query})`;
+  const ofMember = (query: string): string =>
+    `sum by (cluster_namespace, engine, cluster, member) (${query})`;
   return {
     name,
     measure: `${ofMember(used)} / (${ofMember(limit)} > 0)`,
@@ -57,4 +59,10 @@ export const nearLimit = (name: string, what: string, used: string, limit: strin
 };
 
 export const connectionsHigh = (product: string, used: string, limit: string): Alert =>
-  nearLimit(`Quorate${product}ConnectionsHigh`, 'its connections', used, limit, 'connections-are-running-out');
+  nearLimit(
+    `Quorate${product}ConnectionsHigh`,
+    'its connections',
+    used,
+    limit,
+    'connections-are-running-out',
+  );

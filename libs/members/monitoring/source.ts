@@ -38,7 +38,7 @@ export interface JmxAgent {
 /** The name of the port, and of the container and the volume that monitoring adds. */
 export const metricsName = 'metrics';
 
-export const metricsUser = 'quorate_metrics';
+export const metricsUser = 'metrics_exporter';
 
 export const metricsSecretName = (cluster: string): string => `${cluster}-metrics`;
 
@@ -53,15 +53,16 @@ export const metricsUserOf = ({ users }: Template): User | undefined => users?.f
 export function withMonitoring(
   { metrics }: Rules,
   template: Template,
-  cluster: string,
+  /** `hasPassword`: a password may stay in force after it has left the spec. */
+  cluster: { name: string; hasPassword: boolean },
   monitoring: Monitoring | undefined,
 ): Template {
   if (!monitoring) return template;
   if (!metrics) return { ...template, monitoring };
-  const rights = template.password && metrics.exporter?.login?.rights;
+  const rights = template.password || cluster.hasPassword ? metrics.exporter?.login?.rights : undefined;
   const user: User | undefined = rights && {
     name: metricsUser,
-    secret: metricsSecretName(cluster),
+    secret: metricsSecretName(cluster.name),
     rules: rights,
     isOwn: true,
   };

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { inheritedMetadata } from '../../reconciler/inherited-metadata.ts';
-import { monitoring } from '../monitoring/spec.ts';
 import { maintenance } from '../maintenance/windows.ts';
+import { monitoring } from '../monitoring/spec.ts';
 import { serviceAccess } from './external-access.ts';
 import { passedOn } from './pod.ts';
 

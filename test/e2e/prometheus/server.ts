@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
 import type { Downloads } from '../../../libs/reconciler/local-programs.ts';
-import { download, folderOf } from '../../../services/cli/toolchain/downloads.ts';
 import { freePort } from '../../../services/cli/processes/servers.ts';
+import { download, folderOf } from '../../../services/cli/toolchain/downloads.ts';
 import { render } from '../../support/chart.ts';
 import { until } from '../../support/wait.ts';
 import { realBenchOf } from '../bench/bench.ts';
@@ -16,7 +16,10 @@ import type { Stage } from '../stage.ts';
 
 /** conda-forge's build, because Debian's has no Kubernetes discovery. */
 const version = '2.34.0';
-const downloads: Downloads = { lists: { [version]: join(import.meta.dirname, `${version}.sha256`) }, folders: () => ({}) };
+const downloads: Downloads = {
+  lists: { [version]: join(import.meta.dirname, `${version}.sha256`) },
+  folders: () => ({}),
+};
 
 export interface Series {
   labels: Record<string, string>;
@@ -70,12 +73,15 @@ async function configure(stage: Stage, folder: string): Promise<string> {
           realBenchOf(stage).operatorNamespace,
           Object.entries(ofServices).map((pair) => pair.join('=')),
         ),
-        relabel_configs: [keepPort('http')],
+        relabel_configs: [keepPort('http'), { target_label: 'service', replacement: 'quorate-metrics' }],
       },
       ...podMetricsEndpoints.map(({ port, path, relabelings }) => ({
         job_name: `members-${port}`,
         metrics_path: path,
-        kubernetes_sd_configs: pods(stage.namespace, selector.matchExpressions.map(({ key }) => key)),
+        kubernetes_sd_configs: pods(
+          stage.namespace,
+          selector.matchExpressions.map(({ key }) => key),
+        ),
         relabel_configs: [
           keepPort(port),
           ...relabelings.map(({ action, sourceLabels, targetLabel }) => ({
@@ -106,10 +112,18 @@ export async function startPrometheus(stage: Stage): Promise<Prometheus> {
   // Without this machine's proxy settings.
   const child = spawn(program, flags, { env: {}, stdio: ['ignore', 'ignore', 'inherit'] });
   const exited = once(child, 'exit');
-  await until('Prometheus is ready', () => fetch(`http://${address}/-/ready`).then(({ ok }) => ok, () => false));
+  await until('Prometheus is ready', () =>
+    fetch(`http://${address}/-/ready`).then(
+      ({ ok }) => ok,
+      () => false,
+    ),
+  );
 
   async function get<Data>(path: string): Promise<Data> {
-    const { data, error } = (await (await fetch(`http://${address}/api/v1/${path}`)).json()) as { data: Data; error?: string };
+    const { data, error } = (await (await fetch(`http://${address}/api/v1/${path}`)).json()) as {
+      data: Data;
+      error?: string;
+    };
     if (error !== undefined) throw new Error(`${decodeURIComponent(path)}: ${error}`);
     return data;
   }

@@ -64,7 +64,8 @@ function clusterOf(name: string): RunningCluster {
   return watchedCluster(seen, name, { ...lifecycle, members, spec });
 }
 
-const valuesOf = async (query: string): Promise<number[]> => (await prometheus.query(query)).map(({ value }) => value);
+const valuesOf = async (query: string): Promise<number[]> =>
+  (await prometheus.query(query)).map(({ value }) => value);
 
 async function untilData(queries: string[], timeoutMs = 120_000): Promise<void> {
   let empty = queries;
@@ -84,9 +85,16 @@ const fires = (alert: string, matchers = ''): Promise<void> =>
 /** The queries of a dashboard as Grafana sends them. */
 function queriesOf(name: string, cluster: string): string[] {
   const { panels = [] } = (dashboards[name] ?? {}) as { panels?: { targets: { expr: string }[] }[] };
-  const variables: Record<string, string> = { engine: '.*', namespace: stage.namespace, cluster, __rate_interval: '1m' };
+  const variables: Record<string, string> = {
+    engine: '.*',
+    namespace: stage.namespace,
+    cluster,
+    __rate_interval: '1m',
+  };
   return panels.flatMap(({ targets }) =>
-    targets.map(({ expr }) => expr.replaceAll(/\$(\w+)/g, (all, variable: string) => variables[variable] ?? all)),
+    targets.map(({ expr }) =>
+      expr.replaceAll(/\$(\w+)/g, (all, variable: string) => variables[variable] ?? all),
+    ),
   );
 }
 
@@ -129,7 +137,10 @@ const more: Record<string, (cluster: RunningCluster, phase: Phase) => void> = {
   },
   etcd(cluster, phase) {
     phase('QuorateClusterUnavailable fires when two of three members lose their data', async () => {
-      const lost = cluster.pods().slice(1).map(({ metadata }) => metadata.name);
+      const lost = cluster
+        .pods()
+        .slice(1)
+        .map(({ metadata }) => metadata.name);
       await cluster.loses(...lost.flatMap((name) => [`pvc/${name}`, `pod/${name}`]));
       await fires('QuorateClusterUnavailable', 'cluster="etcd"');
     });
@@ -161,17 +172,23 @@ describe('every engine', { concurrency: 6 }, () => {
         phase('spec.monitoring is rolled out, and the switchover is no failover', async () => {
           const before = cluster.leader();
           await cluster.patch(watched);
-          await cluster.oneByOne('has the exporter', (pod) => JSON.stringify(pod).includes('postgres_exporter'));
+          await cluster.oneByOne('has the exporter', (pod) =>
+            JSON.stringify(pod).includes('postgres_exporter'),
+          );
           await cluster.settles(2);
           assert.notEqual(cluster.leader(), before);
           await untilData([`quorate_member_role{member="${cluster.leader()}",role="primary"}`, failovers(0)]);
         });
-      phase('it is scraped, and every query of its dashboard and its rules has data', () => isScraped(cluster));
+      phase('it is scraped, and every query of its dashboard and its rules has data', () =>
+        isScraped(cluster),
+      );
       more[name]?.(cluster, phase);
     });
 });
 
-describe('Quorate itself', { skip: !chosen.includes('postgres') && 'needs the failover of PostgreSQL' }, () => {
+describe('Quorate itself', {
+  skip: !chosen.includes('postgres') && 'needs the failover of PostgreSQL',
+}, () => {
   const phase = sequentialPhases();
   const here = ['--namespace', realBenchOf(stage).operatorNamespace];
   const scale = (replicas: number): Promise<string> =>

@@ -130,6 +130,7 @@ export function ignoredFields(resource: KubeObject, changed: string[]): string[]
     networkPolicy: () => 'quorate.io/network-policy' in annotations,
     stopped: () => (conditionOf(resource, 'Stopped') !== undefined) === spec['stopped'],
     maintenance: () => conditionOf(resource, 'MaintenancePending') !== undefined,
+    monitoring: () => conditionOf(resource, 'SpecApplied')?.status === 'True',
     inheritedMetadata: () =>
       isDeepStrictEqual(
         JSON.parse(annotations['quorate.io/inherited-metadata'] ?? '{}'),

@@ -170,7 +170,7 @@ export async function openLane(
         outcome = await judge(given, before, stored);
         const asked = changedFields(before['spec'], stored['spec']);
         // These fields cause a rolling update.
-        if (!asked.some((field) => /^(version|repository|pod)\b/.test(field)))
+        if (!asked.some((field) => /^(version|repository|pod|monitoring)\b/.test(field)))
           assertUntouched(ran, stored, asked.includes('size'));
       } finally {
         await takeBack(before, given.family === 'our annotations');

@@ -1,5 +1,5 @@
 import type { World as AnyWorld, Facts, Situation } from '../../../members/index.ts';
-import { withMonitoring } from '../../../members/monitoring/source.ts';
+import { metricsUserOf, withMonitoring } from '../../../members/monitoring/source.ts';
 import { hasBootstrapped } from '../../../members/state.ts';
 import { forPrimary } from '../config.ts';
 import type { RedisMemberStatus } from '../facts.ts';
@@ -33,12 +33,13 @@ export function withCurrentMode<Where extends AnyWorld<RedisSpec, RedisMemberSta
   if ((askedShards === 1) === (present === 1)) return { ...world, askedShards };
   const kept: RedisSpec = { ...spec, shards: present };
   const { version, config } = template;
+  const cluster = { name: world.cluster.name, hasPassword: metricsUserOf(template) !== undefined };
   return {
     ...world,
     askedShards,
     spec: kept,
     template: {
-      ...withMonitoring(redisRules, redisRules.template(kept), world.cluster.name, template.monitoring),
+      ...withMonitoring(redisRules, redisRules.template(kept), cluster, template.monitoring),
       version,
       ...(config && { config: { ...config, text: present === 1 ? forPrimary(config.text) : config.text } }),
     },
