@@ -801,6 +801,34 @@ spec:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
+                monitoring:
+                  description: Each member serves Prometheus metrics on a port named "metrics". Setting or removing it causes a
+                    rolling update.
+                  type: object
+                  properties:
+                    image:
+                      description: Image of the exporter, with its tag. Unused if the database serves its own metrics.
+                      type: string
+                      minLength: 1
+                    args:
+                      description: More flags for an exporter sidecar, e.g. to enable a collector.
+                      type: array
+                      items:
+                        type: string
+                    resources:
+                      description: Requests and limits of the exporter's container.
+                      type: object
+                      properties: {}
+                      x-kubernetes-preserve-unknown-fields: true
+                    scrapers:
+                      description: 'With spec.networkPolicy: who may reach the metrics port, as "from" in a NetworkPolicy. If unset,
+                        anyone may.'
+                      minItems: 1
+                      type: array
+                      items:
+                        type: object
+                        properties: {}
+                        x-kubernetes-preserve-unknown-fields: true
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
@@ -1004,6 +1032,135 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                topology:
+                  description: Role, replication state and volume use of each member.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      name:
+                        type: string
+                        description: Member name.
+                      role:
+                        description: Role that the member reports. Absent if it does not respond.
+                        type: string
+                      replication:
+                        description: State of a replica. Absent for a primary, or if unknown.
+                        type: string
+                        enum:
+                          - InSync
+                          - Behind
+                          - Disconnected
+                      lag:
+                        description: Replication lag of a member that is behind, if the database reports it.
+                        type: object
+                        properties:
+                          over:
+                            type: number
+                            description: Lower bound, a power of ten.
+                          unit:
+                            type: string
+                            enum:
+                              - seconds
+                              - entries
+                              - bytes
+                            description: What the database measures.
+                        required:
+                          - over
+                          - unit
+                      volume:
+                        description: Use of the member's volume.
+                        type: object
+                        properties:
+                          usedBytes:
+                            type: number
+                            description: Used space, rounded to a percent of the capacity.
+                          capacityBytes:
+                            type: number
+                            description: Size of the volume.
+                        required:
+                          - usedBytes
+                          - capacityBytes
+                    required:
+                      - name
+                faultTolerance:
+                  description: How many more members may be lost before the cluster is unavailable. Negative if it is.
+                  type: integer
+                  format: int64
+                certificate:
+                  description: The certificate or CA certificate that expires first.
+                  type: object
+                  properties:
+                    notBefore:
+                      type: string
+                      description: Start of its validity.
+                    notAfter:
+                      type: string
+                      description: End of its validity.
+                  required:
+                    - notBefore
+                    - notAfter
+                failovers:
+                  description: Failovers since the cluster was created. Absent if the database has no primary or leader.
+                  type: object
+                  properties:
+                    count:
+                      type: integer
+                      description: Number of failovers. Planned switchovers are not counted.
+                      format: int64
+                    totalSeconds:
+                      type: number
+                      description: Sum of their durations.
+                    last:
+                      description: The latest failover.
+                      type: object
+                      properties:
+                        from:
+                          type: string
+                          description: The lost primary.
+                        to:
+                          type: string
+                          description: The new primary.
+                        at:
+                          type: string
+                          description: When Quorate found the new primary.
+                        seconds:
+                          type: number
+                          description: Time since Quorate found the old one lost.
+                      required:
+                        - from
+                        - to
+                        - at
+                        - seconds
+                    primaries:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Member name.
+                          process:
+                            type: string
+                            description: Identifies its process.
+                          lostAt:
+                            description: When Quorate found it lost.
+                            type: string
+                          plannedAt:
+                            description: When a planned switchover or restart of it was last seen.
+                            type: string
+                        required:
+                          - name
+                          - process
+                      description: The primaries or leaders, and lost ones that have no successor yet.
+                    changedAt:
+                      type: string
+                      description: Time of the reconcile that last changed this field.
+                  required:
+                    - count
+                    - totalSeconds
+                    - primaries
+                    - changedAt
                 selector:
                   description: Label selector of the member pods, for HPA and VPA.
                   type: string

@@ -341,6 +341,36 @@ serviceMonitor:
   # Labels by which your Prometheus selects ServiceMonitors.
   labels: {}
 
+# Metrics of the clusters that have `spec.monitoring`, for the Prometheus operator.
+podMonitor:
+  # Creates a PodMonitor. Its CRD must be installed.
+  enabled: false
+  # Scrape interval.
+  interval: 30s
+  # Labels by which your Prometheus selects PodMonitors.
+  labels: {}
+
+# Alert rules for the Prometheus operator. They need the ServiceMonitor.
+prometheusRule:
+  # Creates a PrometheusRule. Its CRD must be installed.
+  enabled: false
+  # Labels by which your Prometheus selects PrometheusRules.
+  labels: {}
+  # Names of the alerts to leave out.
+  disabled: []
+  # URL at which your team browses Quorate's source. Each `runbook_url` is a path below it.
+  sourceUrl: ""
+
+# Grafana dashboards.
+dashboards:
+  # Creates a ConfigMap for Grafana's dashboard sidecar.
+  enabled: false
+  # Namespace of the ConfigMap. Defaults to the release's.
+  namespace: ""
+  # Labels by which the sidecar selects ConfigMaps.
+  labels:
+    grafana_dashboard: "1"
+
 # OpenTelemetry traces, which follow a change across the services.
 tracing:
   # URL of an OTLP/HTTP collector, e.g. `http://collector.monitoring:4318`. If empty, tracing is off.
