@@ -158,7 +158,7 @@ reasons:
     MemberUnhealthy: A voting member is unreachable. Quorate waits.
     NodeGone: A Redis node that cannot return and holds no slots is removed with `CLUSTER FORGET`.
     NodesApart: Redis nodes do not know each other, and are introduced with `CLUSTER MEET`.
-    NodesDisagree: Redis nodes disagree about slot ownership. Quorate waits.
+    NodesDisagree: Redis nodes disagree about slot ownership. Quorate waits, and assigns up to 16 slots that no node claims.
     NodesNotAnswering: Quorate cannot query some Redis nodes, and decides nothing until it can.
     NodesNotReady: Quorate waits for Redis nodes to become ready or to sync.
     NotListed: A pod or PVC belongs to a removed member, and is deleted.

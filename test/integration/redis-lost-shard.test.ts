@@ -41,6 +41,28 @@ test('it bootstraps', async () => {
   await passUntil(isHealthy);
 });
 
+test("a slot that every node takes for another's is reported, and goes to the primary with its keys", async () => {
+  await withClient((client) => client.set('{orphan}key', 'kept'));
+  const primaries = (await look()).filter(({ of }) => of === null);
+  const clients = primaries.map(({ ip }) => new Redis({ host: ip, port: 6379 }));
+  const held = await Promise.all(clients.map((client) => client.keys('{orphan}*')));
+  const owner = held.findIndex(({ length }) => length > 0);
+  const slot = String(await clients[0]?.cluster('KEYSLOT', 'orphan'));
+  const other = primaries.at(owner - 1)?.id ?? '';
+  const disown = [
+    ['cluster', 'DELSLOTS', slot],
+    ['cluster', 'SETSLOT', slot, 'NODE', other],
+  ];
+  await clients[owner]?.multi(disown).exec();
+  for (const client of clients) client.disconnect();
+
+  const { reason, status } = await pass();
+  assert.equal(reason, 'NodesDisagree');
+  assert.equal(status?.conditions.find(({ type }) => type === 'Recovering')?.status, 'True');
+  await passUntil(isHealthy);
+  assert.equal(await withClient((client) => client.getdel('{orphan}key')), 'kept');
+});
+
 for (const count of [1, 2])
   test(`${count} of 3 shards lost: no slot is reassigned until the user accepts the loss, and then all are served`, {
     timeout,

@@ -14,6 +14,9 @@ export type Range = [number, number];
 /** See the Redis Cluster specification, "Key distribution model". */
 export const slotCount = 16_384;
 
+/** The batch of a migration. Most slots have few keys, so round trips dominate and concurrency pays off. */
+export const slotsAtOnce = 16;
+
 export interface NodeFact {
   id: string;
   version: string;

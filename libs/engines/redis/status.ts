@@ -2,7 +2,7 @@ import { isBeforeChange } from '../../members/facts/facts.ts';
 import type { Decided } from '../../members/index.ts';
 import { isSameVersion, lowestVersion } from '../../members/spec/versions.ts';
 import { statusFor } from '../../members/status/status.ts';
-import type { ClusterStatus } from '../../reconciler/contract.ts';
+import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
 import { type Node, type World, wantedNodes } from './topology.ts';
 
 /**
@@ -17,7 +17,7 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
   const names = [...new Set([...pods.map(({ name }) => name), ...ring.nodes.map(({ name }) => name)])].sort();
   const versions = ring.nodes.flatMap(versionOf);
   const lowest = lowestVersion(versions) ?? template.version;
-  return statusFor(world, reason, decided, {
+  const status = statusFor(world, reason, decided, {
     // Nodes that Quorate cannot reach may be available. If they were not, their peers would report it.
     serves: notes?.formed === true && ring.isWhole,
     sentence: sentenceFor(spec.shards, decided),
@@ -31,6 +31,13 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
     formed: notes?.formed === true,
     advice: 'Members are updated one at a time.',
   });
+  // Each node may take a slot for another's, and report all of them as served.
+  if (reason !== 'NodesDisagree' || !world.facts.installation) return status;
+  const recovering: Condition = { type: 'Recovering', status: 'True', reason, message: decided.message };
+  return {
+    ...status,
+    conditions: status.conditions.map((each) => (each.type === recovering.type ? recovering : each)),
+  };
 }
 
 /**

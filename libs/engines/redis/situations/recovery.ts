@@ -1,9 +1,10 @@
 import { isKept } from '../../../members/index.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
-import { countOf } from '../facts.ts';
-import { forget } from '../steps/plan.ts';
+import { countOf, slotsAtOnce } from '../facts.ts';
+import { claimSlots, forget } from '../steps/plan.ts';
 import {
   canReturn,
+  isReachable,
   type Node,
   namesOf,
   type RedisSituation,
@@ -107,14 +108,26 @@ function majorityRule(down: Shard[]): Blocked {
 
 /**
  * Right after a failover, a slot can have two owners or none until gossip converges. A decision on that view could move
- * slots from a shard that does not exist.
+ * slots from a shard that does not exist. A migration that raced with a change of config epochs can leave slots without
+ * an owner for good, so those are claimed.
  */
 export const disagreeing: RedisSituation = {
   reason: 'NodesDisagree',
-  decide: ({ ring, notes }) =>
-    notes?.formed && !ring.isAgreed
-      ? { message: 'waiting for all nodes to agree on slot ownership', requeueAfterMs: 200 }
-      : undefined,
+  decide({ ring, notes, facts }) {
+    if (!notes?.formed || ring.isAgreed) return undefined;
+    const waits = { message: 'waiting for all nodes to agree on slot ownership', requeueAfterMs: 200 };
+    const nodes = ring.nodes.filter(isReachable);
+    const [first] = nodes;
+    if (!facts.installation || !first || ring.free.length === 0 || nodes.length < ring.nodes.length)
+      return waits;
+    const why = `no node claims ${countOf(ring.free)} slots, from slot ${ring.free[0]?.[0]} on`;
+    // More than one batch of a migration may be a shard whose data is gone.
+    if (countOf(ring.free) > slotsAtOnce) {
+      const fix = `kubectl exec -it ${first.name} -- redis-cli --cluster fix 127.0.0.1:6379`;
+      return { ...waits, message: `${why}. If this lasts, check for lost keys, then run: ${fix}` };
+    }
+    return { ...waits, message: why, steps: [claimSlots(ring, why)] };
+  },
 };
 
 /** Forgets nodes that can never return and hold no data, which includes any node during bootstrap. */

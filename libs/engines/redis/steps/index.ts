@@ -10,8 +10,8 @@ import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/co
 import { ownUser } from '../account.ts';
 import type { Connect, RedisNode } from '../client/client.ts';
 import { settingsOf, startOnly } from '../config.ts';
-import { isRedisError } from '../errors.ts';
-import { countOf, hasSlot, type Range, shortId } from '../facts.ts';
+import { isRedisError, redisError } from '../errors.ts';
+import { countOf, hasSlot, type Range, shortId, slotsAtOnce } from '../facts.ts';
 import { primarySteps } from '../primary/steps/index.ts';
 import { redisRules } from '../rules.ts';
 import { tlsSteps } from './tls.ts';
@@ -35,6 +35,12 @@ export interface Inherit {
   id: string;
   /** The permanently lost owner. */
   of: string;
+}
+
+export interface ClaimSlots {
+  slots: Range[];
+  /** Every node. One that is not asked may be the owner. */
+  nodes: End[];
 }
 
 export interface Follow {
@@ -79,9 +85,6 @@ const timeoutMs = 3000;
 
 /** Time limit for one migration step. It blocks all other work on the cluster, including recovery. */
 const moveForMs = 3000;
-
-/** Most slots have few keys, so round trips dominate and concurrency pays off. */
-const slotsAtOnce = 16;
 
 export function redisSteps(
   connect: Connect,
@@ -213,6 +216,32 @@ export function redisSteps(
         await node.seizeSlots(slots);
         return { outcome: 'done' };
       }),
+
+    /** Each slot goes to the primary that has its keys. */
+    async claimSlots({ slots, nodes }: ClaimSlots, context): Promise<StepOutcome> {
+      const ask = () => Promise.all(nodes.map(({ ip }) => at(ip, context, (node) => node.look())));
+      // A new owner claims a slot before the old one lets go. One round can miss both, but two cannot.
+      const reports = [...(await ask()), ...(await ask())];
+      const free = [...slotsIn(slots)];
+      const isSame = reports.every(({ id }, index) => id === nodes[index % nodes.length]?.id);
+      if (!isSame || reports.some((report) => free.some((slot) => hasSlot(report.slots, slot))))
+        return { outcome: 'moved', detail: 'a node has changed, or claims the slots' };
+      const primaries = nodes.filter((_, index) => reports[index]?.of === null);
+      for (const slot of free) {
+        const counts = await Promise.all(
+          primaries.map(({ ip }) => at(ip, context, (node) => node.countKeys(slot))),
+        );
+        const holders = primaries.filter((_, index) => counts[index] !== 0);
+        if (holders.length > 1)
+          throw redisError(
+            'REDIS_REFUSED',
+            `several primaries have keys of slot ${slot}: run redis-cli --cluster fix`,
+          );
+        const [owner = primaries[0]] = holders;
+        if (owner) await at(owner.ip, context, (node) => node.seizeSlots([[slot, slot]]));
+      }
+      return { outcome: 'done' };
+    },
 
     follow: ({ ip, id, of }: Follow, context): Promise<StepOutcome> =>
       at(ip, context, async (node) => {

@@ -1,7 +1,17 @@
 import type { Step } from '../../../reconciler/contract.ts';
 import { hasSlot, type Range, slotCount } from '../facts.ts';
 import { isReachable, type Node, type ReachableNode, type Ring } from '../topology.ts';
-import type { AssignSlots, Follow, Forget, HandOver, Inherit, Meet, MoveSlots, Spared } from './index.ts';
+import type {
+  AssignSlots,
+  ClaimSlots,
+  Follow,
+  Forget,
+  HandOver,
+  Inherit,
+  Meet,
+  MoveSlots,
+  Spared,
+} from './index.ts';
 
 /** Builds plan steps for cluster mode. */
 
@@ -43,6 +53,12 @@ export function assignSlots(primaries: ReachableNode[], shares: Range[][], why: 
 export function inherit(candidate: ReachableNode, lost: Node, why: string): Step {
   const args: Inherit = { ip: candidate.pod.ip ?? '', id: candidate.id, of: lost.id };
   return { step: 'inherit', subject: candidate.name, why, args, disruptive: true };
+}
+
+/** Assigns the slots that no node claims. */
+export function claimSlots({ nodes, free }: Ring, why: string): Step {
+  const args: ClaimSlots = { slots: free, nodes: nodes.filter(isReachable).map(endOf) };
+  return { step: 'claimSlots', why: `${why}: assigning each to the primary that has its keys`, args };
 }
 
 export function follow(node: ReachableNode, primary: Node, why: string): Step {
