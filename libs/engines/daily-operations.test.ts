@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { healthOf } from '../controllers/upgrade/clusters.ts';
 import { resourceTypeOf } from '../kube/definition.ts';
 import { type KubeObject, resourceTypes } from '../kube/object.ts';
 import { commandAnnotations, switchoverResultAnnotation } from '../members/commands/annotations.ts';
 import type { Plan } from '../reconciler/contract.ts';
+import { forecast } from '../reconciler/forecast.ts';
+import { observeForForecast } from '../reconciler/observe-for-forecast.ts';
 import { allSimulated, type Simulated, simulated } from './testing/simulated.ts';
 
 /** Switchover, restart, stop and maintenance windows, for every engine in the simulator. */
@@ -13,22 +16,23 @@ async function running(name: Simulated, spec: object = {}) {
   const { node, engine } = cluster;
   await cluster.settle();
   const resource = () => node.kube.kept(resourceTypeOf(engine.resource))[0] ?? assert.fail('no resource');
-  const facts = () =>
-    engine.observe({
-      key: { engine: engine.name, namespace: 'default', name: 'example' },
-      kube: node.kube,
-      resource: resource(),
-      signal: new AbortController().signal,
-    });
+  const key = { engine: engine.name, namespace: 'default', name: 'example' };
+  const observe = () =>
+    observeForForecast(
+      engine,
+      { key, kube: node.kube, resource: resource(), signal: new AbortController().signal },
+      true,
+    );
   return {
     ...cluster,
-    facts,
+    resource,
+    observe,
     annotations: () => resource().metadata.annotations ?? {},
     annotate: (key: string, value: string) =>
       Object.assign(resource().metadata.annotations ?? {}, { [key]: value }),
     uids: () => cluster.pods().map(({ metadata }) => metadata.uid),
     claims: () => node.kube.kept(resourceTypes.claim).map(({ metadata }) => metadata.uid),
-    roles: async () => engine.roles?.(await facts()) ?? {},
+    roles: async () => engine.roles?.((await observe()).facts) ?? {},
     in: (ms: number) => new Date(cluster.nowMs() + ms).toISOString(),
     async idle(passes = 20): Promise<Plan> {
       for (let count = 1; count < passes; count++) await cluster.pass();
@@ -38,7 +42,8 @@ async function running(name: Simulated, spec: object = {}) {
 }
 
 const conditionOf = ({ status }: Plan, type: string) => status?.conditions.find((each) => each.type === type);
-const isReady = ({ status }: KubeObject) => JSON.stringify(status ?? {}).includes('"type":"Ready","status":"True"');
+const isReady = ({ status }: KubeObject) =>
+  JSON.stringify(status ?? {}).includes('"type":"Ready","status":"True"');
 const leads = (role: string) => /^(primary|leader)$/i.test(role);
 const onRequest = { maintenance: { windows: [] } };
 const withPrimary: Simulated[] = ['etcd', 'mysql', 'postgres', 'redis', 'redis with one shard', 'mongodb'];
@@ -205,4 +210,35 @@ test('a refused version is reported before the window, and a bad time at once', 
   assert.equal(plan.reason, 'VersionRefused');
   assert.ok(plan.blocked);
   assert.equal(conditionOf(plan, 'Degraded')?.reason, 'AnnotationInvalid');
+});
+
+test('a forecast and an Upgrade say what waits and until when, and the forecast shows the steps', async () => {
+  const windows = [{ schedule: '0 0 29 2 *', duration: '1m' }];
+  const cluster = await running('etcd', { version: '3.5.16', maintenance: { windows } });
+  cluster.edit({ version: '3.5.17' });
+  const plan = await cluster.idle(2);
+  const waits = /upgrade from 3\.5\.16 to 3\.5\.17.*opens at (\d{4}-02-29T00:00:00Z)/;
+  const resource = cluster.resource();
+  const health = healthOf(resource, {
+    ...plan.status,
+    observedGeneration: resource.metadata.generation as number,
+  });
+  assert.equal(health.isBusy, true);
+  assert.equal(Date.parse(waits.exec(health.unwell ?? '')?.[1] ?? ''), plan.dueAtMs);
+
+  const spec = cluster.engine.resource.spec.parse(resource['spec']);
+  const found = await forecast(cluster.engine, {
+    ...(await cluster.observe()),
+    spec,
+    resource,
+    nowMs: cluster.nowMs(),
+  });
+  assert.match(found?.window?.message ?? '', waits);
+  assert.deepEqual(
+    [found?.reason, found?.steps.filter(({ step }) => step === 'setImage').length],
+    ['Healthy', 3],
+  );
+
+  cluster.skip((plan.dueAtMs ?? 0) - cluster.nowMs());
+  assert.equal((await cluster.settle()).status?.['currentVersion'], '3.5.17');
 });

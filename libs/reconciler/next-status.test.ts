@@ -254,3 +254,13 @@ test('combining decisions gives the same status as writing each in order', () =>
     }
   }
 });
+
+test('the conditions of optional fields leave with them, and any other stays', () => {
+  const both = ['Stopped', 'BackedUp'].map((type) => ({ ...available('True'), type }));
+  const before = written(nextStatus({}, [decided({ status: { conditions: both } })], early));
+  const after = nextStatus(before, [decided({ status: { conditions: [available('True')] } })], late);
+  assert.deepEqual(
+    [conditionOf(after, 'Stopped'), conditionOf(after, 'BackedUp')?.status],
+    [undefined, 'True'],
+  );
+});

@@ -94,6 +94,7 @@ export function needOf(resource: KubeObject): Need {
   );
   const isPaused = (resource['spec'] as { paused?: unknown } | undefined)?.paused === true;
   const needs: (Need | undefined | false)[] = [
+    holds('idle', 'Stopped'),
     !isNew && reported('bad', 'Unavailable', find('Available', 'False')),
     blocked && { tone: 'bad', word: 'Blocked', message: blocked.evidence },
     holds('bad', 'Blocked'),
@@ -104,6 +105,7 @@ export function needOf(resource: KubeObject): Need {
     reported('busy', 'Creating', find('Available', 'False')),
     holds('busy', 'Upgrading'),
     holds('busy', 'Scaling'),
+    reported('idle', 'Awaiting maintenance', find('MaintenancePending', 'True')),
     reported('good', 'Healthy', find('Available', 'True')),
   ];
   return (
