@@ -7,6 +7,7 @@ import { dataOf } from '../auth/password.ts';
 import { metadata } from '../objects/owned.ts';
 import { type IssueCertificate, issueCertificate } from '../steps/certificate.ts';
 import { cluster, rules } from '../testing/rules.ts';
+import { ownCertificate } from './certificates.ts';
 import { issuerAnnotation } from './issuer.ts';
 import { readCertificates, secretReader } from './read.ts';
 
@@ -88,4 +89,18 @@ test("a missing cert-manager and an issuer's error are reported", async () => {
   assert.match(JSON.stringify(await issuance(kube.get)), /Secret does not exist/);
   put(resourceTypes.certificateRequest, 'example-tls-1', 'issuer not found');
   assert.match(JSON.stringify(await issuance(kube.get)), /issuer not found/);
+});
+
+test('a reconcile that is aborted while it reads the certificate and the CA leaves no unhandled rejection', async () => {
+  const kube = { ...createMemoryKube(), get: () => Promise.reject(new Error('the lock was lost')) };
+  const context = { key, kube, signal, resource: { apiVersion: 'v1', kind: 'Database', metadata: cluster } };
+  const read = await readCertificates(
+    rules,
+    [ownCertificate(key.name)],
+    context,
+    secretReader(rules, context),
+  );
+  assert.equal(read?.ok, false);
+  // The test runner fails on an unhandled rejection, which Node reports after this turn.
+  await new Promise(setImmediate);
 });

@@ -53,16 +53,20 @@ export async function readCertificates(
   return answer(async () => {
     const own = ownCertificate(key.name);
     const issued = hasIssuer ? await read(own.secret) : undefined;
-    const found = asked.map(async (files) => {
+    const reading = asked.map(async (files) => {
       const entries = await read(files.secret);
       return [files.secret, entries ? certificateFact(files, entries) : null] as const;
     });
     const isOwn = asked.some(({ secret }) => secret === own.secret);
-    const authority = isOwn ? await read(caSecretName(key.name)) : undefined;
+    // Awaited together: a rejection that nothing awaits yet would end the process.
+    const [found, authority] = await Promise.all([
+      Promise.all(reading),
+      isOwn ? read(caSecretName(key.name)) : undefined,
+    ]);
     const isForeign = isOwn && !hasIssuer && (await read.isForeign(own.secret));
     return {
       ...(isForeign && { isForeign }),
-      found: Object.fromEntries(await Promise.all(found)),
+      found: Object.fromEntries(found),
       hasAuthority: authority?.['tls.key'] !== undefined,
       ...(hasIssuer && { issuance: await readIssuance(rules, own.secret, context).catch(unread) }),
       ...(tls?.secret && { source: sourceFact(await read(tls.secret), await read(own.secret)) }),
