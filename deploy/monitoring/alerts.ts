@@ -13,7 +13,7 @@ const condition = (type: string, more = ''): string =>
   `quorate_cluster_condition{condition="${type}"${more}}`;
 
 /** After `spec.stopped`, the members get ten minutes to start. */
-const stopped = `max_over_time(${condition('Stopped')}[10m]) == 1`;
+const stopped = 'max_over_time(quorate_cluster_phase{phase="Stopped"}[10m])';
 
 const volumeUse = once('quorate_member_volume_used_bytes / quorate_member_volume_capacity_bytes', 'member');
 

@@ -28,6 +28,9 @@ const fleet = (name: string, value: string | number, labels = ''): Series =>
 const condition = (type: string, reason: string, value: string | number): Series =>
   fleet('cluster_condition', value, `,condition="${type}",reason="${reason}"`);
 
+const phase = (name: string, value: string | number): Series =>
+  fleet('cluster_phase', value, `,phase="${name}"`);
+
 const ofMember = (name: string, value: string | number, member = 'orders-1'): Series =>
   fleet(name, value, `,member="${member}"`);
 
@@ -102,15 +105,11 @@ const cases: [what: string, series: Series, firing: string[], services?: Series]
     ['QuorateClusterUnavailable'],
   ],
   ['a minute of outage', condition('Available', 'PrimaryLost', '1x18 0x5'), []],
-  [
-    'a new cluster',
-    { ...condition('Available', 'Forming', 0), ...fleet('cluster_phase', 1, ',phase="Creating"') },
-    [],
-  ],
+  ['a new cluster', { ...condition('Available', 'Forming', 0), ...phase('Creating', 1) }, []],
   [
     'a stopped cluster',
     {
-      ...condition('Stopped', 'Stopped', 1),
+      ...phase('Stopped', 1),
       ...condition('Available', 'Stopped', 0),
       ...condition('BackedUp', 'Overdue', 0),
       ...volume(99),
@@ -119,12 +118,12 @@ const cases: [what: string, series: Series, firing: string[], services?: Series]
   ],
   [
     'a cluster that starts',
-    { ...condition('Stopped', 'Stopped', '1x13 stale'), ...condition('Available', 'Returning', '_x14 0x10') },
+    { ...phase('Stopped', '1x13 stale'), ...condition('Available', 'Returning', '_x14 0x10') },
     [],
   ],
   [
     'a cluster that does not start',
-    { ...condition('Stopped', 'Stopped', '1x3 stale'), ...condition('Available', 'Returning', '_x4 0x20') },
+    { ...phase('Stopped', '1x3 stale'), ...condition('Available', 'Returning', '_x4 0x20') },
     ['QuorateClusterUnavailable'],
   ],
   [

@@ -126,7 +126,7 @@ export async function isDrilled({ seen: { stage, watched }, name, until }: Runni
   const proof = () => conditionOf(watched.resource(name), 'RestoreProven');
   await until('its backup is tried out', () => proof() !== undefined);
   assert.match(proof()?.message ?? '', /was read: [1-9]/);
-  await stage.kubectl('delete', 'backups.quorate.io,restores.quorate.io', backup);
+  await stage.kubectl('delete', 'backups.quorate.io,restores.quorate.io', backup, '--ignore-not-found');
   await stage.kubectl('delete', 'pvc', claim, '--wait=false');
 }
 

@@ -42,7 +42,7 @@ const sizes: Record<string, [members: number, change: object]> = {
   postgres: [2, { members: 2, tls: {} }],
   etcd: [3, watched],
   session: [2, { ...secured, password: {} }],
-  nats: [1, alone],
+  nats: [3, secured],
   // Any program that serves metrics would do.
   app: [
     1,
@@ -196,6 +196,7 @@ describe('Quorate itself', {
 
   phase('QuorateAbsent fires without its pods, and their successors know the failover', async () => {
     assert.deepEqual(await valuesOf('ALERTS{alertname="QuorateAbsent"}'), []);
+    assert.deepEqual(await valuesOf(`max(${failovers(1)})`), [1]);
     await scale(0);
     await fires('QuorateAbsent').finally(() => scale(1));
     await untilData([failovers(1), 'absent(ALERTS{alertname="QuorateAbsent"})']);
