@@ -11,6 +11,7 @@ types:
   SpecApplied: Every member runs with the current spec.
   SpecUnderstood: Present and `False` if the spec has unknown fields.
   Degraded: A problem needs a person. The message names the object, the problem and the fix.
+  DiskSpaceLow: A member's volume is at least 80 % full.
   Blocked: A rule stops Quorate. The message has the rule, the evidence, the start time and your options.
   SurvivesNodeLoss: The cluster would be available after the loss of any one node.
   SurvivesZoneLoss: The cluster would be available after the loss of any one zone.
@@ -44,6 +45,7 @@ reasons:
     Quorum: A majority of the voting members is healthy.
     Serving: The cluster accepts clients.
     SizeReached: No member is being added or removed.
+    SpaceLeft: Every measured volume is less than 80 % full.
     Supported: The version is supported upstream.
   Pods, volumes and nodes:
     ClaimMissing: A Pending pod refers to a PVC that does not exist. Quorate creates it.
@@ -59,6 +61,7 @@ reasons:
     MemberNotReady: A running member has been unready for a minute, or for ten minutes after its start. It also holds up a rolling update.
     MemberReplaced: A member is being replaced, after a node loss or `quorate replace`.
     NodeNotReady: A member's node is NotReady.
+    NotMeasured: No member reports the use of its volume.
     PodFailed: A member's pod is in the phase Failed.
     PodFinished: A pod has ended for good, for example by eviction. It is deleted so that it can be recreated.
     PodNotStarting: A scheduled pod's container has not started.
@@ -67,10 +70,16 @@ reasons:
     ReplacementRefused: A member is due for replacement, but the others cannot be shown to hold its data.
     ResizePending: The kubelet has not granted an in-place resize of the pod.
     SpecCorrected: A Pending pod or PVC asked for something unavailable and the spec has changed. It is recreated.
+    StorageMigrating: Members are replaced one at a time, for a smaller size or another StorageClass.
+    StorageNotReplaceable: A smaller size or another StorageClass needs new members, and this cluster cannot replace its members.
+    StorageRefused: The data would not fit into the smaller size, or the volume use is unknown.
+    StoreLimitRaised: A member restarts after an automatic expansion, to raise `max_file_store`.
     Unschedulable: The scheduler finds no node for a pod.
+    VolumeFilling: A volume is at least 80 % full. The message says whether it is expanded automatically.
     VolumeNodeUnavailable: A member's local volume is on a cordoned, NotReady, out-of-service or deleted node.
     VolumeNotGrown: A volume expansion has not finished after two minutes.
     VolumesGrowing: PVCs are being expanded.
+    WritesRefused: The members run, but refuse writes because of a full volume, a quota or an alarm.
   Node and zone loss:
     MembersMissing: One more loss would stop the cluster, because a member is already down. See `Degraded`.
     NotServing: No member is available yet.

@@ -82,6 +82,7 @@ steps:
   moveStreams: Moves streams off a member.
   needCopies: Sets whether the primary requires a replica for writes.
   noteBegun: Records on a pod that its member has completed its first start.
+  noteStorage: Records on a PVC the size and class in the spec.
   pausePoolers: Makes PgBouncer hold new transactions before a switchover.
   promoteMember: Promotes a learner to a voter.
   protectRoot: Moves the admin permission on the root znode to the user `app`, or back.

@@ -52,9 +52,11 @@ Internal annotations on other objects:
   annotations: On a Service. The annotations that Quorate has set on it.
   changed-at: On the Secret `<name>-app`. When it changed, for the grace period.
   found: On a PVC. When a new cluster of the same name adopted it.
+  grown-at: On a PVC. When it was last expanded automatically.
   keep-after-delete: On a PVC. A copy of `storage.keepAfterDelete`.
   last-number: On the headless Service. The highest member number ever used.
   owner: On an object that outlives its cluster. Its owner reference.
   port-changed-at: On the Secret `<name>-app`. When its port changed.
   seen-uid: On a PVC. Its own uid, to recognize a restored copy.
+  storage: On a PVC. The size and class of the last spec that it satisfied, to detect an edit.
   wanted-by: On the Lease. The process that asks the holder to release it.

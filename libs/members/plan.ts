@@ -21,7 +21,9 @@ import { inNamespace } from './status/advice.ts';
 import { type Cause, degraded } from './status/degraded.ts';
 import { openCondition } from './status/open.ts';
 import { statusOf } from './status/status.ts';
+import { withStorageConditions } from './storage/conditions.ts';
 import { deleteExpiredPvcs } from './storage/keep-until.ts';
+import { migrationOf, withMigration, withOutgoing } from './storage/migration.ts';
 import { ensurePvcs, returned, withState } from './storage/pvc-retention.ts';
 import { unissuedCause } from './tls/certificates.ts';
 import { type Decided, type Situation, type World, worldOf } from './world.ts';
@@ -87,11 +89,17 @@ export const planBy =
     const conflict = sharedFieldsRefused(world);
     if (conflict) return complete('InvalidSpec', conflict, undefined);
     const replaced = replacementsIn(world, operation);
+    const migration = migrationOf(world, operation);
     const [reason, found] = trial.decided
       ? ['SettingsChanged', trial.decided]
       : replaced.decided
         ? ['MemberReplaced', replaced.decided]
-        : withTrial(trial, classify(runbook, world));
+        : withMigration(
+            world,
+            operation,
+            migration,
+            withTrial(trial, classify(runbook, withOutgoing(world, migration))),
+          );
     const decided = withBackup(world, found);
     const { condition, requeueAfterMs = Number.POSITIVE_INFINITY } = degraded(world, [
       ...(causes?.(world) ?? []),
@@ -150,7 +158,7 @@ export const planBy =
       ...(facts.installation && { selector: selectorText(rules, seen.cluster) }),
       ...(isBound && { binding: { name: bindingSecretName(facts.name) } }),
       conditions: [
-        ...report.conditions.map((each) =>
+        ...withStorageConditions(world, migration, [reason, decided], report.conditions).map((each) =>
           each.type === 'SpecApplied' && trial.blocked ? notApplied(trial.blocked) : each,
         ),
         condition,

@@ -64,6 +64,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   serves?(report: MemberStatus): boolean;
   /** Whether a running member is out of disk space. Most databases exit instead, with a termination message. */
   lacksRoom?(report: MemberStatus): boolean;
+  /** Whether a running member refuses writes, which makes the cluster unavailable. By default, a primary that lacks room. */
+  refusesWrites?(report: MemberStatus): boolean;
   /** Why a responding member is unavailable, in its own words. */
   whyNotServing?(report: MemberStatus): string | undefined;
   /** What the user should do if a member rejects Quorate's login. */
@@ -125,6 +127,8 @@ export interface Template {
   pod: PodSpec;
   /** Each member's PVC. Without it, the data is lost with the pod. */
   claim?: PvcSpec | undefined;
+  /** PVCs that fill up are expanded up to this size, see storage/growth.ts. */
+  maxSize?: string | undefined;
   /** PVC retention after the cluster is deleted, e.g. "12h". Defaults to one day. */
   keepAfterDelete?: string | undefined;
   /** How long to wait for a member on a NotReady node, e.g. "1h" or "never". See nodes/replace.ts. */

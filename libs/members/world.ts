@@ -40,6 +40,9 @@ export interface World<Spec = any, MemberStatus = any, Stored extends StoredStat
   listed: string[];
   /** The members that the PDB does not cover, so that the drain of their node can end. */
   drainable?: string[];
+  /** The member that is replaced next for its storage, see storage/migration.ts. */
+  outgoing?: string;
+  isHeld?: true;
   nowMs: number;
 }
 

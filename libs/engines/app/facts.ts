@@ -1,3 +1,4 @@
+import type { VolumeReading } from '../../members/storage/use.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 
 /** A command's exit code and last line of output. */
@@ -10,4 +11,6 @@ export interface Reply {
 export interface AppStatus {
   role?: Answer<Reply>;
   leave?: Answer<Reply>;
+  /** Measured only with `spec.storage.max`, because that needs `pods/exec`. `null` if it failed. */
+  volume?: VolumeReading | null;
 }

@@ -24,10 +24,12 @@ export const engine = defineEngine({
   rules: appRules,
   observe: observeApp,
   commandFields: ['role', 'leave'],
-  // The role command runs through `exec`, which only a reconcile can do.
+  // The role command and `df` run through `exec`, which only a reconcile can do.
   look: () => ({
     answers: ({ resource, members }: Facts<AppStatus>) =>
-      !resource || Object.values(members).some(({ role }) => role) ? undefined : {},
+      !resource || Object.values(members).some(({ role, volume }) => role || volume !== undefined)
+        ? undefined
+        : {},
     ask: async () => null,
   }),
   simulator: () => anything,

@@ -18,6 +18,8 @@ export interface MemberFact {
   keyspaces?: Record<string, string>;
   /** Per replicated keyspace: when this process's last successful repair started, in Unix milliseconds, or 0. */
   repaired?: Record<string, number>;
+  /** When the repair that follows each start last finished a keyspace. Absent while one runs or has failed. */
+  caughtUpAtMs?: number;
   /** The user keyspace with the highest replication factor. */
   mostCopied?: { keyspace: string; copies: number };
   /** The lowest replication factor of any user keyspace. */

@@ -1,3 +1,4 @@
+import type { PvcFact } from '../../members/index.ts';
 import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
 import { type Survives, servingWithout } from '../../members/nodes/survival.ts';
 import { wantedNames } from '../../members/world.ts';
@@ -39,3 +40,21 @@ export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
   if (world.notes?.leaving !== undefined) return 'a member is being decommissioned';
   return minReplicationFactor(world) < 2 ? 'a keyspace has a replication factor of 1' : undefined;
 };
+
+/** Cassandra forgets a repair after three days. */
+const rememberedMs = 2 * 24 * 3_600_000;
+
+/** Longer than the gap between the repairs of two keyspaces. */
+const quietMs = 10_000;
+
+/**
+ * A replacement streams each range from one replica, which may lack a QUORUM write. Until its repair has ended, a
+ * second replacement could remove the last copy.
+ */
+export function whyUnsettled({ ring, nowMs }: World, moved: PvcFact[]): string | undefined {
+  const unrepaired = ring.members.find(({ name, report: { repairing, caughtUpAtMs = nowMs } }) => {
+    const isNew = moved.some((claim) => claim.name === name && nowMs - claim.createdAtMs < rememberedMs);
+    return repairing !== undefined || (isNew && nowMs - caughtUpAtMs < quietMs);
+  });
+  return unrepaired && `${unrepaired.name} has not finished its repair`;
+}

@@ -25,7 +25,7 @@ import { awaitingClients } from '../../members/situations/tls.ts';
 import { statusOf } from '../../members/status/status.ts';
 import { wantedNames } from '../../members/world.ts';
 import type { CassandraMemberStatus } from './facts.ts';
-import { survives, whyIrreplaceable } from './nodes.ts';
+import { survives, whyIrreplaceable, whyUnsettled } from './nodes.ts';
 import type { CassandraSpec } from './resource.ts';
 import { cassandraRules } from './rules.ts';
 import { cleaningUp } from './situations/cleanups.ts';
@@ -102,6 +102,7 @@ export const plan = planBy<CassandraSpec, CassandraMemberStatus, World>({
   rules: cassandraRules,
   survives,
   whyIrreplaceable,
+  whyUnsettled,
   see: (world) => ({ ...withTls(world), ring: ringOf(world) }),
   runbook,
   status: (world, reason, decided) => {

@@ -1,4 +1,5 @@
 import type { Facts, PodFact } from '../../members/index.ts';
+import type { VolumeReading } from '../../members/storage/use.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { Behind } from '../../reconciler/lag.ts';
 import type { EtcdAlarm, EtcdMember } from './client/messages.ts';
@@ -25,6 +26,7 @@ export interface MemberFact {
      */
     database?: DatabaseFile;
   }>;
+  volume?: VolumeReading;
   /** Whether a linearizable read through this member succeeded. */
   quorum: Answer<true>;
   /** Authentication is enabled, and Quorate has no valid login. */

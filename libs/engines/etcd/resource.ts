@@ -3,7 +3,14 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import type { ResourceType } from '../../kube/object.ts';
 import { clusterBackup, podSpec, preset } from '../../members/index.ts';
 import { withSharedFields } from '../../members/spec/cluster-fields.ts';
-import { keepAfterDelete, password, paused, replaceAfter, repository } from '../../members/spec/fields.ts';
+import {
+  keepAfterDelete,
+  maxSize,
+  password,
+  paused,
+  replaceAfter,
+  repository,
+} from '../../members/spec/fields.ts';
 import { passedOn, variables } from '../../members/spec/pod.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { compareVersions } from '../../members/spec/versions.ts';
@@ -104,7 +111,7 @@ const fields = z.object({
   paused,
   backup: clusterBackup.optional(),
   storage: z
-    .object({ keepAfterDelete })
+    .object({ max: maxSize, keepAfterDelete })
     .optional()
     .describe('Settings for the PVCs created from pod.persistentVolumeClaimSpec.'),
   config: z

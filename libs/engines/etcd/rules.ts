@@ -28,6 +28,7 @@ export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
   listed: ({ members }) =>
     members.ok ? members.value.map(({ peerUrls }) => nameFromPeerUrls(peerUrls)) : undefined,
   tie,
+  refusesWrites: ({ status }) => status.ok && status.value.alarms.length > 0,
   role({ status }) {
     if (!status.ok) return undefined;
     const { isLearner, leaderId, memberId } = status.value;
@@ -57,6 +58,7 @@ function template(spec: EtcdSpec): Template {
     ...(password && { user: 'root' }),
     pod: { ...passedOn, env: [...env, ...(etcdEnv ?? [])] },
     claim: persistentVolumeClaimSpec,
+    maxSize: storage?.max,
     keepAfterDelete: storage?.keepAfterDelete?.toString(),
     settings: { 'spec.pod.ClusterDomain': ClusterDomain, 'spec.config': config },
     paths: {

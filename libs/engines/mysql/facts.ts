@@ -45,6 +45,8 @@ export interface ServerFact {
   areEventsLate: boolean;
   /** Has recently logged a full disk. */
   lacksRoom?: true;
+  /** Primary: writes still fail or hang for that reason. */
+  refusesWrites?: true;
 }
 
 /** Without a majority, a member serves stale reads and accepts no writes, whatever state it reports. */

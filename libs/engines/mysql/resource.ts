@@ -2,7 +2,14 @@ import { z } from 'zod';
 import { checkAccess, checkGrants, databasesOf, usersWithGrants } from '../../members/auth/users.ts';
 import { continuousBackup } from '../../members/backup/spec.ts';
 import { withSharedFields } from '../../members/spec/cluster-fields.ts';
-import { keepAfterDelete, paused, preset, replaceAfter, repository } from '../../members/spec/fields.ts';
+import {
+  keepAfterDelete,
+  maxSize,
+  paused,
+  preset,
+  replaceAfter,
+  repository,
+} from '../../members/spec/fields.ts';
 import { passedOn, podSpec } from '../../members/spec/pod.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { partsOf } from '../../members/spec/versions.ts';
@@ -109,7 +116,7 @@ const fields = z.looseObject({
     .optional()
     .describe('Databases to create. Removing one from the list does not drop it.'),
   backup: continuousBackup.optional(),
-  storage: z.object({ keepAfterDelete }).optional().describe("Settings for the members' PVCs."),
+  storage: z.object({ max: maxSize, keepAfterDelete }).optional().describe("Settings for the members' PVCs."),
   pod: podSpec().optional(),
   preset,
   replaceAfter,

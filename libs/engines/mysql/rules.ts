@@ -31,6 +31,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
   needed: majorityOf,
   tie,
   lacksRoom: (report) => report.ok && report.value.lacksRoom === true,
+  refusesWrites: (report) => report.ok && report.value.refusesWrites === true,
   role: (report) =>
     report.ok && isServing(report.value)
       ? report.value.isPrimary
@@ -71,6 +72,7 @@ function template(spec: MysqlSpec): Template {
     tlsOption: 'ssl-mode=VERIFY_IDENTITY',
     password: { secret: spec.rootPasswordSecret?.name, members: true },
     claim: spec.volumeClaimTemplate.spec,
+    maxSize: storage?.max,
     keepAfterDelete: storage?.keepAfterDelete?.toString(),
     // runbook.ts adds the ConfigMap's settings.
     config: { path: 'my.cnf', text: '' },

@@ -100,6 +100,7 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
   listed: (report) => (report.ok ? (report.value.peers ?? []).map(({ name }) => name) : []),
   serves: (report) => report.ok && report.value.isCurrent,
   whyNotServing: (report) => (report.ok ? report.value.complaint : undefined),
+  refusesWrites: (report) => report.ok && report.value.isAtLimit === true,
   needed: majorityOf,
   tie,
   role: (report) => (report.ok ? (report.value.peers ? 'leader' : 'follower') : undefined),

@@ -34,6 +34,7 @@ import { whyIrreplaceable } from './nodes.ts';
 import type { NatsSpec } from './resource.ts';
 import { type NatsMemberStatus, natsRules } from './rules.ts';
 import { tlsNeedsRestart, withEarlierPods, withTls } from './security.ts';
+import { storeLimitOutgrown } from './store-limit.ts';
 import { unheard } from './unheard-members.ts';
 
 /** The NATS runbook. A new server joins the meta group as a voter automatically, and stays until it is removed. */
@@ -175,6 +176,7 @@ export const plan = planBy<NatsSpec, Answer<NatsMemberStatus>>({
       waiting,
       versionProven,
       voterGone,
+      storeLimitOutgrown,
       scalingOut,
       leaving,
       passwordReplaced,

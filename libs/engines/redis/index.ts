@@ -16,7 +16,7 @@ import { redisSteps } from './steps/index.ts';
 /** Falls back to Quorate's own user if the default user is refused. */
 async function ask(connect: Connect, ip: string, signal: AbortSignal): Promise<RedisMemberStatus> {
   const options = { timeoutMs: answerTimeoutMs, signal };
-  const report = await queryOnce(() => connect(ip, options));
+  const report = await queryOnce(() => connect(ip, options), ip);
   if (report.ok || report.code !== 'REDIS_LOGIN_REFUSED') return report;
   const again = await queryOnce(() => connect(ip, { ...options, username: ownUser }));
   return again.ok ? { ok: true, value: { ...again.value, refusesDefault: true } } : report;

@@ -1,11 +1,15 @@
 import type { Answer } from '../../reconciler/contract.ts';
 import type { Credentials, MemberOptions } from '../auth/credentials.ts';
 import { answer } from '../facts/observe.ts';
+import { forgetReading, measured } from '../storage/measure.ts';
+import type { VolumeReading } from '../storage/use.ts';
 
 /** A connection to one member. Its calls reject if the member does not answer. */
 export interface Connection<Value> {
   /** The member's state. Leave out counters and clocks, or the cluster is never idle. */
   look(): Promise<Value>;
+  /** The use of its volume, see storage/measure.ts. It is asked after `look`, at most every few seconds. */
+  volume?(): Promise<VolumeReading | undefined>;
   close?(): void;
 }
 
@@ -24,12 +28,26 @@ export interface MemberClient<Open, MemberStatus> {
 /** A frozen member delays a reconcile by this much. */
 export const answerTimeoutMs = 1500;
 
-/** Opens a connection, reads the member's state, and closes it. */
-export const queryOnce = <Value>(open: () => Connection<Value>): Promise<Answer<Value>> =>
-  answer(async () => {
-    const member = open();
-    return member.look().finally(() => member.close?.());
-  });
+/** Opens a connection, reads the member's state, and closes it. With `address`, it adds the volume use. */
+export async function queryOnce<Value>(
+  open: () => Connection<Value>,
+  address?: string,
+): Promise<Answer<Value> & { volume?: VolumeReading }> {
+  let member: Connection<Value> | undefined;
+  try {
+    const report = await answer(() => {
+      member = open();
+      return member.look();
+    });
+    const ask = member?.volume?.bind(member);
+    if (!ask || address === undefined) return report;
+    if (!report.ok) forgetReading(address);
+    const volume = report.ok && (await measured(address, ask));
+    return volume ? { ...report, volume } : report;
+  } finally {
+    member?.close?.();
+  }
+}
 
 type ValueOf<Client extends Connection<unknown>> = Awaited<ReturnType<Client['look']>>;
 
@@ -45,6 +63,7 @@ export const memberClient = <Client extends Connection<unknown>>(
         open(ip, AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs)])) as Connection<
           ValueOf<Client>
         >,
+      ip,
     ),
 });
 
@@ -62,5 +81,5 @@ export const timedClient = <Client extends Connection<unknown>>(
   authenticated: (open, credentials) => (ip, options) =>
     open(ip, { ...options, ...login(credentials.get(ip) ?? {}) }),
   ask: (open, ip, signal) =>
-    queryOnce(() => open(ip, { timeoutMs: answerTimeoutMs, signal }) as Connection<ValueOf<Client>>),
+    queryOnce(() => open(ip, { timeoutMs: answerTimeoutMs, signal }) as Connection<ValueOf<Client>>, ip),
 });

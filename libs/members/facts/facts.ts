@@ -9,6 +9,7 @@ import type { ArchiverFact, LoaderFact } from '../backup/facts.ts';
 import type { Outcome } from '../backup/last-outcome.ts';
 import type { Origin } from '../backup/origin.ts';
 import type { StateFact } from '../state.ts';
+import type { AskedStorage } from '../storage/marks.ts';
 import type { MemberTls } from '../tls/certificates.ts';
 import type { IssuerRef } from '../tls/issuer.ts';
 import type { SourceFact } from '../tls/source.ts';
@@ -239,6 +240,10 @@ export interface PvcFact extends OwnedFact {
   storageClass: string | null;
   /** The requested size, e.g. "10Gi". */
   size: string | null;
+  /** The size and class of the last spec that it satisfied. Absent until Quorate has recorded them. */
+  asked?: AskedStorage;
+  /** When it was last expanded automatically. */
+  grownAtMs?: number;
   /** The size of the volume, if it is larger than requested. */
   capacity?: string;
   /** The volume is smaller than requested. `words` is from the PVC's conditions. */

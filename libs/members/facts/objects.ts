@@ -15,6 +15,7 @@ import { externalFact, lastNumberOn, serviceShape } from '../objects/services.ts
 import type { Rules } from '../rules.ts';
 import { amountOf } from '../spec/quantity.ts';
 import { backToAnnotation, parseState, stateAnnotation } from '../state.ts';
+import { storageMarksOf } from '../storage/marks.ts';
 import { issuerAnnotation, parseIssuer } from '../tls/issuer.ts';
 import type { NodeFact, OwnedFact, PvcFact, ResourceFact, ServiceFact, ShapedFact } from './facts.ts';
 
@@ -99,6 +100,7 @@ export function pvcFact(rules: Rules, claim: KubeObject): PvcFact {
     storageClass: spec?.storageClassName ?? null,
     size: spec?.resources?.requests?.storage ?? null,
     ...growthOf(claim),
+    ...storageMarksOf(annotations),
     ...(annotations?.[nonRootAnnotation] !== undefined && { isNonRoot: true }),
     ...(isRestored(claim) && { isRestored: true }),
     ...(annotations?.[seenAnnotation] === undefined && { isUnseen: true }),

@@ -1,5 +1,5 @@
 import type { Step } from '../../reconciler/contract.ts';
-import { isKept, type PodFact } from '../facts/facts.ts';
+import { isKept, type PodFact, type PvcFact } from '../facts/facts.ts';
 import { servesIn } from '../facts/serving.ts';
 import { defaultKeep, keepUntilText } from '../objects/pvc.ts';
 import { durationMs } from '../spec/duration.ts';
@@ -40,6 +40,8 @@ export interface Replacing<Where> {
   whyIrreplaceable?: WhyIrreplaceable<Where>;
   /** For databases that must remove a member before its data. `undefined` once that is done. */
   beforeReplacing?(world: Where, name: string, why: string): Decided | undefined;
+  /** Why a storage migration must wait for the members on these new PVCs, although they are available. */
+  whyUnsettled?(world: Where, moved: PvcFact[]): string | undefined;
 }
 
 export interface Replacements {
@@ -53,10 +55,8 @@ export interface Replacements {
   dueMs: number;
 }
 
-export function replacementsIn<Where extends World>(
-  world: Where,
-  { whyIrreplaceable, beforeReplacing }: Replacing<Where>,
-): Replacements {
+export function replacementsIn<Where extends World>(world: Where, replacing: Replacing<Where>): Replacements {
+  const { whyIrreplaceable } = replacing;
   const { pods, notes, template, resource, nowMs } = world;
   const isLeftAlone = !isOpen(notes) || template.paused || resource.replacement !== undefined;
   if (isLeftAlone || !whyIrreplaceable) return { steps: [], causes: [], dueMs: Number.POSITIVE_INFINITY };
@@ -68,17 +68,14 @@ export function replacementsIn<Where extends World>(
     .filter(({ atMs }) => atMs <= nowMs)
     .map((each) => ({
       ...each,
-      refusal: whyNotNow(world, each.pod) ?? whyIrreplaceable(world, each.pod.name),
+      refusal: whyNotReplaced(world, replacing, each.pod),
     }));
   const allowed = judged.filter(({ refusal }) => refusal === undefined);
   // A finalizer may keep such a pod for good, and the runbook must go on.
   const leftOver = allowed.filter(({ pod }) => pod.deleting && !isKept(pvcOfPod(world, pod)));
   const next = allowed.find((each) => !leftOver.includes(each));
   const decided =
-    interrupted(world, whyIrreplaceable) ??
-    (next &&
-      (beforeReplacing?.(world, next.pod.name, `replacing ${next.pod.name}: ${next.because}`) ??
-        giveUp(world, next.pod, next.because)));
+    interrupted(world, whyIrreplaceable) ?? (next && replaceNow(world, replacing, next.pod, next.because));
   return {
     ...(decided && { decided }),
     steps: leftOver.map(({ pod, because }) => ({
@@ -101,6 +98,21 @@ export function replacementsIn<Where extends World>(
     dueMs: Math.min(...wanted.filter(({ atMs }) => atMs > nowMs).map(({ atMs }) => atMs - nowMs)),
   };
 }
+
+export const whyNotReplaced = <Where extends World>(
+  world: Where,
+  { whyIrreplaceable }: Replacing<Where>,
+  pod: PodFact,
+): string | undefined => whyNotNow(world, pod) ?? whyIrreplaceable?.(world, pod.name);
+
+/** The next step of a replacement that `whyNotReplaced` allows. */
+export const replaceNow = <Where extends World>(
+  world: Where,
+  { beforeReplacing }: Replacing<Where>,
+  pod: PodFact,
+  because: string,
+): Decided =>
+  beforeReplacing?.(world, pod.name, `replacing ${pod.name}: ${because}`) ?? giveUp(world, pod, because);
 
 /** When this member is to be replaced, and why. */
 function dueOf(world: World, pod: PodFact): { atMs: number; because: string } | undefined {

@@ -11,7 +11,7 @@ export const replaceAnnotation = 'quorate.io/replace';
 export const canReplace = ({ resource }: Pick<Engine, 'resource'>): boolean =>
   'replaceAfter' in ((resource.spec as { shape?: object }).shape ?? {});
 
-type Seen = Pick<World, 'facts'>;
+type Seen = Pick<World, 'facts' | 'outgoing'>;
 
 /** The node that it runs on. For a Pending pod, the node of its local volume. */
 export const hostOf = ({ facts }: Seen, { nodeName, name }: PodFact): string | undefined =>
@@ -28,6 +28,7 @@ export const isCordoned = (world: Seen, pod: PodFact): boolean => nodeOf(world, 
 /** Why this member should not lead; `undefined` if it may. */
 export function whyLeaving(world: Seen, pod: PodFact | undefined): string | undefined {
   if (!pod) return undefined;
+  if (world.outgoing === pod.name) return 'it needs a new PVC';
   if (world.facts.resource?.replace === pod.name) return 'it is being replaced';
   return isCordoned(world, pod) ? `its node ${hostOf(world, pod)} is cordoned` : undefined;
 }

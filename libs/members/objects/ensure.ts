@@ -5,16 +5,14 @@ import { addressFor, bindingSecretName } from '../auth/binding.ts';
 import type { OwnedFact, ShapedFact } from '../facts/facts.ts';
 import { kindName } from '../names.ts';
 import { ensurePassword } from '../situations/password.ts';
-import { amountOf, isSameAmount } from '../spec/quantity.ts';
 import { whyLoginPending } from '../status/open.ts';
 import type { ApplyBinding } from '../steps/binding.ts';
 import { deletions } from '../steps/deletions.ts';
-import type { ApplyObject, GrowPvc, MarkBootstrapped, SetLabels } from '../steps/objects.ts';
+import type { ApplyObject, MarkBootstrapped, SetLabels } from '../steps/objects.ts';
+import { followSpec } from '../storage/growth.ts';
 import { certificateIn, certificateSteps, publishedFiles } from '../tls/certificates.ts';
 import { type Decided, highestNumber, type Situation, type World } from '../world.ts';
 import { deleteExternalServices, externalServices, isCertified } from './external-services.ts';
-import { pvcSizeOf } from './made-with.ts';
-import { templateOf } from './member-template.ts';
 import { metadata, ownLabels } from './owned.ts';
 import { pdbShape, podDisruptionBudget } from './pdb.ts';
 import {
@@ -174,26 +172,6 @@ function ensurePdb(world: World, least: number, group?: string, exempt?: string[
   ];
 }
 
-/** Expands PVCs that are smaller than the spec. This loses nothing. PVCs cannot shrink. */
-function growPvcs(world: World): Step[] {
-  return world.claims.flatMap(({ name, uid, size, phase, deleting }): Step[] => {
-    const wanted = pvcSizeOf(templateOf(world, { name }));
-    const amount = amountOf(wanted ?? '');
-    if (wanted === undefined || amount === undefined || phase !== 'Bound' || deleting) return [];
-    if ((amountOf(size ?? '') ?? amount) >= amount || isSameAmount(size ?? '', wanted)) return [];
-    const args: GrowPvc = { name, uid, size: wanted };
-    return [
-      {
-        step: 'growClaim',
-        subject: name,
-        why: `PVC ${name}: expanding from ${size} to ${wanted}`,
-        args,
-        independent: true,
-      },
-    ];
-  });
-}
-
 const named = <Fact extends OwnedFact>(facts: Fact[], name: string): Fact | undefined =>
   facts.find((fact) => fact.name === name);
 
@@ -208,8 +186,7 @@ export function withEnsuredObjects(world: World, decided: Decided, least: MinAva
   const { steps = [] } = decided;
   const services = ensureServices(world, !world.notes?.loading);
   const certificates = certificateSteps(world);
-  // Storage that cannot expand must not block other steps.
-  const last = growPvcs(world);
+  const last = followSpec(world);
   const rest = [
     ...(least === undefined ? [] : ensurePdbs(world, least)),
     ...ensureLabels(world),

@@ -3,7 +3,8 @@ import type { PvcFact } from '../facts/facts.ts';
 import { type Cluster, memberName } from '../names.ts';
 import type { Rules, Template } from '../rules.ts';
 import { formatState, parseState, type StoredState, stateAnnotation } from '../state.ts';
-import { madeForAnnotation, pvcMadeFor } from './made-with.ts';
+import { type AskedStorage, storageAnnotation } from '../storage/marks.ts';
+import { madeForAnnotation, type PvcSpec, pvcMadeFor } from './made-with.ts';
 import { groupMark, metadata, ownerReference } from './owned.ts';
 
 /** On a PVC: its retention after the cluster is deleted, from the spec. */
@@ -49,6 +50,20 @@ export function memberPvc(
     },
     spec: { accessModes: ['ReadWriteOnce'], ...template.claim },
   };
+}
+
+/** Gives a new PVC its size, which may exceed the spec's. See storage/size.ts. */
+export function setStorage(
+  claim: KubeObject,
+  { size, asked }: { size: string | undefined; asked: AskedStorage },
+): void {
+  const { resources, ...spec } = claim['spec'] as PvcSpec;
+  claim.metadata.annotations = { ...claim.metadata.annotations, [storageAnnotation]: JSON.stringify(asked) };
+  if (size !== undefined)
+    claim['spec'] = {
+      ...spec,
+      resources: { ...resources, requests: { ...resources?.requests, storage: size } },
+    };
 }
 
 /** The annotations that a PVC needs after its cluster is deleted. `null` removes one. */

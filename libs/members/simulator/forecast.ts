@@ -3,6 +3,7 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import type { Engine, Observed, Simulation } from '../../reconciler/contract.ts';
 import type { Facts } from '../facts/facts.ts';
 import { type Disk, type Simulator, simulatedNode } from './node.ts';
+import { readingsFrom, withReadings } from './volumes.ts';
 
 /** A database simulator that can start from the members' observed answers. */
 export interface SeededSimulator<MemberStatus> extends Simulator {
@@ -34,7 +35,10 @@ export function simulationOf<Spec, MemberStatus, All extends Facts<MemberStatus>
     nowMs: node.nowMs,
     tick: node.tick,
     facts: async () =>
-      engine.observe({ key, kube, signal, resource: await kube.get(type, key.namespace, key.name) }),
+      withReadings(
+        await engine.observe({ key, kube, signal, resource: await kube.get(type, key.namespace, key.name) }),
+        readingsFrom(facts),
+      ),
     async act({ step, args }) {
       const action = engine.steps[step];
       if (!action) throw new Error(`engine ${engine.name} has no step ${step}`);

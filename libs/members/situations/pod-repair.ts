@@ -1,11 +1,12 @@
 import type { Step } from '../../reconciler/contract.ts';
 import { isFinished, isKept, type PodFact, type PvcFact } from '../facts/facts.ts';
 import { memberNumber } from '../names.ts';
-import { podMadeFor, pvcMadeFor, pvcSizeOf } from '../objects/made-with.ts';
+import { podMadeFor, pvcMadeFor } from '../objects/made-with.ts';
 import { templateOf } from '../objects/member-template.ts';
 import { isSameAmount } from '../spec/quantity.ts';
 import { lowestVersion } from '../spec/versions.ts';
 import { createPvc, deletePod, deleteUnused, recordState, setImage } from '../steps/plan.ts';
+import { newPvcOf } from '../storage/size.ts';
 import { type Decided, pvcOfPod, type Situation, type World } from '../world.ts';
 import { hasExited } from './config.ts';
 import { pendingUpdateOf } from './rolling-update.ts';
@@ -151,7 +152,7 @@ function isOutdatedPvc(world: World, claim: PvcFact): boolean {
   const template = templateOf(world, claim);
   const { name, phase, deleting, madeFor, size } = claim;
   // Kubernetes rewrites a quantity: 1.5Gi comes back as 1536Mi.
-  const isOfSize = isSameAmount(size ?? '', pvcSizeOf(template) ?? '');
+  const isOfSize = isSameAmount(size ?? '', newPvcOf(world, template).size ?? '');
   const isAsAsked = madeFor === null || (madeFor === pvcMadeFor(template) && isOfSize);
   if (phase !== 'Pending' || deleting || isAsAsked) return false;
   return world.pods.every((pod) => pod.claimName !== name || isUnscheduled(pod));

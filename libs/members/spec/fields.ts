@@ -41,13 +41,25 @@ export const replaceAfter = z
       '"never", members are replaced only on request, even if their node is deleted.',
   );
 
+export const maxSize = quantity
+  .optional()
+  .describe(
+    'Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The StorageClass must ' +
+      'allow volume expansion.',
+  );
+
 export const storage = z.object({
-  size: quantity.default('10Gi').describe('PVC size of each member.'),
+  size: quantity
+    .default('10Gi')
+    .describe('PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.'),
+  max: maxSize,
   class: z
     .string()
     .min(1)
     .optional()
-    .describe('StorageClass name. If unset, the default StorageClass is used.'),
+    .describe(
+      'StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.',
+    ),
   keepAfterDelete,
 });
 
@@ -56,13 +68,15 @@ export type Storage = z.infer<typeof storage>;
 /** The PVC part of a template. */
 export const pvcFor = ({
   size,
+  max,
   class: storageClassName,
   keepAfterDelete: keep,
-}: Storage): Pick<Template, 'claim' | 'keepAfterDelete'> => ({
+}: Storage): Pick<Template, 'claim' | 'maxSize' | 'keepAfterDelete'> => ({
   claim: {
     resources: { requests: { storage: size } },
     ...(storageClassName !== undefined && { storageClassName }),
   },
+  maxSize: max,
   keepAfterDelete: keep?.toString(),
 });
 

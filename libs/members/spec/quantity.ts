@@ -18,3 +18,9 @@ export function amountOf(quantity: string): number | undefined {
 export function isSameAmount(one: string, other: string): boolean {
   return one === other || Math.abs((amountOf(one) ?? Number.NaN) - (amountOf(other) ?? Number.NaN)) <= 0.001;
 }
+
+/** Rounds up to whole Mi, or to whole Gi from 10Gi on. */
+export function quantityOf(bytes: number): string {
+  const mib = Math.ceil(bytes / 2 ** 20);
+  return mib >= 10_240 || mib % 1024 === 0 ? `${Math.ceil(mib / 1024)}Gi` : `${mib}Mi`;
+}

@@ -5,6 +5,7 @@ import { isKept, type NodeFact, type PodFact, type Problem } from '../facts/fact
 import { servesIn } from '../facts/serving.ts';
 import { hostOf, nodeOf } from '../nodes/state.ts';
 import { nonRootUid } from '../objects/security.ts';
+import { lacksRoom } from '../storage/use.ts';
 import { certificateCauses } from '../tls/certificates.ts';
 import type { World } from '../world.ts';
 import { inNamespace } from './advice.ts';
@@ -187,8 +188,7 @@ function podCause(world: World, pod: PodFact): Cause[] {
 
 /** The member is running and ready, but refuses writes. */
 function roomCause(world: World, { name: object }: PodFact): Cause[] {
-  const answer = world.facts.members[object];
-  if (answer === undefined || !world.rules.lacksRoom?.(answer)) return [];
+  if (!lacksRoom(world, object)) return [];
   const problem = 'it recently failed to write to its volume, which may be full, and it may refuse writes';
   return [{ reason: 'DiskFull', object, problem, action: makeRoom(world), sinceMs: 0 }];
 }

@@ -13,7 +13,7 @@ import { specApplied } from './spec-applied.ts';
 const conditionTypes =
   'Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in progress. ' +
   'SpecApplied: False lists the fields not yet applied to running members. Degraded: the cluster has a ' +
-  'problem. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would stop the ' +
+  'problem. DiskSpaceLow: a volume is 80 % full. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would stop the ' +
   'cluster. VersionSupported: False if the version is end of life. Returned: the cluster started from the ' +
   'data of a deleted cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or will not proceed.';
 

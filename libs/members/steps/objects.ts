@@ -148,12 +148,16 @@ export interface GrowPvc {
   name: string;
   uid: string;
   size: string;
+  annotations?: Record<string, string>;
 }
 
 /** Expands a PVC. The StorageClass must allow that. */
 export function growPvc(args: GrowPvc, context: ActContext): Promise<StepOutcome> {
-  const { name, uid, size } = args;
-  const patch = { metadata: { uid }, spec: { resources: { requests: { storage: size } } } };
+  const { name, uid, size, annotations } = args;
+  const patch = {
+    metadata: { uid, ...(annotations && { annotations }) },
+    spec: { resources: { requests: { storage: size } } },
+  };
   return patchSeen('claim', name, patch, context);
 }
 

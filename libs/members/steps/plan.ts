@@ -5,10 +5,11 @@ import { isKept, type PodFact, type PvcFact } from '../facts/facts.ts';
 import { kindName, memberName } from '../names.ts';
 import { templateFor } from '../objects/member-template.ts';
 import { memberPod } from '../objects/pod.ts';
-import { memberPvc } from '../objects/pvc.ts';
+import { memberPvc, setStorage } from '../objects/pvc.ts';
 import { nonRootAnnotation } from '../objects/security.ts';
 import { type StoredState, seedNumbers } from '../state.ts';
 import { taken, withState } from '../storage/pvc-retention.ts';
+import { newPvcOf } from '../storage/size.ts';
 import { pvcOf, type World } from '../world.ts';
 import type { SetImage } from './image.ts';
 import type { CreateObject, DeleteObject } from './objects.ts';
@@ -56,10 +57,10 @@ export function createPvc(world: World, number: number): Step[] {
   const { rules, cluster } = world;
   const lastNumber = Math.max(world.notes?.lastNumber ?? 0, number);
   const notes = world.notes && { ...world.notes, lastNumber };
-  const claim = isKept(pvcOf(world, number))
-    ? undefined
-    : memberPvc(rules, cluster, templateFor(world, number), number, notes);
+  const template = templateFor(world, number);
+  const claim = isKept(pvcOf(world, number)) ? undefined : memberPvc(rules, cluster, template, number, notes);
   if (!claim) return [];
+  if (world.facts.installation) setStorage(claim, newPvcOf(world, template));
   const { origin, isNonRoot } = world.resource;
   if (isNonRoot) claim.metadata.annotations = { ...claim.metadata.annotations, [nonRootAnnotation]: 'true' };
   if (origin && origin !== 'damaged')

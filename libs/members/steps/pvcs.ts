@@ -1,6 +1,7 @@
 import { labels, type OwnerReference, ownerAnnotation } from '../../kube/object.ts';
 import type { ActContext, StepOutcome } from '../../reconciler/contract.ts';
 import { seenAnnotation } from '../objects/pvc.ts';
+import { type AskedStorage, storageAnnotation } from '../storage/marks.ts';
 import { patchSeen } from './objects.ts';
 
 /** Applies only if the PVC is unchanged since it was observed. */
@@ -39,4 +40,15 @@ export function keepPvc(args: KeepPvc, context: ActContext): Promise<StepOutcome
   const annotations = isUnowned ? { [ownerAnnotation]: null } : {};
   const metadata = { uid, labels: { [labels.keepUntil]: until }, annotations };
   return patchSeen('claim', name, { metadata }, context);
+}
+
+export interface NoteStorage {
+  name: string;
+  uid: string;
+  asked: AskedStorage;
+}
+
+export function noteStorage({ name, uid, asked }: NoteStorage, context: ActContext): Promise<StepOutcome> {
+  const annotations = { [storageAnnotation]: JSON.stringify(asked) };
+  return patchSeen('claim', name, { metadata: { uid, annotations } }, context);
 }

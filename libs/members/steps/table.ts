@@ -17,7 +17,7 @@ import {
   setZone,
 } from './objects.ts';
 import { changePassword, createPassword, keepPassword } from './password.ts';
-import { keepPvc, takePvc } from './pvcs.ts';
+import { keepPvc, noteStorage, takePvc } from './pvcs.ts';
 import { createRequest } from './requests.ts';
 import { resizePod } from './resize.ts';
 import { recordState } from './state.ts';
@@ -45,6 +45,7 @@ export const sharedSteps = (rules: Rules): Record<string, StepAction> => ({
   setZone,
   noteBegun: markBootstrapped,
   growClaim: growPvc,
+  noteStorage,
   takeClaim: takePvc,
   keepClaim: keepPvc,
   setImage: setImage(rules),

@@ -1,5 +1,6 @@
 import type { VolumeUse } from '../../reconciler/contract.ts';
 import type { Facts, PvcFact } from '../facts/facts.ts';
+import type { Rules } from '../rules.ts';
 import { amountOf } from '../spec/quantity.ts';
 
 /** How full the members' volumes are. Pure. */
@@ -14,13 +15,13 @@ export interface VolumeReading {
 }
 
 export const readingOf = ({ members }: Pick<Facts, 'members'>, name: string): VolumeReading | undefined =>
-  (members[name] as { volume?: VolumeReading } | undefined)?.volume;
+  (members[name] as { volume?: VolumeReading | null } | undefined)?.volume ?? undefined;
 
 /** The size that the volume has now, in bytes. 0 if unknown. */
 export const capacityOf = ({ growing, capacity, size }: PvcFact): number =>
   amountOf(growing?.capacity ?? capacity ?? size ?? '') ?? 0;
 
-export function useOf(facts: Pick<Facts, 'members'>, claim: PvcFact): VolumeUse | undefined {
+export function volumeUseOf(facts: Pick<Facts, 'members'>, claim: PvcFact): VolumeUse | undefined {
   const { usedBytes, capacityBytes = capacityOf(claim) } = readingOf(facts, claim.name) ?? {};
   return usedBytes === undefined || capacityBytes === 0 ? undefined : { usedBytes, capacityBytes };
 }
@@ -29,7 +30,19 @@ export function useOf(facts: Pick<Facts, 'members'>, claim: PvcFact): VolumeUse 
 export const volumesOf = (facts: Facts): Record<string, VolumeUse> =>
   Object.fromEntries(
     (facts.claims.ok ? facts.claims.value : []).flatMap((claim) => {
-      const use = useOf(facts, claim);
+      const use = volumeUseOf(facts, claim);
       return use ? [[claim.name, use]] : [];
     }),
   );
+
+/** From this share on, a volume is reported, and expanded if the spec allows it. */
+export const fillingShare = 0.8;
+
+export const isFilling = (use: VolumeUse | undefined): boolean =>
+  use !== undefined && use.usedBytes >= fillingShare * use.capacityBytes;
+
+/** The member runs, and its volume is full by its own account. */
+export function lacksRoom({ rules, facts }: { rules: Rules; facts: Facts }, name: string): boolean {
+  const report = facts.members[name];
+  return report !== undefined && (readingOf(facts, name)?.isFull ?? rules.lacksRoom?.(report) ?? false);
+}

@@ -6,7 +6,17 @@ import type { MemberFact } from '../facts.ts';
 import { ports } from '../pod/start.ts';
 import { systemKeyspace } from '../resource.ts';
 import { cleanupIn, repairPercent, streamsIn } from './progress.ts';
-import { inetOf, type Login, mapOf, openSession, type Session, textOf, timeOf, uuidOf } from './session.ts';
+import {
+  inetOf,
+  type Login,
+  mapOf,
+  openSession,
+  type Session,
+  textOf,
+  timeOf,
+  uuidOf,
+  type Value,
+} from './session.ts';
 import {
   accessKeeper,
   defaultSuperuser,
@@ -16,6 +26,7 @@ import {
   ownUser,
   usersIn,
 } from './users.ts';
+import { volumeOf } from './volume.ts';
 
 export interface CassandraMember extends Connection<MemberFact>, UserAdmin {
   /** Disables the default superuser. */
@@ -49,6 +60,7 @@ export const connectCassandra: Connect = (ip, signal, { tls, passwords } = {}) =
   return {
     ...accessKeeper((run) => within(open(), run)),
     look: () => within(openFirst(), factOf),
+    volume: () => within(open(), volumeOf),
     async guard() {
       await within(openFirst(), (session) => makeOwnUser(session, password));
       await within(open(), disableDefaultSuperuser);
@@ -107,7 +119,7 @@ const leftOut = 'system_distributed';
 async function repairsIn(
   session: Session,
   copied: string[],
-): Promise<Pick<MemberFact, 'repaired' | 'repairing'>> {
+): Promise<Pick<MemberFact, 'repaired' | 'repairing' | 'caughtUpAtMs'>> {
   const { query } = session;
   // The repair of a keyspace without tables is reported as failed.
   const withTables = (await query('SELECT DISTINCT keyspace_name FROM system_schema.tables')).map(([name]) =>
@@ -115,7 +127,7 @@ async function repairsIn(
   );
   const keyspaces = copied.filter((name) => name !== leftOut && withTables.includes(name)).sort();
   const repairs = await query(
-    'SELECT keyspace_name, id, completed, failure_cause, options_primary_range FROM system_views.repairs',
+    'SELECT keyspace_name, id, completed, failure_cause, options_primary_range, last_updated_at FROM system_views.repairs',
   );
   const began = repairs
     .filter(([, , isOver, failure, isWhole]) => isOver?.[0] === 1 && !failure && isWhole?.[0] === 1)
@@ -128,8 +140,24 @@ async function repairsIn(
   );
   const [name, id] =
     repairs.find(([its, , isOver]) => !isOver?.[0] && !systemKeyspace.test(textOf(its))) ?? [];
-  if (!id) return { repaired };
+  if (!id) return { repaired, ...caughtUp(repairs) };
   return { repaired, repairing: { keyspace: textOf(name), percent: await repairPercent(session, id) } };
+}
+
+/** The start script's repair is the only one that covers more than the primary ranges. */
+function caughtUp(repairs: Value[][]): Pick<MemberFact, 'caughtUpAtMs'> {
+  const all = repairs
+    .filter(([, , , , isPrimaryRange]) => isPrimaryRange?.[0] !== 1)
+    .map(([keyspace, , isOver, failure, , at]) => ({
+      keyspace: textOf(keyspace),
+      isDone: isOver?.[0] === 1 && !failure,
+      atMs: Number(at?.readBigInt64BE() ?? 0),
+    }))
+    .filter(({ keyspace }) => keyspace === 'system_auth' || !systemKeyspace.test(keyspace))
+    .sort((a, b) => a.atMs - b.atMs);
+  const latest = [...new Map(all.map((each) => [each.keyspace, each])).values()];
+  const isDone = latest.length > 0 && latest.every((each) => each.isDone);
+  return isDone ? { caughtUpAtMs: Math.max(...latest.map(({ atMs }) => atMs)) } : {};
 }
 
 /**

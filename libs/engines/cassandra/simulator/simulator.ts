@@ -300,6 +300,8 @@ export function cassandraSimulator(
             fewestCopies: copies,
             ...(cleanedAfter && { cleanedAfter }),
             repaired: Object.fromEntries(keyspaces.map((name) => [name, repaired[name] ?? 0])),
+            // The repair after a start is not modelled.
+            caughtUpAtMs: 0,
           };
         },
         async guard() {

@@ -1,4 +1,5 @@
 import { answer } from '../../../members/runtime.ts';
+import { ofFiles } from '../../../members/storage/measure.ts';
 import { behindBy } from '../../../reconciler/lag.ts';
 import { isFragmented } from '../database.ts';
 import type { MemberFact } from '../facts.ts';
@@ -8,16 +9,21 @@ import { isEtcdError } from './errors.ts';
 /** A frozen member delays a reconcile by this much. */
 const queryTimeoutMs = 1500;
 
+/** etcd does not report its WAL. By default it keeps five files of 64 MB, and preallocates another. */
+const walBytes = 6 * 64_000_000;
+
 /** Queries the member at `host:port`. Rejects only if `signal` is already aborted. */
 export const queryMember =
   (connect: Connect) =>
   async (endpoint: string, signal: AbortSignal): Promise<MemberFact> => {
     const client = connect(endpoint, { timeoutMs: queryTimeoutMs, signal });
+    let fileBytes = 0;
     try {
       const status = await answer(async () => {
         const report = await client.status();
         const { memberId, clusterId, leaderId, version, isLearner, alarms } = report;
         const database = { sizeBytes: report.dbSizeBytes, inUseBytes: report.dbSizeInUseBytes };
+        fileBytes = report.dbSizeBytes;
         const applied = Number(report.raftAppliedIndex);
         const behind = applied > 0 && behindBy(Number(report.raftIndex) - applied, 'entries');
         return {
@@ -55,7 +61,8 @@ export const queryMember =
         (await client.members()).sort((a, b) => (a.id < b.id ? -1 : 1)),
       );
       const isOpen = client.hasLogin && quorum.ok && (await client.admitsAnybody().catch(() => false));
-      return { status, quorum, members, ...refused, ...(isOpen && { admitsAnybody: true }) };
+      const volume = ofFiles(fileBytes + walBytes);
+      return { status, quorum, members, volume, ...refused, ...(isOpen && { admitsAnybody: true }) };
     } finally {
       client.close();
     }

@@ -1,4 +1,5 @@
 import type { Connection, Connect as ConnectTo } from '../../../members/runtime.ts';
+import { ofFileSystem } from '../../../members/storage/measure.ts';
 import { type ControllerFact, isMoving, type MemberFact, type Partition } from '../facts.ts';
 import { ports, tlsPorts } from '../pod/start.ts';
 import { type Move, throttledReplicas } from '../reassignment.ts';
@@ -83,6 +84,12 @@ export const connectKafka: Connect = (ip, signal, { tls } = {}) => {
       ).catch(noSuchPart);
       return { role: 'follower' };
     },
+    // A dedicated controller does not serve this request.
+    volume: () =>
+      at(here.client, async (connection, kafka) => {
+        const [folder] = (await kafka.describeLogDirsV4.api.async(connection, [])).results;
+        return folder && ofFileSystem(Number(folder.totalBytes), Number(folder.usableBytes));
+      }),
     // Sent directly to the active controller, because a broker may forward to a stale one.
     addVoter: (voter, listeners) =>
       at(here.controller, (connection, kafka) =>

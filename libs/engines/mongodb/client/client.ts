@@ -4,6 +4,7 @@ import type { MemberOptions, TrustedName } from '../../../members/auth/credentia
 import type { Connection } from '../../../members/client/member-client.ts';
 import { addressOf } from '../../../members/names.ts';
 import type { UserAdmin } from '../../../members/steps/users.ts';
+import { ofFileSystem } from '../../../members/storage/measure.ts';
 import { behindBy } from '../../../reconciler/lag.ts';
 import { mongoError } from '../errors.ts';
 import { type MemberFact, type MemberState, nameOf, type SetFact } from '../facts.ts';
@@ -160,6 +161,11 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
   const users = async () => (await ask<{ users: KnownUser[] }>({ usersInfo: 1 }, app)).users;
 
   const member: MongodbMember = {
+    async volume() {
+      // Every member has this database, and it has few collections.
+      const { fsTotalSize: total, fsUsedSize: used } = await ask({ dbStats: 1 }, 'local');
+      return ofFileSystem(Number(total), Number(total) - Number(used));
+    },
     async look() {
       const hello = await ask<Hello>({ hello: 1 });
       const asked = unless(noConfig, ask<Status>({ replSetGetStatus: 1 }), 'apart' as const);

@@ -17,6 +17,7 @@ import { createConnection } from './driver.ts';
 import { codeOf, openSession, sessionWith } from './session.ts';
 import { setVariables } from './set-variables.ts';
 import { managedDatabases, managedUsers, userAdmin } from './users.ts';
+import { volumeOf } from './volume.ts';
 
 export interface MysqlServer extends Connection<ServerFact>, UserAdmin {
   /** Bootstraps a new group. */
@@ -52,8 +53,15 @@ const allOf = `REPLACE(CONCAT_WS(',', NULLIF(@@GLOBAL.gtid_executed, ''), NULLIF
  * MySQL reports a full disk only in its error log. A blocked binlog write repeats the message every ten minutes. The
  * table holds at most 5 MB. The query took 40 ms with 45,000 rows, and under 1 ms after a start.
  */
-const lacksRoom = `EXISTS (SELECT * FROM performance_schema.error_log WHERE logged > NOW() - INTERVAL 11 MINUTE
+const fullSecondsAgo = `(SELECT TIMESTAMPDIFF(SECOND, MAX(logged), NOW()) FROM performance_schema.error_log
+  WHERE logged > NOW() - INTERVAL 11 MINUTE
   AND prio <> 'Note' AND (data LIKE '%No space left on device%' OR data LIKE '%system error number 28.%'))`;
+
+const hasWaitingCommit = `EXISTS (SELECT * FROM information_schema.processlist
+  WHERE state = 'waiting for handler commit' AND command = 'Query' AND time > 5)`;
+
+/** A write that failed this recently means that the disk is still full. */
+const stillFullSeconds = 60;
 
 const statusQuery = `SELECT JSON_OBJECT(
   'id', @@server_uuid,
@@ -69,7 +77,8 @@ const statusQuery = `SELECT JSON_OBJECT(
   'users', ${managedUsers},
   'databases', ${managedDatabases},
   'areEventsLate', ${areEventsLate},
-  'lacksRoom', ${lacksRoom}
+  'fullSecondsAgo', ${fullSecondsAgo},
+  'hasWaitingCommit', ${hasWaitingCommit}
 ) AS said`;
 
 interface MemberStatus
@@ -84,6 +93,7 @@ interface MemberStatus
     | 'access'
     | 'areEventsLate'
     | 'lacksRoom'
+    | 'refusesWrites'
   > {
   applied: string;
   /** MySQL returns some of these as numbers and some as booleans. */
@@ -94,7 +104,8 @@ interface MemberStatus
   users: Record<string, string> | null;
   databases: Record<string, string> | null;
   areEventsLate: number | boolean;
-  lacksRoom: number | boolean;
+  fullSecondsAgo: number | null;
+  hasWaitingCommit: number | boolean;
 }
 
 const states: Record<string, ServerFact['state']> = { ONLINE: 'online', RECOVERING: 'recovering' };
@@ -113,6 +124,8 @@ function factOf(answer: MemberStatus): ServerFact {
   );
   const isPrimary = state === 'online' && own?.role === 'PRIMARY';
   const behind = state !== 'offline' && behindBy(countOf(has ?? '') - countOf(answer.applied), 'entries');
+  const { fullSecondsAgo: fullAgo, hasWaitingCommit: isWaiting } = answer;
+  const isStillFull = fullAgo !== null && (fullAgo < stillFullSeconds || Boolean(isWaiting));
   return {
     id,
     state,
@@ -126,7 +139,8 @@ function factOf(answer: MemberStatus): ServerFact {
     ...(behind && { behind }),
     access: isPrimary ? { users: users ?? {}, databases: databases ?? {} } : noAccess,
     areEventsLate: isPrimary && Boolean(late),
-    ...(Boolean(answer.lacksRoom) && { lacksRoom: true }),
+    ...(fullAgo !== null && { lacksRoom: true }),
+    ...(isPrimary && isStillFull && { refusesWrites: true }),
   };
 }
 
@@ -173,6 +187,8 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
         typeof report === 'string' ? (JSON.parse(report) as MemberStatus) : (report as MemberStatus),
       );
     },
+
+    volume: () => volumeOf(ask),
 
     async begin(isMultiPrimary) {
       const { state } = await server.look();

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Credentials } from '../../../members/auth/credentials.ts';
 import { addressOf } from '../../../members/names.ts';
 import type { Connection } from '../../../members/runtime.ts';
+import { coarse } from '../../../members/storage/measure.ts';
 import { natsError } from '../errors.ts';
 import { type NatsMemberStatus, ports } from '../rules.ts';
 import { connectAsClient, connectAsSystem } from './login.ts';
@@ -47,6 +48,9 @@ const silentAfterMs = 3000;
 
 /** A message is refused if it would pass the limit, so the limit itself may never be reached. */
 const fullShare = 0.99;
+
+/** The share of the volume that the start script gives to `max_file_store`. */
+const storeShare = 0.75;
 
 export function connectMember(ip: string, signal: AbortSignal, { passwords, tls }: Credentials = {}): Member {
   const options = { servers: addressOf(ip, ports.client), timeout };
@@ -100,6 +104,15 @@ export function connectMember(ip: string, signal: AbortSignal, { passwords, tls 
         ...(health.body.error && { complaint: health.body.error }),
         ...(config && storage > 0 && storage >= fullShare * config.max_storage && { isAtLimit: true }),
         ...(others && { peers: [{ id: peer, name: leader }, ...others] }),
+      };
+    },
+    // Scaled, so that the volume counts as full when the server refuses messages.
+    async volume() {
+      const { storage = 0, config } = (await ask<Monitored>('jsz')).body;
+      if (!config) return undefined;
+      return {
+        usedBytes: coarse(storage / storeShare),
+        capacityBytes: coarse(config.max_storage / storeShare),
       };
     },
     removePeer: (id) => request('$JS.API.SERVER.REMOVE', { peer_id: id }, done.notMember),

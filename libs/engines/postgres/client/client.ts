@@ -28,7 +28,7 @@ import {
 } from '../pod/files.ts';
 import type { Setup } from '../setup.ts';
 import { sqlRunner } from './connection.ts';
-import { hasFreeSpace } from './disk-space.ts';
+import { hasFreeSpace, volumeOf } from './disk-space.ts';
 import { escapeLiteral } from './driver.ts';
 import { type UpgradeAdmin, uncopiedOf, upgradeAdmin, upgradeBlockersOf } from './major-upgrade.ts';
 import {
@@ -180,6 +180,8 @@ export const connectPostgres: Connect = (ip, options) => {
       if (report.obstacles) return { ...report, obstacles: await upgradeBlockersOf(ask) };
       return report.uncopied === undefined ? report : { ...report, uncopied: await uncopiedOf(ask) };
     },
+
+    volume: () => volumeOf(ask),
 
     async turnAway() {
       if (await queryValue<boolean>(isDetached)) return true;

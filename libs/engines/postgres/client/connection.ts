@@ -66,7 +66,7 @@ function errorOf(host: string, error: unknown, isLogin: boolean): QuorateError {
   );
 }
 
-/** Runs SQL and returns the rows. The default database is `postgres`. */
+/** Runs SQL and returns the rows of its last statement. The default database is `postgres`. */
 export type RunSql = <Row extends object>(text: string, database?: string) => Promise<Row[]>;
 
 /** Opens a new connection per query, because an existing session sees a reload late. */
@@ -78,7 +78,7 @@ export const sqlRunner =
     let client: Client | undefined;
     try {
       client = await openClient({ ...config, ...tlsOptions(tls) }, signal);
-      return (await client.query<Row>(text)).rows;
+      return [await client.query<Row>(text)].flat().at(-1)?.rows ?? [];
     } catch (error) {
       signal.throwIfAborted();
       throw errorOf(host, error, client === undefined);

@@ -1,4 +1,6 @@
 import { messageOf } from '../../../errors/catalogue.ts';
+import { ofFileSystem } from '../../../members/storage/measure.ts';
+import type { VolumeReading } from '../../../members/storage/use.ts';
 import { dataFolder } from '../pod/files.ts';
 import type { RunSql } from './connection.ts';
 import { escapeLiteral } from './driver.ts';
@@ -15,4 +17,17 @@ export async function hasFreeSpace(ask: RunSql, bytes: number | string): Promise
     if (messageOf(error).includes(`exit code ${fullCode}`)) return false;
     throw error;
   }
+}
+
+/** In memory, so that it can be written on a full volume. A replica has no table to COPY the output into. */
+const readingFile = '/dev/shm/quorate-volume';
+
+export async function volumeOf(ask: RunSql): Promise<VolumeReading | undefined> {
+  // Fixed widths and no truncation, so that a concurrent reader finds a whole line.
+  const measure = `stat -f -c "%20S %20b %20a" ${dataFolder} 1<>${readingFile}`;
+  const [row] = await ask<{ line: string }>(
+    `COPY (SELECT 1 WHERE false) TO PROGRAM ${escapeLiteral(measure)}; SELECT pg_read_file('${readingFile}') AS line`,
+  );
+  const [blockBytes = 0, blocks = 0, available = 0] = (row?.line ?? '').trim().split(/\s+/).map(Number);
+  return ofFileSystem(blocks * blockBytes, available * blockBytes);
 }

@@ -5,9 +5,11 @@ import { Redis } from 'ioredis';
 import { messageOf } from '../../../errors/catalogue.ts';
 import type { MemberOptions, TrustedName } from '../../../members/auth/credentials.ts';
 import type { Passwords } from '../../../members/auth/password.ts';
+import { ofFiles } from '../../../members/storage/measure.ts';
+import type { VolumeReading } from '../../../members/storage/use.ts';
 import { ownUser } from '../account.ts';
 import { errorOf, redisError } from '../errors.ts';
-import { isInCluster, type NodeFact, nodeFact, type Range } from '../facts.ts';
+import { fieldOf, isInCluster, type NodeFact, nodeFact, type Range } from '../facts.ts';
 import { busPort, clientPort, portFor, tlsPort } from '../ports.ts';
 import {
   isLoading,
@@ -25,6 +27,7 @@ import { markerOf, userOfMarker, usersIn } from '../users.ts';
  */
 export interface RedisNode extends ClusterCommands, ReplicationCommands {
   look(): Promise<NodeFact>;
+  volume?(): Promise<VolumeReading | undefined>;
   /** Applies the settings atomically. */
   configure(settings: Map<string, string>): Promise<void>;
   /** Replaces the accepted passwords. The first is also used as `masterauth`. */
@@ -175,6 +178,14 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
       }
       const [nodes, clusterInfo] = await ofCluster;
       return { ...nodeFact(nodes, clusterInfo, info), ...common };
+    },
+    async volume() {
+      const info = await call('INFO', () => redis.info());
+      const [aof = 0, data = 0] = ['aof_current_size', 'used_memory'].map((name) =>
+        Number(fieldOf(info, name)),
+      );
+      // A rewrite or a full sync writes the data once more before it deletes the old files.
+      return Number.isNaN(aof) ? undefined : ofFiles(aof + Math.min(aof, data));
     },
     async lead() {
       await needCopies(false);

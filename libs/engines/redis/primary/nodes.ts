@@ -25,7 +25,7 @@ export const switchover: Situation<World> = {
     const { primary, notes, resource } = world;
     if (!isActivePrimary(primary) || !notes?.leader) return undefined;
     // No failover is possible if the primary stops mid-switchover, and an eviction follows a cordon immediately.
-    const isSafe = primary.pod.hasPreStop || resource.replace === primary.name;
+    const isSafe = primary.pod.hasPreStop || [resource.replace, world.outgoing].includes(primary.name);
     const because = isSafe && whySwitchover(world, primary.pod);
     const [candidate] = staying(world, connectedReplicas(world));
     if (!because || !candidate) return undefined;

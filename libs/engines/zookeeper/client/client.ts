@@ -7,6 +7,7 @@ import { ports } from '../pod/start.ts';
 import { protectRoot } from './root-acl.ts';
 import { logIn } from './sasl.ts';
 import { long, openSession, type Session, text, types } from './session.ts';
+import { volumeOf } from './volume.ts';
 
 /** The admin client for one server. */
 export interface ZookeeperServer extends Connection<ServerFact> {
@@ -35,6 +36,7 @@ export const connectZookeeper: Connect = (ip, signal, { passwords, tls } = {}) =
     if (!report) throw zookeeperError('ZOOKEEPER_LEADERLESS', ip);
     return report;
   },
+  volume: () => volumeOf(ip, signal, tls),
   async reconfigure(members, configuration) {
     const session = await openAsSuper(ip, passwords?.members ?? passwords?.password, signal, tls);
     try {

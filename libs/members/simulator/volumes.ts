@@ -1,0 +1,25 @@
+import type { Facts } from '../facts/facts.ts';
+import { readingOf, type VolumeReading } from '../storage/use.ts';
+
+/** Database simulators model no bytes. This adds the volume use to their members' answers. */
+export const withReadings = <All extends Facts>(
+  facts: All,
+  readingFor: (name: string) => VolumeReading | undefined,
+): All => ({
+  ...facts,
+  members: Object.fromEntries(
+    Object.entries(facts.members).map(([name, report]) => {
+      const volume = readingFor(name);
+      return [name, volume ? { ...(report as object), volume } : report];
+    }),
+  ),
+});
+
+/** In a forecast, each member keeps its observed use. A new one gets that of the fullest. */
+export function readingsFrom(observed: Facts): (name: string) => VolumeReading | undefined {
+  const used = Object.keys(observed.members).flatMap((name) => readingOf(observed, name)?.usedBytes ?? []);
+  return (name) =>
+    name in observed.members || used.length === 0
+      ? readingOf(observed, name)
+      : { usedBytes: Math.max(...used) };
+}

@@ -1,0 +1,70 @@
+import type { Condition } from '../../reconciler/contract.ts';
+import type { PvcFact } from '../facts/facts.ts';
+import { quantityOf } from '../spec/quantity.ts';
+import type { Decided, World } from '../world.ts';
+import { sharesFileSystem } from './growth.ts';
+import { type Migration, migrating } from './migration.ts';
+import { bytesOf } from './size.ts';
+import { capacityOf, fillingShare, isFilling, lacksRoom, volumeUseOf } from './use.ts';
+
+/** What the status says of the volumes. Pure. */
+
+/** Adds DiskSpaceLow, and corrects Available and SpecApplied. */
+export function withStorageConditions(
+  world: World,
+  migration: Migration | undefined,
+  [reason, decided]: [string, Decided],
+  conditions: Condition[],
+): Condition[] {
+  if (!world.facts.installation) return conditions;
+  const corrected = conditions.map((each): Condition => {
+    if (each.type === 'Available' && each.status === 'True') return writesRefused(world) ?? each;
+    if (each.type !== 'SpecApplied' || !migration) return each;
+    const message = reason === migrating ? decided.message : migration.message;
+    return { type: each.type, status: 'False', reason: migration.reason, message };
+  });
+  return world.template.claim ? [...corrected, diskSpaceLow(world)] : corrected;
+}
+
+function writesRefused(world: World): Condition | undefined {
+  const { pods, rules, facts } = world;
+  const refusing = pods.filter(({ name }) => {
+    const report = facts.members[name];
+    if (report === undefined) return false;
+    return rules.refusesWrites?.(report) ?? (rules.role?.(report) === 'primary' && lacksRoom(world, name));
+  });
+  if (refusing.length === 0) return undefined;
+  const message = `writes are refused by ${refusing.map(({ name }) => name).join(', ')}; the condition Degraded has the cause`;
+  return { type: 'Available', status: 'False', reason: 'WritesRefused', message };
+}
+
+function diskSpaceLow(world: World): Condition {
+  const { claims, facts, pods } = world;
+  const type = 'DiskSpaceLow';
+  const hasCrashed = (name: string): boolean =>
+    pods.some((pod) => pod.name === name && pod.hindrance?.lacksRoom && !pod.ready);
+  const low = claims.flatMap((claim) => {
+    const use = volumeUseOf(facts, claim);
+    if (!use || !isFilling(use))
+      return hasCrashed(claim.name) ? `${claim.name} is full: ${remedy(world, claim)}` : [];
+    const percent = Math.min(100, Math.round((100 * use.usedBytes) / use.capacityBytes));
+    return `${claim.name} uses ${percent} % of ${quantityOf(use.capacityBytes)}: ${remedy(world, claim)}`;
+  });
+  if (low.length > 0) return { type, status: 'True', reason: 'VolumeFilling', message: low.join('; ') };
+  const unknown = claims.filter((claim) => !volumeUseOf(facts, claim)).map(({ name }) => name);
+  if (unknown.length === claims.length)
+    return { type, status: 'Unknown', reason: 'NotMeasured', message: 'no member reports its volume use' };
+  const except = unknown.length > 0 ? `; not measured: ${unknown.join(', ')}` : '';
+  const message = `the volumes are less than ${fillingShare * 100} % full${except}`;
+  return { type, status: 'False', reason: 'SpaceLeft', message };
+}
+
+function remedy(world: World, claim: PvcFact): string {
+  const { maxSize, paths } = world.template;
+  if (sharesFileSystem(world, claim)) return 'it shares a larger file system, so free space there';
+  if (claim.growing) return `it is being expanded to ${claim.size}`;
+  if (maxSize === undefined) return `raise the size in ${paths.claim}, or set spec.storage.max`;
+  return capacityOf(claim) < bytesOf(maxSize)
+    ? `it is expanded automatically, up to ${maxSize}`
+    : 'it has reached spec.storage.max, so raise that';
+}

@@ -1,0 +1,72 @@
+import { isKept, type PvcFact } from '../facts/facts.ts';
+import { templateOf } from '../objects/member-template.ts';
+import type { Template } from '../rules.ts';
+import { amountOf } from '../spec/quantity.ts';
+import type { World } from '../world.ts';
+import { type AskedStorage, askedBy } from './marks.ts';
+import { readingOf } from './use.ts';
+
+/** Which PVCs an edit of the spec has outdated, and how large a new PVC is. Pure. */
+
+export const bytesOf = (size: string | null | undefined): number => amountOf(size ?? '') ?? 0;
+
+/** The data may fill this share of a smaller volume. It leaves room for the file system, and stays below the warning. */
+export const fittingShare = 0.7;
+
+export const isBound = (claim: PvcFact): boolean => isKept(claim) && claim.phase === 'Bound';
+
+/** The size in the spec was lowered, to less than the PVC has. */
+export function isTooLarge(world: World, claim: PvcFact): boolean {
+  const wanted = bytesOf(askedBy(templateOf(world, claim)).size);
+  return wanted > 0 && wanted < bytesOf(claim.asked?.size) && wanted < bytesOf(claim.size);
+}
+
+/** The class in the spec was changed, to another than the PVC has. A spec without a class accepts any. */
+export function isOfOtherClass(world: World, claim: PvcFact): boolean {
+  const { class: wanted } = askedBy(templateOf(world, claim));
+  const { asked, storageClass } = claim;
+  return asked !== undefined && wanted !== undefined && wanted !== asked.class && wanted !== storageClass;
+}
+
+export const isOutdated = (world: World, claim: PvcFact): boolean =>
+  isTooLarge(world, claim) || isOfOtherClass(world, claim);
+
+/** The most that one of these PVCs holds. `undefined` if none is measured. */
+export function mostUsed({ facts }: World, claims: PvcFact[]): number | undefined {
+  const used = claims.flatMap(({ name }) => readingOf(facts, name)?.usedBytes ?? []);
+  return used.length > 0 ? Math.max(...used) : undefined;
+}
+
+/** The PVCs whose data a new member of this group may get. During an in-place restore, those that were set aside. */
+export function peersOf({ claims, facts }: World, group: string | undefined): PvcFact[] {
+  const own = claims.filter(isBound);
+  const all = own.length > 0 || !facts.claims.ok ? own : facts.claims.value.filter(isBound);
+  return all.filter((claim) => claim.group === group);
+}
+
+const largestOf = (claims: PvcFact[]): PvcFact | undefined =>
+  claims.toSorted((a, b) => bytesOf(b.size) - bytesOf(a.size))[0];
+
+/** The size in the spec. With `storage.max`, the size that the other members have grown to. */
+export function intendedSize(world: World, template: Template): string | undefined {
+  const [{ size }, { maxSize }] = [askedBy(template), template];
+  const grown = largestOf(peersOf(world, template.group).filter((each) => !isTooLarge(world, each)))?.size;
+  if (maxSize === undefined || Math.min(bytesOf(grown), bytesOf(maxSize)) <= bytesOf(size)) return size;
+  return bytesOf(grown) > bytesOf(maxSize) ? maxSize : (grown ?? size);
+}
+
+/**
+ * The size of a new PVC, and what it records of the spec. While a smaller size is refused, a member that replaces a
+ * lost one needs the old size. It then counts as outdated too.
+ */
+export function newPvcOf(
+  world: World,
+  template: Template,
+): { size: string | undefined; asked: AskedStorage } {
+  const [size, asked] = [intendedSize(world, template), askedBy(template)];
+  const peers = peersOf(world, template.group);
+  const before = largestOf(peers.filter((each) => isTooLarge(world, each)));
+  const fits = (mostUsed(world, peers) ?? Number.POSITIVE_INFINITY) <= fittingShare * bytesOf(size);
+  if (fits || !before?.size || bytesOf(before.size) <= bytesOf(size)) return { size, asked };
+  return { size: before.size, asked: { ...asked, size: before.asked?.size } };
+}

@@ -1,0 +1,138 @@
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { after, describe } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { engineOf } from '../../../libs/engines/index.ts';
+import { mergePatch } from '../../../libs/kube/merge-patch.ts';
+import { type KubeObject, labels } from '../../../libs/kube/object.ts';
+import type { PvcSpec } from '../../../libs/members/objects/made-with.ts';
+import type { VolumeUse } from '../../../libs/reconciler/contract.ts';
+import { chosenLifecycles, inGate } from '../lifecycles/all.ts';
+import { type Lifecycle, phases, sequentialPhases } from '../lifecycles/lifecycle.ts';
+import { addressesOf, type RunningCluster, runningCluster } from '../lifecycles/running-cluster.ts';
+import { conditionOf, openStage } from '../stage.ts';
+
+/** Storage follows the spec while clients write. It needs the StorageClasses `local` and `network`, with volumes that fill up. */
+
+const seen = await openStage();
+const { stage, watched } = seen;
+const classes = (await stage.list('storageclasses')).map(({ metadata }) => metadata.name);
+const skip = !['local', 'network'].every((each) => classes.includes(each)) && 'no classes local and network';
+
+const mib = 2 ** 20;
+
+function storageOf({ engine }: Lifecycle, size: string, storageClassName: string, max?: string): object {
+  const claim = { resources: { requests: { storage: size } }, storageClassName };
+  if (engine === 'etcd') return { pod: { persistentVolumeClaimSpec: claim }, storage: { max } };
+  if (engine === 'mysql') return { volumeClaimTemplate: { spec: claim }, storage: { max } };
+  return { storage: { size, class: storageClassName, max } };
+}
+
+const withStorage = (lifecycle: Lifecycle, storage: object): Lifecycle => ({
+  ...lifecycle,
+  spec: mergePatch(lifecycle.spec, storage) as object,
+});
+
+const shapesOf = ({ claims }: RunningCluster): string[] =>
+  claims()
+    .filter(({ metadata }) => !metadata.labels?.[labels.keepUntil] && !metadata.deletionTimestamp)
+    .map(({ spec }: KubeObject) => spec as PvcSpec)
+    .map((spec) => `${spec.resources?.requests?.storage} ${spec.storageClassName}`);
+
+function volumesOf({ name, lifecycle }: RunningCluster): Record<string, VolumeUse> {
+  const { facts } = watched.decisions(name).findLast((each) => each.facts) ?? {};
+  return (facts && engineOf(lifecycle.engine)?.volumes?.(facts)) || {};
+}
+
+/** What `df` says in the pod, in MiB. etcd's image has no such program. */
+async function usedByDf(pod: KubeObject): Promise<number | undefined> {
+  const [{ name = '', volumeMounts = [] } = {}] = (
+    pod['spec'] as { containers: { name: string; volumeMounts: { name: string; mountPath: string }[] }[] }
+  ).containers;
+  const path = volumeMounts.find((each) => each.name === 'data')?.mountPath ?? '';
+  if (name === 'etcd') return undefined;
+  const output = await stage.kubectl('exec', pod.metadata.name, '-c', name, '--', 'df', '-Pm', path);
+  return Number(/ \d+ +(\d+) +\d+ +\d+% /.exec(output)?.[1]);
+}
+
+/** The databases that see their file system. The others add up their files. */
+const exact = ['postgres', 'mongodb', 'kafka'];
+
+describe('storage', { concurrency: 3, skip }, () => {
+  for (const [name, given] of chosenLifecycles().filter(([, { isEachAlone }]) => !isEachAlone))
+    describe(`${name} moves`, { concurrency: 1 }, () => {
+      const lifecycle = withStorage(inGate(given), storageOf(given, '2Gi', 'local'));
+      const cluster = runningCluster(seen, name, lifecycle);
+      const { members } = lifecycle;
+      const phase = sequentialPhases();
+      after(cluster.remove);
+
+      phase('every member reports its volume use', async (t) => {
+        await phases['it is created'](cluster);
+        await cluster.until('all are measured', () => Object.keys(volumesOf(cluster)).length === members);
+        const [[member = '', use] = []] = Object.entries(volumesOf(cluster));
+        const [used, capacity] = [(use?.usedBytes ?? 0) / mib, (use?.capacityBytes ?? 0) / mib];
+        const df = await usedByDf(cluster.pod(member));
+        t.diagnostic(`${member} reports ${used} of ${capacity} MiB; df says ${df}`);
+        assert.ok(capacity > 1800 && capacity <= 2048, `${capacity} MiB`);
+        if (df !== undefined) assert.ok(used > df - (exact.includes(given.engine) ? 64 : 160));
+        if (df !== undefined && exact.includes(given.engine)) assert.ok(used < df + 64);
+        assert.equal(conditionOf(cluster.resource(), 'DiskSpaceLow')?.status, 'False');
+      });
+
+      phase('to the class network and half the size, with every write', async (t) => {
+        await cluster.servesAll();
+        cluster.takePause();
+        await cluster.patch(storageOf(given, '1Gi', 'network'));
+        const hasMoved = () => shapesOf(cluster).every((shape) => shape === '1Gi network');
+        await cluster.until('all PVCs are new', hasMoved);
+        await cluster.settles(members);
+        t.diagnostic(cluster.takePause());
+        assert.equal(conditionOf(cluster.resource(), 'SpecApplied')?.status, 'True');
+        await cluster.finish();
+      });
+    });
+
+  for (const [name, given] of chosenLifecycles().filter(([each]) => ['postgres', 'nats'].includes(each)))
+    describe(`${name} grows`, { concurrency: 1 }, () => {
+      const lifecycle = withStorage(inGate(given), storageOf(given, '512Mi', 'local', '4Gi'));
+      const cluster = runningCluster(seen, `${name}-filled`, lifecycle);
+      after(cluster.remove);
+
+      sequentialPhases()('a writer stores more than the volume held, and is never refused', async (t) => {
+        await phases['it is created'](cluster);
+        await cluster.servesAll();
+        const refusals = await fill(cluster, 520);
+        t.diagnostic(`${shapesOf(cluster)}; ${refusals.length} writes were repeated: ${[...new Set(refusals)]}`);
+        // A NATS member restarts for its new limit, which ends connections.
+        const ofSpace = (text: string) => given.engine !== 'nats' || /space|resources|maximum|exceed/i.test(text);
+        assert.deepEqual(refusals.filter(ofSpace), []);
+        assert.ok(shapesOf(cluster).every((shape) => !shape.startsWith('512Mi')));
+        await cluster.settles(lifecycle.members);
+        await cluster.finish();
+      });
+    });
+});
+
+/** Writes so many MiB that do not compress, at 2 MiB/s. Returns the errors. */
+async function fill(cluster: RunningCluster, totalMib: number): Promise<string[]> {
+  const { connect, port } = cluster.lifecycle;
+  const open = () => connect(addressesOf([cluster.pod(cluster.leader())], port)[0] ?? '', { timeoutMs: 30_000 });
+  const refusals: string[] = [];
+  let store = open();
+  for (let count = 0; count < 2 * totalMib && refusals.length < 100; ) {
+    const paced = sleep(250);
+    try {
+      await store.put(`filler/${count}`, randomBytes(0.375 * mib).toString('base64'));
+      count++;
+    } catch (error) {
+      refusals.push(String(error));
+      store.close();
+      await cluster.servesAll();
+      store = open();
+    }
+    await paced;
+  }
+  store.close();
+  return refusals;
+}
