@@ -4,12 +4,13 @@ import type { Facts } from '../../members/index.ts';
 import type { Answer, ObserveContext } from '../../reconciler/contract.ts';
 import type { Member } from './client/client.ts';
 import type { StreamsFact } from './nodes.ts';
+import { natsSpec } from './resource.ts';
 import type { NatsMemberStatus } from './rules.ts';
 
 /** Counts the streams of each member, but only while a member may have to be replaced. */
 export async function observeStreams(
-  { pods, members, nodes, resource }: Facts<Answer<NatsMemberStatus>>,
-  { signal }: ObserveContext,
+  { pods, claims, members, nodes, resource }: Facts<Answer<NatsMemberStatus>>,
+  { signal, resource: object }: ObserveContext,
   connect: Connect<Member>,
 ): Promise<{ streams?: Answer<StreamsFact> }> {
   const all = pods.ok ? pods.value : [];
@@ -18,7 +19,13 @@ export async function observeStreams(
   );
   const answering = all.filter(({ name }) => members[name]?.ok);
   const [first] = answering;
-  if (!first || !(isNodeLost || all.some(({ name }) => name === resource?.replace))) return {};
+  const storage = natsSpec.safeParse(object?.['spec']).data?.storage;
+  const isOfOtherStorage = (claims.ok ? claims.value : []).some(
+    ({ name, asked }) =>
+      asked && name in members && (asked.size !== storage?.size || asked.class !== storage?.class),
+  );
+  const isRequested = all.some(({ name }) => name === resource?.replace);
+  if (!first || !(isNodeLost || isRequested || isOfOtherStorage)) return {};
   const at = (ip: string | null) => connect(ip ?? '', AbortSignal.any([signal, AbortSignal.timeout(1500)]));
   const streams = await answer(async () => {
     const lists = await Promise.all(answering.map(({ ip }) => at(ip).streams()));
