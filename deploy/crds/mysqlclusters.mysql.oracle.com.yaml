@@ -395,6 +395,11 @@ spec:
                   description: Settings for the members' PVCs.
                   type: object
                   properties:
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     keepAfterDelete:
                       description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
                         deletes them immediately. A cluster recreated within that time gets its data back.
@@ -676,11 +681,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:

@@ -300,11 +300,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -747,11 +752,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -1330,11 +1336,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -1831,11 +1842,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -2492,6 +2504,11 @@ spec:
                   description: Settings for the PVCs created from pod.persistentVolumeClaimSpec.
                   type: object
                   properties:
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     keepAfterDelete:
                       description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
                         deletes them immediately. A cluster recreated within that time gets its data back.
@@ -3601,11 +3618,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -4134,11 +4156,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -4415,11 +4438,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -4932,11 +4960,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -5973,6 +6002,11 @@ spec:
                   description: Settings for the members' PVCs.
                   type: object
                   properties:
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     keepAfterDelete:
                       description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
                         deletes them immediately. A cluster recreated within that time gets its data back.
@@ -6254,11 +6288,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -6691,11 +6726,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -7143,11 +7183,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -7420,11 +7461,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -8019,11 +8065,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -8467,11 +8514,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -8961,11 +9013,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -9736,11 +9789,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -10192,11 +10250,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:

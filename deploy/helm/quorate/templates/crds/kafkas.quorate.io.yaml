@@ -287,11 +287,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -823,11 +828,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
