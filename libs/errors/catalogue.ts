@@ -194,6 +194,10 @@ export const catalogue = {
     'no matching records were found',
     'Check the name, the namespace and --kube. Records past the retention limit are gone.',
   ),
+  CLUSTER_NOT_FOUND: entry(false, 'there is no such cluster', '`quorate status` lists the clusters.'),
+  MEMBER_NOT_FOUND: entry(false, 'there is no such member', '`quorate status` shows the members.'),
+  BACKUP_NOT_FOUND: entry(false, 'there is no such backup', '`kubectl get backups` lists the backups.'),
+  CLIENT_MISSING: entry(false, 'a program could not be started', 'Install it on this machine, in PATH.'),
   KEY_UNCLEAR: entry(false, 'the cluster name is ambiguous', 'Use <engine>/<namespace>/<name>.'),
   RECORDING_REFUSED: entry(
     false,

@@ -25,7 +25,7 @@ export interface Observing<Open, MemberStatus> {
 }
 
 export interface EngineDefinition<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>
-  extends Pick<Engine, 'copying' | 'example' | 'commandFields'> {
+  extends Pick<Engine, 'copying' | 'example' | 'shell' | 'commandFields'> {
   planner: MembersPlanner<Spec, MemberStatus>;
   rules: Rules<Spec, MemberStatus>;
   /** Without it, members are not queried, and pod readiness is all that is known of them. */
@@ -67,7 +67,7 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
   isSimulated: boolean,
   now = (): number => performance.now(),
 ): Engine<Spec, All> {
-  const { planner, rules, client, copying, example, commandFields } = definition;
+  const { planner, rules, client, copying, example, shell, commandFields } = definition;
   const credentials = new Map<string, Credentials>();
   const connect = (transport && client?.authenticated(transport, credentials)) as Open;
   const ask = async (address: string, signal: AbortSignal): Promise<MemberStatus> =>
@@ -80,6 +80,7 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
     ...(rules.authField !== undefined && { authField: rules.authField }),
     ...(copying && { copying }),
     ...(example && { example }),
+    ...(shell && { shell }),
     ...(commandFields && { commandFields }),
     owned: [resourceTypes.pod, resourceTypes.claim, resourceTypes.service, resourceTypes.budget],
     observe(context) {

@@ -7,6 +7,7 @@ import type { BackupDriver } from './backup.ts';
 import type { Blocked } from './blocked.ts';
 import type { Example } from './example.ts';
 import type { Behind } from './lag.ts';
+import type { Shell } from './shell.ts';
 
 export type { ResourceDefinition } from '../kube/definition.ts';
 export type { Blocked } from './blocked.ts';
@@ -51,6 +52,8 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   copying?: BackupDriver;
   /** The spec field that makes clients authenticate, if that is optional. */
   authField?: string;
+  /** For `quorate shell`. Without it, that runs `sh` in a member. */
+  shell?: Shell;
   /** For `quorate up --example`. */
   example?: Example;
 }

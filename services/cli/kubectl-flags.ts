@@ -8,7 +8,7 @@ import { connect, type Target } from './remote/connect.ts';
 const listing = ['status', 'usage', 'ui'];
 
 /** They read nothing from NATS. */
-const withoutRecords = ['plan', 'recover', 'replace', 'upgrade'];
+const withoutRecords = ['backup', 'logs', 'restore', 'shell', 'plan', 'recover', 'replace', 'upgrade'];
 
 interface Flags extends Target {
   namespace?: string;

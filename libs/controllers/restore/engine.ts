@@ -36,6 +36,7 @@ import { patchAsRead } from '../../reconciler/patch.ts';
 import { clusterFact, pullSecretsOf } from '../backup/observe.ts';
 import { annotateCluster } from '../backup/steps.ts';
 import type { DeleteRequest } from './drill.ts';
+import { grownSizeOf, growsByItself, withSize } from './grown.ts';
 import { lastBackupOf } from './last-backup.ts';
 import { type CreateCluster, type RestoreFacts, type Source, sizeIn, type Target } from './plan.ts';
 import { planner } from './planner.ts';
@@ -120,7 +121,8 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     // The spec already has the Preset's values. A restore must not depend on a Preset that may have changed or been
     // deleted.
     const { preset: _preset, ...values } = (cluster?.['spec'] ?? {}) as { preset?: string };
-    const clusterSpec = cluster?.['spec'] ? values : null;
+    const grown = cluster && (await grownSize(kind, cluster, { key, kube, resource, signal }));
+    const clusterSpec = cluster?.['spec'] ? (grown ? withSize(values, grown) : values) : null;
     const of = cluster ? { name: cluster.metadata.name, uid: cluster.metadata.uid ?? '' } : null;
     const { smallest = {}, isEachAlone, isUnpacked } = copyingOf(kind) ?? {};
     const { drill } = (resource?.['spec'] ?? {}) as Partial<RestoreSpec>;
@@ -134,6 +136,16 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       ...(isEachAlone && { isEachAlone }),
       ...(isUnpacked && { isUnpacked }),
     };
+  }
+
+  async function grownSize(
+    kind: string,
+    { metadata: { name }, spec }: KubeObject,
+    { key: { namespace }, kube, signal }: ObserveContext,
+  ): Promise<string | undefined> {
+    if (!growsByItself(spec)) return undefined;
+    const labels = labelsOf({ engine: databaseOf(kind)?.name ?? '', namespace, name });
+    return grownSizeOf(spec, (await kube.list(resourceTypes.claim, { namespace, labels, signal })).items);
   }
 
   async function targetOf(
@@ -216,7 +228,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
         claims?.items.length &&
         pods?.items.some(restores) && { mountsBackup: true }),
       createdAtMs: timeOf(cluster.metadata.creationTimestamp),
-      size: sizeIn(cluster['spec'] ?? {}),
+      size: grownSizeOf(cluster['spec'], claims?.items ?? []) ?? sizeIn(cluster['spec'] ?? {}),
       ...(spec.drill &&
         formed && { members: await clusterFact(database, { cluster: { kind, name } }, context) }),
     };

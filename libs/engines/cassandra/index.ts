@@ -1,5 +1,6 @@
 import { observeLoaders, pollLoader } from '../../members/backup/observe.ts';
 import { defineEngine, memberClient } from '../../members/runtime.ts';
+import { script } from '../../members/scripts/load.ts';
 import { backupDriver } from './backup/index.ts';
 import { connectCassandra } from './client/client.ts';
 import { example } from './example.ts';
@@ -21,4 +22,5 @@ export const engine = defineEngine({
   simulator: () => cassandraSimulator(),
   copying: backupDriver,
   example,
+  shell: { script: script('libs/engines/cassandra/pod/shell.sh') },
 });

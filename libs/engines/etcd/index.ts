@@ -5,6 +5,7 @@ import { example } from './example.ts';
 import { clientPort } from './names.ts';
 import { planner } from './planner.ts';
 import { etcdRules } from './rules.ts';
+import { shell } from './shell.ts';
 import { etcdSimulator } from './simulator/simulator.ts';
 import { etcdSteps } from './steps/index.ts';
 
@@ -24,4 +25,5 @@ export const engine = defineEngine({
   simulator: () => etcdSimulator(),
   copying: backupDriver,
   example,
+  shell,
 });

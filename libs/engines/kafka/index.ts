@@ -1,5 +1,6 @@
 import { observeLoaders, type PollLoader, pollLoader } from '../../members/backup/observe.ts';
 import { answer, defineEngine, memberClient } from '../../members/runtime.ts';
+import { script } from '../../members/scripts/load.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import { backupDriver } from './backup/index.ts';
 import { type Connect, connectKafka } from './client/client.ts';
@@ -57,4 +58,5 @@ export const engine = defineEngine({
     }),
   copying: backupDriver,
   example,
+  shell: { script: script('libs/engines/kafka/pod/shell.sh') },
 });

@@ -1,4 +1,5 @@
 import { defineEngine, timedClient } from '../../members/runtime.ts';
+import { script } from '../../members/scripts/load.ts';
 import { backupDriver } from './backup/index.ts';
 import { connectMongodb } from './client/client.ts';
 import { example } from './example.ts';
@@ -16,4 +17,5 @@ export const engine = defineEngine({
   simulator: () => mongodbSimulator(),
   copying: backupDriver,
   example,
+  shell: { script: script('libs/engines/mongodb/pod/shell.sh') },
 });

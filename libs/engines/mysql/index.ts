@@ -1,6 +1,7 @@
 import { resourceTypes } from '../../kube/object.ts';
 import { observeArchiver, pollArchiver } from '../../members/backup/observe.ts';
 import { answer, defineEngine, pollMembers, timedClient } from '../../members/runtime.ts';
+import { script } from '../../members/scripts/load.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import { backupDriver } from './backup/index.ts';
 import { connectMysql } from './client/client.ts';
@@ -46,4 +47,5 @@ export const engine = defineEngine({
   simulator: () => mysqlSimulator(),
   copying: backupDriver,
   example,
+  shell: { script: script('libs/engines/mysql/pod/shell.sh') },
 });

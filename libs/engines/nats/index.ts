@@ -5,6 +5,7 @@ import { connectMember, type Member } from './client/client.ts';
 import { example } from './example.ts';
 import { planner } from './planner.ts';
 import { type NatsMemberStatus, natsRules } from './rules.ts';
+import { shell } from './shell.ts';
 import { natsSimulator } from './simulator/simulator.ts';
 import { natsSteps } from './steps/index.ts';
 import { observeStreams } from './streams.ts';
@@ -26,4 +27,5 @@ export const engine = defineEngine({
   simulator: () => anyProgram<NatsMemberStatus, Member>(natsSimulator),
   copying: backupDriver,
   example,
+  shell,
 });

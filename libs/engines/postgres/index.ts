@@ -1,5 +1,6 @@
 import { observeArchiver, pollArchiver } from '../../members/backup/observe.ts';
 import { defineEngine, pollMembers, timedClient } from '../../members/runtime.ts';
+import { script } from '../../members/scripts/load.ts';
 import { backupDriver } from './backup/index.ts';
 import { connectPostgres } from './client/client.ts';
 import { example } from './example.ts';
@@ -33,4 +34,5 @@ export const engine = defineEngine({
   simulator: () => postgresSimulator(),
   copying: backupDriver,
   example,
+  shell: { script: script('libs/engines/postgres/pod/shell.sh') },
 });

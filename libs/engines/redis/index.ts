@@ -1,5 +1,6 @@
 import { answerTimeoutMs, queryOnce } from '../../members/client/member-client.ts';
 import { defineEngine, pollMembers, timedClient } from '../../members/runtime.ts';
+import { script } from '../../members/scripts/load.ts';
 import { ownUser } from './account.ts';
 import { backupDriver } from './backup/index.ts';
 import { type Connect, connectRedis } from './client/client.ts';
@@ -42,4 +43,5 @@ export const engine = defineEngine({
   simulator: ({ spec, facts }) => (hasOnePrimary(spec, facts) ? groupSimulator() : redisSimulator()),
   copying: backupDriver,
   example,
+  shell: { script: script('libs/engines/redis/pod/shell.sh') },
 });

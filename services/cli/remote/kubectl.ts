@@ -6,8 +6,9 @@ import { promisify } from 'node:util';
 import { messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
 import { wait } from '../../../libs/service/backoff.ts';
 import type { Log } from '../../../libs/service/log.ts';
+import { attach } from '../processes/attach.ts';
 
-/** `kubectl exec` and `kubectl port-forward`, with the kubeconfig of this process. */
+/** Runs kubectl, with the kubeconfig of this process. */
 
 export interface PodName {
   namespace: string;
@@ -24,6 +25,13 @@ function kubectl(): Promise<string> {
   });
   return found;
 }
+
+/** Runs kubectl on this terminal, and returns its exit code. */
+export const attachKubectl = async (args: string[]): Promise<number> => attach(await kubectl(), args);
+
+/** Returns what kubectl printed. Rejects with an error that has its `stderr`. */
+export const runKubectl = async (args: string[]): Promise<string> =>
+  (await promisify(execFile)(await kubectl(), args, { timeout: 30_000, maxBuffer: 2 ** 26 })).stdout;
 
 /** Returns what the command printed. Rejects with an error that has its `stderr`. */
 export async function execIn(
@@ -85,7 +93,7 @@ export async function forwardPort(
       const reason = await forwardOnce().catch(messageOf);
       if (!hasListened)
         return listening.reject(new QuorateError('BUS_UNREACHABLE', `kubectl port-forward: ${reason}`));
-      if (!signal.aborted && reason !== last) log.warn({ reason }, 'the port-forward to NATS ended');
+      if (!signal.aborted && reason !== last) log.warn({ reason }, 'the port-forward ended');
       last = reason;
     }
   };

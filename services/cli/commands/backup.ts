@@ -1,0 +1,44 @@
+import type { Command } from 'commander';
+import { exampleCluster } from '../../../libs/engines/names.ts';
+import { type BackupSpec, backupType } from '../../../libs/members/backup/backup-resource.ts';
+import { type ClusterOptions, clusterCommand, existing, withCluster } from '../remote/cluster.ts';
+import { type RequestOptions, requestExitCodes, requestFor, submit } from '../remote/request.ts';
+
+interface BackupOptions extends ClusterOptions, RequestOptions {
+  claim?: string;
+}
+
+const help = `
+Creates a Backup resource and prints its progress. Ctrl-C stops only the output. The backup goes to
+the cluster's spec.backup.to, and the retention of scheduled backups never deletes it.
+
+${requestExitCodes}
+
+Examples:
+  quorate backup ${exampleCluster.name}
+  quorate backup ${exampleCluster.name} --claim backups --name before-migration`;
+
+export function addBackup(program: Command): void {
+  clusterCommand(program, 'backup')
+    .description('back up a cluster now')
+    .option('--name <name>', "name of the Backup (default: the cluster's name and the time)")
+    .option('--claim <name>', 'write to this PVC instead of spec.backup.to')
+    .option('--dry-run', 'print the manifest, and create nothing')
+    .option('--no-wait', 'return as soon as the Backup is created')
+    .addHelpText('after', help)
+    .action(backup);
+}
+
+const backup = (text: string, options: BackupOptions, command: Command): Promise<void> =>
+  withCluster(text, options, async (cluster) => {
+    const { kube, key, engine } = cluster;
+    const { claim, name } = options;
+    const own = ((existing(cluster)['spec'] ?? {}) as { backup?: object }).backup;
+    if (!own && claim === undefined)
+      command.error(`error: ${key.name} has no spec.backup; name a PVC with --claim`);
+    const spec: BackupSpec = {
+      cluster: { kind: engine.resource.kind, name: key.name },
+      ...(claim !== undefined && { to: { claim: { name: claim } } }),
+    };
+    await submit(kube, backupType, requestFor(backupType, key, spec, name), options);
+  });

@@ -1,0 +1,76 @@
+import type { Command } from 'commander';
+import { engineOf } from '../../../libs/engines/index.ts';
+import { QuorateError } from '../../../libs/errors/catalogue.ts';
+import { connectKube } from '../../../libs/kube/client.ts';
+import { resourceTypeOf } from '../../../libs/kube/definition.ts';
+import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
+import type { Kube } from '../../../libs/kube/kube.ts';
+import { type KubeObject, labels, resourceTypes } from '../../../libs/kube/object.ts';
+import { type Engine, labelsOf } from '../../../libs/reconciler/contract.ts';
+import { keysFrom, onlyKey } from '../records/keys.ts';
+import { findEndpoints } from './endpoints.ts';
+
+/** For commands that work on one cluster through the Kubernetes API. */
+
+export interface ClusterOptions {
+  namespace?: string;
+  kube?: string;
+  dir: string;
+}
+
+export interface NamedCluster {
+  kube: Kube;
+  key: ClusterKey;
+  engine: Engine;
+  /** `undefined` if it does not exist. Only a key with its engine can name such a cluster. */
+  resource: KubeObject | undefined;
+}
+
+/** Adds the command, with the cluster as its first argument. */
+export const clusterCommand = (program: Command, name: string): Command =>
+  program
+    .command(name)
+    .argument('<key>', 'the cluster: <engine>/<namespace>/<name>, <engine>/<name> or <name>')
+    .option('-n, --namespace <namespace>', 'namespace, if the key has none (default: from the kubeconfig)')
+    .option('--kube <id>', 'ID of the Kubernetes cluster (default: QUORATE_KUBE or local)')
+    .option('--dir <dir>', 'directory of the "quorate up" run to use', '.quorate');
+
+export async function withCluster(
+  text: string,
+  options: ClusterOptions,
+  work: (cluster: NamedCluster) => Promise<void>,
+): Promise<void> {
+  const { kube: id, kubeconfigPath } = await findEndpoints(options.dir, options.kube);
+  // For kubectl, if the API server is that of a `quorate up`.
+  if (kubeconfigPath !== undefined) process.env['KUBECONFIG'] = kubeconfigPath;
+  const kube = connectKube({ id, kubeconfigPath });
+  const read = async ({ engine, namespace, name }: ClusterKey): Promise<KubeObject | undefined> => {
+    const { resource } = engineOf(engine) ?? {};
+    return resource && kube.get(resourceTypeOf(resource), namespace, name);
+  };
+  try {
+    const keys = keysFrom(text, options.namespace).filter(({ engine }) => engineOf(engine)?.copying);
+    const key = await onlyKey(keys, async (each) => (await read(each)) !== undefined);
+    const engine = key && engineOf(key.engine);
+    if (!key || !engine) throw new QuorateError('CLUSTER_NOT_FOUND', `"${text}" names no database cluster`);
+    await work({ kube, key, engine, resource: await read(key) });
+  } finally {
+    await kube.close();
+  }
+}
+
+export function existing({ key, resource }: NamedCluster): KubeObject {
+  if (!resource) throw new QuorateError('CLUSTER_NOT_FOUND', formatKey(key));
+  return resource;
+}
+
+/** The pods of its members, or the named one. Throws if there is none. */
+export async function memberPods({ kube, key }: NamedCluster, member?: string): Promise<KubeObject[]> {
+  const { items } = await kube.list(resourceTypes.pod, { namespace: key.namespace, labels: labelsOf(key) });
+  const all = items.filter(({ metadata }) => metadata.labels?.[labels.member] !== undefined);
+  const found = all.filter(({ metadata }) => member === undefined || metadata.name === member);
+  if (found.length > 0) return found;
+  const names = all.map(({ metadata }) => metadata.name).join(', ');
+  const has = names === '' ? 'has no member pods' : `has ${names}, but not ${member}`;
+  throw new QuorateError('MEMBER_NOT_FOUND', `${formatKey(key)} ${has}`);
+}

@@ -1,0 +1,146 @@
+import assert from 'node:assert/strict';
+import { after, describe } from 'node:test';
+import { mergePatch } from '../../../libs/kube/merge-patch.ts';
+import { dataOf, entriesOf } from '../../../libs/members/auth/password.ts';
+import { fromLaptop } from '../command-line.ts';
+import { chosenLifecycles, inGate } from '../lifecycles/all.ts';
+import { backupNames, createBackupPvc } from '../lifecycles/backup.ts';
+import { phases, sequentialPhases } from '../lifecycles/lifecycle.ts';
+import { addressesOf, runningCluster, watchedCluster } from '../lifecycles/running-cluster.ts';
+import { conditionOf, openStage } from '../stage.ts';
+
+/** `quorate shell`, `logs`, `report`, `backup` and `restore`, from a machine that has only a kubeconfig. */
+
+const seen = await openStage();
+const { stage, watched } = seen;
+
+const quorate = (args: string[], input = ''): Promise<string> =>
+  fromLaptop({ kubeconfigPath: stage.kubeconfigPath, input }, ...args);
+
+const password = { secret: 'planted' };
+const planted = `planted "it's" $HOME \\`;
+await stage.apply({
+  apiVersion: 'v1',
+  kind: 'Secret',
+  metadata: { name: password.secret },
+  data: dataOf({ password: planted }),
+});
+
+/** A small cluster with a password and TLS, and sessions with it: the client's arguments, and its input. */
+const sessions: Record<string, { spec: object; asks: [args: string[], input?: string][]; answer: RegExp }> = {
+  postgres: {
+    spec: { members: 1, password },
+    asks: [[['-At'], 'SELECT current_user, ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()']],
+    answer: /^app\|t$/m,
+  },
+  mysql: {
+    spec: { members: 1, rootPasswordSecret: { name: password.secret } },
+    asks: [[['-N', '-e', "SELECT current_user(); SHOW STATUS LIKE 'Ssl_version'"]]],
+    answer: /^root@.*\nSsl_version\tTLS/,
+  },
+  session: {
+    spec: { replicas: 1, password },
+    asks: [[['set', 'a', 'hello']], [['get', 'a']]],
+    answer: /^hello$/m,
+  },
+  cassandra: {
+    spec: { members: 1, password, users: null },
+    asks: [[['-e', 'SELECT rack FROM system.local']]],
+    answer: /rack1/,
+  },
+  kafka: {
+    spec: { members: 1, password, users: [], topics: [{ name: 'greetings' }] },
+    asks: [
+      [['kafka-console-producer', '--topic', 'greetings'], 'hello\n'],
+      [
+        [
+          'kafka-console-consumer',
+          '--topic',
+          'greetings',
+          '--partition',
+          '0',
+          '--from-beginning',
+          '--max-messages',
+          '1',
+        ],
+      ],
+    ],
+    answer: /^hello$/m,
+  },
+  etcd: { spec: { size: 1 }, asks: [[['put', 'a', 'hello']], [['get', 'a']]], answer: /^hello$/m },
+};
+
+describe('commands', { concurrency: 3 }, () => {
+  for (const [engine, given] of chosenLifecycles().filter(([each]) => each in sessions))
+    describe(`${engine} with TLS`, { concurrency: 1 }, () => {
+      const { spec = {}, asks = [], answer = /$^/ } = sessions[engine] ?? {};
+      const name = `${engine}-tls`;
+      const cluster = watchedCluster(seen, name, inGate(given));
+      const phase = sequentialPhases();
+      after(cluster.remove);
+
+      phase('shell is logged in', async () => {
+        await cluster.apply(mergePatch(cluster.lifecycle.spec, { ...spec, tls: {} }) as object);
+        const isHealthy = () => watched.decisions(name).at(-1)?.plan?.reason === 'Healthy';
+        await cluster.until(
+          'it is healthy',
+          () => isHealthy() && conditionOf(cluster.resource(), 'Ready')?.status === 'True',
+        );
+        let output = '';
+        for (const [args, input] of asks) output = await quorate(['shell', name, '--', ...args], input);
+        assert.match(output, answer);
+        const [args = [], input] = asks.at(-1) ?? [];
+        assert.match(await quorate(['shell', name, '--member', `${name}-1`, '--', ...args], input), answer);
+        await assert.rejects(quorate(['shell', name, '--member', 'other']), /but not other/);
+      });
+
+      phase('logs has every member, and report no secret', async () => {
+        const logs = await quorate(['logs', name]);
+        for (const { metadata } of cluster.pods()) assert.ok(logs.includes(`[pod/${metadata.name}/`));
+        const key =
+          entriesOf(await stage.get('secret', `${name}-tls`))['tls.key']?.split('\n')[1] ?? assert.fail();
+        if (given.engine !== 'etcd') {
+          const toLog = `printf 'quoted: %s\\n' "$0" "$1" >/proc/1/fd/1`;
+          await stage.kubectl('exec', `${name}-1`, '-c', given.engine, '--', 'sh', '-c', toLog, planted, key);
+        }
+        const text = await quorate(['report', name, '--file', '-']);
+        const report = JSON.parse(text) as { missing: string[]; records: unknown[] };
+        assert.deepEqual(report.missing, []);
+        assert.ok(report.records.length > 0);
+        if (given.engine !== 'etcd') assert.equal(text.match(/quoted: \(secret\)"/g)?.length, 2);
+        for (const secret of [key, 'it\'s\\" $HOME']) assert.ok(!text.includes(secret));
+      });
+    });
+
+  for (const [name, given] of chosenLifecycles().filter(([each]) =>
+    ['postgres', 'etcd', 'session'].includes(each),
+  ))
+    describe(`${name} under writers`, { concurrency: 1 }, () => {
+      const cluster = runningCluster(seen, name, inGate(given));
+      const { again, claim } = backupNames(name);
+      after(cluster.remove);
+
+      sequentialPhases()('backup and restore keep every earlier write', async (t) => {
+        await phases['it is created'](cluster);
+        await createBackupPvc(cluster);
+        await cluster.servesAll();
+        await assert.rejects(quorate(['restore', name, '--to', again]), /has no complete Backup/);
+        const verify = cluster.writers.get('')?.remember() ?? assert.fail();
+        cluster.takePause();
+        assert.match(await quorate(['backup', name, '--claim', claim]), /^Complete: /m);
+        t.diagnostic(`backup: ${cluster.takePause()}`);
+        assert.match(await quorate(['restore', name, '--to', again]), /^Complete: /m);
+        await verify(addressesOf(watched.pods(again), given.port));
+        await cluster.finish();
+
+        await assert.rejects(quorate(['restore', name, '--in-place'], 'yes\n'), {
+          code: 1,
+          stdout: /Nothing was changed/,
+        });
+        assert.match(await quorate(['restore', name, '--in-place', '--dry-run']), /replace: true/);
+        assert.match(await quorate(['restore', name, '--in-place'], `${name}\n`), /^Complete: /m);
+        await cluster.settles(given.members);
+        await verify(addressesOf(cluster.pods(), given.port));
+      });
+    });
+});
