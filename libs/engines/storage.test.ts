@@ -219,3 +219,27 @@ test('a forecast knows the volume use', async () => {
   assert.deepEqual(engine.volumes?.(await simulation?.facts()), engine.volumes?.(state.facts));
   assert.equal(Object.keys(engine.volumes?.(state.facts) ?? {}).length, 3);
 });
+
+test('a migration waits for the maintenance window, and an expansion does not', async () => {
+  const storage = { size: '10Gi', class: 'a', max: '99Gi' };
+  const { state, until, settle, change, edit, shapes, uids } = await running('postgres', storage, { maintenance: { windows: [] } });
+  const before = uids();
+  state.reading = { usedBytes: 9 * gib };
+  change({ ...storage, class: 'b' });
+  const held = await until('nothing is left to do', ({ steps }) => steps.length === 0);
+  assert.match(conditionOf(held, 'MaintenancePending')?.message ?? '', /^waiting: replacing example-2/);
+  assert.deepEqual([uids(), shapes()], [before, ['15Gi a']]);
+  edit({ maintenance: undefined });
+  await settle();
+  assert.deepEqual(shapes(), ['15Gi b']);
+});
+
+test('a NATS member restarts after an expansion, for its store limit', async () => {
+  const { state, until, shapes, node, pvcs } = await running('nats', { size: '10Gi', class: 'a', max: '15Gi' });
+  state.reading = { usedBytes: 9 * gib, capacityBytes: 10 * gib };
+  const { steps } = await until('it restarts', ({ reason }) => reason === 'StoreLimitRaised');
+  assert.deepEqual([steps.map(({ step }) => step), shapes()], [['deletePod'], ['15Gi a']]);
+  state.reading = { usedBytes: 9 * gib, capacityBytes: 15 * gib };
+  await until('it is back', ({ reason }) => reason === 'Healthy');
+  assert.deepEqual([node.running().length, pvcs().length], [3, 3]);
+});

@@ -42,6 +42,7 @@ export interface World<Spec = any, MemberStatus = any, Stored extends StoredStat
   drainable?: string[];
   /** The member that is replaced next for its storage, see storage/migration.ts. */
   outgoing?: string;
+  /** Planned disruptions must wait for a maintenance window, see maintenance/hold.ts. */
   isHeld?: true;
   nowMs: number;
 }
@@ -57,6 +58,9 @@ export interface Decided {
   dueAtMs?: number;
   blocked?: Blocked;
 }
+
+/** A decision with the reason of its situation. */
+export type Choice = [reason: string, decided: Decided];
 
 /** One runbook rule. It returns `undefined` if it does not apply. */
 export interface Situation<Where = World> {

@@ -54,6 +54,8 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   authField?: string;
   /** For `quorate shell`. Without it, that runs `sh` in a member. */
   shell?: Shell;
+  /** Users can choose its primary, with `quorate switchover`. */
+  switchesOver?: true;
   /** For `quorate up --example`. */
   example?: Example;
 }

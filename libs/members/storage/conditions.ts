@@ -1,22 +1,24 @@
+import type { Replacing } from '../nodes/replace.ts';
 import type { Condition } from '../../reconciler/contract.ts';
 import type { PvcFact } from '../facts/facts.ts';
 import { quantityOf } from '../spec/quantity.ts';
-import type { Decided, World } from '../world.ts';
+import type { Choice, World } from '../world.ts';
 import { sharesFileSystem } from './growth.ts';
-import { type Migration, migrating } from './migration.ts';
+import { migrating, migrationOf } from './migration.ts';
 import { bytesOf } from './size.ts';
 import { capacityOf, fillingShare, isFilling, lacksRoom, volumeUseOf } from './use.ts';
 
 /** What the status says of the volumes. Pure. */
 
 /** Adds DiskSpaceLow, and corrects Available and SpecApplied. */
-export function withStorageConditions(
-  world: World,
-  migration: Migration | undefined,
-  [reason, decided]: [string, Decided],
+export function withStorageConditions<Where extends World>(
+  world: Where,
+  replacing: Replacing<Where>,
+  [reason, decided]: Choice,
   conditions: Condition[],
 ): Condition[] {
   if (!world.facts.installation) return conditions;
+  const migration = migrationOf(world, replacing);
   const corrected = conditions.map((each): Condition => {
     if (each.type === 'Available' && each.status === 'True') return writesRefused(world) ?? each;
     if (each.type !== 'SpecApplied' || !migration) return each;

@@ -5,7 +5,7 @@ import { leads } from '../nodes/state.ts';
 import { templateOf } from '../objects/member-template.ts';
 import { quantityOf } from '../spec/quantity.ts';
 import { isOpen } from '../state.ts';
-import type { Decided, World } from '../world.ts';
+import type { Choice, World } from '../world.ts';
 import { bytesOf, fittingShare, intendedSize, isBound, isOutdated, mostUsed, peersOf } from './size.ts';
 import { readingOf } from './use.ts';
 
@@ -15,9 +15,9 @@ import { readingOf } from './use.ts';
  */
 
 export const migrating = 'StorageMigrating';
-export const refused = 'StorageRefused';
+const refused = 'StorageRefused';
 
-export interface Migration {
+interface Migration {
   /** For the condition SpecApplied. */
   reason: string;
   message: string;
@@ -53,7 +53,7 @@ export function migrationOf<Where extends World>(
   const [next] = pods
     .filter(({ name }) => fitting.some((claim) => claim.name === name))
     .sort((a, b) => Number(leads(world, a)) - Number(leads(world, b)));
-  const mayStart = isOpen(notes) && !template.paused && resource.replacement === undefined;
+  const mayStart = isOpen(notes) && !template.paused && !resource.replacement && !notes?.switchover;
   const message = `${changed}. These members are replaced one at a time`;
   return { reason: migrating, message, ...(mayStart && next && { next }) };
 }
@@ -70,28 +70,27 @@ function whyUnfit(world: World, claim: PvcFact): string | undefined {
   return unknown && `the volume use of ${unknown.name} is unknown, so its data may not fit into ${size}`;
 }
 
-/** The world in which the member whose turn it is gives up its leadership, see `whyLeaving`. */
-export const withOutgoing = <Where extends World>(world: Where, migration: Migration | undefined): Where =>
-  migration?.next && !world.isHeld ? { ...world, outgoing: migration.next.name } : world;
-
-/** Takes the place of a healthy cluster's decision. Every other work of the runbook comes first. */
+/**
+ * Runs the runbook, in which the member whose turn it is gives up its leadership, see `whyLeaving`. The migration then
+ * takes the place of `Healthy`, so all other work comes first. It is a planned disruption.
+ */
 export function withMigration<Where extends World>(
   world: Where,
   replacing: Replacing<Where>,
-  migration: Migration | undefined,
-  [reason, decided]: [string, Decided],
-): [string, Decided] {
-  const isIdle = reason === 'Healthy' && (decided.steps ?? []).every(({ independent }) => independent);
-  if (!migration || !isIdle || decided.blocked) return [reason, decided];
+  classify: (world: Where) => Choice,
+): Choice {
+  const migration = world.isHeld ? undefined : migrationOf(world, replacing);
+  if (!migration) return classify(world);
   const { next, blocked, message } = migration;
+  const [reason, decided] = classify(next ? { ...world, outgoing: next.name } : world);
+  const isIdle = reason === 'Healthy' && (decided.steps ?? []).every(({ independent }) => independent);
+  if (!isIdle || decided.blocked) return [reason, decided];
   if (blocked) return [refused, { ...decided, message, blocked }];
   if (!next) return [reason, decided];
-  const about = [next.name];
-  if (world.isHeld) return [migrating, { ...decided, message, about }];
   const moved = world.claims.filter((claim) => !isOutdated(world, claim));
   const why = replacing.whyUnsettled?.(world, moved) ?? whyNotReplaced(world, replacing, next);
   if (why === undefined)
     return [migrating, replaceNow(world, replacing, next, `${world.template.paths.claim} changed`)];
   const waiting = `${next.name} needs a new PVC, but is not replaced yet: ${why}`;
-  return [migrating, { ...decided, message: waiting, about, requeueAfterMs: 5000 }];
+  return [migrating, { ...decided, message: waiting, about: [next.name], requeueAfterMs: 5000 }];
 }
