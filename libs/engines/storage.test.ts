@@ -222,7 +222,9 @@ test('a forecast knows the volume use', async () => {
 
 test('a migration waits for the maintenance window, and an expansion does not', async () => {
   const storage = { size: '10Gi', class: 'a', max: '99Gi' };
-  const { state, until, settle, change, edit, shapes, uids } = await running('postgres', storage, { maintenance: { windows: [] } });
+  const { state, until, settle, change, edit, shapes, uids } = await running('postgres', storage, {
+    maintenance: { windows: [] },
+  });
   const before = uids();
   state.reading = { usedBytes: 9 * gib };
   change({ ...storage, class: 'b' });
@@ -235,7 +237,11 @@ test('a migration waits for the maintenance window, and an expansion does not', 
 });
 
 test('a NATS member restarts after an expansion, for its store limit', async () => {
-  const { state, until, shapes, node, pvcs } = await running('nats', { size: '10Gi', class: 'a', max: '15Gi' });
+  const { state, until, shapes, node, pvcs } = await running('nats', {
+    size: '10Gi',
+    class: 'a',
+    max: '15Gi',
+  });
   state.reading = { usedBytes: 9 * gib, capacityBytes: 10 * gib };
   const { steps } = await until('it restarts', ({ reason }) => reason === 'StoreLimitRaised');
   assert.deepEqual([steps.map(({ step }) => step), shapes()], [['deletePod'], ['15Gi a']]);

@@ -193,7 +193,9 @@ function choose<Where extends World>(
   if (replacement) return ['MemberReplaced', replacement];
   // Every kind has `spec.stopped`, also one whose runbook does not start with `opening`.
   const stops = runbook.some(({ reason }) => reason === stopped.reason);
-  const [reason, decided] = withMigration(world, operation, (where) => classify(stops ? runbook : [stopped, ...runbook], where));
+  const [reason, decided] = withMigration(world, operation, (where) =>
+    classify(stops ? runbook : [stopped, ...runbook], where),
+  );
   const refusal = reason === 'Healthy' && stopRefused.decide(world);
   return (
     switchoverRequest(world, decided) ??

@@ -1,6 +1,6 @@
 import type { Situation, World } from '../../members/index.ts';
 import { deletePod } from '../../members/steps/plan.ts';
-import { isFilling, volumeUseOf } from '../../members/storage/use.ts';
+import { capacityOf, isFilling, volumeUseOf } from '../../members/storage/use.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { NatsSpec } from './resource.ts';
 import type { NatsMemberStatus } from './rules.ts';
@@ -15,7 +15,9 @@ export const storeLimitOutgrown: Situation<World<NatsSpec, Answer<NatsMemberStat
     const pod = pods.find(({ name }) => {
       const [claim, report] = [claims.find((each) => each.name === name), facts.members[name]];
       if (claim?.grownAtMs === undefined || claim.growing || claim.deleting || !report?.ok) return false;
-      return report.value.startedAtMs < claim.grownAtMs && isFilling(volumeUseOf(facts, claim));
+      const use = volumeUseOf(facts, claim);
+      const isOutgrown = use !== undefined && 1.1 * use.capacityBytes < capacityOf(claim);
+      return report.value.startedAtMs < claim.grownAtMs && isOutgrown && isFilling(use);
     });
     if (!pod) return undefined;
     const why = `${pod.name}: restarting, so that max_file_store follows its expanded volume`;

@@ -1,6 +1,6 @@
-import type { Replacing } from '../nodes/replace.ts';
 import type { Condition } from '../../reconciler/contract.ts';
 import type { PvcFact } from '../facts/facts.ts';
+import type { Replacing } from '../nodes/replace.ts';
 import { quantityOf } from '../spec/quantity.ts';
 import type { Choice, World } from '../world.ts';
 import { sharesFileSystem } from './growth.ts';

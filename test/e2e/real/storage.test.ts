@@ -41,7 +41,7 @@ const shapesOf = ({ claims }: RunningCluster): string[] =>
 
 function volumesOf({ name, lifecycle }: RunningCluster): Record<string, VolumeUse> {
   const { facts } = watched.decisions(name).findLast((each) => each.facts) ?? {};
-  return (facts && engineOf(lifecycle.engine)?.volumes?.(facts)) || {};
+  return (facts ? engineOf(lifecycle.engine)?.volumes?.(facts) : undefined) ?? {};
 }
 
 /** What `df` says in the pod, in MiB. etcd's image has no such program. */

@@ -1,7 +1,7 @@
 import { observe } from '../../../members/facts/observe.ts';
 import type { Facts } from '../../../members/index.ts';
 import { answer } from '../../../members/runtime.ts';
-import { measured, ofFileSystem } from '../../../members/storage/measure.ts';
+import { ofFileSystem } from '../../../members/storage/measure.ts';
 import type { ObserveContext } from '../../../reconciler/contract.ts';
 import { withoutSecrets } from '../../../reconciler/quoted-secrets.ts';
 import type { AppStatus } from '../facts.ts';
@@ -23,12 +23,11 @@ export async function observeApp(context: ObserveContext): Promise<Facts<AppStat
       // An error message may quote a password from the environment.
       return { exitCode, words: withoutSecrets(lastLine, resource, [key.namespace, key.name]).slice(0, 300) };
     });
-  const measure = async (name: string, path: string) =>
-    measured(`${resource?.metadata.uid}/${name}`, async () => {
-      const reply = await run(name, ['df', '-Pk', path]);
-      const [, total, available] = (reply.ok && / (\d+) +\d+ +(\d+) +\d+% /.exec(reply.value.words)) || [];
-      return ofFileSystem(Number(total) * 1024, Number(available) * 1024);
-    });
+  const measure = async (name: string, path: string) => {
+    const reply = await run(name, ['df', '-Pk', path]);
+    const [, total, available] = (reply.ok && / (\d+) +\d+ +(\d+) +\d+% /.exec(reply.value.words)) || [];
+    return ofFileSystem(Number(total) * 1024, Number(available) * 1024);
+  };
   const ask = async ({ name }: { name: string }): Promise<AppStatus> => ({
     ...(spec?.role && { role: await run(name, spec.role) }),
     ...(spec?.storage?.max !== undefined && { volume: (await measure(name, spec.storage.path)) ?? null }),

@@ -26,7 +26,9 @@ export const switchover: Situation<World> = {
     if (!isActivePrimary(primary) || !notes?.leader) return undefined;
     // No failover is possible if the primary stops mid-switchover, and an eviction follows a cordon immediately.
     const isSafe =
-      primary.pod.hasPreStop || [resource.replace, world.outgoing].includes(primary.name) || notes.switchover !== undefined;
+      primary.pod.hasPreStop ||
+      [resource.replace, world.outgoing].includes(primary.name) ||
+      notes.switchover !== undefined;
     const because = isSafe && whySwitchover(world, primary.pod);
     const [candidate] = staying(world, connectedReplicas(world));
     if (!because || !candidate) return undefined;
