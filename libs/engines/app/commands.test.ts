@@ -99,3 +99,19 @@ test('a missing pods/exec permission is reported in a condition, and blocks only
   assert.match(stopping.plan.blocked?.action ?? '', /worker\.exec=true/);
   assert.equal(pods().length, 4);
 });
+
+test('with storage.max, df measures the volumes, and a full one is expanded', async () => {
+  const output =
+    'Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sdb 1048576 943718 104858 90% /data\n';
+  const { until, edit } = world((_member, question) => ({
+    exitCode: 0,
+    output: question === 'df' ? output : '',
+  }));
+  edit({ storage: { size: '1Gi', max: '4Gi', path: '/data' } });
+  const expanded: string[] = [];
+  await until('Healthy', ({ steps }) =>
+    expanded.push(...steps.flatMap(({ step, why }) => (step === 'growClaim' ? why : []))),
+  );
+  assert.equal(expanded.length, 3);
+  assert.match(expanded[0] ?? '', /from 1Gi to 1536Mi, because it holds 928Mi/);
+});

@@ -2,11 +2,14 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { after, describe } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { JetStreamApiError, jetstream, jetstreamManager } from '@nats-io/jetstream';
+import { connect } from '@nats-io/transport-node';
 import { engineOf } from '../../../libs/engines/index.ts';
 import { mergePatch } from '../../../libs/kube/merge-patch.ts';
 import { type KubeObject, labels } from '../../../libs/kube/object.ts';
 import type { PvcSpec } from '../../../libs/members/objects/made-with.ts';
 import type { VolumeUse } from '../../../libs/reconciler/contract.ts';
+import type { Store } from '../../support/writer.ts';
 import { chosenLifecycles, inGate } from '../lifecycles/all.ts';
 import { type Lifecycle, phases, sequentialPhases } from '../lifecycles/lifecycle.ts';
 import { addressesOf, type RunningCluster, runningCluster } from '../lifecycles/running-cluster.ts';
@@ -88,7 +91,10 @@ describe('storage', { concurrency: 3, skip }, () => {
         await cluster.until('all PVCs are new', hasMoved);
         await cluster.settles(members);
         t.diagnostic(cluster.takePause());
-        assert.equal(conditionOf(cluster.resource(), 'SpecApplied')?.status, 'True');
+        await cluster.until(
+          'the spec is in force',
+          () => conditionOf(cluster.resource(), 'SpecApplied')?.status === 'True',
+        );
         await cluster.finish();
       });
     });
@@ -102,11 +108,15 @@ describe('storage', { concurrency: 3, skip }, () => {
       sequentialPhases()('a writer stores more than the volume held, and is never refused', async (t) => {
         await phases['it is created'](cluster);
         await cluster.servesAll();
-        const refusals = await fill(cluster, 520);
-        t.diagnostic(`${shapesOf(cluster)}; ${refusals.length} writes were repeated: ${[...new Set(refusals)]}`);
-        // A NATS member restarts for its new limit, which ends connections.
-        const ofSpace = (text: string) => given.engine !== 'nats' || /space|resources|maximum|exceed/i.test(text);
-        assert.deepEqual(refusals.filter(ofSpace), []);
+        const filler = await (name === 'nats' ? natsFiller(cluster) : tableFiller(cluster));
+        t.after(filler.close);
+        // 450 MiB that do not compress, at 2 MiB/s. The file system began with 448 MiB.
+        for (let count = 0; count < 900; count++)
+          await Promise.all([
+            filler.put(`filler/${count}`, randomBytes(0.375 * mib).toString('base64')),
+            sleep(250),
+          ]);
+        t.diagnostic(`${shapesOf(cluster)}; ${cluster.takePause()}`);
         assert.ok(shapesOf(cluster).every((shape) => !shape.startsWith('512Mi')));
         await cluster.settles(lifecycle.members);
         await cluster.finish();
@@ -114,25 +124,35 @@ describe('storage', { concurrency: 3, skip }, () => {
     });
 });
 
-/** Writes so many MiB that do not compress, at 2 MiB/s. Returns the errors. */
-async function fill(cluster: RunningCluster, totalMib: number): Promise<string[]> {
-  const { connect, port } = cluster.lifecycle;
-  const open = () => connect(addressesOf([cluster.pod(cluster.leader())], port)[0] ?? '', { timeoutMs: 30_000 });
-  const refusals: string[] = [];
-  let store = open();
-  for (let count = 0; count < 2 * totalMib && refusals.length < 100; ) {
-    const paced = sleep(250);
-    try {
-      await store.put(`filler/${count}`, randomBytes(0.375 * mib).toString('base64'));
-      count++;
-    } catch (error) {
-      refusals.push(String(error));
-      store.close();
-      await cluster.servesAll();
-      store = open();
-    }
-    await paced;
-  }
-  store.close();
-  return refusals;
+type Filler = Pick<Store, 'put' | 'close'>;
+
+/** One connection to the primary. Any error fails the test. */
+const tableFiller = ({ lifecycle, pod, leader }: RunningCluster): Filler =>
+  lifecycle.connect(addressesOf([pod(leader())], lifecycle.port)[0] ?? '', { timeoutMs: 30_000 });
+
+/** Members restart for their new limit, so it reconnects, and repeats a message without an answer. A refusal fails the test. */
+async function natsFiller({ name, until }: RunningCluster): Promise<Filler> {
+  const { clusterIP } = (await stage.get('service', `${name}-client`))?.['spec'] as { clusterIP: string };
+  const client = await connect({ servers: clusterIP, maxReconnectAttempts: -1, ignoreClusterUpdates: true });
+  await (await jetstreamManager(client)).streams.add({
+    name: 'filler',
+    subjects: ['filler'],
+    num_replicas: 3,
+  });
+  return {
+    async put(msgID, value) {
+      let refusal: unknown;
+      await until(`${msgID} is answered`, () =>
+        jetstream(client)
+          .publish('filler', value, { msgID })
+          .catch((error: unknown) => {
+            if (error instanceof JetStreamApiError && /resources|maximum|exceed|space/i.test(error.message))
+              refusal = error;
+            return refusal;
+          }),
+      );
+      assert.ifError(refusal);
+    },
+    close: () => void client.close(),
+  };
 }
