@@ -9,6 +9,8 @@ types:
   Scaling: Members are being added or removed, or data is being rebalanced.
   Upgrading: A version change is in progress. The reason `Upgrading` is one of its steps.
   SpecApplied: Every member runs with the current spec.
+  MaintenancePending: Present with `spec.maintenance`. A planned disruption waits for the next window.
+  Stopped: Present with `spec.stopped`. No member runs. On an Upgrade, the reason means that a failure has ended it.
   SpecUnderstood: Present and `False` if the spec has unknown fields.
   Degraded: A problem needs a person. The message names the object, the problem and the fix.
   DiskSpaceLow: A member's volume is at least 80 % full.
@@ -47,6 +49,16 @@ reasons:
     SizeReached: No member is being added or removed.
     SpaceLeft: Every measured volume is less than 80 % full.
     Supported: The version is supported upstream.
+  Commands and maintenance windows:
+    AnnotationInvalid: The value of `quorate.io/restart-at` or `quorate.io/maintenance-until` is not a time.
+    AwaitingMaintenanceWindow: A planned disruption waits. The message names it and the next window.
+    NothingPending: Nothing waits for a maintenance window.
+    OtherWorkFirst: The cluster is busy, so it is not known yet whether anything waits for a window.
+    StopRefused: The cluster is not stopped, because a member would lose its data.
+    SwitchoverDone: The requested member is the primary.
+    SwitchoverFailed: The requested switchover was refused, cancelled, or did not finish within 60 s.
+    SwitchoverRequested: A switchover to a chosen member is accepted.
+    WindowOpen: A maintenance window is open.
   Pods, volumes and nodes:
     ClaimMissing: A Pending pod refers to a PVC that does not exist. Quorate creates it.
     ClaimPending: A PVC is unbound, so its pod cannot be scheduled. Check the StorageClass.
@@ -155,7 +167,7 @@ reasons:
     MemberUnhealthy: A voting member is unreachable. Quorate waits.
     NodeGone: A Redis node that cannot return and holds no slots is removed with `CLUSTER FORGET`.
     NodesApart: Redis nodes do not know each other, and are introduced with `CLUSTER MEET`.
-    NodesDisagree: Redis nodes disagree about slot ownership. Quorate waits.
+    NodesDisagree: Redis nodes disagree about slot ownership. Quorate waits, and assigns up to 16 slots that no node claims.
     NodesNotAnswering: Quorate cannot query some Redis nodes, and decides nothing until it can.
     NodesNotReady: Quorate waits for Redis nodes to become ready or to sync.
     NotListed: A pod or PVC belongs to a removed member, and is deleted.
@@ -192,7 +204,7 @@ reasons:
     ScaleOut: A member is being added.
     SlotsMoving: Hash slots are migrating between shards.
     Spreading: Partitions are being rebalanced over the brokers.
-    Stopping: The last member is stopped for a scale-in. On an Upgrade, a failure stops it permanently.
+    Stopping: The last member is stopped for a scale-in, or all are for `spec.stopped`. On an Upgrade, a failure stops it permanently.
     ThrottleEnded: Reassignments are done, and the replication throttle is removed.
     VoteTaken: A surplus controller is removed from the quorum.
     Voting: A member has caught up, and becomes a voter.
@@ -312,7 +324,6 @@ reasons:
     NextWave: The next wave starts.
     Overreaching: The selected clusters have different images, or one needs `spec.allowMajor`.
     SpecChanged: The kind, version, selector or waves changed after the Upgrade had started.
-    Stopped: A failure has stopped the Upgrade permanently.
     TooMany: The Upgrade selects more than 1,000 clusters.
     Valid: The Preset fits its kind.
     Waiting: The Upgrade waits for clusters to become healthy.

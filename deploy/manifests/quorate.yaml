@@ -737,6 +737,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
               required:
                 - image
             status:
@@ -814,13 +844,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -1829,6 +1860,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
             status:
               type: object
               properties:
@@ -1904,13 +1965,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -2869,6 +2931,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
               required:
                 - size
             status:
@@ -2955,6 +3047,7 @@ spec:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 reason:
                   description: Why the phase is Failed.
                   type: string
@@ -4143,6 +4236,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
             status:
               type: object
               properties:
@@ -4218,13 +4341,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -4947,6 +5071,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
             status:
               type: object
               properties:
@@ -5022,13 +5176,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -6274,6 +6429,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
               x-kubernetes-preserve-unknown-fields: true
             status:
               type: object
@@ -6350,13 +6535,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -7170,6 +7356,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
             status:
               type: object
               properties:
@@ -7245,13 +7461,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -8052,6 +8269,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
             status:
               type: object
               properties:
@@ -8127,13 +8374,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -9000,6 +9248,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
             status:
               type: object
               properties:
@@ -9075,13 +9353,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -10237,6 +10516,36 @@ spec:
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
+                stopped:
+                  description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
+                  type: boolean
+                maintenance:
+                  description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
+                  type: object
+                  properties:
+                    windows:
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          schedule:
+                            type: string
+                            description: When the window opens, in cron format, e.g. "0 2 * * SUN".
+                          duration:
+                            type: string
+                            pattern: ^[1-9][0-9]{0,5}[mhd]$
+                            description: How long it stays open, e.g. "3h".
+                        required:
+                          - schedule
+                          - duration
+                      description: The times for planned disruptions. With an empty list, they wait for "quorate maintenance".
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedules.
+                      type: string
+                  required:
+                    - windows
             status:
               type: object
               properties:
@@ -10312,13 +10621,14 @@ spec:
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
-                    otherwise Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
+                    with spec.stopped, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
+                    - Stopped
                 members:
                   description: Member names, by readiness.
                   type: object

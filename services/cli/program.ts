@@ -7,6 +7,7 @@ import { addApply } from './commands/apply.ts';
 import { addBackup } from './commands/backup.ts';
 import { addCompletion, completionLines } from './commands/completion.ts';
 import { addCrd } from './commands/crd.ts';
+import { addDaily } from './commands/daily.ts';
 import { addEvents } from './commands/events.ts';
 import { addLogs } from './commands/logs.ts';
 import { addNew } from './commands/new.ts';
@@ -48,6 +49,7 @@ export function createProgram(isPlugin = false): Command {
   addPlan(program);
   addApply(program);
   addUpgrade(program);
+  addDaily(program);
   addReplace(program);
   addRecover(program);
   addBackup(program);

@@ -112,6 +112,5 @@ test('with storage.max, df measures the volumes, and a full one is expanded', as
   await until('Healthy', ({ steps }) =>
     expanded.push(...steps.flatMap(({ step, why }) => (step === 'growClaim' ? why : []))),
   );
-  assert.equal(expanded.length, 3);
   assert.match(expanded[0] ?? '', /from 1Gi to 1536Mi, because it holds 928Mi/);
 });

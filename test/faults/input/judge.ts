@@ -107,6 +107,7 @@ export function stateOf(resource: KubeObject | undefined): 'blocked' | 'paused' 
   if (status.observedGeneration !== resource.metadata.generation) return undefined;
   if (holds('Blocked')) return 'blocked';
   if (status['controlPaused'] === true) return 'paused';
+  if (holds('Stopped')) return 'settled';
   const { size } = resource['spec'] as { size: number };
   const settles = !holds('Scaling') && !holds('Recovering') && !holds('Upgrading') && holds('Available');
   return settles && status.phase === 'Running' && status.readyMembers === size ? 'settled' : undefined;
@@ -127,6 +128,8 @@ export function ignoredFields(resource: KubeObject, changed: string[]): string[]
     paused: () => status['controlPaused'] === spec['paused'],
     password: () => conditionOf(resource, 'Open')?.reason === 'LoginRequired',
     networkPolicy: () => 'quorate.io/network-policy' in annotations,
+    stopped: () => (conditionOf(resource, 'Stopped') !== undefined) === spec['stopped'],
+    maintenance: () => conditionOf(resource, 'MaintenancePending') !== undefined,
     inheritedMetadata: () =>
       isDeepStrictEqual(
         JSON.parse(annotations['quorate.io/inherited-metadata'] ?? '{}'),
