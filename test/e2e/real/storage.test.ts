@@ -132,7 +132,13 @@ const tableFiller = ({ lifecycle, pod, leader }: RunningCluster): Filler =>
 
 /** Members restart for their new limit, so it reconnects, and repeats a message without an answer. A refusal fails the test. */
 async function natsFiller({ name, until }: RunningCluster): Promise<Filler> {
-  const clusterIP = await stage.kubectl('get', 'service', `${name}-client`, '-o', 'jsonpath={.spec.clusterIP}');
+  const clusterIP = await stage.kubectl(
+    'get',
+    'service',
+    `${name}-client`,
+    '-o',
+    'jsonpath={.spec.clusterIP}',
+  );
   const client = await connect({ servers: clusterIP, maxReconnectAttempts: -1, ignoreClusterUpdates: true });
   await (await jetstreamManager(client)).streams.add({
     name: 'filler',
