@@ -300,11 +300,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -777,11 +782,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -1361,11 +1367,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -1892,11 +1903,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -2554,6 +2566,11 @@ spec:
                   description: Settings for the PVCs created from pod.persistentVolumeClaimSpec.
                   type: object
                   properties:
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     keepAfterDelete:
                       description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
                         deletes them immediately. A cluster recreated within that time gets its data back.
@@ -3694,11 +3711,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -4257,11 +4279,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -4539,11 +4562,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -5086,11 +5114,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -6128,6 +6157,11 @@ spec:
                   description: Settings for the members' PVCs.
                   type: object
                   properties:
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     keepAfterDelete:
                       description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
                         deletes them immediately. A cluster recreated within that time gets its data back.
@@ -6439,11 +6473,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -6877,11 +6912,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -7359,11 +7399,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -7637,11 +7678,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -8266,11 +8312,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -8715,11 +8762,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -9239,11 +9291,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -10015,11 +10068,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -10501,11 +10559,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:

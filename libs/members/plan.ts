@@ -26,7 +26,9 @@ import { inNamespace } from './status/advice.ts';
 import { type Cause, degraded } from './status/degraded.ts';
 import { openCondition } from './status/open.ts';
 import { statusOf } from './status/status.ts';
+import { withStorageConditions } from './storage/conditions.ts';
 import { deleteExpiredPvcs } from './storage/keep-until.ts';
+import { withMigration } from './storage/migration.ts';
 import { ensurePvcs, returned, withState } from './storage/pvc-retention.ts';
 import { unissuedCause } from './tls/certificates.ts';
 import { type Choice, type Decided, type Situation, type World, worldOf } from './world.ts';
@@ -160,7 +162,7 @@ export const planBy =
       ...(facts.installation && { selector: selectorText(rules, seen.cluster) }),
       ...(isBound && { binding: { name: bindingSecretName(facts.name) } }),
       conditions: [
-        ...report.conditions.map((each) =>
+        ...withStorageConditions(world, operation, [reason, decided], report.conditions).map((each) =>
           each.type === 'SpecApplied' && trial.blocked
             ? notApplied(trial.blocked)
             : withPending(each, pending.conditions),
@@ -191,7 +193,9 @@ function choose<Where extends World>(
   if (replacement) return ['MemberReplaced', replacement];
   // Every kind has `spec.stopped`, also one whose runbook does not start with `opening`.
   const stops = runbook.some(({ reason }) => reason === stopped.reason);
-  const [reason, decided] = classify(stops ? runbook : [stopped, ...runbook], world);
+  const [reason, decided] = withMigration(world, operation, (where) =>
+    classify(stops ? runbook : [stopped, ...runbook], where),
+  );
   const refusal = reason === 'Healthy' && stopRefused.decide(world);
   return (
     switchoverRequest(world, decided) ??

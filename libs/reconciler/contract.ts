@@ -7,6 +7,7 @@ import type { BackupDriver } from './backup.ts';
 import type { Blocked } from './blocked.ts';
 import type { Example } from './example.ts';
 import type { Behind } from './lag.ts';
+import type { Shell } from './shell.ts';
 
 export type { ResourceDefinition } from '../kube/definition.ts';
 export type { Blocked } from './blocked.ts';
@@ -36,6 +37,8 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   roles?(facts: Facts): Record<string, string>;
   /** Each member's replication link, by pod name. For the topology view. */
   ties?(facts: Facts): Record<string, ReplicationLink>;
+  /** How full each member's volume is, by pod name. A member whose use is unknown is absent. */
+  volumes?(facts: Facts): Record<string, VolumeUse>;
   /** The remaining fault tolerance. `undefined` if unknown. */
   margin?(facts: Facts): FaultTolerance | undefined;
   /**
@@ -49,6 +52,8 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   copying?: BackupDriver;
   /** The spec field that makes clients authenticate, if that is optional. */
   authField?: string;
+  /** For `quorate shell`. Without it, that runs `sh` in a member. */
+  shell?: Shell;
   /** Users can choose its primary, with `quorate switchover`. */
   switchesOver?: true;
   /** For `quorate up --example`. */
@@ -80,6 +85,12 @@ export interface FaultTolerance {
   needed: number;
   /** Names of the unavailable members. */
   away: string[];
+}
+
+/** The use of a member's volume. It is rounded, and estimated for a database that cannot see its file system. */
+export interface VolumeUse {
+  usedBytes: number;
+  capacityBytes: number;
 }
 
 /** A member's replication link. Fields that the database does not report are absent. */

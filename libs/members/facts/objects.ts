@@ -16,6 +16,7 @@ import { externalFact, lastNumberOn, serviceShape } from '../objects/services.ts
 import type { Rules } from '../rules.ts';
 import { amountOf } from '../spec/quantity.ts';
 import { backToAnnotation, parseState, stateAnnotation } from '../state.ts';
+import { storageMarksOf } from '../storage/marks.ts';
 import { issuerAnnotation, parseIssuer } from '../tls/issuer.ts';
 import type { NodeFact, OwnedFact, PvcFact, ResourceFact, ServiceFact, ShapedFact } from './facts.ts';
 
@@ -102,6 +103,7 @@ export function pvcFact(rules: Rules, claim: KubeObject): PvcFact {
     storageClass: spec?.storageClassName ?? null,
     size: spec?.resources?.requests?.storage ?? null,
     ...growthOf(claim),
+    ...storageMarksOf(annotations),
     ...(annotations?.[nonRootAnnotation] !== undefined && { isNonRoot: true }),
     ...(isRestored(claim) && { isRestored: true }),
     ...(annotations?.[seenAnnotation] === undefined && { isUnseen: true }),
@@ -113,7 +115,7 @@ export function pvcFact(rules: Rules, claim: KubeObject): PvcFact {
   };
 }
 
-function growthOf({ metadata, spec, status }: KubeObject): Pick<PvcFact, 'growing'> {
+function growthOf({ metadata, spec, status }: KubeObject): Pick<PvcFact, 'growing' | 'capacity'> {
   const { capacity: { storage: capacity = '' } = {}, conditions = [] } = (status ?? {}) as {
     capacity?: { storage?: string };
     conditions?: KubeCondition[];
@@ -121,7 +123,8 @@ function growthOf({ metadata, spec, status }: KubeObject): Pick<PvcFact, 'growin
   const [has, asked = 0] = [capacity, (spec as PvcSpec | undefined)?.resources?.requests?.storage ?? ''].map(
     amountOf,
   );
-  if (has === undefined || has >= asked) return {};
+  if (has === undefined || has === asked) return {};
+  if (has > asked) return { capacity };
   const words = conditions.map(({ type, message }) => (message ? `${type}: ${message}` : type)).join('; ');
   // The request was its last change. A condition's time starts again with each of the resizer's attempts.
   const changes = ((metadata.managedFields ?? []) as { subresource?: string; time?: string }[]).filter(
