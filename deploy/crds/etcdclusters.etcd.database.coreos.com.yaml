@@ -679,6 +679,7 @@ spec:
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 reason:
                   description: Why the phase is Failed.
                   type: string

@@ -682,13 +682,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object

@@ -133,7 +133,7 @@ reasons:
     RingNoted: Quorate records each member's place in the ring, for a later replacement.
     RunByAnother: Pods of another operator already run this cluster. Quorate creates no second one.
     Seeding: The initial members have not reached quorum yet. Missing ones are recreated.
-    Starting: Members start in order. On `BackedUpContinuously`, the archiver is starting.
+    Starting: Members start in order, or after `spec.stopped`. On `BackedUpContinuously`, the archiver is starting.
     VotersNoted: Quorate records the current voters, for use after a quorum loss.
   Failover and replication:
     AllApart: No member finds itself in the replica set configuration. Quorate reintroduces them.

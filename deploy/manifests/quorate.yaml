@@ -845,13 +845,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -1966,13 +1967,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -3048,6 +3050,7 @@ spec:
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 reason:
                   description: Why the phase is Failed.
                   type: string
@@ -4342,13 +4345,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -5177,13 +5181,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -6536,13 +6541,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -7462,13 +7468,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -8375,13 +8382,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -9354,13 +9362,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -10622,13 +10631,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object

@@ -82,7 +82,21 @@ for (const name of allSimulated) {
     for (const type of ['Available', 'Recovering', 'Scaling', 'Degraded'])
       assert.equal(conditionOf(plan, type)?.status, 'False', type);
     cluster.edit({ stopped: false });
+    const spec = cluster.engine.resource.spec.parse(cluster.resource()['spec']);
+    const observed = {
+      ...(await cluster.observe()),
+      spec,
+      resource: cluster.resource(),
+      nowMs: cluster.nowMs(),
+    };
+    const found = await forecast(cluster.engine, observed);
+    assert.deepEqual([found?.end, found?.steps.some(({ step }) => step === 'createPod')], ['rests', true]);
+    await cluster.until('it has started', ({ reason, blocked, status, message }) => {
+      assert.ok(!blocked && status?.['phase'] !== 'Failed', `${reason}: ${message}`);
+      return reason === 'Healthy';
+    });
     assert.equal(conditionOf(await cluster.settle(), 'Stopped'), undefined);
+    assert.doesNotMatch(cluster.annotations()['quorate.io/notes'] ?? '', /wasStopped/);
     assert.deepEqual([cluster.claims(), secrets(), cluster.uids().length], before);
   });
 

@@ -1,35 +1,32 @@
 import type { Blocked, ClusterStatus, Plan } from '../reconciler/contract.ts';
-import { bindingSecretName } from './auth/binding.ts';
 import { userBindingSteps } from './auth/user-bindings.ts';
-import { archiverSteps, archivingCondition } from './backup/archiving.ts';
-import { backedUp, nextBackupMs, withBackup } from './backup/schedule.ts';
+import { archiverSteps } from './backup/archiving.ts';
+import { nextBackupMs, withBackup } from './backup/schedule.ts';
 import { invalidTimes, nextRestartMs } from './commands/restart.ts';
-import { stopped, stoppedStatus, stopRefused } from './commands/stop.ts';
+import { withStart } from './commands/start.ts';
+import { stopped, stopRefused } from './commands/stop.ts';
 import { switchoverRequest } from './commands/switchover.ts';
 import type { Facts } from './facts/facts.ts';
 import { withHold } from './maintenance/hold.ts';
-import { pendingWork, withPending } from './maintenance/pending.ts';
+import { pendingWork } from './maintenance/pending.ts';
 import { type Replacing, replacementsIn } from './nodes/replace.ts';
-import { drainable, enoughServe, placementOf, type Survives, survivalConditions } from './nodes/survival.ts';
+import { drainable, enoughServe, type Survives } from './nodes/survival.ts';
 import { annotateZones } from './nodes/zone.ts';
 import { ensureInheritedMetadata } from './objects/inherited-metadata.ts';
 import { ensureNetworkPolicy } from './objects/network-policy.ts';
-import { selectorText } from './objects/owned.ts';
 import type { Rules } from './rules.ts';
 import { sizeRefused } from './situations/bootstrap.ts';
-import { notApplied, recordWorkingConfig, tryConfig, withTrial } from './situations/config-rollback.ts';
+import { recordWorkingConfig, tryConfig, withTrial } from './situations/config-rollback.ts';
 import { goneDecision } from './situations/deletion.ts';
 import { sharedFieldsRefused } from './situations/invalid-spec.ts';
-import { versionSupported } from './spec/version-support.ts';
 import { isOpen } from './state.ts';
 import { inNamespace } from './status/advice.ts';
+import { composeStatus } from './status/compose.ts';
 import { type Cause, degraded } from './status/degraded.ts';
-import { openCondition } from './status/open.ts';
 import { statusOf } from './status/status.ts';
-import { withStorageConditions } from './storage/conditions.ts';
 import { deleteExpiredPvcs } from './storage/keep-until.ts';
 import { withMigration } from './storage/migration.ts';
-import { ensurePvcs, returned, withState } from './storage/pvc-retention.ts';
+import { ensurePvcs, withState } from './storage/pvc-retention.ts';
 import { unissuedCause } from './tls/certificates.ts';
 import { type Choice, type Decided, type Situation, type World, worldOf } from './world.ts';
 
@@ -147,55 +144,35 @@ export const planBy =
       steps: isProven ? recordWorkingConfig(world) : steps,
       ...(Number.isFinite(soon) && { requeueAfterMs: soon }),
     };
-    const report = status(world, reason, decided);
-    const isBound = facts.binding?.ok && ['current', 'outdated'].includes(facts.binding.value?.state ?? '');
     const dueAtMs = Math.min(
       ...[nextBackupMs(world), nextRestartMs(world), pending.dueAtMs, decided.dueAtMs].map(
         (dueMs) => dueMs ?? Number.POSITIVE_INFINITY,
       ),
     );
-    const versions = rules.versions?.(spec);
-    const placement = placementOf(world, survives);
-    const whole = {
-      ...report,
-      placement,
-      ...(facts.installation && { selector: selectorText(rules, seen.cluster) }),
-      ...(isBound && { binding: { name: bindingSecretName(facts.name) } }),
-      conditions: [
-        ...withStorageConditions(world, operation, [reason, decided], report.conditions).map((each) =>
-          each.type === 'SpecApplied' && trial.blocked
-            ? notApplied(trial.blocked)
-            : withPending(each, pending.conditions),
-        ),
-        condition,
-        ...pending.conditions,
-        ...survivalConditions(world, placement, report['phase'] === 'Creating'),
-        ...(facts.installation ? openCondition(world) : []),
-        ...returned(seen),
-        ...backedUp(world),
-        ...archivingCondition(seen),
-        ...(versions
-          ? [versionSupported(versions, seen.template.version, seen.template.paths.version, nowMs)]
-          : []),
-      ],
-    };
-    const shown = reason === stopped.reason ? stoppedStatus(world, whole, decided.message) : whole;
+    const shown = composeStatus(
+      { ...operation, survives },
+      {
+        ...{ seen, world, choice: [reason, decided], report: status(world, reason, decided) },
+        ...{ degraded: condition, maintenance: pending.conditions, refusedConfig: trial.blocked },
+      },
+    );
     return { ...complete(reason, due, shown), ...(Number.isFinite(dueAtMs) && { dueAtMs }) };
   };
 
 /** The runbook's decision, unless something that all engines share overrides it. */
-function choose<Where extends World>(
-  operation: Replacing<Where> & { runbook: Situation<Where>[] },
+function choose<Spec, MemberStatus, Where extends World<Spec, MemberStatus>>(
+  operation: Operation<Spec, MemberStatus, Where>,
   world: Where,
 ): Choice {
-  const { runbook } = operation;
+  const { runbook, status = statusOf } = operation;
   const { decided: replacement } = replacementsIn(world, operation);
   if (replacement) return ['MemberReplaced', replacement];
   // Every kind has `spec.stopped`, also one whose runbook does not start with `opening`.
   const stops = runbook.some(({ reason }) => reason === stopped.reason);
-  const [reason, decided] = withMigration(world, operation, (where) =>
+  const found = withMigration(world, operation, (where) =>
     classify(stops ? runbook : [stopped, ...runbook], where),
   );
+  const [reason, decided] = withStart(world, found, () => status(world, ...found));
   const refusal = reason === 'Healthy' && stopRefused.decide(world);
   return (
     switchoverRequest(world, decided) ??

@@ -1,6 +1,6 @@
 import { currentObject } from '../compat/objects.ts';
 import type { Blocked, ClusterStatus, Engine, FaultTolerance, Observed } from './contract.ts';
-import { awaitingWindow, withoutWindows } from './maintenance.ts';
+import { awaitingWindow, startingPhase, withoutWindows } from './maintenance.ts';
 
 /** What an engine would do from now on, if nothing else happened. */
 export interface Forecast {
@@ -89,11 +89,13 @@ export async function forecast<Spec, Facts>(
       }
       if (outcome === 'moved' || outcome === 'failed') break;
     }
-    const isAtRest = simulation.nowMs() - lastStepMs >= restMs;
+    // Stopped members report nothing, so the simulation does not know what is on their volumes.
+    const isStart = plan.status?.['phase'] === startingPhase;
+    const isAtRest = isStart || simulation.nowMs() - lastStepMs >= restMs;
     if (isAtRest || simulation.nowMs() - nowMs > longestMs) {
       const { reason, message, status, blocked } = plan;
       const end = !isAtRest ? 'unfinished' : blocked ? 'blocked' : 'rests';
-      const [marginAtEnd, simulatedMs] = [await toleranceNow(), lastStepMs - nowMs];
+      const [marginAtEnd, simulatedMs] = [isStart ? undefined : await toleranceNow(), lastStepMs - nowMs];
       return {
         margin,
         steps,

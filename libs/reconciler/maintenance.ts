@@ -6,3 +6,6 @@ export function withoutWindows<Spec>(spec: Spec): Spec {
   const { maintenance: _, ...rest } = spec as { maintenance?: unknown };
   return rest as Spec;
 }
+
+/** The phase of a cluster whose members start after `spec.stopped`. */
+export const startingPhase = 'Starting';

@@ -167,7 +167,7 @@ const { readyMembers, currentVersion, targetVersion, serviceName, binding, place
 
 export const etcdStatus = observedStatus(conditionTypes).extend({
   phase: z
-    .enum(['Creating', 'Running', 'Failed', 'Stopped'])
+    .enum(['Creating', 'Running', 'Failed', 'Stopped', 'Starting'])
     .optional()
     .describe('Creating until all initial members respond, Failed while quorum is lost, otherwise Running.'),
   reason: z.string().optional().describe('Why the phase is Failed.'),

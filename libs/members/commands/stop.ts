@@ -1,12 +1,13 @@
 import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
 import { isKept } from '../facts/facts.ts';
 import { deletions } from '../steps/deletions.ts';
+import { recordState } from '../steps/plan.ts';
 import { certificateSteps } from '../tls/certificates.ts';
 import { pvcOfPod, type Situation, type World } from '../world.ts';
 
 /**
  * `spec.stopped` deletes the members' pods and nothing else. All stop at once, so that none fails over to another.
- * Starting needs no code: every runbook recreates the pods of members that have a PVC. Pure.
+ * Pure.
  */
 
 const isStopping = ({ shared, template }: World): boolean => shared?.stopped === true && !template.paused;
@@ -29,13 +30,19 @@ export const stopped: Situation = {
     const why = 'spec.stopped is true';
     const restore = world.resource.replacement ? '; a Restore replaces the data at the next start' : '';
     const about = pods.map(({ name }) => name);
+    const noting =
+      notes?.formed && !notes.wasStopped
+        ? [recordState(world, { ...notes, wasStopped: true }, `${why}: recording the stop`)]
+        : [];
     const ending = deletions({ type: 'pod', objects: pods }, `${why}; its PVC is retained`);
     return {
       message:
-        pods.length > 0 ? `${why}: waiting for ${about.join(', ')} to terminate` : `${why}: no member runs${restore}`,
+        pods.length > 0
+          ? `${why}: waiting for ${about.join(', ')} to terminate`
+          : `${why}: no member runs${restore}`,
       about,
       // The members must not start with an expired certificate.
-      steps: [...ending, ...(notes?.formed && pods.length === 0 ? certificateSteps(world) : [])],
+      steps: [...noting, ...ending, ...(notes?.formed && pods.length === 0 ? certificateSteps(world) : [])],
     };
   },
 };

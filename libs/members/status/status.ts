@@ -19,10 +19,10 @@ const conditionTypes =
 
 export const memberStatus = observedStatus(conditionTypes).extend({
   phase: z
-    .enum(['Creating', 'Running', 'Failed', 'Stopped'])
+    .enum(['Creating', 'Running', 'Failed', 'Stopped', 'Starting'])
     .optional()
     .describe(
-      'Creating until the cluster is first available, Failed while it is unavailable after that, Stopped with spec.stopped, otherwise Running.',
+      'Creating until the cluster is first available, Failed while it is unavailable after that, Stopped with spec.stopped, Starting after that, otherwise Running.',
     ),
   members: z
     .object({

@@ -87,7 +87,7 @@ export function needOf(resource: KubeObject): Need {
   const holds = (tone: Tone, type: string) => reported(tone, type, find(type, 'True'));
   if (resource.metadata.deletionTimestamp)
     return { tone: 'busy', word: 'Deleting', message: 'it is being deleted' };
-  const isNew = phase === 'Creating';
+  const isNew = phase === 'Creating' || phase === 'Starting';
   const unsafe = conditions.find(
     ({ type, status, reason }) =>
       backupConditions.includes(type) && status === 'False' && reason !== 'NoneYet',
@@ -98,11 +98,11 @@ export function needOf(resource: KubeObject): Need {
     !isNew && reported('bad', 'Unavailable', find('Available', 'False')),
     blocked && { tone: 'bad', word: 'Blocked', message: blocked.evidence },
     holds('bad', 'Blocked'),
-    holds('warning', 'Recovering'),
+    phase !== 'Starting' && holds('warning', 'Recovering'),
     holds('warning', 'Degraded'),
     reported('warning', 'Backup at risk', unsafe),
     isPaused && { tone: 'idle', word: 'Paused', message: 'reconciliation is paused' },
-    reported('busy', 'Creating', find('Available', 'False')),
+    reported('busy', phase === 'Starting' ? phase : 'Creating', find('Available', 'False')),
     holds('busy', 'Upgrading'),
     holds('busy', 'Scaling'),
     reported('idle', 'Awaiting maintenance', find('MaintenancePending', 'True')),

@@ -685,6 +685,7 @@ spec:
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 reason:
                   description: Why the phase is Failed.
                   type: string

@@ -1,0 +1,65 @@
+import type { Blocked, ClusterStatus, Condition } from '../../reconciler/contract.ts';
+import { bindingSecretName } from '../auth/binding.ts';
+import { archivingCondition } from '../backup/archiving.ts';
+import { backedUp } from '../backup/schedule.ts';
+import { startingStatus } from '../commands/start.ts';
+import { stopped, stoppedStatus } from '../commands/stop.ts';
+import { withPending } from '../maintenance/pending.ts';
+import type { Replacing } from '../nodes/replace.ts';
+import { placementOf, type Survives, survivalConditions } from '../nodes/survival.ts';
+import { selectorText } from '../objects/owned.ts';
+import { notApplied } from '../situations/config-rollback.ts';
+import { versionSupported } from '../spec/version-support.ts';
+import { withStorageConditions } from '../storage/conditions.ts';
+import { returned } from '../storage/pvc-retention.ts';
+import type { Choice, World } from '../world.ts';
+import { openCondition } from './open.ts';
+
+export interface StatusParts<Where> {
+  /** Before the engine's `see`. */
+  seen: World;
+  world: Where;
+  choice: Choice;
+  /** The engine's own status. */
+  report: ClusterStatus;
+  degraded: Condition;
+  maintenance: Condition[];
+  /** Why `spec.config` is not in force. */
+  refusedConfig: Blocked | undefined;
+}
+
+/** Adds what is the same for all engines to an engine's status. Pure. */
+export function composeStatus<Where extends World>(
+  operation: Replacing<Where> & { survives: Survives<Where> },
+  { seen, world, choice, report, degraded, maintenance, refusedConfig }: StatusParts<Where>,
+): ClusterStatus {
+  const { rules, spec, facts, template, cluster, nowMs } = seen;
+  const [reason, { message }] = choice;
+  const isBound = facts.binding?.ok && ['current', 'outdated'].includes(facts.binding.value?.state ?? '');
+  const versions = rules.versions?.(spec);
+  const placement = placementOf(world, operation.survives);
+  const status = {
+    ...report,
+    placement,
+    ...(facts.installation && { selector: selectorText(rules, cluster) }),
+    ...(isBound && { binding: { name: bindingSecretName(facts.name) } }),
+    conditions: [
+      ...withStorageConditions(world, operation, choice, report.conditions).map((each) =>
+        each.type === 'SpecApplied' && refusedConfig
+          ? notApplied(refusedConfig)
+          : withPending(each, maintenance),
+      ),
+      degraded,
+      ...maintenance,
+      ...survivalConditions(world, placement, report['phase'] === 'Creating'),
+      ...(facts.installation ? openCondition(world) : []),
+      ...returned(seen),
+      ...backedUp(world),
+      ...archivingCondition(seen),
+      ...(versions ? [versionSupported(versions, template.version, template.paths.version, nowMs)] : []),
+    ],
+  };
+  return reason === stopped.reason
+    ? stoppedStatus(world, status, message)
+    : startingStatus(world, reason, status);
+}
