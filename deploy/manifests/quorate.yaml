@@ -300,11 +300,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -805,11 +810,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -867,13 +873,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -1518,11 +1525,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -2077,11 +2089,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -2139,13 +2152,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -2868,6 +2882,11 @@ spec:
                   description: Settings for the PVCs created from pod.persistentVolumeClaimSpec.
                   type: object
                   properties:
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     keepAfterDelete:
                       description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
                         deletes them immediately. A cluster recreated within that time gets its data back.
@@ -3373,6 +3392,7 @@ spec:
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 reason:
                   description: Why the phase is Failed.
                   type: string
@@ -4165,11 +4185,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -4756,11 +4781,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -4818,13 +4844,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -5167,11 +5194,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -5742,11 +5774,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -5804,13 +5837,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -6913,6 +6947,11 @@ spec:
                   description: Settings for the members' PVCs.
                   type: object
                   properties:
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     keepAfterDelete:
                       description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
                         deletes them immediately. A cluster recreated within that time gets its data back.
@@ -7252,11 +7291,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -7314,13 +7354,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -7819,11 +7860,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -8329,11 +8375,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -8391,13 +8438,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -8736,11 +8784,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -9393,11 +9446,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -9455,13 +9509,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -9971,11 +10026,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -10523,11 +10583,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -10585,13 +10646,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object
@@ -11428,11 +11490,16 @@ spec:
                   properties:
                     size:
                       default: 10Gi
-                      description: PVC size of each member.
+                      description: PVC size of each member. Raising it expands the PVCs. Lowering it replaces the members.
+                      type: string
+                      pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                    max:
+                      description: Enables automatic expansion, up to this size. A PVC that is 80 % full grows by half. The
+                        StorageClass must allow volume expansion.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: StorageClass name. If unset, the default StorageClass is used.
+                      description: StorageClass name. If unset, the default StorageClass is used. Changing it replaces the members.
                       type: string
                       minLength: 1
                     keepAfterDelete:
@@ -11942,11 +12009,12 @@ spec:
                         type: string
                         description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
                           progress. SpecApplied: False lists the fields not yet applied to running members.
-                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
-                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
-                          version is end of life. Returned: the cluster started from the data of a deleted
-                          cluster of the same name. Open: clients need no password. Blocked: Quorate cannot or
-                          will not proceed. Ready, Reconciling, Stalled: a summary for kstatus and Flux."
+                          Degraded: the cluster has a problem. DiskSpaceLow: a volume is 80 % full.
+                          SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would
+                          stop the cluster. VersionSupported: False if the version is end of life. Returned:
+                          the cluster started from the data of a deleted cluster of the same name. Open:
+                          clients need no password. Blocked: Quorate cannot or will not proceed. Ready,
+                          Reconciling, Stalled: a summary for kstatus and Flux."
                       status:
                         type: string
                         enum:
@@ -12004,13 +12072,14 @@ spec:
                   format: int64
                 phase:
                   description: Creating until the cluster is first available, Failed while it is unavailable after that, Stopped
-                    with spec.stopped, otherwise Running.
+                    with spec.stopped, Starting after that, otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                     - Stopped
+                    - Starting
                 members:
                   description: Member names, by readiness.
                   type: object

@@ -1,5 +1,6 @@
 import { answerTimeoutMs, queryOnce } from '../../members/client/member-client.ts';
 import { defineEngine, pollMembers, timedClient } from '../../members/runtime.ts';
+import { script } from '../../members/scripts/load.ts';
 import { ownUser } from './account.ts';
 import { backupDriver } from './backup/index.ts';
 import { type Connect, connectRedis } from './client/client.ts';
@@ -16,7 +17,7 @@ import { redisSteps } from './steps/index.ts';
 /** Falls back to Quorate's own user if the default user is refused. */
 async function ask(connect: Connect, ip: string, signal: AbortSignal): Promise<RedisMemberStatus> {
   const options = { timeoutMs: answerTimeoutMs, signal };
-  const report = await queryOnce(() => connect(ip, options));
+  const report = await queryOnce(() => connect(ip, options), ip);
   if (report.ok || report.code !== 'REDIS_LOGIN_REFUSED') return report;
   const again = await queryOnce(() => connect(ip, { ...options, username: ownUser }));
   return again.ok ? { ok: true, value: { ...again.value, refusesDefault: true } } : report;
@@ -42,4 +43,5 @@ export const engine = defineEngine({
   simulator: ({ spec, facts }) => (hasOnePrimary(spec, facts) ? groupSimulator() : redisSimulator()),
   copying: backupDriver,
   example,
+  shell: { script: script('libs/engines/redis/pod/shell.sh') },
 });

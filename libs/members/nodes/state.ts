@@ -11,7 +11,7 @@ export const replaceAnnotation = 'quorate.io/replace';
 export const canReplace = ({ resource }: Pick<Engine, 'resource'>): boolean =>
   'replaceAfter' in ((resource.spec as { shape?: object }).shape ?? {});
 
-type Seen = Pick<World, 'facts'>;
+type Seen = Pick<World, 'facts' | 'outgoing'>;
 
 /** With the state that names the target of a requested switchover. */
 type Chosen = Seen & Partial<Pick<World, 'notes'>>;
@@ -33,6 +33,7 @@ export function whyLeaving(world: Chosen, pod: PodFact | undefined): string | un
   if (!pod) return undefined;
   const { to = pod.name } = world.notes?.switchover ?? {};
   if (to !== pod.name) return `${to} was requested as primary`;
+  if (world.outgoing === pod.name) return 'it needs a new PVC';
   if (world.facts.resource?.replace === pod.name) return 'it is being replaced';
   return isCordoned(world, pod) ? `its node ${hostOf(world, pod)} is cordoned` : undefined;
 }
