@@ -12,8 +12,8 @@ const once = (query: string, ...labels: string[]): string =>
 const condition = (type: string, more = ''): string =>
   `quorate_cluster_condition{condition="${type}"${more}}`;
 
-/** After `spec.stopped`, the members get ten minutes to start. */
-const stopped = 'max_over_time(quorate_cluster_phase{phase="Stopped"}[10m])';
+/** A start that fails or takes too long leaves the phase Starting. */
+const stopped = 'quorate_cluster_phase{phase=~"Stopped|Starting"}';
 
 const volumeUse = once('quorate_member_volume_used_bytes / quorate_member_volume_capacity_bytes', 'member');
 

@@ -118,12 +118,12 @@ const cases: [what: string, series: Series, firing: string[], services?: Series]
   ],
   [
     'a cluster that starts',
-    { ...phase('Stopped', '1x13 stale'), ...condition('Available', 'Returning', '_x14 0x10') },
+    { ...phase('Starting', 1), ...condition('Available', 'Starting', 0) },
     [],
   ],
   [
     'a cluster that does not start',
-    { ...phase('Stopped', '1x3 stale'), ...condition('Available', 'Returning', '_x4 0x20') },
+    { ...phase('Starting', '1x10 stale'), ...condition('Available', 'Returning', 0) },
     ['QuorateClusterUnavailable'],
   ],
   [
