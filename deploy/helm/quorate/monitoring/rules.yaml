@@ -37,7 +37,7 @@ groups:
   - name: quorate-clusters
     rules:
       - alert: QuorateClusterUnavailable
-        expr: (max by (kube, cluster_namespace, engine, cluster) (quorate_cluster_condition{condition="Available",reason!="Stopped"}) unless on (kube, cluster_namespace, engine, cluster) quorate_cluster_phase{phase="Creating"}) == 0 unless on (kube, cluster_namespace, engine, cluster) max_over_time(quorate_cluster_phase{phase="Stopped"}[10m])
+        expr: (max by (kube, cluster_namespace, engine, cluster) (quorate_cluster_condition{condition="Available",reason!="Stopped"}) unless on (kube, cluster_namespace, engine, cluster) quorate_cluster_phase{phase="Creating"}) == 0 unless on (kube, cluster_namespace, engine, cluster) quorate_cluster_phase{phase=~"Stopped|Starting"}
         for: 2m
         labels:
           severity: critical
@@ -45,7 +45,7 @@ groups:
           summary: "{{ $labels.engine }} {{ $labels.cluster_namespace }}/{{ $labels.cluster }}: the cluster does not serve clients."
           runbook_url: docs/operations/troubleshooting.md#the-cluster-is-unavailable
       - alert: QuorateClusterBlocked
-        expr: (max by (kube, cluster_namespace, engine, cluster) (quorate_cluster_condition{condition="Blocked",reason!="ApprovalRequired"})) == 1 unless on (kube, cluster_namespace, engine, cluster) max_over_time(quorate_cluster_phase{phase="Stopped"}[10m])
+        expr: (max by (kube, cluster_namespace, engine, cluster) (quorate_cluster_condition{condition="Blocked",reason!="ApprovalRequired"})) == 1 unless on (kube, cluster_namespace, engine, cluster) quorate_cluster_phase{phase=~"Stopped|Starting"}
         for: 10m
         labels:
           severity: warning
@@ -53,7 +53,7 @@ groups:
           summary: "{{ $labels.engine }} {{ $labels.cluster_namespace }}/{{ $labels.cluster }}: Quorate cannot proceed without you."
           runbook_url: docs/operations/troubleshooting.md#the-cluster-is-blocked
       - alert: QuorateClusterDegraded
-        expr: (max by (kube, cluster_namespace, engine, cluster) (quorate_cluster_condition{condition="Degraded"})) == 1 unless on (kube, cluster_namespace, engine, cluster) max_over_time(quorate_cluster_phase{phase="Stopped"}[10m])
+        expr: (max by (kube, cluster_namespace, engine, cluster) (quorate_cluster_condition{condition="Degraded"})) == 1 unless on (kube, cluster_namespace, engine, cluster) quorate_cluster_phase{phase=~"Stopped|Starting"}
         for: 10m
         labels:
           severity: warning
@@ -61,7 +61,7 @@ groups:
           summary: "{{ $labels.engine }} {{ $labels.cluster_namespace }}/{{ $labels.cluster }}: the condition Degraded names a problem."
           runbook_url: docs/operations/troubleshooting.md#the-cluster-is-degraded
       - alert: QuorateNoFaultTolerance
-        expr: (sum by (kube, cluster_namespace, engine, cluster) (1 - max by (kube, cluster_namespace, engine, cluster, member) (quorate_member_ready)) * (max by (kube, cluster_namespace, engine, cluster) (quorate_cluster_fault_tolerance) == bool 0)) > 0 unless on (kube, cluster_namespace, engine, cluster) max_over_time(quorate_cluster_phase{phase="Stopped"}[10m])
+        expr: (sum by (kube, cluster_namespace, engine, cluster) (1 - max by (kube, cluster_namespace, engine, cluster, member) (quorate_member_ready)) * (max by (kube, cluster_namespace, engine, cluster) (quorate_cluster_fault_tolerance) == bool 0)) > 0 unless on (kube, cluster_namespace, engine, cluster) quorate_cluster_phase{phase=~"Stopped|Starting"}
         for: 15m
         labels:
           severity: warning
@@ -69,7 +69,7 @@ groups:
           summary: "{{ $labels.engine }} {{ $labels.cluster_namespace }}/{{ $labels.cluster }}: members are down, and the loss of one more would stop the cluster."
           runbook_url: docs/operations/troubleshooting.md#the-cluster-is-degraded
       - alert: QuorateFailover
-        expr: (time() - max by (kube, cluster_namespace, engine, cluster) (quorate_failover_last_timestamp_seconds)) < 900 unless on (kube, cluster_namespace, engine, cluster) max_over_time(quorate_cluster_phase{phase="Stopped"}[10m])
+        expr: (time() - max by (kube, cluster_namespace, engine, cluster) (quorate_failover_last_timestamp_seconds)) < 900 unless on (kube, cluster_namespace, engine, cluster) quorate_cluster_phase{phase=~"Stopped|Starting"}
         for: 0m
         labels:
           severity: warning
@@ -77,7 +77,7 @@ groups:
           summary: "{{ $labels.engine }} {{ $labels.cluster_namespace }}/{{ $labels.cluster }}: the primary was lost, and another member has taken its place."
           runbook_url: docs/operations/troubleshooting.md#a-failover-has-happened
       - alert: QuorateReplicaBehind
-        expr: (max by (kube, cluster_namespace, engine, cluster, member) (quorate_member_replication_in_sync)) == 0 unless on (kube, cluster_namespace, engine, cluster) max_over_time(quorate_cluster_phase{phase="Stopped"}[10m])
+        expr: (max by (kube, cluster_namespace, engine, cluster, member) (quorate_member_replication_in_sync)) == 0 unless on (kube, cluster_namespace, engine, cluster) quorate_cluster_phase{phase=~"Stopped|Starting"}
         for: 15m
         labels:
           severity: warning
@@ -85,7 +85,7 @@ groups:
           summary: "{{ $labels.engine }} {{ $labels.cluster_namespace }}/{{ $labels.cluster }}: {{ $labels.member }} lags, or does not replicate."
           runbook_url: docs/operations/troubleshooting.md#a-replica-lags
       - alert: QuorateVolumeFilling
-        expr: (max by (kube, cluster_namespace, engine, cluster, member) (quorate_member_volume_used_bytes / quorate_member_volume_capacity_bytes)) > 0.85 unless on (kube, cluster_namespace, engine, cluster) max_over_time(quorate_cluster_phase{phase="Stopped"}[10m])
+        expr: (max by (kube, cluster_namespace, engine, cluster, member) (quorate_member_volume_used_bytes / quorate_member_volume_capacity_bytes)) > 0.85 unless on (kube, cluster_namespace, engine, cluster) quorate_cluster_phase{phase=~"Stopped|Starting"}
         for: 15m
         labels:
           severity: warning
@@ -93,7 +93,7 @@ groups:
           summary: "{{ $labels.engine }} {{ $labels.cluster_namespace }}/{{ $labels.cluster }}: the volume of {{ $labels.member }} is {{ $value | humanizePercentage }} full."
           runbook_url: docs/operations/troubleshooting.md#the-disk-is-full
       - alert: QuorateVolumeAlmostFull
-        expr: (max by (kube, cluster_namespace, engine, cluster, member) (quorate_member_volume_used_bytes / quorate_member_volume_capacity_bytes)) > 0.95 unless on (kube, cluster_namespace, engine, cluster) max_over_time(quorate_cluster_phase{phase="Stopped"}[10m])
+        expr: (max by (kube, cluster_namespace, engine, cluster, member) (quorate_member_volume_used_bytes / quorate_member_volume_capacity_bytes)) > 0.95 unless on (kube, cluster_namespace, engine, cluster) quorate_cluster_phase{phase=~"Stopped|Starting"}
         for: 2m
         labels:
           severity: critical
@@ -101,7 +101,7 @@ groups:
           summary: "{{ $labels.engine }} {{ $labels.cluster_namespace }}/{{ $labels.cluster }}: the volume of {{ $labels.member }} is {{ $value | humanizePercentage }} full."
           runbook_url: docs/operations/troubleshooting.md#the-disk-is-full
       - alert: QuorateBackupFailing
-        expr: (max by (kube, cluster_namespace, engine, cluster, condition) (quorate_cluster_condition{condition=~"BackedUp|BackedUpContinuously",reason!="NoneYet"})) == 0 unless on (kube, cluster_namespace, engine, cluster) max_over_time(quorate_cluster_phase{phase="Stopped"}[10m])
+        expr: (max by (kube, cluster_namespace, engine, cluster, condition) (quorate_cluster_condition{condition=~"BackedUp|BackedUpContinuously",reason!="NoneYet"})) == 0 unless on (kube, cluster_namespace, engine, cluster) quorate_cluster_phase{phase=~"Stopped|Starting"}
         for: 15m
         labels:
           severity: warning
@@ -109,7 +109,7 @@ groups:
           summary: "{{ $labels.engine }} {{ $labels.cluster_namespace }}/{{ $labels.cluster }}: {{ $labels.condition }} is False: a backup has failed or is overdue, or archiving has stalled."
           runbook_url: docs/operations/troubleshooting.md#a-backup-or-restore-fails
       - alert: QuorateRestoreTestFailed
-        expr: (max by (kube, cluster_namespace, engine, cluster) (quorate_drill_failed)) == 1 unless on (kube, cluster_namespace, engine, cluster) max_over_time(quorate_cluster_phase{phase="Stopped"}[10m])
+        expr: (max by (kube, cluster_namespace, engine, cluster) (quorate_drill_failed)) == 1 unless on (kube, cluster_namespace, engine, cluster) quorate_cluster_phase{phase=~"Stopped|Starting"}
         for: 0m
         labels:
           severity: warning
@@ -117,7 +117,7 @@ groups:
           summary: "{{ $labels.engine }} {{ $labels.cluster_namespace }}/{{ $labels.cluster }}: the latest drill could not restore a backup."
           runbook_url: docs/operations/troubleshooting.md#a-backup-or-restore-fails
       - alert: QuorateCertificateExpiring
-        expr: ((max by (kube, cluster_namespace, engine, cluster) (quorate_certificate_expiry_timestamp_seconds) - time()) / clamp_max((max by (kube, cluster_namespace, engine, cluster) (quorate_certificate_expiry_timestamp_seconds) - max by (kube, cluster_namespace, engine, cluster) (quorate_certificate_start_timestamp_seconds)) / 6, 14 * 86400)) < 1 unless on (kube, cluster_namespace, engine, cluster) max_over_time(quorate_cluster_phase{phase="Stopped"}[10m])
+        expr: ((max by (kube, cluster_namespace, engine, cluster) (quorate_certificate_expiry_timestamp_seconds) - time()) / clamp_max((max by (kube, cluster_namespace, engine, cluster) (quorate_certificate_expiry_timestamp_seconds) - max by (kube, cluster_namespace, engine, cluster) (quorate_certificate_start_timestamp_seconds)) / 6, 14 * 86400)) < 1 unless on (kube, cluster_namespace, engine, cluster) quorate_cluster_phase{phase=~"Stopped|Starting"}
         for: 10m
         labels:
           severity: warning
