@@ -116,11 +116,7 @@ const cases: [what: string, series: Series, firing: string[], services?: Series]
     },
     [],
   ],
-  [
-    'a cluster that starts',
-    { ...phase('Starting', 1), ...condition('Available', 'Starting', 0) },
-    [],
-  ],
+  ['a cluster that starts', { ...phase('Starting', 1), ...condition('Available', 'Starting', 0) }, []],
   [
     'a cluster that does not start',
     { ...phase('Starting', '1x10 stale'), ...condition('Available', 'Returning', 0) },
