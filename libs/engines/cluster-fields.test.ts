@@ -73,7 +73,13 @@ const conditionOf = ({ plan }: Decision, type: string) =>
 
 test('every kind of cluster has them', () => {
   for (const { resource } of databases)
-    for (const field of ['inheritedMetadata', 'networkPolicy', 'externalAccess', 'deletionProtection'])
+    for (const field of [
+      'inheritedMetadata',
+      'networkPolicy',
+      'externalAccess',
+      'deletionProtection',
+      'monitoring',
+    ])
       assert.ok(field in (resource.spec as unknown as { shape: object }).shape, `${resource.kind} ${field}`);
 });
 

@@ -9,7 +9,7 @@ import type { Decision } from './decision.ts';
 
 const primary = z.object({
   name: z.string().describe('Member name.'),
-  process: z.string().describe('Identifies its process.'),
+  process: z.string().describe('Changes when the member restarts.'),
   lostAt: z.string().optional().describe('When Quorate found it lost.'),
   plannedAt: z.string().optional().describe('When a planned switchover or restart of it was last seen.'),
 });

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Engine, ReplicationLink, VolumeUse } from './contract.ts';
+import type { Engine, ReplicationLink } from './contract.ts';
 
 /**
  * A cluster's health in terms that all databases share. A reconcile records it beside the plan, and the observer writes
@@ -22,7 +22,7 @@ const member = z.object({
     .describe('Replication lag of a member that is behind, if the database reports it.'),
   volume: z
     .object({
-      usedBytes: z.number().describe('Used space, rounded to a percent of the capacity.'),
+      usedBytes: z.number().describe('Used space, rounded up.'),
       capacityBytes: z.number().describe('Size of the volume.'),
     })
     .optional()
@@ -77,12 +77,6 @@ const replicationOf = ({ lag, behind }: ReplicationLink = {}): Partial<MemberHea
   ...(behind && { lag: behind }),
 });
 
-/** A status update triggers a reconcile. With exact numbers, a database that is being written to would never rest. */
-const rounded = ({ usedBytes, capacityBytes }: VolumeUse): VolumeUse => ({
-  usedBytes: Math.round((Math.round((100 * usedBytes) / capacityBytes) * capacityBytes) / 100),
-  capacityBytes,
-});
-
 /** `undefined` for a kind that has no members. */
 export function healthOf(engine: Engine, facts: unknown): Health | undefined {
   if (!engine.vitals) return undefined;
@@ -101,7 +95,7 @@ export function healthOf(engine: Engine, facts: unknown): Health | undefined {
         name,
         ...(role && { role }),
         ...replicationOf(ties[name]),
-        ...(volume && { volume: rounded(volume) }),
+        ...(volume && { volume }),
       };
     });
   return {

@@ -95,7 +95,7 @@ const fleet: FleetMetric[] = [
   },
   {
     name: 'quorate_member_volume_used_bytes',
-    help: "Used space on the member's volume, rounded to a percent of its capacity",
+    help: "Used space on the member's volume, rounded up",
     labels: ['member'],
     samples: ofMembers(({ volume }) => [volume?.usedBytes]),
   },

@@ -1,4 +1,5 @@
 import type { MetricsSource } from '../../members/monitoring/source.ts';
+import { jmxImage } from '../jmx-exporter.ts';
 
 /** Metrics are named `org_apache_cassandra_metrics_TYPE_NAME` in snake case, as K8ssandra's are. */
 
@@ -78,6 +79,7 @@ const latencyRules = [
 export const metrics: MetricsSource = {
   port: 9000,
   jmx: {
+    image: jmxImage,
     optionsVariable: 'JVM_EXTRA_OPTS',
     beans: [
       ...exported.flatMap(({ type, gauges = [], amounts = [], counters = [] }) =>

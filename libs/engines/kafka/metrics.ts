@@ -1,4 +1,5 @@
 import type { MetricsSource } from '../../members/monitoring/source.ts';
+import { jmxImage } from '../jmx-exporter.ts';
 
 /** Metrics are named `kafka_DOMAIN_TYPE_NAME`, as Strimzi's are. */
 
@@ -15,6 +16,7 @@ const bean = String.raw`kafka\.(\w+)<type=(\w+), name=(\w+)`;
 export const metrics: MetricsSource = {
   port: 9404,
   jmx: {
+    image: jmxImage,
     optionsVariable: 'KAFKA_JMX_OPTS',
     beans: [
       ...['ReplicaManager', 'BrokerTopicMetrics', 'KafkaServer', 'ReplicaFetcherManager'].map(

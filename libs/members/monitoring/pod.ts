@@ -18,9 +18,6 @@ export interface MetricsParts {
 
 const nothing: MetricsParts = { ports: [], mounts: [], initContainers: [], sidecars: [], volumes: [] };
 
-/** The JMX exporter has no image of its own. This one has its agent in /opt/prometheus-jmx-exporter. */
-export const jmxImage = 'quay.io/strimzi/kafka:1.2.0-kafka-4.3.1';
-
 /** Another uid than the server's. A pod may share its process namespace, where that uid could read the server's passwords. */
 export const exporterUid = 65_534;
 
@@ -75,7 +72,7 @@ function sidecar(exporter: Exporter, template: Template): object {
 }
 
 function agentParts(jmx: JmxAgent, port: number, { monitoring }: Template): Partial<MetricsParts> {
-  const { image = jmxImage, resources = defaultResources } = monitoring ?? {};
+  const { image = jmx.image, resources = defaultResources } = monitoring ?? {};
   const mount = { name: metricsName, mountPath: '/metrics' };
   const config = { lowercaseOutputName: true, includeObjectNames: jmx.beans, rules: jmx.rules };
   const command = ['sh', '-c', copyAgent, metricsName, JSON.stringify(config)];

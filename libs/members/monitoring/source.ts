@@ -27,6 +27,8 @@ export interface Exporter {
 
 /** Prometheus' JMX exporter, as an agent in the member's JVM. The member's command must be `sh -c SCRIPT`. */
 export interface JmxAgent {
+  /** It has `sh`, and the agent in /opt/prometheus-jmx-exporter. */
+  image: string;
   /** The variable from which the start script takes more options of the JVM. */
   optionsVariable: string;
   /** The MBeans to read. Reading all of them makes a scrape slow. */
