@@ -1011,7 +1011,7 @@ spec:
                         properties:
                           usedBytes:
                             type: number
-                            description: Used space, rounded to a percent of the capacity.
+                            description: Used space, rounded up.
                           capacityBytes:
                             type: number
                             description: Size of the volume.
@@ -1079,7 +1079,7 @@ spec:
                             description: Member name.
                           process:
                             type: string
-                            description: Identifies its process.
+                            description: Changes when the member restarts.
                           lostAt:
                             description: When Quorate found it lost.
                             type: string
@@ -2290,7 +2290,7 @@ spec:
                         properties:
                           usedBytes:
                             type: number
-                            description: Used space, rounded to a percent of the capacity.
+                            description: Used space, rounded up.
                           capacityBytes:
                             type: number
                             description: Size of the volume.
@@ -2358,7 +2358,7 @@ spec:
                             description: Member name.
                           process:
                             type: string
-                            description: Identifies its process.
+                            description: Changes when the member restarts.
                           lostAt:
                             description: When Quorate found it lost.
                             type: string
@@ -3549,7 +3549,7 @@ spec:
                         properties:
                           usedBytes:
                             type: number
-                            description: Used space, rounded to a percent of the capacity.
+                            description: Used space, rounded up.
                           capacityBytes:
                             type: number
                             description: Size of the volume.
@@ -3617,7 +3617,7 @@ spec:
                             description: Member name.
                           process:
                             type: string
-                            description: Identifies its process.
+                            description: Changes when the member restarts.
                           lostAt:
                             description: When Quorate found it lost.
                             type: string
@@ -4982,7 +4982,7 @@ spec:
                         properties:
                           usedBytes:
                             type: number
-                            description: Used space, rounded to a percent of the capacity.
+                            description: Used space, rounded up.
                           capacityBytes:
                             type: number
                             description: Size of the volume.
@@ -5050,7 +5050,7 @@ spec:
                             description: Member name.
                           process:
                             type: string
-                            description: Identifies its process.
+                            description: Changes when the member restarts.
                           lostAt:
                             description: When Quorate found it lost.
                             type: string
@@ -5975,7 +5975,7 @@ spec:
                         properties:
                           usedBytes:
                             type: number
-                            description: Used space, rounded to a percent of the capacity.
+                            description: Used space, rounded up.
                           capacityBytes:
                             type: number
                             description: Size of the volume.
@@ -6043,7 +6043,7 @@ spec:
                             description: Member name.
                           process:
                             type: string
-                            description: Identifies its process.
+                            description: Changes when the member restarts.
                           lostAt:
                             description: When Quorate found it lost.
                             type: string
@@ -7492,7 +7492,7 @@ spec:
                         properties:
                           usedBytes:
                             type: number
-                            description: Used space, rounded to a percent of the capacity.
+                            description: Used space, rounded up.
                           capacityBytes:
                             type: number
                             description: Size of the volume.
@@ -7560,7 +7560,7 @@ spec:
                             description: Member name.
                           process:
                             type: string
-                            description: Identifies its process.
+                            description: Changes when the member restarts.
                           lostAt:
                             description: When Quorate found it lost.
                             type: string
@@ -8576,7 +8576,7 @@ spec:
                         properties:
                           usedBytes:
                             type: number
-                            description: Used space, rounded to a percent of the capacity.
+                            description: Used space, rounded up.
                           capacityBytes:
                             type: number
                             description: Size of the volume.
@@ -8644,7 +8644,7 @@ spec:
                             description: Member name.
                           process:
                             type: string
-                            description: Identifies its process.
+                            description: Changes when the member restarts.
                           lostAt:
                             description: When Quorate found it lost.
                             type: string
@@ -9647,7 +9647,7 @@ spec:
                         properties:
                           usedBytes:
                             type: number
-                            description: Used space, rounded to a percent of the capacity.
+                            description: Used space, rounded up.
                           capacityBytes:
                             type: number
                             description: Size of the volume.
@@ -9715,7 +9715,7 @@ spec:
                             description: Member name.
                           process:
                             type: string
-                            description: Identifies its process.
+                            description: Changes when the member restarts.
                           lostAt:
                             description: When Quorate found it lost.
                             type: string
@@ -10784,7 +10784,7 @@ spec:
                         properties:
                           usedBytes:
                             type: number
-                            description: Used space, rounded to a percent of the capacity.
+                            description: Used space, rounded up.
                           capacityBytes:
                             type: number
                             description: Size of the volume.
@@ -10852,7 +10852,7 @@ spec:
                             description: Member name.
                           process:
                             type: string
-                            description: Identifies its process.
+                            description: Changes when the member restarts.
                           lostAt:
                             description: When Quorate found it lost.
                             type: string
@@ -12210,7 +12210,7 @@ spec:
                         properties:
                           usedBytes:
                             type: number
-                            description: Used space, rounded to a percent of the capacity.
+                            description: Used space, rounded up.
                           capacityBytes:
                             type: number
                             description: Size of the volume.
@@ -12278,7 +12278,7 @@ spec:
                             description: Member name.
                           process:
                             type: string
-                            description: Identifies its process.
+                            description: Changes when the member restarts.
                           lostAt:
                             description: When Quorate found it lost.
                             type: string

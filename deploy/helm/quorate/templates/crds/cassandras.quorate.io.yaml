@@ -854,7 +854,7 @@ spec:
                         properties:
                           usedBytes:
                             type: number
-                            description: Used space, rounded to a percent of the capacity.
+                            description: Used space, rounded up.
                           capacityBytes:
                             type: number
                             description: Size of the volume.
@@ -922,7 +922,7 @@ spec:
                             description: Member name.
                           process:
                             type: string
-                            description: Identifies its process.
+                            description: Changes when the member restarts.
                           lostAt:
                             description: When Quorate found it lost.
                             type: string
