@@ -1,10 +1,10 @@
 import { join } from 'node:path';
-import { jmxImage } from '../../libs/engines/jmx-exporter.ts';
 import { metrics as mongodb } from '../../libs/engines/mongodb/metrics.ts';
 import { metrics as mysql } from '../../libs/engines/mysql/metrics.ts';
 import { metrics as nats } from '../../libs/engines/nats/metrics.ts';
 import { metrics as postgres } from '../../libs/engines/postgres/metrics.ts';
 import { metrics as redis } from '../../libs/engines/redis/metrics.ts';
+import { jmxImage } from '../../libs/engines/versions.ts';
 import { images as zookeepers } from '../../libs/engines/zookeeper/testing/images.ts';
 import type { Exporter } from '../../libs/members/monitoring/source.ts';
 import { defaultPath, type ImageRecipe } from '../../libs/members/testing/image-recipe.ts';

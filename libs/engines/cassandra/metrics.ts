@@ -1,5 +1,5 @@
 import type { MetricsSource } from '../../members/monitoring/source.ts';
-import { jmxImage } from '../jmx-exporter.ts';
+import { jmxImage } from '../versions.ts';
 
 /** Metrics are named `org_apache_cassandra_metrics_TYPE_NAME` in snake case, as K8ssandra's are. */
 

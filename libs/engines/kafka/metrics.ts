@@ -1,5 +1,5 @@
 import type { MetricsSource } from '../../members/monitoring/source.ts';
-import { jmxImage } from '../jmx-exporter.ts';
+import { jmxImage } from '../versions.ts';
 
 /** Metrics are named `kafka_DOMAIN_TYPE_NAME`, as Strimzi's are. */
 
