@@ -54,7 +54,7 @@ describe('daily commands', { concurrency: 2 }, () => {
           run('restart'),
           cluster.oneByOne('is new', ({ metadata }) => !before.includes(metadata.uid)),
         ]);
-        assert.match(output, /deletePod[\s\S]*Restarted \d members/);
+        assert.match(output, /DeletePod[\s\S]*Restarted \d members/);
         t.diagnostic(await pause());
       });
 
