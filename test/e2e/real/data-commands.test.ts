@@ -67,7 +67,8 @@ const sessions: Record<string, { spec: object; asks: [args: string[], input?: st
     ],
     answer: /^hello$/m,
   },
-  etcd: { spec: { size: 1 }, asks: [[['put', 'a', 'hello']], [['get', 'a']]], answer: /^hello$/m },
+  // With a password, this machine's etcdctl runs.
+  etcd: { spec: { size: 1, password }, asks: [[['put', 'a', 'hello']], [['get', 'a']]], answer: /^hello$/m },
 };
 
 describe('commands', { concurrency: 3 }, () => {
@@ -122,6 +123,8 @@ describe('commands', { concurrency: 3 }, () => {
 
       sequentialPhases()('backup and restore keep every earlier write', async (t) => {
         await phases['it is created'](cluster);
+        if (name === 'etcd')
+          assert.match(await quorate(['shell', name, '--', 'member', 'list']), /etcd-3/);
         await createBackupPvc(cluster);
         await cluster.servesAll();
         await assert.rejects(quorate(['restore', name, '--to', again]), /has no complete Backup/);
