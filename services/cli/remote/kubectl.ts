@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
 import { wait } from '../../../libs/service/backoff.ts';
 import type { Log } from '../../../libs/service/log.ts';
-import { attach } from '../processes/attach.ts';
+import { attach } from './attach.ts';
 
 /** Runs kubectl, with the kubeconfig of this process. */
 

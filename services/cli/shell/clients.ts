@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
 import type { Shell } from '../../../libs/reconciler/shell.ts';
-import { attach } from '../processes/attach.ts';
+import { attach } from '../remote/attach.ts';
 import { attachKubectl, execIn, forwardPort, type PodName } from '../remote/kubectl.ts';
 import { logTo } from '../show/log.ts';
 
