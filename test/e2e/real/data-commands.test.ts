@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import { after, describe } from 'node:test';
 import { mergePatch } from '../../../libs/kube/merge-patch.ts';
 import { dataOf, entriesOf } from '../../../libs/members/auth/password.ts';
+import { labelsOf } from '../../../libs/reconciler/contract.ts';
+import { canary } from '../canary.ts';
 import { fromLaptop } from '../command-line.ts';
 import { chosenLifecycles, inGate } from '../lifecycles/all.ts';
 import { backupNames, createBackupPvc } from '../lifecycles/backup.ts';
@@ -34,7 +36,7 @@ const sessions: Record<string, { spec: object; asks: [args: string[], input?: st
     answer: /^app\|t$/m,
   },
   mysql: {
-    spec: { members: 1, rootPasswordSecret: { name: password.secret } },
+    spec: { members: 1, config: null, rootPasswordSecret: { name: password.secret } },
     asks: [[['-N', '-e', "SELECT current_user(); SHOW STATUS LIKE 'Ssl_version'"]]],
     answer: /^root@.*\nSsl_version\tTLS/,
   },
@@ -45,8 +47,8 @@ const sessions: Record<string, { spec: object; asks: [args: string[], input?: st
   },
   cassandra: {
     spec: { members: 1, password, users: null },
-    asks: [[['-e', 'SELECT rack FROM system.local']]],
-    answer: /rack1/,
+    asks: [[['-e', 'SELECT cluster_name FROM system.local']]],
+    answer: /cassandra-tls/,
   },
   kafka: {
     spec: { members: 1, password, users: [], topics: [{ name: 'greetings' }] },
@@ -100,16 +102,31 @@ describe('commands', { concurrency: 3 }, () => {
         for (const { metadata } of cluster.pods()) assert.ok(logs.includes(`[pod/${metadata.name}/`));
         const key =
           entriesOf(await stage.get('secret', `${name}-tls`))['tls.key']?.split('\n')[1] ?? assert.fail();
-        if (given.engine !== 'etcd') {
-          const toLog = `printf 'quoted: %s\\n' "$0" "$1" >/proc/1/fd/1`;
-          await stage.kubectl('exec', `${name}-1`, '-c', given.engine, '--', 'sh', '-c', toLog, planted, key);
-        }
+        await stage.kubectl('annotate', 'pod', `${name}-1`, `quoted=${planted} ${key}`);
+        // No database logs a secret on request. So a line of its log becomes one.
+        const line = (await stage.kubectl('logs', `${name}-1`, '-c', given.engine, '--tail=20'))
+          .split('\n')
+          .reduce((longest, each) => (each.length > longest.length ? each : longest))
+          .trim();
+        const metadata = {
+          name: `${name}-logged`,
+          labels: labelsOf({ engine: given.engine, namespace: '', name }),
+        };
+        await stage.apply({ apiVersion: 'v1', kind: 'Secret', metadata, data: dataOf({ line }) });
         const text = await quorate(['report', name, '--file', '-']);
-        const report = JSON.parse(text) as { missing: string[]; records: unknown[] };
+        const report = JSON.parse(text) as {
+          missing: string[];
+          records: unknown[];
+          logs: Record<string, string[]>;
+        };
         assert.deepEqual(report.missing, []);
         assert.ok(report.records.length > 0);
-        if (given.engine !== 'etcd') assert.equal(text.match(/quoted: \(secret\)"/g)?.length, 2);
-        for (const secret of [key, 'it\'s\\" $HOME']) assert.ok(!text.includes(secret));
+        assert.match(text, /"quoted": "\(secret\) \(secret\)"/);
+        assert.ok(
+          report.logs[`${name}-1/${given.engine}`]?.some((each) => /^\S+ +\(secret\)\s*$/.test(each)),
+        );
+        for (const secret of [key, planted, line, canary])
+          assert.ok(!text.includes(JSON.stringify(secret).slice(1, -1)));
       });
     });
 
@@ -123,8 +140,7 @@ describe('commands', { concurrency: 3 }, () => {
 
       sequentialPhases()('backup and restore keep every earlier write', async (t) => {
         await phases['it is created'](cluster);
-        if (name === 'etcd')
-          assert.match(await quorate(['shell', name, '--', 'member', 'list']), /etcd-3/);
+        if (name === 'etcd') assert.match(await quorate(['shell', name, '--', 'member', 'list']), /etcd-3/);
         await createBackupPvc(cluster);
         await cluster.servesAll();
         await assert.rejects(quorate(['restore', name, '--to', again]), /has no complete Backup/);
