@@ -1,21 +1,10 @@
 import { type Command, InvalidArgumentError } from 'commander';
-import { databases } from '../../../libs/engines/index.ts';
 import { exampleCluster } from '../../../libs/engines/names.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
-import { connectKube } from '../../../libs/kube/client.ts';
-import { resourceTypeOf } from '../../../libs/kube/definition.ts';
-import type { ClusterKey } from '../../../libs/kube/key.ts';
 import { durationMs } from '../../../libs/members/spec/duration.ts';
 import { maintenance, type Operation, restart, start, stop, switchover } from '../daily/operations.ts';
 import { type RunOptions, runOperation } from '../daily/run.ts';
-import { keysFrom, onlyKey } from '../records/keys.ts';
-import { findEndpoints } from '../remote/endpoints.ts';
-
-interface DailyOptions extends RunOptions {
-  namespace?: string;
-  kube?: string;
-  dir: string;
-}
+import { type ClusterOptions, clusterCommand, withCluster } from '../remote/cluster.ts';
 
 const { name: example } = exampleCluster;
 
@@ -36,16 +25,11 @@ function parseLength(text: string): number {
 
 export function addDaily(program: Command): void {
   const add = (name: string, description: string, help: string): Command =>
-    program
-      .command(name)
+    clusterCommand(program, name)
       .description(description)
-      .argument('<key>', 'the cluster, as <name>, <engine>/<name> or <engine>/<namespace>/<name>')
-      .option('-n, --namespace <namespace>', 'namespace (default: from the kubeconfig)')
       .option('--dry-run', 'show the forecast and change nothing')
       .option('-y, --yes', 'skip the confirmation prompt')
       .option('--no-wait', 'return once the resource is edited')
-      .option('--kube <id>', 'ID of the Kubernetes cluster (default: QUORATE_KUBE or local)')
-      .option('--dir <dir>', 'directory of the "quorate up" run to use', '.quorate')
       .addHelpText('after', help);
 
   add(
@@ -90,32 +74,13 @@ async function run(
   command: Command,
   needsPrimary = false,
 ): Promise<void> {
-  const options = command.opts<DailyOptions>();
+  const options = command.opts<ClusterOptions & RunOptions>();
   if (!options.yes && !options.dryRun && !process.stdin.isTTY)
     command.error('error: no terminal for the confirmation prompt; use --yes');
-  const engineOf = (key: ClusterKey | undefined) => databases.find(({ name }) => name === key?.engine);
-  const keys = keysFrom(text, options.namespace).filter(engineOf);
-  const { kube: id, kubeconfigPath, natsUrl } = await findEndpoints(options.dir, options.kube);
-  // A user who may edit a cluster may have no permissions outside its namespace.
-  const kube = connectKube({
-    id,
-    kubeconfigPath,
-    namespaces: keys.slice(0, 1).map(({ namespace }) => namespace),
+  await withCluster(text, options, async (cluster) => {
+    const { switchesOver, resource } = cluster.engine;
+    if (needsPrimary && !switchesOver)
+      throw new QuorateError('KUBE_REFUSED', `${resource.kind} has no primary that can be chosen`);
+    process.exitCode = await runOperation(cluster, operation, options);
   });
-  try {
-    const key = await onlyKey(keys, async (each) => {
-      const { resource } = engineOf(each) ?? {};
-      return (
-        resource !== undefined &&
-        (await kube.get(resourceTypeOf(resource), each.namespace, each.name)) !== undefined
-      );
-    });
-    const engine = engineOf(key);
-    if (!key || !engine) throw new QuorateError('KEY_UNCLEAR', `"${text}" names no cluster`);
-    if (needsPrimary && !engine.switchesOver)
-      throw new QuorateError('KUBE_REFUSED', `${engine.resource.kind} has no primary that can be chosen`);
-    process.exitCode = await runOperation({ kube, kubeconfigPath, natsUrl, engine, key }, operation, options);
-  } finally {
-    await kube.close();
-  }
 }

@@ -3,12 +3,13 @@ import { describeError, isError, QuorateError } from '../../../libs/errors/catal
 import type { EditForecast } from '../../../libs/inspect/forecast/forecast.ts';
 import { forecastLines } from '../../../libs/inspect/forecast/text.ts';
 import { paintFor } from '../../../libs/inspect/text/paint.ts';
-import { connectKube, type WatchableKube } from '../../../libs/kube/client.ts';
+import { connectKube } from '../../../libs/kube/client.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
-import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
+import { formatKey } from '../../../libs/kube/key.ts';
 import { mergePatch } from '../../../libs/kube/merge-patch.ts';
 import { type KubeObject, labels, resourceTypes } from '../../../libs/kube/object.ts';
-import { type Engine, labelsOf } from '../../../libs/reconciler/contract.ts';
+import { labelsOf } from '../../../libs/reconciler/contract.ts';
+import type { NamedCluster } from '../remote/cluster.ts';
 import { planEdit } from '../remote/forecast.ts';
 import { confirm } from '../show/confirm.ts';
 import { logTo } from '../show/log.ts';
@@ -24,14 +25,6 @@ export interface RunOptions {
   wait: boolean;
 }
 
-export interface Target {
-  kube: WatchableKube;
-  kubeconfigPath: string | undefined;
-  natsUrl: string | undefined;
-  engine: Engine;
-  key: ClusterKey;
-}
-
 const exitCodes = { done: 0, failed: 1, blocked: 3 };
 
 /** A shorter block may clear with the next reconcile. */
@@ -39,7 +32,7 @@ const blockedMs = 5000;
 
 /** Returns the exit code. */
 export async function runOperation(
-  target: Target,
+  target: NamedCluster,
   operation: Operation,
   options: RunOptions,
 ): Promise<number> {
@@ -78,17 +71,17 @@ export async function runOperation(
 const whyNeverEnds = ({ forecast, blocked }: EditForecast): string | undefined =>
   forecast.steps.length === 0 && blocked ? blocked.evidence : undefined;
 
-async function read({ kube, engine, key }: Target): Promise<Cluster> {
+async function read({ kube, engine, key }: NamedCluster): Promise<Cluster> {
   const { namespace, name } = key;
   // The pods first: a status that is older than they are could report an operation as finished.
   const { items } = await kube.list(resourceTypes.pod, { namespace, labels: labelsOf(key) });
   const resource = await kube.get(resourceTypeOf(engine.resource), namespace, name);
-  if (!resource) throw new QuorateError('KUBE_REFUSED', `there is no ${formatKey(key)}`);
+  if (!resource) throw new QuorateError('CLUSTER_NOT_FOUND', formatKey(key));
   return { resource, pods: items.filter(({ metadata }) => metadata.labels?.[labels.member] !== undefined) };
 }
 
 async function forecastOf(
-  target: Target,
+  target: NamedCluster,
   resource: KubeObject,
   { spec, annotations }: Edit,
 ): Promise<EditForecast> {
@@ -106,7 +99,12 @@ async function forecastOf(
   }
 }
 
-async function follow(target: Target, operation: Operation, since: Date, screen: Screen): Promise<number> {
+async function follow(
+  target: NamedCluster,
+  operation: Operation,
+  since: Date,
+  screen: Screen,
+): Promise<number> {
   const { kube, natsUrl, engine, key } = target;
   const stop = new AbortController();
   const say = (line: string): void => screen.line(line);

@@ -1,10 +1,9 @@
 import type { Command } from 'commander';
 import { engineOf } from '../../../libs/engines/index.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
-import { connectKube } from '../../../libs/kube/client.ts';
+import { connectKube, type WatchableKube } from '../../../libs/kube/client.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
-import type { Kube } from '../../../libs/kube/kube.ts';
 import { type KubeObject, labels, resourceTypes } from '../../../libs/kube/object.ts';
 import { type Engine, labelsOf } from '../../../libs/reconciler/contract.ts';
 import { keysFrom, onlyKey } from '../records/keys.ts';
@@ -19,7 +18,9 @@ export interface ClusterOptions {
 }
 
 export interface NamedCluster {
-  kube: Kube;
+  kube: WatchableKube;
+  kubeconfigPath: string | undefined;
+  natsUrl: string | undefined;
   key: ClusterKey;
   engine: Engine;
   /** `undefined` if it does not exist. Only a key with its engine can name such a cluster. */
@@ -40,20 +41,25 @@ export async function withCluster(
   options: ClusterOptions,
   work: (cluster: NamedCluster) => Promise<void>,
 ): Promise<void> {
-  const { kube: id, kubeconfigPath } = await findEndpoints(options.dir, options.kube);
+  const { kube: id, kubeconfigPath, natsUrl } = await findEndpoints(options.dir, options.kube);
   // For kubectl, if the API server is that of a `quorate up`.
   if (kubeconfigPath !== undefined) process.env['KUBECONFIG'] = kubeconfigPath;
-  const kube = connectKube({ id, kubeconfigPath });
+  const keys = keysFrom(text, options.namespace).filter(({ engine }) => engineOf(engine)?.copying);
+  // A user who may edit a cluster may have no permissions outside its namespace.
+  const kube = connectKube({
+    id,
+    kubeconfigPath,
+    namespaces: keys.slice(0, 1).map(({ namespace }) => namespace),
+  });
   const read = async ({ engine, namespace, name }: ClusterKey): Promise<KubeObject | undefined> => {
     const { resource } = engineOf(engine) ?? {};
     return resource && kube.get(resourceTypeOf(resource), namespace, name);
   };
   try {
-    const keys = keysFrom(text, options.namespace).filter(({ engine }) => engineOf(engine)?.copying);
     const key = await onlyKey(keys, async (each) => (await read(each)) !== undefined);
     const engine = key && engineOf(key.engine);
     if (!key || !engine) throw new QuorateError('CLUSTER_NOT_FOUND', `"${text}" names no database cluster`);
-    await work({ kube, key, engine, resource: await read(key) });
+    await work({ kube, kubeconfigPath, natsUrl, key, engine, resource: await read(key) });
   } finally {
     await kube.close();
   }
