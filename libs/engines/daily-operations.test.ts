@@ -59,8 +59,11 @@ for (const name of allSimulated) {
     let deleted = 0;
     await cluster.until('all are restarted', (plan) => {
       deleted += plan.steps.filter(({ step }) => step === 'deletePod').length;
-      const up = cluster.pods().filter((pod) => isReady(pod) && !pod.metadata.deletionTimestamp);
-      assert.ok(up.length >= before.length - 1, plan.message);
+      const staying = cluster.pods().filter(({ metadata }) => !metadata.deletionTimestamp);
+      assert.ok(staying.length >= before.length - 1, plan.message);
+      // A former primary of PostgreSQL is fenced, and restarts at once.
+      if (!/rewinding/.test(plan.message) && plan.steps.some(({ step }) => step === 'deletePod'))
+        assert.ok(staying.every(isReady), plan.message);
       return plan.reason === 'Healthy' && cluster.uids().every((uid) => !before.includes(uid));
     });
     assert.equal(conditionOf(await cluster.idle(), 'SpecApplied')?.status, 'True');
@@ -96,7 +99,7 @@ for (const name of allSimulated) {
       return reason === 'Healthy';
     });
     assert.equal(conditionOf(await cluster.settle(), 'Stopped'), undefined);
-    assert.doesNotMatch(cluster.annotations()['quorate.io/notes'] ?? '', /wasStopped/);
+    assert.doesNotMatch(cluster.annotations()['quorate.io/notes'] ?? '', /"stop"/);
     assert.deepEqual([cluster.claims(), secrets(), cluster.uids().length], before);
   });
 
@@ -255,4 +258,15 @@ test('a forecast and an Upgrade say what waits and until when, and the forecast 
 
   cluster.skip((plan.dueAtMs ?? 0) - cluster.nowMs());
   assert.equal((await cluster.settle()).status?.['currentVersion'], '3.5.17');
+});
+
+test('a start that takes over ten minutes is an outage', async () => {
+  const cluster = await running('etcd');
+  cluster.edit({ stopped: true });
+  await cluster.until('it is stopped', () => cluster.pods().length === 0);
+  cluster.edit({ stopped: false });
+  assert.equal((await cluster.pass()).status?.['phase'], 'Starting');
+  cluster.skip(601_000);
+  for (const pod of cluster.pods()) cluster.node.kube.remove(resourceTypes.pod, pod);
+  assert.equal((await cluster.pass()).status?.['phase'], 'Failed');
 });

@@ -39,8 +39,8 @@ const stateSchema = z.object({
   backedUpAtMs: z.number().int().optional(),
   /** When the last drill was requested. */
   drilledAtMs: z.number().int().optional(),
-  /** The members were stopped on request, and have not all started since. */
-  wasStopped: z.literal(true).optional(),
+  /** The members were stopped on request, and have not all started since `startedAtMs`. */
+  stop: z.object({ startedAtMs: z.number().optional() }).optional(),
   /** The requested switchover in progress, and when it was accepted. */
   switchover: z.object({ to: z.string(), atMs: z.number() }).optional(),
   /** The previous version, while an upgrade is in progress. */

@@ -12,34 +12,39 @@ import type { Choice, World } from '../world.ts';
 const timeoutMs = 10 * 60_000;
 
 const wasStopped = ({ notes, shared, template }: World): boolean =>
-  notes?.wasStopped === true && !shared?.stopped && !template.paused;
+  notes?.stop !== undefined && !shared?.stopped && !template.paused;
 
-function isStarting(world: World, [, { steps = [] }]: Choice, { conditions }: ClusterStatus): boolean {
-  const { pods, nowMs } = world;
-  if (pods.length === 0) return steps.some(({ step }) => step === 'createPod');
+function isOver(world: World, { conditions }: ClusterStatus): boolean {
+  const { pods, notes, nowMs } = world;
+  const isLate = Math.abs(nowMs - (notes?.stop?.startedAtMs ?? nowMs)) > timeoutMs;
   // A new pod is unschedulable for a moment, while the scheduler finds its volume.
   const isFailing = pods.some(({ hindrance }) => hindrance && nowMs - hindrance.sinceMs > 5000);
-  const isLate = pods.some(({ createdAtMs = 0, deleting }) => !deleting && nowMs - createdAtMs > timeoutMs);
   const isAvailable = conditions.some(({ type, status }) => type === 'Available' && status === 'True');
-  return !isFailing && !isLate && !(isAvailable && pods.every((pod) => servesIn(world, pod)));
+  return isLate || isFailing || (isAvailable && pods.every((pod) => servesIn(world, pod)));
 }
 
 /** `report` gives the engine's own status. */
 export function withStart(world: World, choice: Choice, report: () => ClusterStatus): Choice {
-  const { notes, pods } = world;
+  const { notes, pods, nowMs } = world;
   if (!notes || !wasStopped(world)) return choice;
-  const [reason, { blocked: _, ...decided }] = choice;
-  if (isStarting(world, choice, report())) {
-    const ready = pods.filter((pod) => servesIn(world, pod)).length;
-    const message = `starting after a stop: ${ready} members are ready`;
-    return [
-      'Starting',
-      { ...decided, message, requeueAfterMs: Math.min(decided.requeueAfterMs ?? 1000, 1000) },
-    ];
+  const [reason, { blocked, ...decided }] = choice;
+  const { steps = [], requeueAfterMs = 1000 } = decided;
+  // Something keeps it from starting at all, such as a lost Secret.
+  if (blocked && pods.length === 0 && steps.length === 0) return choice;
+  const { stop, ...rest } = notes;
+  if (isOver(world, report())) {
+    const step = recordState(world, rest, 'the start after a stop has ended');
+    return [reason, { ...choice[1], steps: [step], requeueAfterMs: 100 }];
   }
-  if (decided.steps?.length || pods.length === 0) return choice;
-  const { wasStopped: _over, ...rest } = notes;
-  return [reason, { ...choice[1], steps: [recordState(world, rest, 'the start after a stop has ended')] }];
+  const begun = { ...rest, stop: { startedAtMs: nowMs } };
+  const noting = stop?.startedAtMs
+    ? []
+    : [recordState(world, begun, 'spec.stopped is unset: recording the start')];
+  const message = `starting after a stop: ${pods.filter((pod) => servesIn(world, pod)).length} members are ready`;
+  return [
+    'Starting',
+    { ...decided, message, steps: [...noting, ...steps], requeueAfterMs: Math.min(requeueAfterMs, 1000) },
+  ];
 }
 
 export function startingStatus(world: World, reason: string, status: ClusterStatus): ClusterStatus {

@@ -31,8 +31,8 @@ export const stopped: Situation = {
     const restore = world.resource.replacement ? '; a Restore replaces the data at the next start' : '';
     const about = pods.map(({ name }) => name);
     const noting =
-      notes?.formed && !notes.wasStopped
-        ? [recordState(world, { ...notes, wasStopped: true }, `${why}: recording the stop`)]
+      notes?.formed && (!notes.stop || notes.stop.startedAtMs)
+        ? [recordState(world, { ...notes, stop: {} }, `${why}: recording the stop`)]
         : [];
     const ending = deletions({ type: 'pod', objects: pods }, `${why}; its PVC is retained`);
     return {
