@@ -270,3 +270,20 @@ test('a start that takes over ten minutes is an outage', async () => {
   for (const pod of cluster.pods()) cluster.node.kube.remove(resourceTypes.pod, pod);
   assert.equal((await cluster.pass()).status?.['phase'], 'Failed');
 });
+
+for (const name of ['zookeeper', 'nats'] as const)
+  test(`${name}: a password restarts the members at once, because applications get it at once`, async () => {
+    const cluster = await running(name, onRequest);
+    const given = { metadata: { namespace: 'default', name: 'given' }, data: { password: btoa('another') } };
+    cluster.node.kube.put(resourceTypes.secret, given);
+    for (const password of [{}, { secret: 'given' }, undefined]) {
+      const before = cluster.uids();
+      cluster.edit({ password });
+      await cluster.pass();
+      await cluster.settle();
+      assert.ok(
+        cluster.uids().every((uid) => !before.includes(uid)),
+        JSON.stringify(password),
+      );
+    }
+  });

@@ -1,4 +1,5 @@
 import type { Blocked, Step } from '../../reconciler/contract.ts';
+import { passwordLine } from '../auth/password.ts';
 import { isRestartDue } from '../commands/restart.ts';
 import { isKept, type PodFact } from '../facts/facts.ts';
 import { servesIn } from '../facts/serving.ts';
@@ -44,7 +45,20 @@ const canWait = (world: World, pod: PodFact, { by, version }: PodUpdate): boolea
   isSameRelease(pod.version, version) &&
   !isRestartDue(world, pod) &&
   !mountsBackup(world, pod) &&
-  !isCertificateUrgent(world, pod);
+  !isCertificateUrgent(world, pod) &&
+  !hasOtherPassword(world, pod);
+
+const passwordLineIn = (config = ''): string | undefined =>
+  config.split('\n').find((line) => line.startsWith(passwordLine));
+
+/** The binding Secret changes at once, so a member with the old password would refuse applications until the window. */
+function hasOtherPassword(world: World, pod: PodFact): boolean {
+  const { rules, template } = world;
+  const isRotated = passwordLineIn(pod.config) !== passwordLineIn(template.config?.text);
+  return (
+    (isRotated && !canReloadConfig(world, pod)) || differingFields(world, pod).includes(rules.authField ?? '')
+  );
+}
 
 function updateOf(world: World, pod: PodFact, version: string): PodUpdate | undefined {
   const { template } = world;

@@ -1,5 +1,4 @@
 import { recordState, type Situation } from '../../../members/index.ts';
-import { differingFields } from '../../../members/status/spec-applied.ts';
 import type { State } from '../state.ts';
 import type { ProtectRoot } from '../steps/index.ts';
 import type { World } from '../topology.ts';
@@ -15,8 +14,6 @@ export const rootUnprotected: Situation<World> = {
     const isAsked = template.password?.members === true;
     const [ip] = voting?.ips ?? [];
     if (!notes || ip === undefined || isAsked === (notes.protectsRoot === true)) return undefined;
-    // The members learn the user with their restart, which may wait for a maintenance window.
-    if (world.pods.some((pod) => differingFields(world, pod).includes('spec.password'))) return undefined;
     const why = isAsked
       ? 'moving the admin permission on / from everybody to the user app, so that snapshots need a password'
       : 'returning the admin permission on / to everybody, because spec.password was removed';
