@@ -274,7 +274,12 @@ test('a start that takes over ten minutes is an outage', async () => {
 for (const name of ['zookeeper', 'nats'] as const)
   test(`${name}: a password restarts the members at once, because applications get it at once`, async () => {
     const cluster = await running(name, onRequest);
-    const given = { metadata: { namespace: 'default', name: 'given' }, data: { password: btoa('another') } };
+    const given = {
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { namespace: 'default', name: 'given' },
+      data: { password: btoa('another') },
+    };
     cluster.node.kube.put(resourceTypes.secret, given);
     for (const password of [{}, { secret: 'given' }, undefined]) {
       const before = cluster.uids();

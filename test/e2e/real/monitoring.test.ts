@@ -198,7 +198,11 @@ describe('Quorate itself', {
     assert.deepEqual(await valuesOf('ALERTS{alertname="QuorateAbsent"}'), []);
     assert.deepEqual(await valuesOf(`max(${failovers(1)})`), [1]);
     await scale(0);
-    await fires('QuorateAbsent').finally(() => scale(1));
+    try {
+      await fires('QuorateAbsent');
+    } finally {
+      await scale(1);
+    }
     await untilData([failovers(1), 'absent(ALERTS{alertname="QuorateAbsent"})']);
   });
 });

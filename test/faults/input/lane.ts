@@ -169,9 +169,11 @@ export async function openLane(
         if (fault) throw new Error(fault);
         outcome = await judge(given, before, stored);
         const asked = changedFields(before['spec'], stored['spec']);
-        // These fields cause a rolling update.
-        if (!asked.some((field) => /^(version|repository|pod|monitoring)\b/.test(field)))
-          assertUntouched(ran, stored, asked.includes('size'));
+        // These fields cause a rolling update, `monitoring` also if it is empty.
+        const rolls =
+          asked.some((field) => /^(version|repository|pod)\b/.test(field)) ||
+          'monitoring' in (stored['spec'] as object);
+        if (!rolls) assertUntouched(ran, stored, asked.includes('size'));
       } finally {
         await takeBack(before, given.family === 'our annotations');
       }

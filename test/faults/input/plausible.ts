@@ -19,7 +19,10 @@ export function plausible(name: string, schema: Schema, present: unknown): fc.Ar
     case 'string':
       return text(schema);
     case 'array':
-      return fc.array(plausible(name, schema.items ?? {}, undefined), { maxLength: 3 });
+      return fc.array(plausible(name, schema.items ?? {}, undefined), {
+        minLength: Number(schema['minItems'] ?? 0),
+        maxLength: 3,
+      });
     default:
       return record(schema);
   }
