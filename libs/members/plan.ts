@@ -10,7 +10,7 @@ import type { Facts } from './facts/facts.ts';
 import { withHold } from './maintenance/hold.ts';
 import { pendingWork } from './maintenance/pending.ts';
 import { ensureMetricsPassword } from './monitoring/login.ts';
-import { type Replacing, replacementsIn } from './nodes/replace.ts';
+import { type Replacements, type Replacing, replacementsIn } from './nodes/replace.ts';
 import { drainable, enoughServe, type Survives } from './nodes/survival.ts';
 import { annotateZones } from './nodes/zone.ts';
 import { ensureInheritedMetadata } from './objects/inherited-metadata.ts';
@@ -94,7 +94,7 @@ export const planBy =
     const replaced = replacementsIn(world, operation);
     const held: Choice = trial.decided
       ? ['SettingsChanged', trial.decided]
-      : withTrial(trial, choose(operation, world));
+      : withTrial(trial, choose(operation, world, replaced));
     const pending = pendingWork(world, held, () =>
       withTrial(trial, choose(operation, understand(worldOf(rules, world.spec, facts, resource, nowMs)))),
     );
@@ -165,9 +165,9 @@ export const planBy =
 function choose<Spec, MemberStatus, Where extends World<Spec, MemberStatus>>(
   operation: Operation<Spec, MemberStatus, Where>,
   world: Where,
+  { decided: replacement }: Replacements = replacementsIn(world, operation),
 ): Choice {
   const { runbook, status = statusOf } = operation;
-  const { decided: replacement } = replacementsIn(world, operation);
   if (replacement) return ['MemberReplaced', replacement];
   // Every kind has `spec.stopped`, also one whose runbook does not start with `opening`.
   const stops = runbook.some(({ reason }) => reason === stopped.reason);

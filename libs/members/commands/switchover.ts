@@ -8,7 +8,7 @@ import { commandAnnotations, switchoverResultAnnotation } from './annotations.ts
 /**
  * A switchover on request. The engine's own situation does it, because `whyLeaving` then holds for every member but the
  * target. This file accepts the request and ends it. A request never lingers: it would undo a later failover, or
- * strike when nobody watches. Pure.
+ * run unattended hours later. Pure.
  */
 
 const timeoutMs = 60_000;

@@ -2,7 +2,7 @@
 
 export interface Alert {
   name: string;
-  /** PromQL that has data also while all is well, so that a test can tell a quiet alert from a misspelt one. */
+  /** PromQL that has data also for a healthy cluster, so that a test can tell a quiet alert from a misspelt one. */
   measure: string;
   /** A comparison such as `> 0.9`, or `absent`. */
   firesIf: string;

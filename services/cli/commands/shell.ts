@@ -1,9 +1,10 @@
 import type { Command } from 'commander';
 import { exampleCluster } from '../../../libs/engines/names.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
-import { type KubeCondition, type KubeObject, labels, resourceTypes } from '../../../libs/kube/object.ts';
+import { type KubeObject, labels, resourceTypes } from '../../../libs/kube/object.ts';
 import { bindingSecretName } from '../../../libs/members/auth/binding.ts';
 import { entriesOf } from '../../../libs/members/auth/password.ts';
+import { isReady } from '../../../libs/members/backup/job-pod.ts';
 import {
   type ClusterOptions,
   clusterCommand,
@@ -67,10 +68,9 @@ async function bindingOf({ kube, key }: NamedCluster): Promise<Record<string, st
 
 /** A ready member, and rather not the primary: the client counts against its container's memory limit. */
 function choose(pods: KubeObject[]): KubeObject {
-  const rankOf = ({ metadata, status }: KubeObject): number => {
-    const { conditions = [] } = (status ?? {}) as { conditions?: KubeCondition[] };
-    const isReady = conditions.some((each) => each.type === 'Ready' && each.status === 'True');
-    if (!isReady || metadata.deletionTimestamp !== undefined) return 2;
+  const rankOf = (pod: KubeObject): number => {
+    const { metadata } = pod;
+    if (!isReady(pod) || metadata.deletionTimestamp !== undefined) return 2;
     return Number(metadata.labels?.[labels.role] === 'primary');
   };
   return pods.reduce((best, pod) => (rankOf(pod) < rankOf(best) ? pod : best));

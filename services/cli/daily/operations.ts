@@ -1,6 +1,7 @@
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import type { EditForecast } from '../../../libs/inspect/forecast/forecast.ts';
 import type { KubeCondition, KubeObject } from '../../../libs/kube/object.ts';
+import { isReady } from '../../../libs/members/backup/job-pod.ts';
 import {
   commandAnnotations,
   switchoverResultAnnotation,
@@ -84,11 +85,6 @@ export const switchover = (member: string): Operation => ({
 });
 
 const createdAtMs = ({ metadata }: KubeObject): number => timeOf(metadata.creationTimestamp);
-
-const isReady = ({ status }: KubeObject): boolean =>
-  ((status ?? {}) as { conditions?: KubeCondition[] }).conditions?.some(
-    (each) => each.type === 'Ready' && each.status === 'True',
-  ) === true;
 
 export const restart: Operation = {
   verb: 'Restart the members of',

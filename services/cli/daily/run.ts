@@ -7,13 +7,12 @@ import { connectKube } from '../../../libs/kube/client.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { formatKey } from '../../../libs/kube/key.ts';
 import { mergePatch } from '../../../libs/kube/merge-patch.ts';
-import { type KubeObject, labels, resourceTypes } from '../../../libs/kube/object.ts';
-import { labelsOf } from '../../../libs/reconciler/contract.ts';
-import type { NamedCluster } from '../remote/cluster.ts';
+import type { KubeObject } from '../../../libs/kube/object.ts';
+import { existing, listMembers, type NamedCluster } from '../remote/cluster.ts';
 import { planEdit } from '../remote/forecast.ts';
 import { confirm } from '../show/confirm.ts';
 import { logTo } from '../show/log.ts';
-import { showProgress } from '../show/progress.ts';
+import { blockedMs, showProgress } from '../show/progress.ts';
 import { openScreen, type Screen } from '../show/screen.ts';
 import { type Cluster, type Edit, holding, type Operation } from './operations.ts';
 
@@ -26,9 +25,6 @@ export interface RunOptions {
 }
 
 const exitCodes = { done: 0, failed: 1, blocked: 3 };
-
-/** A shorter block may clear with the next reconcile. */
-const blockedMs = 5000;
 
 /** Returns the exit code. */
 export async function runOperation(
@@ -71,13 +67,12 @@ export async function runOperation(
 const whyNeverEnds = ({ forecast, blocked }: EditForecast): string | undefined =>
   forecast.steps.length === 0 && blocked ? blocked.evidence : undefined;
 
-async function read({ kube, engine, key }: NamedCluster): Promise<Cluster> {
-  const { namespace, name } = key;
+async function read(target: NamedCluster): Promise<Cluster> {
+  const { kube, engine, key } = target;
   // The pods first: a status that is older than they are could report an operation as finished.
-  const { items } = await kube.list(resourceTypes.pod, { namespace, labels: labelsOf(key) });
-  const resource = await kube.get(resourceTypeOf(engine.resource), namespace, name);
-  if (!resource) throw new QuorateError('CLUSTER_NOT_FOUND', formatKey(key));
-  return { resource, pods: items.filter(({ metadata }) => metadata.labels?.[labels.member] !== undefined) };
+  const pods = await listMembers(target);
+  const resource = await kube.get(resourceTypeOf(engine.resource), key.namespace, key.name);
+  return { resource: existing({ ...target, resource }), pods };
 }
 
 async function forecastOf(

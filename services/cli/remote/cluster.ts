@@ -70,13 +70,18 @@ export function existing({ key, resource }: NamedCluster): KubeObject {
   return resource;
 }
 
-/** The pods of its members, or the named one. Throws if there is none. */
-export async function memberPods({ kube, key }: NamedCluster, member?: string): Promise<KubeObject[]> {
+/** The pods of its members. A stopped cluster has none. */
+export async function listMembers({ kube, key }: NamedCluster): Promise<KubeObject[]> {
   const { items } = await kube.list(resourceTypes.pod, { namespace: key.namespace, labels: labelsOf(key) });
-  const all = items.filter(({ metadata }) => metadata.labels?.[labels.member] !== undefined);
+  return items.filter(({ metadata }) => metadata.labels?.[labels.member] !== undefined);
+}
+
+/** The pods of its members, or the named one. Throws if there is none. */
+export async function memberPods(cluster: NamedCluster, member?: string): Promise<KubeObject[]> {
+  const all = await listMembers(cluster);
   const found = all.filter(({ metadata }) => member === undefined || metadata.name === member);
   if (found.length > 0) return found;
   const names = all.map(({ metadata }) => metadata.name).join(', ');
   const has = names === '' ? 'has no member pods' : `has ${names}, but not ${member}`;
-  throw new QuorateError('MEMBER_NOT_FOUND', `${formatKey(key)} ${has}`);
+  throw new QuorateError('MEMBER_NOT_FOUND', `${formatKey(cluster.key)} ${has}`);
 }

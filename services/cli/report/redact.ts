@@ -83,6 +83,6 @@ export function redactReport<Report>(
     const unquoted = withoutSecrets(known, resource?.['spec'], [namespace, name]);
     return patterns.reduce((left, pattern) => left.replace(pattern, `$1${hidden}`), unquoted);
   };
-  // The key is thrown away, so nobody can test a guess against a digest.
+  // The key is discarded, so a digest cannot be used to verify a guessed secret.
   return mapTexts(redact(report, randomBytes(32).toString('hex')), clean) as Report;
 }

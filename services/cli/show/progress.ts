@@ -46,7 +46,7 @@ const endOf = ({ settled, blocked, phase }: ClusterView): End | undefined =>
   settled || phase === 'Paused' ? 'settled' : blocked ? 'blocked' : undefined;
 
 /** A shorter block may clear with the next reconcile, e.g. after a slow response. */
-const blockedMs = 5_000;
+export const blockedMs = 5_000;
 
 /** Redraws once per burst of changes. */
 const burstMs = 40;
