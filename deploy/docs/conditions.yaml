@@ -20,6 +20,7 @@ types:
   VersionSupported: The database version still gets upstream fixes.
   BackedUp: The latest backup is complete, and none is overdue.
   BackedUpContinuously: WAL or binlog archiving is current, and PITR is possible. The message has the window.
+  Replicating: Present until a cluster with `spec.source` is promoted. It has the first copy, and streams the source's changes.
   RestoreProven: The latest drill succeeded.
   Returned: The cluster started from the retained PVCs of a deleted cluster.
   SlotsSurviveFailover: Every logical replication slot is synchronized to the replicas.
@@ -329,4 +330,17 @@ reasons:
     Waiting: The Upgrade waits for clusters to become healthy.
     Watching: The upgraded clusters must stay healthy for `spec.wellFor`.
 # Words that the source spells like a reason.
-other: [Always, Bootstrap, ContainerCreating, Failover, 'False', Ingress, InSync, LoadBalancer, Never, Normal, NotReady, PodInitializing, ReadWriteOnce, RuntimeDefault, Succeeded, ToBeDeletedByClusterAutoscaler, 'True', Unknown, Waits]
+  Migration and standby:
+    CheckingSource: The source is being checked. No member exists yet.
+    SourceRefused: The source has failed the check. The message names each problem and its fix.
+    CopyingSource: The first copy of the source is in progress.
+    Streaming: The cluster is read-only, and applies the source's changes.
+    SourceFailing: The source cannot be reached or replicated. Quorate retries.
+    ReplicationBroken: Replication from the source has stopped, and needs a person.
+    Promoting: A promotion waits for zero lag, compares both sides, or ends the replication.
+    Promoted: The cluster takes writes, and no longer follows its source.
+    PromotionFailed: The promotion was refused, cancelled, or did not reach zero lag within 10 minutes. The cluster still follows its source.
+    Demoting: The cluster stops taking writes, to become a standby.
+    Demoted: The cluster is read-only, and follows its source.
+    DemotionFailed: The demotion was refused.
+other: [Checking, CleaningUp, Detaching, Following, Always, Bootstrap, ContainerCreating, Failover, 'False', Ingress, InSync, LoadBalancer, Never, Normal, NotReady, PodInitializing, ReadWriteOnce, RuntimeDefault, Succeeded, ToBeDeletedByClusterAutoscaler, 'True', Unknown, Waits]

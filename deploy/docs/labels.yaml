@@ -10,6 +10,8 @@ Annotations that you set on a cluster:
   back-to: Confirms the rollback of a major upgrade to this version, without the writes since.
   maintenance-until: A time, until which a maintenance window is open.
   restart-at: A time. From then on, older pods are restarted one at a time. It can stay afterwards.
+  promote: "`planned`, `forced` or `after:POSITION`. Promotes a cluster that follows `spec.source`. Quorate removes it afterwards."
+  demote: "`planned` or `discard`. Makes the cluster a standby of `spec.source`. Quorate removes it afterwards."
   switchover-to: The name of the next primary. Quorate removes it when the switchover has ended.
   replace: The name of a member to replace. It can stay afterwards.
 Labels that Quorate sets:
@@ -35,10 +37,12 @@ Internal annotations on resources:
   preset: The preset that the cluster has taken, and its limits.
   replace-with: The backup of a pending in-place restore.
   restored-from: The backup that the cluster starts from.
+  source-result: How the last promotion or demotion ended.
   switchover-result: How the last requested switchover ended.
   upgrade: The uid of the Upgrade that set the version.
 Internal annotations on pods:
   changed-from: The id of the container that ran before a version change.
+  order: The phase and the primary, for the pod `<name>-source`.
   command: A command that a helper in the pod must run.
   config: The database's configuration, read at every container start.
   config-outcome: Which container ended or rejected a configuration, and why.

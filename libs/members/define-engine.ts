@@ -10,6 +10,7 @@ import type { MembersPlanner } from './planner.ts';
 import type { Rules } from './rules.ts';
 import { anyProgram } from './simulator/any-program.ts';
 import { type SeededSimulator, simulationOf } from './simulator/forecast.ts';
+import { observeSource } from './source/observe.ts';
 import { sharedSteps } from './steps/table.ts';
 
 /** The arguments of an engine's own `observe`. */
@@ -85,7 +86,7 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
     ...(commandFields && { commandFields }),
     owned: [resourceTypes.pod, resourceTypes.claim, resourceTypes.service, resourceTypes.budget],
     observe(context) {
-      const observeMembers = (): Promise<Facts<MemberStatus>> =>
+      const observeOwn = (): Promise<Facts<MemberStatus>> =>
         definition.credentials
           ? observeWithCredentials(
               rules,
@@ -95,6 +96,10 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
               definition.credentials === 'password',
             )
           : observe(rules, { ask: ({ ip }, { signal }) => ask(ip, signal), isAnswer }, context);
+      const observeMembers = async (): Promise<Facts<MemberStatus>> => {
+        const facts = await observeOwn();
+        return { ...facts, ...(await observeSource(rules, facts, context, isSimulated)) };
+      };
       const own = definition.observe?.(context, { observeMembers, connect, ask, credentials, isSimulated });
       return own ?? (observeMembers() as Promise<All>);
     },

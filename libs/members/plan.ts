@@ -20,6 +20,8 @@ import { sizeRefused } from './situations/bootstrap.ts';
 import { recordWorkingConfig, tryConfig, withTrial } from './situations/config-rollback.ts';
 import { goneDecision } from './situations/deletion.ts';
 import { sharedFieldsRefused } from './situations/invalid-spec.ts';
+import { withSource } from './source/plan.ts';
+import { sourceSteps } from './source/pod.ts';
 import { isOpen } from './state.ts';
 import { inNamespace } from './status/advice.ts';
 import { composeStatus } from './status/compose.ts';
@@ -71,6 +73,7 @@ export const planBy =
       ...(facts.users ? [facts.users] : []),
       ...(facts.binding ? [facts.binding] : []),
       ...(facts.log ? [facts.log] : []),
+      ...(facts.source ? [facts.source] : []),
       ...(facts.certificates ? [facts.certificates] : []),
     ].filter((answer) => !answer.ok);
     if (unread.length > 0) return unreadable(unread);
@@ -125,6 +128,7 @@ export const planBy =
       : [
           ...ofPvcs,
           ...archiverSteps(seen),
+          ...sourceSteps(seen),
           ...annotateZones(seen),
           ...ensureMetricsPassword(seen),
           ...own,
@@ -174,7 +178,10 @@ function choose<Spec, MemberStatus, Where extends World<Spec, MemberStatus>>(
   const found = withMigration(world, operation, (where) =>
     classify(stops ? runbook : [stopped, ...runbook], where),
   );
-  const [reason, decided] = withStart(world, found, () => status(world, ...found));
+  const [reason, decided] = withSource(
+    world,
+    withStart(world, found, () => status(world, ...found)),
+  );
   const refusal = reason === 'Healthy' && stopRefused.decide(world);
   return (
     switchoverRequest(world, decided) ??

@@ -85,6 +85,13 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
    * update.
    */
   takes?(text: string, before: string): boolean;
+  /** A new cluster can follow `spec.source`, with `copying.source`. See source/plan.ts. */
+  source?: {
+    /** A binary that the source pod needs from the database's image. */
+    program?: string;
+    /** What the source pod must know of the spec. No secrets. A change restarts that pod. */
+    settings?(spec: Spec): Record<string, unknown>;
+  };
   /** Additions to the binding Secrets. */
   binding?: BindingDialect;
   /** Where `spec.monitoring` gets its metrics. Without it, the template must have a port named `metrics`. */

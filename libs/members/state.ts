@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { sortedJson } from '../reconciler/digest.ts';
+import { sourceState } from './source/state.ts';
 import { certificateFiles } from './tls/certificates.ts';
 
 /**
@@ -43,6 +44,8 @@ const stateSchema = z.object({
   stop: z.object({ startedAtMs: z.number().optional() }).optional(),
   /** The requested switchover in progress, and when it was accepted. */
   switchover: z.object({ to: z.string(), atMs: z.number() }).optional(),
+  /** Replication from `spec.source`. */
+  source: sourceState.optional(),
   /** The previous version, while an upgrade is in progress. */
   upgradingFrom: z.string().optional(),
   /** Members may list each other under TLS addresses, with this certificate. */

@@ -1,4 +1,5 @@
 import type { Readable } from 'node:stream';
+import type { SourceDriver } from './source.ts';
 
 /**
  * Backup and restore for one database. This code runs in pods of Quorate's image, which connect to the members and do
@@ -48,6 +49,8 @@ export interface BackupDriver {
   fill?(hosts: string[], parts: StoredFile[], access: BackupAccess): Promise<void>;
   /** Archiving of the write log, for point-in-time recovery. */
   log?: LogArchiving;
+  /** Replication from `spec.source`. Loaded only by the pod that needs it. */
+  source?(): Promise<SourceDriver>;
   /** For a backup that is one file in a format that other tools use: its name and integrity check. */
   file?: { name: string; check(): IntegrityCheck };
   /** Backup of selected databases in that format, and their restore into a running cluster. */

@@ -10,7 +10,7 @@ import { readinessOf } from './readiness.ts';
 const tellAgainMs = 10 * 60_000;
 
 /** These belong to optional spec fields, and are removed with them. Any other condition stays until it is set again. */
-const optional = ['Stopped', 'MaintenancePending'];
+const optional = ['Stopped', 'MaintenancePending', 'Replicating'];
 
 /** A condition as it stands in the resource. */
 export interface WrittenCondition extends Condition {

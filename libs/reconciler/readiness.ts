@@ -21,6 +21,7 @@ const inProgress: Sign[] = [
   ['Upgrading', 'True'],
   ['Scaling', 'True'],
   ['Recovering', 'True'],
+  ['Replicating', 'False'],
   ['SpecApplied', 'False'],
 ];
 

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
 import type { z } from 'zod';
 import { backupDriverOf } from '../../libs/engines/backups.ts';
@@ -24,8 +24,15 @@ import {
   type verified,
   verifyJob,
 } from '../../libs/members/backup/job.ts';
+import {
+  order,
+  orderFolder,
+  type SourceJob,
+  type SourceReport,
+  sourceJob,
+} from '../../libs/members/source/job.ts';
 import type { CertificateFiles } from '../../libs/members/tls/certificates.ts';
-import type { BackupAccess } from '../../libs/reconciler/backup.ts';
+import type { BackupAccess, LogPosition } from '../../libs/reconciler/backup.ts';
 import { runProcess } from '../../libs/service/process.ts';
 import { version } from '../../libs/service/version.ts';
 import { openStore } from '../../libs/store/open.ts';
@@ -34,11 +41,13 @@ import type { Store } from '../../libs/store/store.ts';
 import { archiveLog, reportedProgress } from './archive-log.ts';
 import { fetchBackup } from './fetch.ts';
 import { fill } from './fill.ts';
+import { followArchive } from './follow-archive.ts';
 import { markNeeded } from './needed.ts';
 import { readManifest, verifyBackup } from './read.ts';
 import { readData } from './read-data.ts';
 import { checkDiskSpace, fetchLog, findLog, verifyLog } from './read-log.ts';
 import { entriesIn } from './secrets.ts';
+import { runSource } from './source.ts';
 import { databasesOf, take } from './take.ts';
 
 /**
@@ -47,6 +56,7 @@ import { databasesOf, take } from './take.ts';
  * - `fetch` and `settle` restore a member's data directory. `read` reads a restored cluster.
  * - `load` restores some databases into a running cluster, and `fill` a whole backup into a new one.
  * - `log` archives the WAL or binlog, and `reach` checks that the archive covers a target time.
+ * - `source` replicates from `spec.source`.
  *
  * The job is in the environment, Secrets are mounted, and the result is the termination message.
  */
@@ -79,6 +89,7 @@ async function run(signal: AbortSignal): Promise<void> {
 async function work(signal: AbortSignal): Promise<object | undefined> {
   if (command === 'take') return takeFrom(jobAs<BackupJob>(backupJob), signal);
   if (command === 'log') return logOf(jobAs<LogJob>(logJob), signal);
+  if (command === 'source') return sourceOf(jobAs(sourceJob), signal);
   if (command === 'verify' || command === 'reach') {
     const job = jobAs(verifyJob);
     const file = job.fileOf && (await backupDriverOf(job.fileOf)).file;
@@ -163,6 +174,38 @@ async function logOf(job: LogJob, signal: AbortSignal): Promise<undefined> {
     access: () => accessFor(job, signal),
     signal,
     progress,
+  });
+}
+
+async function sourceOf(job: SourceJob, signal: AbortSignal): Promise<undefined> {
+  const { engine, kind, source, id, version, roomBytes, settings } = job;
+  const driver = await (await backupDriverOf(engine)).source?.();
+  if (!driver) throw new QuorateError('CONFIG_INVALID', `${engine} cannot follow a source`);
+  const { host, port = 0, tls, archive, standby: isStandby = false } = source;
+  const place = archive && (await placeOf({ ...archive, isEncrypted: archive.encryption !== undefined }));
+  let reported: SourceReport | null = null;
+  serveProgress((_request, reply) => reply.end(JSON.stringify(reported)));
+  const link = {
+    ...{ id, version, roomBytes, settings, isStandby, signal },
+    // The Secret may be corrected while the pod runs.
+    get server() {
+      const { username, password, 'ca.crt': authority } = entriesIn(folders.source);
+      return host === undefined
+        ? undefined
+        : { host, port, username, password, tls: tls ? { authority } : undefined };
+    },
+    archive:
+      place &&
+      ((from: LogPosition) => followArchive({ ...place, kind, cluster: archive.cluster, signal }, from)),
+    order: () => order.parse(JSON.parse(readFileSync(`${orderFolder}/order`, 'utf8'))),
+    access: () => accessFor(job, signal),
+  };
+  return runSource({
+    driver,
+    link,
+    report: (report) => {
+      reported = report;
+    },
   });
 }
 

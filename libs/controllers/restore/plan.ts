@@ -184,6 +184,7 @@ function created(
     // The copy must not claim the DNS name of its source.
     externalAccess: undefined,
     stopped: undefined,
+    source: undefined,
     ...(spec.drill && drillSpec(clusterSpec, smallest)),
     ...spec.cluster.spec,
   };

@@ -16,6 +16,7 @@ export const folders = {
   encryption: '/etc/quorate/encryption',
   password: '/etc/quorate/password',
   tls: '/etc/quorate/tls',
+  source: '/etc/quorate/source',
   program: '/program',
   backups: '/backups',
 };

@@ -12,6 +12,7 @@ import {
   userAsked,
 } from '../objects/security.ts';
 import { script } from '../scripts/load.ts';
+import type { SourceJob } from '../source/job.ts';
 import type { PodSpec } from '../spec/pod.ts';
 import type { DeleteObject } from '../steps/objects.ts';
 import type { BackupPodFact, CopiedProgram } from './facts.ts';
@@ -42,36 +43,42 @@ export interface JobPod {
   metadata: ObjectMeta;
   image: string;
   /** What is done, see services/backup. */
-  command: 'take' | 'verify' | 'reach' | 'load' | 'fill' | 'read' | 'log';
-  job: BackupJob | VerifyJob | LoadJob | FillJob | ReadJob | LogJob;
+  command: 'take' | 'verify' | 'reach' | 'load' | 'fill' | 'read' | 'log' | 'source';
+  job: BackupJob | VerifyJob | LoadJob | FillJob | ReadJob | LogJob | SourceJob;
   place: BackupDestination;
   /** Empty where it has no resource. */
   clusterName: string;
   program?: CopiedProgram | undefined;
   imagePullSecrets?: object[] | undefined;
   inherited?: Inherited | undefined;
+  /** More volumes, by mount path. */
+  mounted?: Record<string, { name: string; [source: string]: unknown }>;
 }
 
 /**
- * A pod that runs one job and exits, except for `log`. It has no Kubernetes API access, and reports through its
+ * A pod that runs one job and exits, except for `log` and `source`. It has no Kubernetes API access, and reports through its
  * termination message.
  */
 export function jobPod(asked: JobPod): KubeObject {
   const { metadata, image, command, job, place, clusterName, program, imagePullSecrets } = asked;
   const folder = { name: 'program', mountPath: folders.program };
-  const { inherited = { pod: {} } } = asked;
+  const { inherited = { pod: {} }, mounted = {} } = asked;
   const { env: _env, volumeMounts: _mounts, containerSecurityContext: _context, ...ofPod } = inherited.pod;
   const { volumes = [], nodeSelector, securityContext: _ofPod, ...passedOn } = ofPod;
   const container = jobContainer({ name: ownContainer, image, command, job, place, pod: inherited.pod });
   const annotations = { ...metadata.annotations, ...defaultUid(inherited.pod, nonRootUid) };
   const env = [...container.env, ...(program?.variables ?? [])];
-  const mounts = [...container.volumeMounts, ...(program ? [folder] : [])];
+  const mounts = [
+    ...container.volumeMounts,
+    ...Object.entries(mounted).map(([mountPath, { name }]) => ({ name, mountPath, readOnly: true })),
+    ...(program ? [folder] : []),
+  ];
   const pod = {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { ...metadata, annotations },
     spec: {
-      restartPolicy: command === 'log' ? 'Always' : 'Never',
+      restartPolicy: command === 'log' || command === 'source' ? 'Always' : 'Never',
       automountServiceAccountToken: false,
       enableServiceLinks: false,
       securityContext: securityContextOf(inherited, place),
@@ -85,6 +92,7 @@ export function jobPod(asked: JobPod): KubeObject {
         ...(program ? [{ name: folder.name, emptyDir: {} }] : []),
         ...jobVolumes(place, clusterName),
         ...('tls' in job && job.tls ? [{ name: 'tls', secret: { secretName: job.tls.secret } }] : []),
+        ...Object.values(mounted),
         ...volumes,
       ],
     },

@@ -8,13 +8,22 @@ export const commandAnnotations = {
   restartAt: 'quorate.io/restart-at',
   /** A time. Until then, a maintenance window is open. */
   maintenanceUntil: 'quorate.io/maintenance-until',
+  /** `planned`, `forced` or `after:POSITION`. Quorate removes it when the promotion has ended. */
+  promote: 'quorate.io/promote',
+  /** `planned` or `discard`. Quorate removes it when the cluster is read-only. */
+  demote: 'quorate.io/demote',
 } as const;
+
+/** Quorate writes how the last promotion or demotion ended. */
+export const sourceResultAnnotation = 'quorate.io/source-result';
 
 /** Quorate writes how the last requested switchover ended. */
 export const switchoverResultAnnotation = 'quorate.io/switchover-result';
 
 export interface Commands {
   switchoverTo?: string;
+  promote?: string;
+  demote?: string;
   restartAtMs?: number;
   maintenanceUntilMs?: number;
   /** The annotations whose value is not a time. */
@@ -25,7 +34,7 @@ const time = z.iso.datetime({ offset: true });
 
 /** `undefined` if there is none. */
 export function commandsIn(annotations: Record<string, string> = {}): Commands | undefined {
-  const { switchoverTo, restartAt, maintenanceUntil } = commandAnnotations;
+  const { switchoverTo, restartAt, maintenanceUntil, promote, demote } = commandAnnotations;
   // A pod's creation time has whole seconds.
   const msOf = (name: string): number | undefined =>
     time.safeParse(annotations[name]).success
@@ -38,6 +47,8 @@ export function commandsIn(annotations: Record<string, string> = {}): Commands |
   const commands: Commands = {
     // No pod has a longer name.
     ...(annotations[switchoverTo] && { switchoverTo: annotations[switchoverTo].slice(0, 253) }),
+    ...(annotations[promote] && { promote: annotations[promote].slice(0, 4096) }),
+    ...(annotations[demote] && { demote: annotations[demote].slice(0, 16) }),
     ...(restartAtMs !== undefined && { restartAtMs }),
     ...(maintenanceUntilMs !== undefined && { maintenanceUntilMs }),
     ...(invalid.length > 0 && { invalid }),

@@ -9,6 +9,7 @@ import type { ArchiverFact, LoaderFact } from '../backup/facts.ts';
 import type { Outcome } from '../backup/last-outcome.ts';
 import type { Origin } from '../backup/origin.ts';
 import type { Commands } from '../commands/annotations.ts';
+import type { SourcePodFact } from '../source/facts.ts';
 import type { StateFact } from '../state.ts';
 import type { AskedStorage } from '../storage/marks.ts';
 import type { MemberTls } from '../tls/certificates.ts';
@@ -40,6 +41,8 @@ export interface Facts<MemberStatus = unknown> {
   userBindings?: UserBindingsFact;
   /** The log archiver, if the database has one. */
   log?: Answer<ArchiverFact>;
+  /** Only if the cluster follows or followed `spec.source`. */
+  source?: Answer<SourcePodFact>;
   /** The pods that run a logical restore. */
   loaders?: Answer<LoaderFact[]>;
   /** The connection Secret for applications. `null` if its content cannot be determined. */

@@ -21,7 +21,7 @@ export const pollMembers = <MemberStatus>({
   isHealthy,
   watchesPrimary,
 }: PollOptions<MemberStatus>): Poll<Facts<MemberStatus>> => ({
-  answers({ pods, claims, services, budgets, password, binding, certificates, loaders, members }) {
+  answers({ pods, claims, services, budgets, password, binding, certificates, loaders, source, members }) {
     // An unreadable object may have changed, and its event is already consumed.
     if (![claims, services, budgets, password, binding, certificates].every((read) => read?.ok !== false))
       return undefined;
@@ -29,6 +29,8 @@ export const pollMembers = <MemberStatus>({
     if (certificates?.ok && Object.values(certificates.value.found).includes(null)) return undefined;
     // Neither does a loader pod's progress.
     if (loaders && (!loaders.ok || loaders.value.length > 0)) return undefined;
+    // Nor the source pod's.
+    if (source && (!source.ok || source.value.pod)) return undefined;
     if (!pods.ok || pods.value.length === 0) return undefined;
     const answers = pods.value.flatMap(({ name, ip, ready, deleting }) => {
       const answer = members[name];

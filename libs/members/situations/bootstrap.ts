@@ -189,6 +189,7 @@ export const notBootstrappedWith = <Where extends World>(
     const begun = {
       ...stateOf(world),
       ...seedGroups,
+      ...(notes?.source && { source: notes.source }),
       seeds,
       lastNumber: before + seeds,
       formed: false,

@@ -3,6 +3,7 @@ import { formatOrigin, originAnnotation, replacementAnnotation } from '../backup
 import type { PvcFact } from '../facts/facts.ts';
 import { ensureServices } from '../objects/ensure.ts';
 import { defaultKeep } from '../objects/pvc.ts';
+import { sourceIn } from '../source/pod.ts';
 import { durationMs } from '../spec/duration.ts';
 import { deletions } from '../steps/deletions.ts';
 import { deletePod, recordState } from '../steps/plan.ts';
@@ -53,6 +54,7 @@ export const replacing: Situation = {
       };
     }
     const { backedUpAtMs, drilledAtMs, version = template.version } = notes ?? {};
+    const source = sourceIn(world);
     const reset = {
       seeds: 0,
       lastNumber: highestNumber(world),
@@ -60,6 +62,8 @@ export const replacing: Situation = {
       version,
       backedUpAtMs,
       drilledAtMs,
+      // Otherwise spec.source would make it a new replica.
+      ...(source && { source: { phase: 'Promoted' as const, sinceMs: world.nowMs, spec: source } }),
     };
     const annotations = { [originAnnotation]: formatOrigin(replacement), [replacementAnnotation]: null };
     // An open Service would indicate a formed cluster.

@@ -9,6 +9,7 @@ import type { Replacing } from '../nodes/replace.ts';
 import { placementOf, type Survives, survivalConditions } from '../nodes/survival.ts';
 import { selectorText } from '../objects/owned.ts';
 import { notApplied } from '../situations/config-rollback.ts';
+import { sourceStatusOf } from '../source/status.ts';
 import { versionSupported } from '../spec/version-support.ts';
 import { withStorageConditions } from '../storage/conditions.ts';
 import { returned } from '../storage/pvc-retention.ts';
@@ -38,9 +39,11 @@ export function composeStatus<Where extends World>(
   const isBound = facts.binding?.ok && ['current', 'outdated'].includes(facts.binding.value?.state ?? '');
   const versions = rules.versions?.(spec);
   const placement = placementOf(world, operation.survives);
+  const { source, conditions: replicating } = sourceStatusOf(seen);
   const status = {
     ...report,
     placement,
+    ...(source && { source }),
     ...(facts.installation && { selector: selectorText(rules, cluster) }),
     ...(isBound && { binding: { name: bindingSecretName(facts.name) } }),
     conditions: [
@@ -56,6 +59,7 @@ export function composeStatus<Where extends World>(
       ...returned(seen),
       ...backedUp(world),
       ...archivingCondition(seen),
+      ...replicating,
       ...(versions ? [versionSupported(versions, template.version, template.paths.version, nowMs)] : []),
     ],
   };

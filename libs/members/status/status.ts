@@ -7,6 +7,7 @@ import { observedStatus } from '../../reconciler/status.ts';
 import { neededOf, servesIn } from '../facts/serving.ts';
 import { roleServiceName } from '../names.ts';
 import { placementSchema } from '../nodes/survival.ts';
+import { sourceStatus } from '../source/status.ts';
 import { type Decided, type World, wantedNames } from '../world.ts';
 import { specApplied } from './spec-applied.ts';
 
@@ -36,6 +37,7 @@ export const memberStatus = observedStatus(conditionTypes).extend({
   placement: placementSchema.optional(),
   ...healthFields,
   failovers: failoversField,
+  source: sourceStatus.optional(),
   selector: z.string().optional().describe('Label selector of the member pods, for HPA and VPA.'),
   readyMembers: z.number().int().optional().describe('Number of ready members.'),
   currentVersion: z.string().optional().describe('Lowest version that any member runs.'),

@@ -167,7 +167,7 @@ export interface SetZone {
   annotations: Record<string, string>;
 }
 
-export const setZone = ({ name, uid, annotations }: SetZone, context: ActContext): Promise<StepOutcome> =>
+export const annotatePod = ({ name, uid, annotations }: SetZone, context: ActContext): Promise<StepOutcome> =>
   patchSeen('pod', name, { metadata: { uid, annotations } }, context);
 
 /** Sets these labels on the observed object, and keeps its other labels. */
@@ -217,3 +217,6 @@ export async function deleteObject(args: DeleteObject, context: ActContext): Pro
     throw error;
   }
 }
+
+/** @deprecated Use `annotatePod`. */
+export const setZone = annotatePod;

@@ -8,13 +8,13 @@ import { setImage } from './image.ts';
 import { inheritMetadata } from './inherit-metadata.ts';
 import { applyNetworkPolicy, deleteNetworkPolicy } from './network-policy.ts';
 import {
+  annotatePod,
   applyObject,
   createObject,
   deleteObject,
   growPvc,
   markBootstrapped,
   setLabels,
-  setZone,
 } from './objects.ts';
 import { changePassword, createMetricsPassword, createPassword, keepPassword } from './password.ts';
 import { keepPvc, noteStorage, takePvc } from './pvcs.ts';
@@ -43,7 +43,8 @@ export const sharedSteps = (rules: Rules): Record<string, StepAction> => ({
   changeIssuer: changeIssuer(rules.resource),
   applyCertificate: applyObject,
   setLabels,
-  setZone,
+  setZone: annotatePod,
+  annotatePod,
   noteBegun: markBootstrapped,
   growClaim: growPvc,
   noteStorage,

@@ -1,0 +1,33 @@
+import { controllerOf, resourceTypes } from '../../kube/object.ts';
+import type { ObserveContext } from '../../reconciler/contract.ts';
+import { readJobPod } from '../backup/job-pod.ts';
+import { ownImage, pollJobPod } from '../backup/observe.ts';
+import { answer } from '../facts/answer.ts';
+import type { Facts } from '../facts/facts.ts';
+import { madeForAnnotation } from '../objects/made-with.ts';
+import type { Rules } from '../rules.ts';
+import { orderAnnotation, sourcePodName, sourceReport } from './job.ts';
+
+/** Reads the source pod of a cluster that has or had a source. A simulated pod is not queried. */
+export async function observeSource(
+  rules: Rules,
+  { resource }: Pick<Facts, 'resource'>,
+  context: ObserveContext,
+  isSimulated: boolean,
+): Promise<Pick<Facts, 'source'>> {
+  const { key, kube, signal } = context;
+  const isRecorded = resource?.notes.state === 'recorded' && resource.notes.notes.source !== undefined;
+  const { source: asked } = (context.resource?.['spec'] ?? {}) as { source?: unknown };
+  if (!rules.source || (!asked && !isRecorded)) return {};
+  const source = await answer(async () => {
+    const image = ownImage();
+    const pod = await kube.get(resourceTypes.pod, key.namespace, sourcePodName(key.name), signal);
+    if (!pod) return { pod: null, report: null, image };
+    const fact = await readJobPod(pod, context);
+    const { [madeForAnnotation]: madeFor = null, [orderAnnotation]: order = null } =
+      pod.metadata.annotations ?? {};
+    const report = fact.ip === null || isSimulated ? null : await pollJobPod(fact.ip, sourceReport, signal);
+    return { pod: { ...fact, madeFor, order, ownerUid: controllerOf(pod)?.uid ?? null }, report, image };
+  });
+  return { source };
+}

@@ -1,0 +1,203 @@
+import { commandAnnotations, sourceResultAnnotation } from '../commands/annotations.ts';
+import { hasBootstrapped, isOpen, type StoredState } from '../state.ts';
+import { recordState } from '../steps/plan.ts';
+import { type Choice, type Decided, highestNumber, type World } from '../world.ts';
+import { askedSource, reportOf, sourceIn } from './pod.ts';
+import { sourceName } from './spec.ts';
+import { isReadOnly, type SourceState } from './state.ts';
+
+/** The phases of a cluster with `spec.source`, see state.ts. The source pod does their work. Pure. */
+
+/** A request never lingers: it would promote the cluster unattended, hours later. */
+const drainTimeoutMs = 10 * 60_000;
+
+/** How `quorate.io/source-result` begins after a success. */
+export const sourceDone = 'done';
+
+/** `current`: what the runbook would do otherwise. */
+export function withSource(world: World, current: Choice): Choice {
+  const { facts, notes, template } = world;
+  const [reason, decided] = current;
+  if (template.paused || (!facts.source && !isAsked(world))) return current;
+  if (reason === 'NotBegun' && askedSource(world) && !notes?.source) return checking(world);
+  if (!notes || !hasBootstrapped(notes)) return current;
+  const next = demotion(world, notes) ?? promotion(world, notes);
+  if (next) return next;
+  const { source } = notes;
+  if (!source || source.phase === 'Promoted') return current;
+  const { problems: [problem] = [] } = reportOf(world);
+  const soonMs = ['Following', 'CleaningUp'].includes(source.phase) ? 3000 : 200;
+  const requeueAfterMs = Math.min(decided.requeueAfterMs ?? soonMs, soonMs);
+  if (problem === undefined || reason !== 'Healthy') return [reason, { ...decided, requeueAfterMs }];
+  const rule = 'a cluster follows its source only while no write is lost on either side';
+  const blocked = { rule, evidence: problem, action: 'fix that; replication then continues' };
+  return ['ReplicationBroken', { ...decided, message: problem, blocked, requeueAfterMs }];
+}
+
+const isAsked = ({ resource: { commands } }: World): boolean =>
+  commands?.promote !== undefined || commands?.demote !== undefined;
+
+/** No member is created before the source has passed the check. */
+function checking(world: World): Choice {
+  const { notes, nowMs, wantedVersion: version } = world;
+  const spec = askedSource(world) ?? {};
+  const { isDone, problems = [], skipped = [], trouble, activity } = reportOf(world);
+  const name = sourceName(spec);
+  if (problems.length > 0) {
+    const evidence = problems.join('; ');
+    const rule = 'nothing is copied from a source that fails the check';
+    const blocked = { rule, evidence, action: 'fix that; the check is repeated' };
+    return ['SourceRefused', { message: `${name}: ${evidence}`, blocked, requeueAfterMs: 2000 }];
+  }
+  if (!isDone)
+    return [
+      'CheckingSource',
+      { message: `${name}: ${trouble ?? activity ?? 'checking'}`, requeueAfterMs: 1000 },
+    ];
+  const source: SourceState = {
+    phase: 'Following',
+    sinceMs: nowMs,
+    spec,
+    ...(skipped.length > 0 && { skipped }),
+  };
+  const empty = { seeds: 0, lastNumber: Math.max(0, highestNumber(world)), formed: false, version };
+  const message = `${name} has passed the check`;
+  return ['CheckingSource', recorded(world, { ...empty, ...notes, source }, message)];
+}
+
+type Annotations = Record<string, string | null>;
+
+const recorded = (world: World, notes: StoredState, message: string, annotations?: Annotations): Decided => ({
+  message,
+  steps: [recordState(world, notes, message, annotations)],
+  requeueAfterMs: 100,
+});
+
+const ended = (command: 'promote' | 'demote', result: string): Annotations => ({
+  [commandAnnotations[command]]: null,
+  [sourceResultAnnotation]: result,
+});
+
+function demotion(world: World, notes: StoredState): Choice | undefined {
+  const { source } = notes;
+  const { nowMs, resource, cluster } = world;
+  const asked = resource.commands?.demote;
+  if (source?.phase === 'Demoting') {
+    const { isDone, position } = reportOf(world);
+    if (!isDone) return undefined;
+    const message = `${cluster.name} is read-only at ${position}, and follows ${sourceName(source.spec)}`;
+    const following: SourceState = { ...source, phase: 'Following', sinceMs: nowMs, demotedAt: position };
+    const annotations = ended('demote', `${sourceDone}: ${message}`);
+    return ['Demoted', recorded(world, { ...notes, source: following }, message, annotations)];
+  }
+  if (asked === undefined || source?.phase === 'Detaching') return undefined;
+  const spec = askedSource(world);
+  const refusal = !['planned', 'discard'].includes(asked)
+    ? `${commandAnnotations.demote} must be "planned" or "discard"`
+    : !spec?.standby
+      ? 'spec.source must name the other side, with standby: true'
+      : !isOpen(notes)
+        ? `${cluster.name} is not bootstrapped`
+        : undefined;
+  if (refusal !== undefined || !spec)
+    return [
+      'DemotionFailed',
+      recorded(world, notes, `demotion refused: ${refusal}`, ended('demote', `refused: ${refusal}`)),
+    ];
+  const demoting: SourceState = {
+    phase: 'Demoting',
+    sinceMs: nowMs,
+    spec,
+    ...(asked === 'discard' && { mayDiscard: true }),
+  };
+  const annotations = { [sourceResultAnnotation]: null, [commandAnnotations.promote]: null };
+  const message = `demotion was requested: ${cluster.name} stops taking writes`;
+  return ['Demoting', recorded(world, { ...notes, source: demoting }, message, annotations)];
+}
+
+function promotion(world: World, notes: StoredState): Choice | undefined {
+  const { nowMs, resource, cluster } = world;
+  const asked = resource.commands?.promote;
+  const { source } = notes;
+  const report = reportOf(world);
+  const enter = (reason: string, next: SourceState, message: string, annotations?: Annotations): Choice => [
+    reason,
+    recorded(world, { ...notes, source: { ...next, sinceMs: nowMs } }, message, annotations),
+  ];
+  const failed = (result: string): Choice => {
+    const [message, annotations] = [`promotion ${result}`, ended('promote', result)];
+    return source?.phase === 'Draining'
+      ? enter('PromotionFailed', { ...source, phase: 'Following', position: undefined }, message, annotations)
+      : ['PromotionFailed', recorded(world, notes, message, annotations)];
+  };
+  if (source?.phase === 'Detaching') {
+    if (!report.isDone) return undefined;
+    const pauseMs = source.isForced ? undefined : nowMs - (source.lastWriteMs ?? source.sinceMs);
+    const pause = pauseMs === undefined ? '' : `; writes paused for ${(pauseMs / 1000).toFixed(1)} s`;
+    const message = `${cluster.name} takes writes${pause}`;
+    return enter(
+      'Promoted',
+      { ...source, phase: 'CleaningUp', pauseMs },
+      message,
+      ended('promote', `${sourceDone}: ${message}`),
+    );
+  }
+  if (source?.phase === 'CleaningUp' && report.isDone)
+    return enter(
+      'Promoted',
+      { ...source, phase: 'Promoted', warning: report.warning },
+      `${sourceName(source.spec)} is cleaned up`,
+    );
+  // A source that is gone for good is never cleaned up.
+  if (source?.phase === 'CleaningUp' && source.isForced && !askedSource(world)) {
+    const warning = `${sourceName(source.spec)} was not cleaned up, because spec.source was removed`;
+    return enter('Promoted', { ...source, phase: 'Promoted', warning }, warning);
+  }
+  if (asked === undefined)
+    return source?.phase === 'Draining' ? failed('cancelled: its annotation was removed') : undefined;
+  if (!source || !isReadOnly(source)) return failed(`refused: ${cluster.name} follows no source`);
+  if (source.phase === 'Demoting') return undefined;
+  const { spec = source.spec } = { spec: sourceIn(world) };
+  if (asked === 'forced') {
+    // Only the pod can tell whether the other side takes writes.
+    if (report.isPending && isOpen(notes)) return undefined;
+    const refusal = whyNotForced(world, notes);
+    if (refusal) return failed(`refused: ${refusal}`);
+    const message = `forced promotion: ${cluster.name} stops following ${sourceName(spec)}`;
+    return enter('Promoting', { ...source, spec, phase: 'Detaching', isForced: true }, message, {
+      [sourceResultAnnotation]: null,
+    });
+  }
+  const [isValid, position] = /^planned$|^after:(.+)$/s.exec(asked) ?? [];
+  if (!isValid)
+    return failed(`refused: ${commandAnnotations.promote} must be "planned", "forced" or "after:POSITION"`);
+  if (source.phase === 'Following') {
+    if (spec.archive && position === undefined)
+      return failed(
+        'refused: an archive does not show that its source has stopped; demote the source, and pass its position',
+      );
+    const message = `promotion was requested: waiting for zero lag behind ${sourceName(spec)}`;
+    return enter('Promoting', { ...source, spec, phase: 'Draining', position }, message, {
+      [sourceResultAnnotation]: null,
+    });
+  }
+  if (report.problems?.length) return failed(`failed: ${report.problems.join('; ')}`);
+  if (report.isDone) {
+    const { position: reached, lastWriteMs = source.sinceMs } = report;
+    const message = `${cluster.name} has all writes of ${sourceName(spec)}, up to ${reached}`;
+    return enter('Promoting', { ...source, phase: 'Detaching', position: reached, lastWriteMs }, message);
+  }
+  const isLate = !report.isComparing && Math.abs(nowMs - source.sinceMs) > drainTimeoutMs;
+  return isLate
+    ? failed(`failed after ${drainTimeoutMs / 60_000} minutes: ${report.trouble ?? report.activity}`)
+    : undefined;
+}
+
+function whyNotForced(world: World, notes: StoredState): string | undefined {
+  const { isSourceWritable, isCopying } = reportOf(world);
+  const { spec = {} } = notes.source ?? {};
+  if (!isOpen(notes) || (spec.standby && isCopying)) return 'the first copy is not complete';
+  if (spec.standby && isSourceWritable)
+    return `${sourceName(spec)} answers and takes writes: demote it first`;
+  return undefined;
+}

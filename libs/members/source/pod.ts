@@ -1,0 +1,146 @@
+import type { KubeObject } from '../../kube/object.ts';
+import { labelsOf, type Step } from '../../reconciler/contract.ts';
+import { digest, sortedJson } from '../../reconciler/digest.ts';
+import { inheritedIn } from '../backup/inherited.ts';
+import { folders } from '../backup/job.ts';
+import { deletePod, type JobPod, jobPod } from '../backup/pod.ts';
+import { isStopped } from '../commands/stop.ts';
+import { memberHost, memberNumber } from '../names.ts';
+import { leads } from '../nodes/state.ts';
+import { madeForAnnotation, pvcSizeOf } from '../objects/made-with.ts';
+import { ownerReference } from '../objects/owned.ts';
+import { amountOf } from '../spec/quantity.ts';
+import { hasBootstrapped } from '../state.ts';
+import type { CreateObject, SetZone } from '../steps/objects.ts';
+import { certificateFiles, clientFiles } from '../tls/certificates.ts';
+import { memberNumbers, type World } from '../world.ts';
+import type { SourcePodFact } from './facts.ts';
+import {
+  type Order,
+  orderAnnotation,
+  orderFolder,
+  type SourceJob,
+  type SourceReport,
+  sourcePodName,
+} from './job.ts';
+import type { SourceSpec } from './spec.ts';
+
+/** The pod that checks the source, replicates from it and cleans it up. Pure. */
+
+/** `spec.source`, if this engine replicates from one. */
+export const askedSource = ({ rules, spec }: Pick<World, 'rules' | 'spec'>): SourceSpec | undefined =>
+  rules.source && (spec as { source?: SourceSpec }).source;
+
+/** The spec may correct the address or the Secret. It cannot turn a migration into a standby. */
+export function sourceIn(world: Pick<World, 'rules' | 'spec' | 'notes'>): SourceSpec | undefined {
+  const [asked, stored] = [askedSource(world), world.notes?.source?.spec];
+  return stored && Boolean(asked?.standby) !== Boolean(stored.standby) ? stored : (asked ?? stored);
+}
+
+/** `undefined` if the pod has nothing to do. */
+function orderOf(world: World): Order | undefined {
+  const { cluster, notes, pods, resource } = world;
+  if (!sourceIn(world) || isStopped(world) || resource.replacement) return undefined;
+  if (!notes?.source)
+    return hasBootstrapped(notes) ? undefined : { phase: 'Checking', sinceMs: 0, members: [] };
+  const { phase, sinceMs, isForced, mayDiscard, position } = notes.source;
+  if (!notes.formed || phase === 'Promoted') return undefined;
+  const leading = pods.filter((pod) => leads(world, pod)).map(({ name }) => name);
+  const number = memberNumber(cluster.name, notes.leader?.name ?? leading[0] ?? '');
+  return {
+    ...{ phase, sinceMs, isForced, mayDiscard, position },
+    primary: number === undefined ? undefined : memberHost(cluster, number),
+    members: memberNumbers(world).map((each) => memberHost(cluster, each)),
+  };
+}
+
+function sourcePod(world: World, source: SourceSpec, order: Order, image: string): KubeObject {
+  const { rules, cluster, template, pods, spec } = world;
+  const { name, namespace, uid } = cluster;
+  const isCheck = order.phase === 'Checking';
+  const tls = isCheck ? undefined : clientFiles(pods, template.tls?.clients?.own);
+  const job: SourceJob = {
+    engine: rules.name,
+    kind: rules.resource.kind,
+    source: { ...source, port: source.port ?? template.ports.client },
+    id: digest(uid).slice(0, 8),
+    version: template.version,
+    settings: rules.source?.settings?.(spec) ?? {},
+    // Its text must not depend on the order of what was read.
+    ...(tls && { tls: certificateFiles.parse(tls) }),
+    ...(isCheck && { isCheck, roomBytes: amountOf(pvcSizeOf(template) ?? '') }),
+  };
+  const { program } = rules.source ?? {};
+  const inherited = inheritedIn(world);
+  const items = [{ path: 'order', fieldRef: { fieldPath: `metadata.annotations['${orderAnnotation}']` } }];
+  const options: JobPod = {
+    ...{ image, job, command: 'source', clusterName: name },
+    place: source.archive ?? { to: {} },
+    program: program === undefined ? undefined : { name: program, image: template.imageOf(template.version) },
+    mounted: {
+      [orderFolder]: { name: 'order', downwardAPI: { items } },
+      ...(source.secret && { [folders.source]: { name: 'source', secret: { secretName: source.secret } } }),
+    },
+    metadata: {
+      name: sourcePodName(name),
+      namespace,
+      labels: labelsOf({ engine: 'source', namespace, name }),
+      ownerReferences: [ownerReference(rules, cluster)],
+    },
+  };
+  const made = jobPod({ ...options, inherited });
+  // The values of variables are secret, and stay out of the digest.
+  const env = inherited.pod.env?.map((variable) => ({ name: variable.name }));
+  const comparable = jobPod({ ...options, inherited: { ...inherited, pod: { ...inherited.pod, env } } });
+  const annotations = {
+    ...made.metadata.annotations,
+    [madeForAnnotation]: digest(comparable['spec']),
+    [orderAnnotation]: sortedJson(order),
+  };
+  return { ...made, metadata: { ...made.metadata, annotations } };
+}
+
+function wantedPod(world: World, { image }: SourcePodFact): KubeObject | undefined {
+  const [source, order] = [sourceIn(world), orderOf(world)];
+  return source && order && sourcePod(world, source, order, image);
+}
+
+const isCurrent = (wanted: KubeObject | undefined, pod: NonNullable<SourcePodFact['pod']>): boolean =>
+  wanted?.metadata.annotations?.[madeForAnnotation] === pod.madeFor &&
+  !['Failed', 'Succeeded'].includes(pod.phase);
+
+/** Creates the pod, passes it the current order, and deletes it once it is outdated. */
+export function sourceSteps(world: World): Step[] {
+  const { source } = world.facts;
+  if (!source?.ok) return [];
+  const { pod } = source.value;
+  const wanted = wantedPod(world, source.value);
+  const subject = sourcePodName(world.cluster.name);
+  const own = { subject, independent: true } as const;
+  if (!pod) {
+    const args: CreateObject | undefined = wanted && { type: 'pod', object: wanted };
+    return args ? [{ ...own, step: 'createPod', why: `pod ${subject}: connects to spec.source`, args }] : [];
+  }
+  if (pod.deleting || pod.ownerUid !== world.cluster.uid) return [];
+  if (!isCurrent(wanted, pod))
+    return [{ ...deletePod(pod, wanted ? 'is recreated' : 'has finished'), independent: true }];
+  const order = wanted?.metadata.annotations?.[orderAnnotation] ?? '';
+  if (pod.order === order) return [];
+  const args: SetZone = { name: subject, uid: pod.uid, annotations: { [orderAnnotation]: order } };
+  return [{ ...own, step: 'annotatePod', why: `pod ${subject}: passing on the phase and the primary`, args }];
+}
+
+/** The pod's report on the current phase. Until there is one, `trouble` or `activity` says why. */
+export function reportOf(world: World): Omit<SourceReport, 'phase' | 'sinceMs'> & { isPending?: true } {
+  const { source } = world.facts;
+  const { pod = null, report = null } = source?.ok ? source.value : {};
+  const name = sourcePodName(world.cluster.name);
+  const isPending = true;
+  if (pod && pod.ownerUid !== world.cluster.uid)
+    return { isPending, problems: [`pod ${name} does not belong to this cluster: delete or rename it`] };
+  const order = orderOf(world);
+  const isOwn = pod && source?.ok && isCurrent(wantedPod(world, source.value), pod);
+  if (isOwn && report && report.phase === order?.phase && report.sinceMs === order.sinceMs) return report;
+  if (pod?.trouble) return { isPending, trouble: `pod ${name}: ${pod.trouble}` };
+  return { isPending, activity: `waiting for ${order ? `pod ${name}` : 'the members'}` };
+}

@@ -1,0 +1,37 @@
+import { z } from 'zod';
+import { storedSource } from './spec.ts';
+
+/**
+ * How far a cluster with `spec.source` is. Each phase is recorded before its work begins.
+ *
+ *     Following → Draining → Detaching → CleaningUp → Promoted → Demoting → Following
+ *
+ * Draining can go back to Following. A forced promotion skips it.
+ */
+export const phases = ['Following', 'Draining', 'Detaching', 'CleaningUp', 'Promoted', 'Demoting'] as const;
+
+export const sourceState = z.object({
+  phase: z.enum(phases),
+  sinceMs: z.number(),
+  spec: storedSource,
+  /** What the check said will not be copied. */
+  skipped: z.array(z.string()).optional(),
+  isForced: z.literal(true).optional(),
+  mayDiscard: z.literal(true).optional(),
+  /** See `SourceOrder`. */
+  position: z.string().optional(),
+  /** The cluster's own last position, after a demotion. */
+  demotedAt: z.string().optional(),
+  /** When the source took its last write. */
+  lastWriteMs: z.number().optional(),
+  /** From then until this cluster took writes. */
+  pauseMs: z.number().optional(),
+  /** See `SourceSession.cleanUp`. */
+  warning: z.string().optional(),
+});
+
+export type SourceState = z.infer<typeof sourceState>;
+
+/** Whether clients must not write. From Detaching on, they may. */
+export const isReadOnly = (source: SourceState | undefined): boolean =>
+  source !== undefined && ['Following', 'Draining', 'Demoting'].includes(source.phase);

@@ -1,0 +1,70 @@
+import { z } from 'zod';
+import type { Condition } from '../../reconciler/contract.ts';
+import { hasBootstrapped } from '../state.ts';
+import type { World } from '../world.ts';
+import { reportOf, sourceIn } from './pod.ts';
+import { sourceName } from './spec.ts';
+import { phases } from './state.ts';
+
+/** `status.source` and the condition Replicating. Pure. */
+
+export const sourceStatus = z
+  .object({
+    name: z.string().describe('Address of the source.'),
+    phase: z
+      .enum(['Checking', ...phases])
+      .describe('The cluster takes writes in the phases CleaningUp and Promoted.'),
+    lag: z.string().optional().describe('How far the cluster is behind, rounded. Absent if unknown.'),
+    message: z.string().optional().describe('What is being done, or why it fails.'),
+    skipped: z.array(z.string()).optional().describe('What is not copied from the source.'),
+    position: z.string().optional().describe("The cluster's last position before its demotion."),
+    pauseSeconds: z
+      .number()
+      .optional()
+      .describe("Time from the source's last write until the promoted cluster took writes."),
+  })
+  .describe('Replication from spec.source.');
+
+export type SourceStatus = z.infer<typeof sourceStatus>;
+
+export function sourceStatusOf(world: World): { source?: SourceStatus; conditions: Condition[] } {
+  const [spec, state] = [sourceIn(world), world.notes?.source];
+  if (!spec || (!state && hasBootstrapped(world.notes))) return { conditions: [] };
+  const { phase = 'Checking', demotedAt, pauseMs, warning } = state ?? {};
+  const report = phase === 'Promoted' ? {} : reportOf(world);
+  const { lag, problems = [], trouble, activity, isCopying, isPending } = report;
+  const message = (problems.join('; ') || undefined) ?? trouble ?? activity ?? warning;
+  const skipped = state?.skipped ?? report.skipped;
+  const name = sourceName(spec);
+  const source: SourceStatus = {
+    name,
+    phase,
+    ...(lag && { lag }),
+    ...(message && { message }),
+    ...(skipped?.length && { skipped }),
+    ...(demotedAt && { position: demotedAt }),
+    ...(pauseMs !== undefined && { pauseSeconds: Math.round(pauseMs / 100) / 10 }),
+  };
+  if (phase === 'CleaningUp' || phase === 'Promoted') return { source, conditions: [] };
+  const reason =
+    problems.length > 0 || trouble
+      ? 'SourceFailing'
+      : phase !== 'Following'
+        ? reasons[phase]
+        : isCopying || isPending
+          ? 'CopyingSource'
+          : 'Streaming';
+  const isStreaming = reason === 'Streaming';
+  const text = isStreaming ? `follows ${name}, read-only` : `${name}: ${message ?? phase}`;
+  return {
+    source,
+    conditions: [{ type: 'Replicating', status: isStreaming ? 'True' : 'False', reason, message: text }],
+  };
+}
+
+const reasons = {
+  Checking: 'CheckingSource',
+  Draining: 'Promoting',
+  Detaching: 'Promoting',
+  Demoting: 'Demoting',
+};

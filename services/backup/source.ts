@@ -1,0 +1,143 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { messageOf } from '../../libs/errors/catalogue.ts';
+import { sizeText } from '../../libs/members/backup/size.ts';
+import type { Order, SourceReport } from '../../libs/members/source/job.ts';
+import type { Following, SourceDriver, SourceLink, SourceSession } from '../../libs/reconciler/source.ts';
+
+/** The loop of the pod `<cluster>-source`: it does the work of the ordered phase, and reports on it. */
+
+/** A migration cannot stop the source's clients. It takes this long without a write to mean that they have stopped. */
+const quietMs = 2000;
+
+/** Reports end up in the status. */
+const [maxItems, maxCharacters] = [20, 500];
+
+type Findings = Omit<SourceReport, 'phase' | 'sinceMs'>;
+
+interface Running {
+  driver: SourceDriver;
+  link: Omit<SourceLink, 'order' | 'progress'> & { order(): Order };
+  report(report: SourceReport): void;
+}
+
+export async function runSource({ driver, link, report }: Running): Promise<never> {
+  let [order, findings]: [Order, Findings] = [link.order(), {}];
+  const show = (found: Findings): void => {
+    findings = found;
+    report({ ...found, phase: order.phase, sinceMs: order.sinceMs });
+  };
+  const progress = (activity: string): void =>
+    show(order.phase === 'Following' ? { activity, isCopying: true } : { ...findings, activity });
+  const session = driver.open(Object.assign(link, { progress }));
+  const writes = writeWatch();
+  const isReplaced = (): boolean => link.order().sinceMs !== order.sinceMs;
+  for (;;) {
+    if (isReplaced()) findings = {};
+    order = link.order();
+    try {
+      // A finished check is repeated, because the plan may read it much later.
+      if (!findings.isDone || order.phase === 'Checking')
+        show(await work(order, { session, writes, show, isStandby: link.isStandby }));
+    } catch (error) {
+      link.signal.throwIfAborted();
+      const trouble = messageOf(error).slice(0, maxCharacters);
+      if (trouble !== findings.trouble) console.error(trouble);
+      show({ trouble, ...(findings.isCopying && { isCopying: true }) });
+    }
+    const ticks = order.phase === 'Draining' && !findings.trouble ? 2 : order.phase === 'Checking' ? 60 : 20;
+    for (let tick = 0; tick < ticks && !isReplaced(); tick++)
+      await sleep(50, undefined, { signal: link.signal });
+  }
+}
+
+interface Working {
+  session: SourceSession;
+  writes: ReturnType<typeof writeWatch>;
+  isStandby: boolean;
+  show(findings: Findings): void;
+}
+
+async function work({ phase }: Order, working: Working): Promise<Findings> {
+  const { session, writes } = working;
+  const isDone = true;
+  switch (phase) {
+    case 'Checking': {
+      const { problems, skipped } = await session.check();
+      return { isDone, problems: shortened(problems), skipped: shortened(skipped) };
+    }
+    case 'Following':
+      return findingsOf(writes.see(await session.follow()));
+    case 'Draining':
+      return drain(working);
+    case 'Detaching':
+      await session.detach();
+      return { isDone };
+    case 'CleaningUp':
+      return { isDone, warning: (await session.cleanUp())?.slice(0, maxCharacters) };
+    case 'Demoting':
+      return { isDone, position: await session.demote?.() };
+    case 'Promoted':
+      return { isDone };
+  }
+}
+
+/** Done once the source has stopped, the cluster has all of it, and both sides are equal. */
+async function drain({ session, writes, isStandby, show }: Working): Promise<Findings> {
+  const before = writes.see(await session.follow());
+  const found = findingsOf(before);
+  if (found.problems || found.isCopying) return found;
+  if (isStandby && before.isSourceWritable)
+    return { ...found, activity: 'the source takes writes: demote it' };
+  if (!isStandby && writes.quietForMs() < quietMs)
+    return { ...found, activity: 'the source takes writes: stop its clients' };
+  if (!before.isCaughtUp) return { ...found, activity: 'waiting for zero lag' };
+  show({ ...found, activity: 'comparing both sides', isComparing: true });
+  const differences = await session.compare();
+  // A write during the comparison makes it worthless.
+  const after = writes.see(await session.follow());
+  if (after.position !== before.position || !after.isCaughtUp || (isStandby && after.isSourceWritable))
+    return { ...findingsOf(after), activity: 'the source was written to during the comparison' };
+  if (differences.length > 0) return { ...found, problems: shortened(differences) };
+  return { ...found, isDone: true, position: after.position, lastWriteMs: writes.lastMs() };
+}
+
+/** Notes when the source's position changes. */
+function writeWatch() {
+  let last:
+    | { position: string | undefined; seenMs: number; changedMs: number; writtenMs?: number }
+    | undefined;
+  return {
+    see(following: Following): Following {
+      const [{ position }, seenMs] = [following, Date.now()];
+      // The write came after the previous look, so the reported pause is never too short.
+      last =
+        last && last.position === position
+          ? { ...last, seenMs }
+          : { position, seenMs, changedMs: seenMs, ...(last && { writtenMs: last.seenMs }) };
+      return following;
+    },
+    quietForMs: (): number => (last ? last.seenMs - last.changedMs : 0),
+    /** `undefined` if the source had stopped long before. */
+    lastMs: (): number | undefined =>
+      last?.writtenMs !== undefined && Date.now() - last.writtenMs < 3_600_000 ? last.writtenMs : undefined,
+  };
+}
+
+const findingsOf = ({ copying, problem, lag, isSourceWritable }: Following): Findings => ({
+  ...(copying !== undefined && { activity: copying, isCopying: true }),
+  ...(problem !== undefined && { problems: shortened([problem]) }),
+  ...(lag && { lag: lagText(lag) }),
+  isSourceWritable,
+});
+
+/** An upper bound, so that it seldom changes under steady load. */
+function lagText({ amount, unit }: NonNullable<Following['lag']>): string {
+  if (amount <= 0) return `0 ${unit}`;
+  if (unit === 'bytes') return `under ${sizeText(2 ** Math.max(20, Math.floor(Math.log2(amount)) + 1))}`;
+  return `under ${10 ** Math.max(1, Math.floor(Math.log10(amount)) + 1)} ${unit}`;
+}
+
+const shortened = (texts: string[]): string[] => [
+  ...texts.slice(0, maxItems).map((text) => text.slice(0, maxCharacters)),
+  ...(texts.length > maxItems ? [`and ${texts.length - maxItems} more`] : []),
+];
