@@ -155,6 +155,17 @@ spec:
                       description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                   required:
                     - secret
+                type:
+                  description: "For databases that have both. A physical backup, the default, copies the data files. A logical
+                    one is a dump: it restores more slowly, but also into other versions."
+                  type: string
+                  enum:
+                    - physical
+                    - logical
+                incremental:
+                  description: "By default, backups share their unchanged data. Set false if the bucket expires or locks objects
+                    by age: each backup then has all its data in its own directory."
+                  type: boolean
                 keep:
                   description: "Retention of the cluster's backups at this destination: a count (7) or an age (30d). Older
                     backups are deleted once this one is complete. Only backups that set this field are ever
@@ -242,10 +253,14 @@ spec:
                     - Complete
                     - Failed
                 size:
-                  description: Size written so far, or the total once complete.
+                  description: Size read so far, or the total once complete, before compression.
                   type: string
                 sizeBytes:
                   description: Size in bytes.
+                  type: integer
+                  format: int64
+                storedBytes:
+                  description: What this backup added to the destination, in bytes.
                   type: integer
                   format: int64
                 location:

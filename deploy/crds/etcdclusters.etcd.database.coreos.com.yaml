@@ -169,6 +169,17 @@ spec:
                           description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
+                    type:
+                      description: "For databases that have both. A physical backup, the default, copies the data files. A logical
+                        one is a dump: it restores more slowly, but also into other versions."
+                      type: string
+                      enum:
+                        - physical
+                        - logical
+                    incremental:
+                      description: "By default, backups share their unchanged data. Set false if the bucket expires or locks objects
+                        by age: each backup then has all its data in its own directory."
+                      type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
                         when you create a Backup."
@@ -182,6 +193,10 @@ spec:
                       description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
                         only once a newer one is complete."
                       x-kubernetes-int-or-string: true
+                    recover:
+                      description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
+                        It starts empty only if there is none.
+                      type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
                         the data and deletes that cluster.
@@ -193,6 +208,30 @@ spec:
                   required:
                     - to
                   description: Backup settings.
+                source:
+                  type: object
+                  properties:
+                    host:
+                      type: string
+                      maxLength: 253
+                      pattern: ^[0-9A-Za-z:][0-9A-Za-z.:-]*$
+                      description: DNS name or IP address of the source's primary.
+                    port:
+                      description: Defaults to the database's usual port.
+                      type: integer
+                      minimum: 1
+                      maximum: 65535
+                      format: int32
+                    secret:
+                      description: Secret with the entries "username" and "password", and "ca.crt" for a private CA.
+                      type: string
+                      minLength: 1
+                    tls:
+                      description: Connects with TLS, and verifies the source's certificate.
+                      type: boolean
+                  required:
+                    - host
+                  description: A database whose data a new cluster copies once. It has no effect on an existing cluster.
                 storage:
                   description: Settings for the PVCs created from pod.persistentVolumeClaimSpec.
                   type: object

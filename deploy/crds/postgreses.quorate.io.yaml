@@ -362,6 +362,17 @@ spec:
                           description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
+                    type:
+                      description: "For databases that have both. A physical backup, the default, copies the data files. A logical
+                        one is a dump: it restores more slowly, but also into other versions."
+                      type: string
+                      enum:
+                        - physical
+                        - logical
+                    incremental:
+                      description: "By default, backups share their unchanged data. Set false if the bucket expires or locks objects
+                        by age: each backup then has all its data in its own directory."
+                      type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
                         when you create a Backup."
@@ -375,6 +386,10 @@ spec:
                       description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
                         only once a newer one is complete."
                       x-kubernetes-int-or-string: true
+                    recover:
+                      description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
+                        It starts empty only if there is none.
+                      type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
                         the data and deletes that cluster.
@@ -1013,6 +1028,44 @@ spec:
                     - totalSeconds
                     - primaries
                     - changedAt
+                source:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      description: Address of the source.
+                    phase:
+                      type: string
+                      enum:
+                        - Checking
+                        - Following
+                        - Draining
+                        - Detaching
+                        - CleaningUp
+                        - Promoted
+                        - Demoting
+                      description: The cluster takes writes in the phases CleaningUp and Promoted.
+                    lag:
+                      description: How far the cluster is behind, rounded. Absent if unknown.
+                      type: string
+                    message:
+                      description: What is being done, or why it fails.
+                      type: string
+                    skipped:
+                      description: What is not copied from the source.
+                      type: array
+                      items:
+                        type: string
+                    position:
+                      description: The cluster's last position before its demotion.
+                      type: string
+                    pauseSeconds:
+                      description: Time from the source's last write until the promoted cluster took writes.
+                      type: number
+                  required:
+                    - name
+                    - phase
+                  description: Replication from spec.source.
                 selector:
                   description: Label selector of the member pods, for HPA and VPA.
                   type: string

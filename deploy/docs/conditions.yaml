@@ -19,7 +19,7 @@ types:
   SurvivesZoneLoss: The cluster would be available after the loss of any one zone.
   VersionSupported: The database version still gets upstream fixes.
   BackedUp: The latest backup is complete, and none is overdue.
-  BackedUpContinuously: WAL or binlog archiving is current, and PITR is possible. The message has the window.
+  BackedUpContinuously: WAL, binlog or oplog archiving is current, and PITR is possible. The message has the window.
   Replicating: Present until a cluster with `spec.source` is promoted. It has the first copy, and streams the source's changes.
   RestoreProven: The latest drill succeeded.
   Returned: The cluster started from the retained PVCs of a deleted cluster.
@@ -331,6 +331,9 @@ reasons:
     Watching: The upgraded clusters must stay healthy for `spec.wellFor`.
 # Words that the source spells like a reason.
   Migration and standby:
+    FindingInitialData: A pod looks for the backup that a new cluster starts from, or takes it of `spec.source`.
+    InitialDataFound: The new cluster starts from that backup.
+    InitialDataFailed: That pod has failed, so the cluster does not start. Quorate retries.
     CheckingSource: The source is being checked. No member exists yet.
     SourceRefused: The source has failed the check. The message names each problem and its fix.
     CopyingSource: The first copy of the source is in progress.

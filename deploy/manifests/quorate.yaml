@@ -455,6 +455,17 @@ spec:
                           description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
+                    type:
+                      description: "For databases that have both. A physical backup, the default, copies the data files. A logical
+                        one is a dump: it restores more slowly, but also into other versions."
+                      type: string
+                      enum:
+                        - physical
+                        - logical
+                    incremental:
+                      description: "By default, backups share their unchanged data. Set false if the bucket expires or locks objects
+                        by age: each backup then has all its data in its own directory."
+                      type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
                         when you create a Backup."
@@ -468,6 +479,10 @@ spec:
                       description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
                         only once a newer one is complete."
                       x-kubernetes-int-or-string: true
+                    recover:
+                      description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
+                        It starts empty only if there is none.
+                      type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
                         the data and deletes that cluster.
@@ -1098,6 +1113,44 @@ spec:
                     - totalSeconds
                     - primaries
                     - changedAt
+                source:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      description: Address of the source.
+                    phase:
+                      type: string
+                      enum:
+                        - Checking
+                        - Following
+                        - Draining
+                        - Detaching
+                        - CleaningUp
+                        - Promoted
+                        - Demoting
+                      description: The cluster takes writes in the phases CleaningUp and Promoted.
+                    lag:
+                      description: How far the cluster is behind, rounded. Absent if unknown.
+                      type: string
+                    message:
+                      description: What is being done, or why it fails.
+                      type: string
+                    skipped:
+                      description: What is not copied from the source.
+                      type: array
+                      items:
+                        type: string
+                    position:
+                      description: The cluster's last position before its demotion.
+                      type: string
+                    pauseSeconds:
+                      description: Time from the source's last write until the promoted cluster took writes.
+                      type: number
+                  required:
+                    - name
+                    - phase
+                  description: Replication from spec.source.
                 selector:
                   description: Label selector of the member pods, for HPA and VPA.
                   type: string
@@ -1311,6 +1364,17 @@ spec:
                       description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                   required:
                     - secret
+                type:
+                  description: "For databases that have both. A physical backup, the default, copies the data files. A logical
+                    one is a dump: it restores more slowly, but also into other versions."
+                  type: string
+                  enum:
+                    - physical
+                    - logical
+                incremental:
+                  description: "By default, backups share their unchanged data. Set false if the bucket expires or locks objects
+                    by age: each backup then has all its data in its own directory."
+                  type: boolean
                 keep:
                   description: "Retention of the cluster's backups at this destination: a count (7) or an age (30d). Older
                     backups are deleted once this one is complete. Only backups that set this field are ever
@@ -1398,10 +1462,14 @@ spec:
                     - Complete
                     - Failed
                 size:
-                  description: Size written so far, or the total once complete.
+                  description: Size read so far, or the total once complete, before compression.
                   type: string
                 sizeBytes:
                   description: Size in bytes.
+                  type: integer
+                  format: int64
+                storedBytes:
+                  description: What this backup added to the destination, in bytes.
                   type: integer
                   format: int64
                 location:
@@ -1731,6 +1799,17 @@ spec:
                           description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
+                    type:
+                      description: "For databases that have both. A physical backup, the default, copies the data files. A logical
+                        one is a dump: it restores more slowly, but also into other versions."
+                      type: string
+                      enum:
+                        - physical
+                        - logical
+                    incremental:
+                      description: "By default, backups share their unchanged data. Set false if the bucket expires or locks objects
+                        by age: each backup then has all its data in its own directory."
+                      type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
                         when you create a Backup."
@@ -1744,6 +1823,10 @@ spec:
                       description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
                         only once a newer one is complete."
                       x-kubernetes-int-or-string: true
+                    recover:
+                      description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
+                        It starts empty only if there is none.
+                      type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
                         the data and deletes that cluster.
@@ -2377,6 +2460,44 @@ spec:
                     - totalSeconds
                     - primaries
                     - changedAt
+                source:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      description: Address of the source.
+                    phase:
+                      type: string
+                      enum:
+                        - Checking
+                        - Following
+                        - Draining
+                        - Detaching
+                        - CleaningUp
+                        - Promoted
+                        - Demoting
+                      description: The cluster takes writes in the phases CleaningUp and Promoted.
+                    lag:
+                      description: How far the cluster is behind, rounded. Absent if unknown.
+                      type: string
+                    message:
+                      description: What is being done, or why it fails.
+                      type: string
+                    skipped:
+                      description: What is not copied from the source.
+                      type: array
+                      items:
+                        type: string
+                    position:
+                      description: The cluster's last position before its demotion.
+                      type: string
+                    pauseSeconds:
+                      description: Time from the source's last write until the promoted cluster took writes.
+                      type: number
+                  required:
+                    - name
+                    - phase
+                  description: Replication from spec.source.
                 selector:
                   description: Label selector of the member pods, for HPA and VPA.
                   type: string
@@ -2854,6 +2975,17 @@ spec:
                           description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
+                    type:
+                      description: "For databases that have both. A physical backup, the default, copies the data files. A logical
+                        one is a dump: it restores more slowly, but also into other versions."
+                      type: string
+                      enum:
+                        - physical
+                        - logical
+                    incremental:
+                      description: "By default, backups share their unchanged data. Set false if the bucket expires or locks objects
+                        by age: each backup then has all its data in its own directory."
+                      type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
                         when you create a Backup."
@@ -2867,6 +2999,10 @@ spec:
                       description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
                         only once a newer one is complete."
                       x-kubernetes-int-or-string: true
+                    recover:
+                      description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
+                        It starts empty only if there is none.
+                      type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
                         the data and deletes that cluster.
@@ -2878,6 +3014,30 @@ spec:
                   required:
                     - to
                   description: Backup settings.
+                source:
+                  type: object
+                  properties:
+                    host:
+                      type: string
+                      maxLength: 253
+                      pattern: ^[0-9A-Za-z:][0-9A-Za-z.:-]*$
+                      description: DNS name or IP address of the source's primary.
+                    port:
+                      description: Defaults to the database's usual port.
+                      type: integer
+                      minimum: 1
+                      maximum: 65535
+                      format: int32
+                    secret:
+                      description: Secret with the entries "username" and "password", and "ca.crt" for a private CA.
+                      type: string
+                      minLength: 1
+                    tls:
+                      description: Connects with TLS, and verifies the source's certificate.
+                      type: boolean
+                  required:
+                    - host
+                  description: A database whose data a new cluster copies once. It has no effect on an existing cluster.
                 storage:
                   description: Settings for the PVCs created from pod.persistentVolumeClaimSpec.
                   type: object
@@ -4446,6 +4606,17 @@ spec:
                           description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
+                    type:
+                      description: "For databases that have both. A physical backup, the default, copies the data files. A logical
+                        one is a dump: it restores more slowly, but also into other versions."
+                      type: string
+                      enum:
+                        - physical
+                        - logical
+                    incremental:
+                      description: "By default, backups share their unchanged data. Set false if the bucket expires or locks objects
+                        by age: each backup then has all its data in its own directory."
+                      type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
                         when you create a Backup."
@@ -4459,6 +4630,10 @@ spec:
                       description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
                         only once a newer one is complete."
                       x-kubernetes-int-or-string: true
+                    recover:
+                      description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
+                        It starts empty only if there is none.
+                      type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
                         the data and deletes that cluster.
@@ -4470,6 +4645,30 @@ spec:
                   required:
                     - to
                   description: Backup settings.
+                source:
+                  type: object
+                  properties:
+                    host:
+                      type: string
+                      maxLength: 253
+                      pattern: ^[0-9A-Za-z:][0-9A-Za-z.:-]*$
+                      description: DNS name or IP address of the source's primary.
+                    port:
+                      description: Defaults to the database's usual port.
+                      type: integer
+                      minimum: 1
+                      maximum: 65535
+                      format: int32
+                    secret:
+                      description: Secret with the entries "username" and "password", and "ca.crt" for a private CA.
+                      type: string
+                      minLength: 1
+                    tls:
+                      description: Connects with TLS, and verifies the source's certificate.
+                      type: boolean
+                  required:
+                    - host
+                  description: A database whose data a new cluster copies once. It has no effect on an existing cluster.
                 pod:
                   type: object
                   properties:
@@ -5069,6 +5268,44 @@ spec:
                     - totalSeconds
                     - primaries
                     - changedAt
+                source:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      description: Address of the source.
+                    phase:
+                      type: string
+                      enum:
+                        - Checking
+                        - Following
+                        - Draining
+                        - Detaching
+                        - CleaningUp
+                        - Promoted
+                        - Demoting
+                      description: The cluster takes writes in the phases CleaningUp and Promoted.
+                    lag:
+                      description: How far the cluster is behind, rounded. Absent if unknown.
+                      type: string
+                    message:
+                      description: What is being done, or why it fails.
+                      type: string
+                    skipped:
+                      description: What is not copied from the source.
+                      type: array
+                      items:
+                        type: string
+                    position:
+                      description: The cluster's last position before its demotion.
+                      type: string
+                    pauseSeconds:
+                      description: Time from the source's last write until the promoted cluster took writes.
+                      type: number
+                  required:
+                    - name
+                    - phase
+                  description: Replication from spec.source.
                 selector:
                   description: Label selector of the member pods, for HPA and VPA.
                   type: string
@@ -5416,6 +5653,17 @@ spec:
                           description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
+                    type:
+                      description: "For databases that have both. A physical backup, the default, copies the data files. A logical
+                        one is a dump: it restores more slowly, but also into other versions."
+                      type: string
+                      enum:
+                        - physical
+                        - logical
+                    incremental:
+                      description: "By default, backups share their unchanged data. Set false if the bucket expires or locks objects
+                        by age: each backup then has all its data in its own directory."
+                      type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
                         when you create a Backup."
@@ -5429,6 +5677,10 @@ spec:
                       description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
                         only once a newer one is complete."
                       x-kubernetes-int-or-string: true
+                    recover:
+                      description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
+                        It starts empty only if there is none.
+                      type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
                         the data and deletes that cluster.
@@ -5437,9 +5689,38 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    continuous:
+                      default: false
+                      description: Archives every write within seconds. This enables point-in-time recovery (PITR) with a Restore's
+                        "at".
+                      type: boolean
                   required:
                     - to
                   description: Backup settings.
+                source:
+                  type: object
+                  properties:
+                    host:
+                      type: string
+                      maxLength: 253
+                      pattern: ^[0-9A-Za-z:][0-9A-Za-z.:-]*$
+                      description: DNS name or IP address of the source's primary.
+                    port:
+                      description: Defaults to the database's usual port.
+                      type: integer
+                      minimum: 1
+                      maximum: 65535
+                      format: int32
+                    secret:
+                      description: Secret with the entries "username" and "password", and "ca.crt" for a private CA.
+                      type: string
+                      minLength: 1
+                    tls:
+                      description: Connects with TLS, and verifies the source's certificate.
+                      type: boolean
+                  required:
+                    - host
+                  description: A database whose data a new cluster copies once. It has no effect on an existing cluster.
                 pod:
                   type: object
                   properties:
@@ -6062,6 +6343,44 @@ spec:
                     - totalSeconds
                     - primaries
                     - changedAt
+                source:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      description: Address of the source.
+                    phase:
+                      type: string
+                      enum:
+                        - Checking
+                        - Following
+                        - Draining
+                        - Detaching
+                        - CleaningUp
+                        - Promoted
+                        - Demoting
+                      description: The cluster takes writes in the phases CleaningUp and Promoted.
+                    lag:
+                      description: How far the cluster is behind, rounded. Absent if unknown.
+                      type: string
+                    message:
+                      description: What is being done, or why it fails.
+                      type: string
+                    skipped:
+                      description: What is not copied from the source.
+                      type: array
+                      items:
+                        type: string
+                    position:
+                      description: The cluster's last position before its demotion.
+                      type: string
+                    pauseSeconds:
+                      description: Time from the source's last write until the promoted cluster took writes.
+                      type: number
+                  required:
+                    - name
+                    - phase
+                  description: Replication from spec.source.
                 selector:
                   description: Label selector of the member pods, for HPA and VPA.
                   type: string
@@ -6914,6 +7233,17 @@ spec:
                           description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
+                    type:
+                      description: "For databases that have both. A physical backup, the default, copies the data files. A logical
+                        one is a dump: it restores more slowly, but also into other versions."
+                      type: string
+                      enum:
+                        - physical
+                        - logical
+                    incremental:
+                      description: "By default, backups share their unchanged data. Set false if the bucket expires or locks objects
+                        by age: each backup then has all its data in its own directory."
+                      type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
                         when you create a Backup."
@@ -6927,6 +7257,10 @@ spec:
                       description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
                         only once a newer one is complete."
                       x-kubernetes-int-or-string: true
+                    recover:
+                      description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
+                        It starts empty only if there is none.
+                      type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
                         the data and deletes that cluster.
@@ -7579,6 +7913,44 @@ spec:
                     - totalSeconds
                     - primaries
                     - changedAt
+                source:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      description: Address of the source.
+                    phase:
+                      type: string
+                      enum:
+                        - Checking
+                        - Following
+                        - Draining
+                        - Detaching
+                        - CleaningUp
+                        - Promoted
+                        - Demoting
+                      description: The cluster takes writes in the phases CleaningUp and Promoted.
+                    lag:
+                      description: How far the cluster is behind, rounded. Absent if unknown.
+                      type: string
+                    message:
+                      description: What is being done, or why it fails.
+                      type: string
+                    skipped:
+                      description: What is not copied from the source.
+                      type: array
+                      items:
+                        type: string
+                    position:
+                      description: The cluster's last position before its demotion.
+                      type: string
+                    pauseSeconds:
+                      description: Time from the source's last write until the promoted cluster took writes.
+                      type: number
+                  required:
+                    - name
+                    - phase
+                  description: Replication from spec.source.
                 selector:
                   description: Label selector of the member pods, for HPA and VPA.
                   type: string
@@ -8017,6 +8389,17 @@ spec:
                           description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
+                    type:
+                      description: "For databases that have both. A physical backup, the default, copies the data files. A logical
+                        one is a dump: it restores more slowly, but also into other versions."
+                      type: string
+                      enum:
+                        - physical
+                        - logical
+                    incremental:
+                      description: "By default, backups share their unchanged data. Set false if the bucket expires or locks objects
+                        by age: each backup then has all its data in its own directory."
+                      type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
                         when you create a Backup."
@@ -8030,6 +8413,10 @@ spec:
                       description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
                         only once a newer one is complete."
                       x-kubernetes-int-or-string: true
+                    recover:
+                      description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
+                        It starts empty only if there is none.
+                      type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
                         the data and deletes that cluster.
@@ -8041,6 +8428,30 @@ spec:
                   required:
                     - to
                   description: Backup settings.
+                source:
+                  type: object
+                  properties:
+                    host:
+                      type: string
+                      maxLength: 253
+                      pattern: ^[0-9A-Za-z:][0-9A-Za-z.:-]*$
+                      description: DNS name or IP address of the source's primary.
+                    port:
+                      description: Defaults to the database's usual port.
+                      type: integer
+                      minimum: 1
+                      maximum: 65535
+                      format: int32
+                    secret:
+                      description: Secret with the entries "username" and "password", and "ca.crt" for a private CA.
+                      type: string
+                      minLength: 1
+                    tls:
+                      description: Connects with TLS, and verifies the source's certificate.
+                      type: boolean
+                  required:
+                    - host
+                  description: A database whose data a new cluster copies once. It has no effect on an existing cluster.
                 pod:
                   type: object
                   properties:
@@ -8663,6 +9074,44 @@ spec:
                     - totalSeconds
                     - primaries
                     - changedAt
+                source:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      description: Address of the source.
+                    phase:
+                      type: string
+                      enum:
+                        - Checking
+                        - Following
+                        - Draining
+                        - Detaching
+                        - CleaningUp
+                        - Promoted
+                        - Demoting
+                      description: The cluster takes writes in the phases CleaningUp and Promoted.
+                    lag:
+                      description: How far the cluster is behind, rounded. Absent if unknown.
+                      type: string
+                    message:
+                      description: What is being done, or why it fails.
+                      type: string
+                    skipped:
+                      description: What is not copied from the source.
+                      type: array
+                      items:
+                        type: string
+                    position:
+                      description: The cluster's last position before its demotion.
+                      type: string
+                    pauseSeconds:
+                      description: Time from the source's last write until the promoted cluster took writes.
+                      type: number
+                  required:
+                    - name
+                    - phase
+                  description: Replication from spec.source.
                 selector:
                   description: Label selector of the member pods, for HPA and VPA.
                   type: string
@@ -9083,6 +9532,17 @@ spec:
                           description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
+                    type:
+                      description: "For databases that have both. A physical backup, the default, copies the data files. A logical
+                        one is a dump: it restores more slowly, but also into other versions."
+                      type: string
+                      enum:
+                        - physical
+                        - logical
+                    incremental:
+                      description: "By default, backups share their unchanged data. Set false if the bucket expires or locks objects
+                        by age: each backup then has all its data in its own directory."
+                      type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
                         when you create a Backup."
@@ -9096,6 +9556,10 @@ spec:
                       description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
                         only once a newer one is complete."
                       x-kubernetes-int-or-string: true
+                    recover:
+                      description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
+                        It starts empty only if there is none.
+                      type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
                         the data and deletes that cluster.
@@ -9734,6 +10198,44 @@ spec:
                     - totalSeconds
                     - primaries
                     - changedAt
+                source:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      description: Address of the source.
+                    phase:
+                      type: string
+                      enum:
+                        - Checking
+                        - Following
+                        - Draining
+                        - Detaching
+                        - CleaningUp
+                        - Promoted
+                        - Demoting
+                      description: The cluster takes writes in the phases CleaningUp and Promoted.
+                    lag:
+                      description: How far the cluster is behind, rounded. Absent if unknown.
+                      type: string
+                    message:
+                      description: What is being done, or why it fails.
+                      type: string
+                    skipped:
+                      description: What is not copied from the source.
+                      type: array
+                      items:
+                        type: string
+                    position:
+                      description: The cluster's last position before its demotion.
+                      type: string
+                    pauseSeconds:
+                      description: Time from the source's last write until the promoted cluster took writes.
+                      type: number
+                  required:
+                    - name
+                    - phase
+                  description: Replication from spec.source.
                 selector:
                   description: Label selector of the member pods, for HPA and VPA.
                   type: string
@@ -10225,6 +10727,17 @@ spec:
                           description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
+                    type:
+                      description: "For databases that have both. A physical backup, the default, copies the data files. A logical
+                        one is a dump: it restores more slowly, but also into other versions."
+                      type: string
+                      enum:
+                        - physical
+                        - logical
+                    incremental:
+                      description: "By default, backups share their unchanged data. Set false if the bucket expires or locks objects
+                        by age: each backup then has all its data in its own directory."
+                      type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
                         when you create a Backup."
@@ -10238,6 +10751,10 @@ spec:
                       description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
                         only once a newer one is complete."
                       x-kubernetes-int-or-string: true
+                    recover:
+                      description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
+                        It starts empty only if there is none.
+                      type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
                         the data and deletes that cluster.
@@ -10871,6 +11388,44 @@ spec:
                     - totalSeconds
                     - primaries
                     - changedAt
+                source:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      description: Address of the source.
+                    phase:
+                      type: string
+                      enum:
+                        - Checking
+                        - Following
+                        - Draining
+                        - Detaching
+                        - CleaningUp
+                        - Promoted
+                        - Demoting
+                      description: The cluster takes writes in the phases CleaningUp and Promoted.
+                    lag:
+                      description: How far the cluster is behind, rounded. Absent if unknown.
+                      type: string
+                    message:
+                      description: What is being done, or why it fails.
+                      type: string
+                    skipped:
+                      description: What is not copied from the source.
+                      type: array
+                      items:
+                        type: string
+                    position:
+                      description: The cluster's last position before its demotion.
+                      type: string
+                    pauseSeconds:
+                      description: Time from the source's last write until the promoted cluster took writes.
+                      type: number
+                  required:
+                    - name
+                    - phase
+                  description: Replication from spec.source.
                 selector:
                   description: Label selector of the member pods, for HPA and VPA.
                   type: string
@@ -11651,6 +12206,17 @@ spec:
                           description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
+                    type:
+                      description: "For databases that have both. A physical backup, the default, copies the data files. A logical
+                        one is a dump: it restores more slowly, but also into other versions."
+                      type: string
+                      enum:
+                        - physical
+                        - logical
+                    incremental:
+                      description: "By default, backups share their unchanged data. Set false if the bucket expires or locks objects
+                        by age: each backup then has all its data in its own directory."
+                      type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
                         when you create a Backup."
@@ -11664,6 +12230,10 @@ spec:
                       description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
                         only once a newer one is complete."
                       x-kubernetes-int-or-string: true
+                    recover:
+                      description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
+                        It starts empty only if there is none.
+                      type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
                         the data and deletes that cluster.
@@ -11675,6 +12245,30 @@ spec:
                   required:
                     - to
                   description: Backup settings.
+                source:
+                  type: object
+                  properties:
+                    host:
+                      type: string
+                      maxLength: 253
+                      pattern: ^[0-9A-Za-z:][0-9A-Za-z.:-]*$
+                      description: DNS name or IP address of the source's primary.
+                    port:
+                      description: Defaults to the database's usual port.
+                      type: integer
+                      minimum: 1
+                      maximum: 65535
+                      format: int32
+                    secret:
+                      description: Secret with the entries "username" and "password", and "ca.crt" for a private CA.
+                      type: string
+                      minLength: 1
+                    tls:
+                      description: Connects with TLS, and verifies the source's certificate.
+                      type: boolean
+                  required:
+                    - host
+                  description: A database whose data a new cluster copies once. It has no effect on an existing cluster.
                 pod:
                   type: object
                   properties:
@@ -12297,6 +12891,44 @@ spec:
                     - totalSeconds
                     - primaries
                     - changedAt
+                source:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      description: Address of the source.
+                    phase:
+                      type: string
+                      enum:
+                        - Checking
+                        - Following
+                        - Draining
+                        - Detaching
+                        - CleaningUp
+                        - Promoted
+                        - Demoting
+                      description: The cluster takes writes in the phases CleaningUp and Promoted.
+                    lag:
+                      description: How far the cluster is behind, rounded. Absent if unknown.
+                      type: string
+                    message:
+                      description: What is being done, or why it fails.
+                      type: string
+                    skipped:
+                      description: What is not copied from the source.
+                      type: array
+                      items:
+                        type: string
+                    position:
+                      description: The cluster's last position before its demotion.
+                      type: string
+                    pauseSeconds:
+                      description: Time from the source's last write until the promoted cluster took writes.
+                      type: number
+                  required:
+                    - name
+                    - phase
+                  description: Replication from spec.source.
                 selector:
                   description: Label selector of the member pods, for HPA and VPA.
                   type: string

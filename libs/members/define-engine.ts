@@ -2,6 +2,7 @@ import { resourceTypes } from '../kube/object.ts';
 import type { Answer, Engine, ObserveContext, Observed, Poll, StepAction } from '../reconciler/contract.ts';
 import { type Credentials, observeWithCredentials } from './auth/credentials.ts';
 import type { Passwords } from './auth/password.ts';
+import { observeFinders } from './backup/observe.ts';
 import type { MemberClient } from './client/member-client.ts';
 import type { Facts } from './facts/facts.ts';
 import { observe } from './facts/observe.ts';
@@ -98,7 +99,11 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
           : observe(rules, { ask: ({ ip }, { signal }) => ask(ip, signal), isAnswer }, context);
       const observeMembers = async (): Promise<Facts<MemberStatus>> => {
         const facts = await observeOwn();
-        return { ...facts, ...(await observeSource(rules, facts, context, isSimulated)) };
+        return {
+          ...facts,
+          ...(await observeFinders(context)),
+          ...(await observeSource(rules, facts, context, isSimulated)),
+        };
       };
       const own = definition.observe?.(context, { observeMembers, connect, ask, credentials, isSimulated });
       return own ?? (observeMembers() as Promise<All>);

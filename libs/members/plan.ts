@@ -1,6 +1,7 @@
 import type { Blocked, ClusterStatus, Plan } from '../reconciler/contract.ts';
 import { userBindingSteps } from './auth/user-bindings.ts';
 import { archiverSteps } from './backup/archiving.ts';
+import { finderSteps, initialData } from './backup/initial-data.ts';
 import { nextBackupMs, withBackup } from './backup/schedule.ts';
 import { invalidTimes, nextRestartMs } from './commands/restart.ts';
 import { withStart } from './commands/start.ts';
@@ -129,6 +130,7 @@ export const planBy =
           ...ofPvcs,
           ...archiverSteps(seen),
           ...sourceSteps(seen),
+          ...finderSteps(seen),
           ...annotateZones(seen),
           ...ensureMetricsPassword(seen),
           ...own,
@@ -178,6 +180,8 @@ function choose<Spec, MemberStatus, Where extends World<Spec, MemberStatus>>(
   const found = withMigration(world, operation, (where) =>
     classify(stops ? runbook : [stopped, ...runbook], where),
   );
+  const initial = initialData(world, found);
+  if (initial) return initial;
   const [reason, decided] = withSource(
     world,
     withStart(world, found, () => status(world, ...found)),

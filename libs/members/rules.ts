@@ -92,6 +92,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
     /** What the source pod must know of the spec. No secrets. A change restarts that pod. */
     settings?(spec: Spec): Record<string, unknown>;
   };
+  /** A new cluster starts from a backup of `spec.source`, which `copying.copy` takes with `access.foreign`. */
+  copiesSource?: true;
   /** Additions to the binding Secrets. */
   binding?: BindingDialect;
   /** Where `spec.monitoring` gets its metrics. Without it, the template must have a port named `metrics`. */

@@ -19,7 +19,7 @@ export interface BackupDriver {
   isEachAlone?: true;
   /** Spec overrides for the smallest cluster that can hold a full backup, usually one member. */
   smallest: object;
-  /** A restore unpacks the backup files, so the volume needs space for both. */
+  /** Each member restores the whole backup. Except for tar archives, its volume needs space for the files and the data. */
   isUnpacked?: true;
   /** What a restore into a cluster of this spec cannot keep. */
   warning?(spec: object): string | undefined;
@@ -28,6 +28,8 @@ export interface BackupDriver {
    * one that the cluster can spare. Rejects if none responds.
    */
   copy(hosts: string[], access: BackupAccess): Promise<OpenBackup>;
+  /** As `copy`, but of the data files, if `copy` is a dump. It is used unless the backup's type is `logical`. */
+  copyFiles?(hosts: string[], access: BackupAccess): Promise<OpenBackup>;
   /** Opens a backup of one member, even if it has no quorum. Omit it if one member's data is useless alone. */
   copyOf?(host: string, access: BackupAccess): Promise<OpenBackup>;
   /**
@@ -67,8 +69,8 @@ export interface LogArchiving {
    * LOG_INTERRUPTED if the next part of the log no longer exists.
    */
   follow(host: string, last: LogPosition | undefined, access: BackupAccess): AsyncIterable<LogBlock>;
-  /** Truncates the log files in this folder at the target time. Omit it if the database stops there by itself. */
-  endAt?(folder: string, atMs: number): Promise<void>;
+  /** Truncates the log files in this folder at the target time. Omit it if the database stops there by itself. `logFile` is that of the backup. */
+  endAt?(folder: string, atMs: number, logFile?: string): Promise<void>;
 }
 
 /** A position in a file-based log. */
@@ -96,6 +98,8 @@ export interface BackupAccess {
   password?: string | undefined;
   /** Client TLS credentials, in PEM. */
   tls?: { authority: string; certificate: string; key: string } | undefined;
+  /** Set if the host is that of `spec.source`. The password and the certificates then are from its Secret. */
+  foreign?: { port: number; username: string | undefined } | undefined;
   signal: AbortSignal;
 }
 
@@ -133,6 +137,8 @@ export interface BackupFile {
   expectedBytes?: number;
   /** The file may be empty, e.g. for an empty table. Otherwise an empty file means that the member failed. */
   mayBeEmpty?: true;
+  /** A tar archive named `NAME.tar`. A restore unpacks it as it arrives, into `backup/NAME`. */
+  isTar?: true;
   /** The stream must fail if the content is incomplete. */
   open(): Readable;
 }

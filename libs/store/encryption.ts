@@ -1,3 +1,4 @@
+import { createHmac } from 'node:crypto';
 import { Duplex } from 'node:stream';
 import { Decrypter, Encrypter, identityToRecipient } from 'age-encryption';
 import { messageOf, QuorateError } from '../errors/catalogue.ts';
@@ -41,6 +42,10 @@ export function decrypting(key: string): Duplex {
     }
   });
 }
+
+/** An HMAC, for names that must not reveal their content. */
+export const signing = (key: string, data: Buffer): Buffer =>
+  createHmac('sha256', identityIn(key)).update(data).digest();
 
 async function* buffersOf(blocks: AsyncIterable<Uint8Array>): AsyncGenerator<Buffer> {
   for await (const { buffer, byteOffset, byteLength } of blocks)

@@ -3,6 +3,7 @@ import { createWriteStream } from 'node:fs';
 import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import { storeErrorOf } from './errors.ts';
 import { prefixOf, type Store } from './store.ts';
 
 /** Holds objects until they are complete. */
@@ -30,7 +31,12 @@ export function folderStore(root: string): Store {
       await using folder = await open(dirname(path));
       await folder.sync();
     },
-    read: async (name, _signal, start = 0) => (await open(join(root, name))).createReadStream({ start }),
+    async read(name, _signal, start = 0) {
+      const file = await open(join(root, name)).catch((error) =>
+        Promise.reject(storeErrorOf(error, 'BACKUP_MISSING')),
+      );
+      return file.createReadStream({ start, highWaterMark: 1 << 20 });
+    },
     async list(folder) {
       const beginning = prefixOf(folder);
       const home = join(root, beginning.slice(0, beginning.lastIndexOf('/') + 1));
@@ -44,7 +50,11 @@ export function folderStore(root: string): Store {
         .filter((path) => dirname(path) !== join(root, unfinishedFolder))
         .filter((path) => relative(root, path).startsWith(beginning));
       return Promise.all(
-        paths.map(async (path) => ({ name: relative(root, path), sizeBytes: (await stat(path)).size })),
+        paths.map(async (path) => ({
+          name: relative(root, path),
+          // It may have been deleted meanwhile. It did exist when the listing began.
+          sizeBytes: (await stat(path).catch(() => undefined))?.size ?? 0,
+        })),
       );
     },
     delete: (name) => rm(join(root, name), { force: true }),

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { constants, createZstdCompress } from 'node:zlib';
 import { isError, messageOf } from '../../libs/errors/catalogue.ts';
 import {
   type ArchiveSegment,
@@ -12,7 +13,7 @@ import { clusterFolder, type LogJob, type LogProgress } from '../../libs/members
 import { timeInName, timeName } from '../../libs/members/backup/time-name.ts';
 import type { BackupAccess, LogArchiving, LogBlock } from '../../libs/reconciler/backup.ts';
 import type { Store } from '../../libs/store/store.ts';
-import type { Cipher } from './read.ts';
+import type { Cipher } from './read-object.ts';
 
 /** The size limit of a segment, which is buffered in memory. */
 const maxBytes = 16 << 20;
@@ -127,6 +128,13 @@ async function* segmentsOf(blocks: AsyncIterable<LogBlock>, before: ArchiveSegme
 }
 
 async function write({ blocks, ...piece }: Piece, { store, cipher, signal }: ArchiveContext) {
-  const source = Readable.from(blocks, { objectMode: false });
-  await store.write(segmentName(piece), cipher ? source.pipe(cipher.encrypt()) : source, signal);
+  const params = { [constants.ZSTD_c_compressionLevel]: 1 };
+  const source = Readable.from([Buffer.concat(blocks)], { objectMode: false }).pipe(
+    createZstdCompress({ params }),
+  );
+  await store.write(
+    segmentName({ ...piece, isCompressed: true }),
+    cipher ? source.pipe(cipher.encrypt()) : source,
+    signal,
+  );
 }

@@ -6,13 +6,11 @@ import { type Manifest, manifestName } from '../../libs/members/backup/manifest.
 import { timeInName } from '../../libs/members/backup/time-name.ts';
 import type { Store } from '../../libs/store/store.ts';
 import { abandonedMs } from './abandoned.ts';
+import { inBatches } from './concurrency.ts';
+import { readManifest } from './manifests.ts';
 import { isNeeded } from './needed.ts';
-import { readManifest } from './read.ts';
 
 const unitsMs: Record<string, number> = { h: 3_600_000, d: 24 * 3_600_000, w: 7 * 24 * 3_600_000 };
-
-/** The archive has thousands of segments a day. */
-const maxPiecesAtOnce = 20;
 
 interface Old {
   job: BackupJob;
@@ -52,7 +50,9 @@ export async function deleteOld({ job, newest, store, signal }: Old): Promise<Ti
   await trying(async () => {
     const home = clusterFolder(job.cluster);
     const files = (await store.list(home, signal)).map(({ name }) => name);
-    const folders = [...new Set(files.map((name) => name.slice(0, name.lastIndexOf('/'))))]
+    const folders = [
+      ...new Set(files.map((name) => name.slice(0, name.indexOf('/', home.length + 1) + 1).slice(0, -1))),
+    ]
       // A newer backup applies its own retention.
       .filter((folder) => folder.startsWith(`${home}/`) && folder < job.folder)
       .sort()
@@ -86,20 +86,15 @@ export async function deleteOld({ job, newest, store, signal }: Old): Promise<Ti
       // A restore may have started since the first list.
       if (isNeeded(own, nowMs)) continue;
       // Delete the manifest first, so that a partial backup never looks complete.
-      own.sort((name) => (name.endsWith(`/${manifestName}`) ? -1 : 1));
-      for (const [index, name] of own.entries()) {
-        await store.delete(name, signal);
-        if (index === 0) deleted.push(folder);
-      }
+      await store.delete(`${folder}/${manifestName}`, signal);
+      deleted.push(folder);
+      await inBatches(own, (name) => store.delete(name, signal));
     }
     // An unreadable backup may still need the archive.
     if (trouble !== undefined) return;
     const oldest = [...withLog].findLast(([folder]) => !deleted.includes(folder))?.[1] ?? newest;
     const pieces = segmentsBefore(oldest, segmentsIn(files)).map(segmentName);
-    for (let index = 0; index < pieces.length; index += maxPiecesAtOnce)
-      await Promise.all(
-        pieces.slice(index, index + maxPiecesAtOnce).map((name) => store.delete(name, signal)),
-      );
+    await inBatches(pieces, (name) => store.delete(name, signal));
   });
   return { deleted, ...(trouble !== undefined && { trouble }) };
 }

@@ -1,8 +1,11 @@
 import { createWriteStream, existsSync } from 'node:fs';
 import { mkdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { pipeline } from 'node:stream/promises';
 import { type FetchJob, shareOf } from '../../libs/members/backup/job.ts';
-import { objectOf, partsOf, type Reading, readPart } from './read.ts';
+import { freeing } from './chunks/memory.ts';
+import { partsOf, type Reading } from './read.ts';
+import { untar } from './untar.ts';
 
 /** The subfolder of the data directory that holds the backup during a restore. */
 export const fetchedFolder = 'backup';
@@ -14,19 +17,20 @@ export const fetchedFolder = 'backup';
 export async function fetchBackup(
   options: Reading & { job: FetchJob; isEachAlone?: true | undefined },
 ): Promise<void> {
-  const { job, store, cipher, signal } = options;
+  const { job, signal } = options;
   const parts = await partsOf(options);
   const folder = join(job.dataFolder, fetchedFolder);
   await mkdir(folder, { recursive: true });
   const { index } = job.share;
   const own = options.isEachAlone ? parts.slice(index, index + 1) : shareOf(parts, job.share);
-  for (const { name, check } of own) {
-    const path = join(folder, name);
+  for (const { name, isTar, read } of own) {
+    const path = join(folder, isTar ? name.replace(/\.tar$/, '') : name);
     if (existsSync(path)) continue;
     const half = `${path}.half`;
-    await rm(half, { force: true });
-    const target = createWriteStream(half, { flush: true });
-    await readPart({ store, cipher, name: objectOf(job, name), check: check(), signal, target });
+    await rm(half, { recursive: true, force: true });
+    await (isTar
+      ? untar(freeing(read()), half)
+      : pipeline(read(), createWriteStream(half, { flush: true }), { signal }));
     await rename(half, path);
   }
 }

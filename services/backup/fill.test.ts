@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { globSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -37,7 +38,7 @@ async function backUp(t: TestContext, use: (parts: StoredFile[]) => Promise<void
   const progress = ({ stage, percent }: { stage: string; percent: number }) => {
     if (told.at(-1) !== `${stage} ${percent}`) told.push(`${stage} ${percent}`);
   };
-  return { told, folder: join(home, job.folder), fill: () => fill({ ...place, progress }, copying, place) };
+  return { told, home, fill: () => fill({ ...place, progress }, copying, place) };
 }
 
 const read = (part: StoredFile | undefined) => part?.read(async (content) => void (await text(content)));
@@ -54,7 +55,7 @@ test('it reports progress, and counts a resent file once', async (t) => {
 });
 
 test('nothing of a damaged backup gets to the members', async (t) => {
-  const { folder, fill } = await backUp(t, () => assert.fail('they were given it'));
-  await writeFile(join(folder, 'second'), 'bcx');
+  const { home, fill } = await backUp(t, () => assert.fail('they were given it'));
+  await writeFile(globSync(join(home, '**/*.zst')).at(-1) ?? '', 'bcx');
   await assert.rejects(fill(), { code: 'BACKUP_DAMAGED' });
 });

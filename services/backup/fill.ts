@@ -1,8 +1,10 @@
 import { PassThrough } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
 import type { FillJob, FillProgress } from '../../libs/members/backup/job.ts';
-import type { BackupAccess, BackupDriver, IntegrityCheck, StoredFile } from '../../libs/reconciler/backup.ts';
-import { objectOf, partsOf, type Reading, readPart } from './read.ts';
+import type { BackupAccess, BackupDriver, StoredFile } from '../../libs/reconciler/backup.ts';
+import { type Part, partsOf, type Reading } from './read.ts';
+import { drain } from './read-object.ts';
 
 /** Loads a backup into a new, running cluster, after verifying all of it. */
 export async function fill(
@@ -10,32 +12,31 @@ export async function fill(
   copying: BackupDriver,
   access: BackupAccess,
 ): Promise<void> {
-  const { job, store, cipher, signal, progress } = options;
+  const { job, signal, progress } = options;
   if (!copying.fill)
     throw new QuorateError('CONFIG_INVALID', `${job.engine} does not support a logical restore`);
   const parts = await partsOf(options);
   const sizeBytes = parts.reduce((sum, part) => sum + part.sizeBytes, 0);
-  const reading = (name: string) => ({ store, cipher, name: objectOf(job, name), signal });
 
   const checked = counting(sizeBytes, (percent) => progress({ stage: 'checking', percent, sizeBytes }));
-  for (const { name, check } of parts) await readPart({ ...reading(name), check: checked(name, check()) });
+  for (const part of parts) await drain(checked(part));
 
   const sent = counting(sizeBytes, (percent) => progress({ stage: 'sending', percent, sizeBytes }));
   const left = new Set(parts.map(({ name }) => name));
   const kept = parts.map(
-    ({ name, check }): StoredFile => ({
-      name,
+    (part): StoredFile => ({
+      name: part.name,
       async read(use) {
         const target = new PassThrough();
         await Promise.all([
-          readPart({ ...reading(name), check: sent(name, check()), target }),
+          pipeline(sent(part), target, { signal }),
           use(target).catch((error: Error) => {
             // Otherwise the download would block forever.
             target.destroy(error);
             throw error;
           }),
         ]);
-        left.delete(name);
+        left.delete(part.name);
         if (left.size === 0) progress({ stage: 'finishing', percent: 100, sizeBytes });
       },
     }),
@@ -43,7 +44,7 @@ export async function fill(
   await copying.fill(job.hosts, kept, access);
 }
 
-/** Reports the progress of the integrity checks. A reread file counts from zero. */
+/** Reports the progress of reading. A reread file counts from zero. */
 function counting(sizeBytes: number, tell: (percent: number) => void) {
   const bytesOf = new Map<string, number>();
   let doneBytes = 0;
@@ -53,16 +54,13 @@ function counting(sizeBytes: number, tell: (percent: number) => void) {
     tell(Math.min(100, Math.floor((100 * doneBytes) / Math.max(1, sizeBytes))));
   }
   tell(0);
-  return (name: string, check: IntegrityCheck): IntegrityCheck => {
+  return async function* ({ name, read }: Part): AsyncGenerator<Buffer> {
     let bytes = 0;
     note(name, bytes);
-    return {
-      update(block) {
-        bytes += block.length;
-        note(name, bytes);
-        return check.update(block);
-      },
-      isWhole: () => check.isWhole(),
-    };
+    for await (const block of read()) {
+      bytes += block.length;
+      note(name, bytes);
+      yield block;
+    }
   };
 }

@@ -1,11 +1,11 @@
-import { PassThrough } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
-import { logFolder, segmentName, segmentsIn } from '../../libs/members/backup/archive-segments.ts';
+import { logFolder, segmentsIn } from '../../libs/members/backup/archive-segments.ts';
 import type { LogBlock, LogPosition } from '../../libs/reconciler/backup.ts';
 import type { Store } from '../../libs/store/store.ts';
-import { type Cipher, checkPart, readPart } from './read.ts';
+import { readSegment } from './read-log.ts';
+import type { Cipher } from './read-object.ts';
 
 const pollMs = 2000;
 
@@ -39,12 +39,7 @@ export async function* followArchive(archive: Archive, from: LogPosition): Async
     for (const segment of segments.filter(({ number }) => number >= first)) {
       if (segment.number > next)
         throw new QuorateError('LOG_INTERRUPTED', `the archive of ${cluster} lacks segment ${next}`);
-      const target = new PassThrough();
-      const check = checkPart({ ...segment, name: segment.file });
-      const [data] = await Promise.all([
-        buffer(target),
-        readPart({ ...archive, name: segmentName(segment), check, target }),
-      ]);
+      const data = await buffer(readSegment(archive, segment));
       yield { file: segment.file, offset: segment.offset, untilMs: segment.untilMs, data };
       next = segment.number + 1;
     }

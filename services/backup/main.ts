@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
+import { setFlagsFromString } from 'node:v8';
 import type { z } from 'zod';
 import { backupDriverOf } from '../../libs/engines/backups.ts';
 import { messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
@@ -13,6 +14,7 @@ import {
   type FillProgress,
   fetchJob,
   fillJob,
+  findJob,
   folders,
   jobVariable,
   type LogJob,
@@ -41,11 +43,14 @@ import type { Store } from '../../libs/store/store.ts';
 import { archiveLog, reportedProgress } from './archive-log.ts';
 import { fetchBackup } from './fetch.ts';
 import { fill } from './fill.ts';
+import { findNewest } from './find.ts';
 import { followArchive } from './follow-archive.ts';
+import { readManifest } from './manifests.ts';
 import { markNeeded } from './needed.ts';
-import { readManifest, verifyBackup } from './read.ts';
+import { verifyBackup } from './read.ts';
 import { readData } from './read-data.ts';
-import { checkDiskSpace, fetchLog, findLog, verifyLog } from './read-log.ts';
+import { fetchLog, findLog, verifyLog } from './read-log.ts';
+import { checkDiskSpace } from './room.ts';
 import { entriesIn } from './secrets.ts';
 import { runSource } from './source.ts';
 import { databasesOf, take } from './take.ts';
@@ -56,10 +61,13 @@ import { databasesOf, take } from './take.ts';
  * - `fetch` and `settle` restore a member's data directory. `read` reads a restored cluster.
  * - `load` restores some databases into a running cluster, and `fill` a whole backup into a new one.
  * - `log` archives the WAL or binlog, and `reach` checks that the archive covers a target time.
- * - `source` replicates from `spec.source`.
+ * - `source` replicates from `spec.source`, and `find` looks for the newest backup.
  *
  * The job is in the environment, Secrets are mounted, and the result is the termination message.
  */
+
+// Large buffers start a collection every few chunks. The heap is small, so one in a single step is much cheaper.
+setFlagsFromString('--no-incremental-marking');
 
 const terminationLog = '/dev/termination-log';
 
@@ -90,6 +98,7 @@ async function work(signal: AbortSignal): Promise<object | undefined> {
   if (command === 'take') return takeFrom(jobAs<BackupJob>(backupJob), signal);
   if (command === 'log') return logOf(jobAs<LogJob>(logJob), signal);
   if (command === 'source') return sourceOf(jobAs(sourceJob), signal);
+  if (command === 'find') return findNewest(jobAs(findJob), await storeOf(jobAs(findJob)), signal);
   if (command === 'verify' || command === 'reach') {
     const job = jobAs(verifyJob);
     const file = job.fileOf && (await backupDriverOf(job.fileOf)).file;
@@ -151,7 +160,7 @@ async function takeFrom(job: BackupJob, ended: AbortSignal) {
     job,
     copying: await backupDriverOf(job.engine),
     now: () => new Date(),
-    ...accessFor(job, signal),
+    ...(job.foreign ? sourceAccess(job.foreign, signal) : accessFor(job, signal)),
     progress: (doneBytes, expectedBytes) => Object.assign(progress, { doneBytes, expectedBytes }),
   });
 }
@@ -232,7 +241,17 @@ function accessFor({ tls }: Pick<BackupJob, 'tls'>, signal: AbortSignal): Backup
   };
 }
 
-const tlsIn = (entries: Record<string, string>, files: CertificateFiles): BackupAccess['tls'] => {
+function sourceAccess({ port, tls }: NonNullable<BackupJob['foreign']>, signal: AbortSignal): BackupAccess {
+  const entries = entriesIn(folders.source);
+  const files = { authority: 'ca.crt', certificate: 'tls.crt', key: 'tls.key' };
+  const foreign = { port, username: entries['username'] };
+  return { password: entries['password'], tls: tls ? tlsIn(entries, files) : undefined, foreign, signal };
+}
+
+const tlsIn = (
+  entries: Record<string, string>,
+  files: Omit<CertificateFiles, 'secret'>,
+): BackupAccess['tls'] => {
   const [authority = '', certificate = '', key = ''] = [files.authority, files.certificate, files.key].map(
     (name) => entries[name],
   );

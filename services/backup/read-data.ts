@@ -1,7 +1,7 @@
-import { pipeline } from 'node:stream/promises';
+import { addAbortSignal } from 'node:stream';
 import type { ReadJob } from '../../libs/members/backup/job.ts';
 import type { BackupAccess, BackupDriver, Counts } from '../../libs/reconciler/backup.ts';
-import { nowhere } from './read.ts';
+import { drain } from './read-object.ts';
 
 /** Reads all data as a backup would, discards it, and returns the engine's counts. */
 export async function readData(
@@ -10,7 +10,7 @@ export async function readData(
   access: BackupAccess,
 ): Promise<Counts> {
   const copy = await copying.copy(hosts, access);
-  for (const { open } of copy.parts) await pipeline(open(), nowhere(), { signal: access.signal });
+  for (const { open } of copy.parts) await drain(addAbortSignal(access.signal, open()));
   // Counting is optional.
   return (await copy.counts?.().catch(() => undefined)) ?? {};
 }

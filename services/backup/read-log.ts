@@ -1,8 +1,9 @@
 import { createWriteStream, existsSync } from 'node:fs';
 import { mkdir, open, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { pipeline } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isError, QuorateError } from '../../libs/errors/catalogue.ts';
+import { isError } from '../../libs/errors/catalogue.ts';
 import {
   type ArchiveSegment,
   logFolder,
@@ -10,20 +11,19 @@ import {
   segmentsIn,
   segmentsUntil,
 } from '../../libs/members/backup/archive-segments.ts';
-import type { FetchJob, VerifyJob } from '../../libs/members/backup/job.ts';
-import type { Manifest } from '../../libs/members/backup/manifest.ts';
-import { sizeText } from '../../libs/members/backup/size.ts';
+import type { FetchJob } from '../../libs/members/backup/job.ts';
 import type { LogArchiving } from '../../libs/reconciler/backup.ts';
+import { inBatches } from './concurrency.ts';
 import { fetchedFolder } from './fetch.ts';
-import { checkPart, type Reading, readManifest, readPart } from './read.ts';
+import { readManifest } from './manifests.ts';
+import type { Reading } from './read.ts';
+import { checkSha256, drain, readObject } from './read-object.ts';
+import { checkDiskSpace } from './room.ts';
 
 /** Finds, verifies and downloads the archive segments for PITR. */
 
 /** How long to wait for the archive to reach a recent target time. */
 const timeoutMs = 60_000;
-
-/** Most segments are small, so they are read concurrently. */
-const maxAtOnce = 16;
 
 const isRecent = (ms: number): boolean => Math.abs(Date.now() - ms) < timeoutMs;
 
@@ -45,35 +45,17 @@ export async function findLog({ job, store, signal }: Reading, at: string): Prom
   }
 }
 
-/** The volume must hold both the backup and the data directory built from it. */
-export function checkDiskSpace(
-  { roomBytes }: VerifyJob,
-  { parts }: Manifest,
-  pieces: ArchiveSegment[],
-): void {
-  const sum = (some: { sizeBytes: number }[]) => some.reduce((bytes, { sizeBytes }) => bytes + sizeBytes, 0);
-  const [backup, log] = [sum(parts), sum(pieces)];
-  if (roomBytes === undefined || 2 * backup + log <= roomBytes) return;
-  const needed = `twice ${sizeText(backup)} of the backup${log > 0 ? `, plus ${sizeText(log)} of archived log` : ''}`;
-  throw new QuorateError('VOLUME_TOO_SMALL', `${sizeText(roomBytes)} are less than ${needed}`);
-}
-
-async function inTurn(
-  pieces: ArchiveSegment[],
-  read: (piece: ArchiveSegment) => Promise<void>,
-): Promise<void> {
-  for (let index = 0; index < pieces.length; index += maxAtOnce)
-    await Promise.all(pieces.slice(index, index + maxAtOnce).map(read));
-}
-
-const partOf = (reading: Reading, piece: ArchiveSegment) => ({
-  ...reading,
-  name: segmentName(piece),
-  check: checkPart({ ...piece, name: piece.file }),
-});
+/** Throws BACKUP_DAMAGED at the end if the segment is not as its name says. */
+export const readSegment = (place: Omit<Reading, 'job'>, segment: ArchiveSegment): AsyncGenerator<Buffer> =>
+  readObject({
+    ...place,
+    name: segmentName(segment),
+    isCompressed: segment.isCompressed,
+    check: checkSha256(segment),
+  });
 
 export async function verifyLog(reading: Reading, at: string): Promise<void> {
-  await inTurn(await findLog(reading, at), (piece) => readPart(partOf(reading, piece)));
+  await inBatches(await findLog(reading, at), (piece) => drain(readSegment(reading, piece)));
 }
 
 /** Downloads once into the folder `log`, and writes the target time to the file `until`. */
@@ -90,15 +72,16 @@ export async function fetchLog(
   const pieces = await findLog(reading, at);
   for (const file of new Set(pieces.map(({ file: each }) => each)))
     await (await open(join(half, file), 'w')).close();
-  await inTurn(pieces, (piece) => {
+  await inBatches(pieces, (piece) => {
     const target = createWriteStream(join(half, piece.file), {
       flags: 'r+',
       start: piece.offset,
       flush: true,
     });
-    return readPart({ ...partOf(reading, piece), target });
+    return pipeline(readSegment(reading, piece), target);
   });
-  await reading.log?.endAt?.(half, Date.parse(at));
+  const { logFile } = await readManifest(reading.store, reading.job.folder, reading.signal);
+  await reading.log?.endAt?.(half, Date.parse(at), logFile);
   await writeFile(join(folder, 'until'), at, { flush: true });
   await rename(half, whole);
 }

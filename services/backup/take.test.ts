@@ -1,18 +1,19 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { after, test } from 'node:test';
+import { zstdCompressSync } from 'node:zlib';
 import { isError, QuorateError } from '../../libs/errors/catalogue.ts';
 import type { BackupJob } from '../../libs/members/backup/job.ts';
 import type { BackupDriver, Counts } from '../../libs/reconciler/backup.ts';
 import { folderStore } from '../../libs/store/folder.ts';
 import type { Store } from '../../libs/store/store.ts';
 import { fetchBackup } from './fetch.ts';
+import { readManifest } from './manifests.ts';
 import { markNeeded } from './needed.ts';
-import { readManifest } from './read.ts';
 import { take } from './take.ts';
 
 const folder = await mkdtemp(join(tmpdir(), 'quorate-backup-'));
@@ -60,7 +61,13 @@ async function leftIn(home: string, uid = 'c') {
 
 test('a backup round-trips', async () => {
   const { job, store, taken } = at('2026-12-17T03:00:00Z', 'same');
-  assert.deepEqual(await taken, { sizeBytes: 7, version: '1.0.0', from: 'orders-1', deleted: [] });
+  assert.deepEqual(await taken, {
+    sizeBytes: 7,
+    storedBytes: 16,
+    version: '1.0.0',
+    from: 'orders-1',
+    deleted: [],
+  });
   const dataFolder = join(folder, 'member');
   const fetched = fetchBackup({
     job: { ...job, dataFolder, share: { index: 0, of: 1 } },
@@ -88,7 +95,8 @@ test('a backup records its counts, and succeeds without them', async () => {
 test('a backup that was damaged is not fetched', async () => {
   const { job, store, taken } = at('2026-12-17T03:00:00Z', 'damaged');
   await taken;
-  writeFileSync(join(folder, 'damaged', job.folder, 'data'), 'one too');
+  for (const chunk of globSync(join(folder, 'damaged/**/*.zst')))
+    writeFileSync(chunk, zstdCompressSync('one too'));
   const dataFolder = join(folder, 'member-of-damaged');
   const fetched = fetchBackup({
     job: { ...job, dataFolder, share: { index: 0, of: 1 } },
@@ -104,7 +112,7 @@ test('a backup fails if it cannot be read back unchanged', async () => {
   const kept = folderStore(join(folder, 'careless'));
   const careless: Store = {
     ...kept,
-    read: async () => Readable.from([Buffer.from('one too')], { objectMode: false }),
+    read: async () => Readable.from([zstdCompressSync('one too')], { objectMode: false }),
   };
   const { job, taken } = at('2026-12-17T03:00:00Z', 'careless', {}, blocks, careless);
   await assert.rejects(taken, (error) => isError(error, 'BACKUP_DAMAGED'));
@@ -137,7 +145,8 @@ test('if the storage fails during an upload, its own error is reported', async (
   );
   const full: Store = {
     ...folderStore(join(folder, 'full')),
-    async write(_name, source) {
+    async write(name, source) {
+      if (!name.endsWith('.zst')) return;
       for await (const _block of source) throw new QuorateError('STORE_FULL', 'ENOSPC');
     },
   };

@@ -1,21 +1,19 @@
-import { createHash } from 'node:crypto';
-import { type Duplex, PassThrough, type Readable, Transform } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
-import { isError, messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
-import type { BackupJob, Taken } from '../../libs/members/backup/job.ts';
-import { type Manifest, manifestName } from '../../libs/members/backup/manifest.ts';
-import type {
-  BackupAccess,
-  BackupDriver,
-  BackupFile,
-  Counts,
-  OpenBackup,
-} from '../../libs/reconciler/backup.ts';
+import { messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
+import { type BackupJob, clusterFolder, type Taken } from '../../libs/members/backup/job.ts';
+import { type ChunkedManifest, manifestName } from '../../libs/members/backup/manifest.ts';
+import type { BackupAccess, BackupDriver, Counts, OpenBackup } from '../../libs/reconciler/backup.ts';
 import type { Store } from '../../libs/store/store.ts';
 import { abortAbandoned } from './abandoned.ts';
+import { leaseForBackup } from './chunks/lease.ts';
+import { pruneChunks } from './chunks/prune.ts';
+import { chunkFolder } from './chunks/read.ts';
+import { similarChunks, writeParts } from './chunks/write.ts';
+import { inBatches } from './concurrency.ts';
 import { datedName, deleteOldFiles } from './dated.ts';
 import { deleteOld } from './delete-old.ts';
-import { type Cipher, checkPart, objectOf, readPart } from './read.ts';
+import { writeManifest } from './manifests.ts';
+import type { Cipher } from './read-object.ts';
+import { writeFile } from './take-file.ts';
 
 export interface Taking extends BackupAccess {
   job: BackupJob;
@@ -35,87 +33,91 @@ export function databasesOf(
   throw new QuorateError('CONFIG_INVALID', `${engine} can back up only a whole cluster`);
 }
 
-function copyFor({ job, copying, password, tls, signal }: Taking): Promise<OpenBackup> {
-  const access = { password, tls, signal };
+function copyFor({ job, copying, password, tls, foreign, signal }: Taking): Promise<OpenBackup> {
+  const access = { password, tls, foreign, signal };
   if (job.databases) return databasesOf(copying, job.engine).copy(job.hosts, job.databases, access);
-  if (!job.isAlone) return copying.copy(job.hosts, access);
+  if (!job.isAlone)
+    return (job.isLogical ? copying.copy : (copying.copyFiles ?? copying.copy))(job.hosts, access);
   const [host = ''] = job.hosts;
   if (copying.copyOf) return copying.copyOf(host, access);
   const why = `${job.engine} cannot back up a single member`;
   throw new QuorateError('CONFIG_INVALID', why);
 }
 
-/**
- * Streams a backup to the storage in constant memory, reads it back, and then writes the manifest. Retention is applied
- * only after that.
- */
+/** Streams a backup to the storage in constant memory, and reads it back. Retention is applied only after that. */
 export async function take(taking: Taking): Promise<Taken> {
-  const { store, cipher, now, signal } = taking;
-  await abortAbandoned(taking.job, store, signal);
-  const begun = now();
-  const copy = await copyFor(taking);
-  const job = taking.job.isDated ? { ...taking.job, folder: datedName(taking.job, copy, begun) } : taking.job;
-  const parts: Manifest['parts'] = [];
-  let doneBytes = 0;
-  let endedAt: string;
-  let counts: Counts | undefined;
-  const expected = copy.parts.map(({ expectedBytes }) => expectedBytes);
+  const { job, store, signal } = taking;
+  await abortAbandoned(job, store, signal);
+  if (job.fileOf) return takeFile(taking);
+  const { manifest, copy } = await takeChunks(taking);
+  const { parts, storedBytes, counts } = manifest;
+  const tidied = await deleteOld({ job, newest: manifest, store, signal });
+  const trouble = await pruneChunks(store, clusterFolder(job.cluster), signal).catch((error: unknown) => ({
+    trouble: messageOf(error).slice(0, 500),
+  }));
+  const sizeBytes = parts.reduce((sum, part) => sum + part.sizeBytes, 0);
+  return { ...summaryOf(copy, counts), sizeBytes, storedBytes, ...trouble, ...tidied };
+}
+
+const summaryOf = ({ version, revision, from }: OpenBackup, counts: Counts | undefined) => ({
+  version,
+  from,
+  ...(counts && { counts }),
+  ...(revision !== undefined && { revision }),
+});
+
+function progressOf({ progress }: Taking, { parts }: OpenBackup): (doneBytes: number) => void {
+  const expected = parts.map(({ expectedBytes }) => expectedBytes);
   const expectedBytes = expected.every((bytes) => bytes !== undefined)
     ? expected.reduce((sum, bytes) => sum + bytes, 0)
     : undefined;
-  const nameOf = (part: { name: string }) => objectOf(job, part.name);
+  return (doneBytes) => progress(doneBytes, expectedBytes);
+}
+
+/** The manifest is written last. A failed attempt leaves its shared chunks, so the next one need not upload them. */
+async function takeChunks(taking: Taking): Promise<{ manifest: ChunkedManifest; copy: OpenBackup }> {
+  const { job, store, cipher, now, signal } = taking;
+  const { folder, cluster, isEncrypted, keep, extra, isFull } = job;
+  const place = { store, cipher, folder, signal };
+  const lease = isFull ? undefined : await leaseForBackup({ ...place, folder: chunkFolder(folder, true) });
   try {
-    for (const part of copy.parts) {
-      const kept = await keep(part, { ...taking, job }, (bytes) =>
-        taking.progress(doneBytes + bytes, expectedBytes),
-      );
-      doneBytes += kept.sizeBytes;
-      parts.push(kept);
-    }
-    endedAt = now().toISOString();
-    counts = await countsOf(copy);
-    for (const part of parts)
-      await readPart({ store, cipher, name: nameOf(part), check: checkPart(part), signal });
-  } catch (error) {
-    // Repeated failures would fill the storage. A single-file backup needs no manifest, so it is kept unless it is
-    // corrupt.
-    if (!job.fileOf || isError(error, 'BACKUP_DAMAGED')) await discard(copy.parts.map(nameOf), store);
-    throw error;
-  }
-  const { version, revision, from, logFile } = copy;
-  const counted = counts && { counts };
-  const taken = {
-    sizeBytes: doneBytes,
-    version,
-    from,
-    ...counted,
-    ...(revision !== undefined && { revision }),
-  };
-  if (job.fileOf) {
-    return {
-      ...taken,
-      deleted: [],
-      ...(job.isDated && (await deleteOldFiles({ job: taking.job, newest: job.folder, store, signal }))),
+    const similar = isFull ? undefined : await similarChunks(place);
+    const takenAt = now().toISOString();
+    const copy = await copyFor(taking);
+    const written = await writeParts(place, copy.parts, similar, progressOf(taking, copy));
+    const endedAt = now().toISOString();
+    const counts = await countsOf(copy);
+    const { version, logFile } = copy;
+    const manifest: ChunkedManifest = {
+      ...{ format: 2, cluster, version, takenAt, endedAt, isEncrypted, ...written },
+      ...(counts && { counts }),
+      ...(logFile !== undefined && { logFile }),
+      ...(keep !== undefined && { keep }),
+      ...(extra && { extra }),
     };
+    lease?.assertHeld();
+    await writeManifest(store, folder, manifest, signal);
+    lease?.assertHeld();
+    return { manifest, copy };
+  } catch (error) {
+    await discard(folder, store);
+    throw error;
+  } finally {
+    await lease?.release();
   }
-  const manifest: Manifest = {
-    format: 1,
-    cluster: job.cluster,
-    version,
-    takenAt: begun.toISOString(),
-    endedAt,
-    parts,
-    isEncrypted: job.isEncrypted,
-    ...counted,
-    ...(logFile !== undefined && { logFile }),
-    ...(job.keep !== undefined && { keep: job.keep }),
-    ...(job.extra && { extra: true }),
-  };
-  const text = Buffer.from(`${JSON.stringify(manifest, undefined, 2)}\n`);
-  const source = new PassThrough();
-  source.end(text);
-  await store.write(`${job.folder}/${manifestName}`, source, signal);
-  return { ...taken, ...(await deleteOld({ job, newest: manifest, store, signal })) };
+}
+
+async function takeFile(taking: Taking): Promise<Taken> {
+  const { job, store, cipher, now, signal } = taking;
+  const begun = now();
+  const copy = await copyFor(taking);
+  const folder = job.isDated ? datedName(job, copy, begun) : job.folder;
+  let sizeBytes = 0;
+  for (const part of copy.parts)
+    sizeBytes = await writeFile({ store, cipher, folder, signal }, part, progressOf(taking, copy));
+  const summary = summaryOf(copy, await countsOf(copy));
+  const tidied = job.isDated && (await deleteOldFiles({ job, newest: folder, store, signal }));
+  return { ...summary, sizeBytes, deleted: [], ...tidied };
 }
 
 /** Counting is optional. */
@@ -131,38 +133,12 @@ async function countsOf(copy: OpenBackup): Promise<Counts | undefined> {
 /** The timeout of the cleanup after a failure. Retention removes the rest. */
 const discardTimeoutMs = 10_000;
 
-async function discard(names: string[], store: Store): Promise<void> {
+async function discard(folder: string, store: Store): Promise<void> {
   const signal = AbortSignal.timeout(discardTimeoutMs);
-  await Promise.all(names.map((name) => store.delete(name, signal))).catch(() => undefined);
-}
-
-/** Uploads one file atomically. */
-async function keep(
-  { name, open, mayBeEmpty }: BackupFile,
-  { job, store, cipher, signal }: Taking,
-  progress: (bytes: number) => void,
-): Promise<Manifest['parts'][number]> {
-  const hash = createHash('sha256');
-  let sizeBytes = 0;
-  const measure = new Transform({
-    transform(block: Buffer, _encoding, done) {
-      hash.update(block);
-      sizeBytes += block.length;
-      progress(sizeBytes);
-      done(null, block);
-    },
-  });
-  const outgoing = new PassThrough();
-  const chain: [Readable, ...Duplex[]] = [open(), measure, ...(cipher ? [cipher.encrypt()] : [])];
-  // A broken stream fails both.
-  const [copied, written] = await Promise.allSettled([
-    pipeline([...chain, outgoing], { signal }),
-    store.write(objectOf(job, name), outgoing, signal),
-  ]);
-  // The store's error has the root cause. The pipeline only sees that its reader has gone.
-  if (written.status === 'rejected') throw written.reason;
-  if (copied.status === 'rejected') throw copied.reason;
-  if (sizeBytes === 0 && !mayBeEmpty)
-    throw new QuorateError('BACKUP_DAMAGED', `the member sent nothing for ${name}`);
-  return { name, sizeBytes, sha256: hash.digest('hex') };
+  try {
+    await store.delete(`${folder}/${manifestName}`, signal);
+    await inBatches(await store.list(folder, signal), ({ name }) => store.delete(name, signal));
+  } catch {
+    // The failure that led here is the one to report.
+  }
 }

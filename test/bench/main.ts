@@ -9,7 +9,7 @@ import { startStack } from '../../services/cli/processes/stack.ts';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { installedImages } from '../../services/cli/toolchain/images.ts';
 import { programsNeeded } from '../../services/cli/toolchain/programs.ts';
-import { measureBackup } from './backup.ts';
+import { measureBackup } from './backup/backup.ts';
 import { compareWithBaseline } from './compare.ts';
 import { measureHeap } from './heap.ts';
 import { measureLoad } from './load/load.ts';
@@ -33,7 +33,8 @@ import { measureSandbox } from './sandbox.ts';
  *
  * `npm run bench -- heap` summarizes the heap of an idle worker.
  *
- * `npm run bench -- backup` measures the backup and restore of 1 GiB.
+ * `npm run bench -- backup` measures backup and restore beside the databases' own tools, at 1 and 10 GiB. GIB=1
+ * LIFE=postgres measures less. STORE=s3 and ENCRYPTED=yes choose another destination than a plain PVC.
  */
 const rounds = Number(process.env['ROUNDS'] ?? 5);
 const { KUBECONFIG, NATS_URL, REDIS_URL, ...environment } = process.env;

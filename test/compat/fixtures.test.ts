@@ -11,7 +11,7 @@ import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import { parseKey } from '../../libs/kube/key.ts';
 import { createMemoryKube } from '../../libs/kube/memory-kube.ts';
 import { type KubeObject, labels, resourceTypes } from '../../libs/kube/object.ts';
-import { segmentName, segmentsIn, segmentsSince } from '../../libs/members/backup/archive-segments.ts';
+import { segmentsIn, segmentsSince } from '../../libs/members/backup/archive-segments.ts';
 import { blockedStateOf } from '../../libs/reconciler/blocked-status.ts';
 import { type Engine, labelsOf } from '../../libs/reconciler/contract.ts';
 import { type Decision, readDecision } from '../../libs/reconciler/decision.ts';
@@ -20,7 +20,10 @@ import { decodeRecording } from '../../libs/reconciler/recording.ts';
 import { replay } from '../../libs/reconciler/replay.ts';
 import { everything } from '../../libs/reconciler/scope.ts';
 import { folderStore } from '../../libs/store/folder.ts';
-import { checkPart, readManifest, readPart } from '../../services/backup/read.ts';
+import { readManifest } from '../../services/backup/manifests.ts';
+import { verifyBackup } from '../../services/backup/read.ts';
+import { readSegment } from '../../services/backup/read-log.ts';
+import { drain } from '../../services/backup/read-object.ts';
 import { freshFolder, quorate } from '../support/command.ts';
 import { type Fixture, fixturesOf, objectsOf } from './fixtures.ts';
 import { releases } from './releases.ts';
@@ -242,19 +245,16 @@ describe('backups', () => {
       const names = (await store.list(join(dirname(folder), 'log'), signal)).map(({ name }) => name);
       const pieces = segmentsIn(names);
       assert.equal(segmentsSince(manifest, pieces).length > 0, ['postgres', 'mysql'].includes(fixture.name));
-      const parts = [
-        ...manifest.parts.map((part) => ({ ...part, name: `${folder}/${part.name}` })),
-        ...pieces.map((piece) => ({ ...piece, name: segmentName(piece) })),
-      ];
       assert.ok(manifest.parts.length > 0);
-      for (const part of parts)
-        await readPart({ store, cipher: undefined, name: part.name, check: checkPart(part), signal });
+      const place = { store, cipher: undefined, signal };
+      await verifyBackup({ ...place, job: { to: {}, folder, isEncrypted: false } });
+      for (const piece of pieces) await drain(readSegment(place, piece));
     });
 
   test('a manifest or an archive of a later format is refused', async (t) => {
     const { dir, store, folder } = unpacked(t, fixturesOf('backup.tar.zst')[0] ?? assert.fail());
-    writeFileSync(join(dir, folder, 'manifest.json'), '{"format":2}');
+    writeFileSync(join(dir, folder, 'manifest.json'), '{"format":3}');
     await assert.rejects(readManifest(store, folder, signal), { code: 'FORMAT_NEWER' });
-    assert.throws(() => segmentsIn(['default/shop/log/format-2/anything']), { code: 'FORMAT_NEWER' });
+    assert.throws(() => segmentsIn(['default/shop/log/format-3/anything']), { code: 'FORMAT_NEWER' });
   });
 });

@@ -8,7 +8,7 @@ import { isReady, statusOf } from '../../members/backup/job-pod.ts';
 import { jobPodsOf, ownImage, pollJobPod } from '../../members/backup/observe.ts';
 import { type RestoreSpec, restoreType } from '../../members/backup/restore-resource.ts';
 import { roundedDown } from '../../members/backup/size.ts';
-import { backupDestination } from '../../members/backup/spec.ts';
+import { backupDestination, backupMethod } from '../../members/backup/spec.ts';
 import { backupStateOf } from '../../members/backup/state.ts';
 import { answer } from '../../members/facts/observe.ts';
 import { isOpen, parseState, stateAnnotation } from '../../members/state.ts';
@@ -107,6 +107,7 @@ export async function clusterFact(
     .filter((pod) => tlsOf(pod)?.secret === tls?.secret)
     .map(({ metadata }) => `${metadata.name}.${name}.${namespace}.svc`);
   const place = backupDestination.safeParse(backup).data ?? null;
+  const method = backupMethod.safeParse(backup).data ?? {};
   const program =
     copying?.program === undefined ? copying?.programOf?.(cluster['spec']) : { name: copying.program };
   return {
@@ -115,6 +116,7 @@ export async function clusterFact(
     name,
     uid: cluster.metadata.uid ?? '',
     place,
+    ...(Object.keys(method).length > 0 && { method }),
     hosts: hosts.sort(),
     ...(tls && { tls }),
     ...(paused && { isPaused: true }),

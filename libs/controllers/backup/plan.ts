@@ -153,8 +153,8 @@ function begin(spec: BackupSpec, facts: BackupFacts, nowMs: number, asking: Aski
 }
 
 const backupJob = (
-  { keep, extra, member }: BackupSpec,
-  { engine, hosts, tls }: ClusterFact,
+  { keep, extra, member, type, incremental }: BackupSpec,
+  { engine, hosts, tls, method }: ClusterFact,
   source: Pick<BackupJob, 'to' | 'folder' | 'isEncrypted'>,
   cluster: BackupJob['cluster'],
 ): BackupJob => ({
@@ -166,6 +166,8 @@ const backupJob = (
   ...(tls && { tls }),
   ...(keep !== undefined && { keep }),
   ...(extra && { extra }),
+  ...((incremental ?? method?.incremental) === false && { isFull: true as const }),
+  ...((type ?? method?.type) === 'logical' && { isLogical: true as const }),
 });
 
 function ownerOf({ resource: { group, version, kind } }: Asking, name: string, uid: string) {
@@ -273,8 +275,10 @@ function outcome({ ended: end, folder }: StoredBackup): Omit<Plan, 'steps'> {
   const { complete, failed, at = '' } = end ?? {};
   const reason = complete ? 'Complete' : 'Failed';
   const tidied = complete?.trouble ? `; expired backups could not be deleted: ${complete.trouble}` : '';
+  const { storedBytes } = complete ?? {};
+  const added = storedBytes === undefined ? '' : `, adding ${sizeText(storedBytes)} to the destination`;
   const message = complete
-    ? `${sizeText(complete.sizeBytes)} from ${complete.from} stored and verified${tidied}`
+    ? `${sizeText(complete.sizeBytes)} from ${complete.from} stored and verified${added}${tidied}`
     : (failed?.message ?? '');
   return {
     reason,
@@ -285,6 +289,7 @@ function outcome({ ended: end, folder }: StoredBackup): Omit<Plan, 'steps'> {
       ...(complete && {
         size: sizeText(complete.sizeBytes),
         sizeBytes: complete.sizeBytes,
+        ...(storedBytes !== undefined && { storedBytes }),
         clusterVersion: complete.version,
         completedAt: at,
       }),

@@ -134,7 +134,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       smallest,
       of,
       ...(isEachAlone && { isEachAlone }),
-      ...(isUnpacked && { isUnpacked }),
+      ...(isUnpacked ? { isUnpacked } : { isSpread: true }),
     };
   }
 

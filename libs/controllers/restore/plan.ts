@@ -58,6 +58,8 @@ export interface FoundSource {
   smallest: object;
   isEachAlone?: true;
   isUnpacked?: true;
+  /** The members share the backup's files. */
+  isSpread?: true;
   /** The source cluster, if it still exists. */
   of: { name: string; uid: string } | null;
   /** Set for a single-member backup, taken after the others were lost. */

@@ -20,7 +20,7 @@ export interface ReplaceData {
 export function replaced(
   spec: RestoreSpec,
   facts: Asked,
-  { origin, kind, of, member, isEachAlone, isUnpacked }: FoundSource,
+  { origin, kind, of, member, isEachAlone, isUnpacked, isSpread }: FoundSource,
   { uid, resourceVersion, mayEnd, serves, size, laterBackup, imagePullSecrets, inherited }: Target,
   nowMs: number,
   asking: Asking,
@@ -55,7 +55,8 @@ export function replaced(
   const verifying = {
     command: 'verify' as const,
     origin,
-    size: isUnpacked || origin.at !== undefined ? size : undefined,
+    size: isUnpacked || isSpread || origin.at !== undefined ? size : undefined,
+    isSpread,
     untouched: `${name} is unchanged`,
   };
   const found = verified(

@@ -26,6 +26,8 @@ export interface Verifying
   origin: Origin;
   /** The PVC size from the spec. `undefined` skips the disk space check. */
   size: string | undefined;
+  /** See `verifyJob`. */
+  isSpread?: true | undefined;
   /** One sentence on the cluster's state if verification fails. */
   untouched: string;
 }
@@ -87,7 +89,7 @@ export const loaderName = ({ name, uid, generation }: Asked['resource']): string
 
 function verify(
   { resource, namespace }: Asked,
-  { origin, size, into, ...wanted }: Omit<Verifying, 'untouched'>,
+  { origin, size, isSpread, into, ...wanted }: Omit<Verifying, 'untouched'>,
   subject: string,
   asking: Asking,
 ): Plan {
@@ -95,7 +97,7 @@ function verify(
   const job = {
     ...sourceOf(origin),
     ...(into && { into, notAfterMs: resource.createdAtMs + longestWaitMs }),
-    ...(roomBytes !== undefined && { roomBytes }),
+    ...(roomBytes !== undefined && { roomBytes, ...(isSpread && { isSpread }) }),
   };
   const object = jobPod({
     image: origin.image,

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import type { ResourceType } from '../../kube/object.ts';
 import { clusterBackup, podSpec, preset } from '../../members/index.ts';
+import { copiedSource } from '../../members/source/spec.ts';
 import { withSharedFields } from '../../members/spec/cluster-fields.ts';
 import {
   keepAfterDelete,
@@ -112,6 +113,7 @@ const fields = z.object({
   replaceAfter,
   paused,
   backup: clusterBackup.optional(),
+  source: copiedSource.optional(),
   storage: z
     .object({ max: maxSize, keepAfterDelete })
     .optional()

@@ -18,6 +18,7 @@ export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
   switchesOver: true,
   firstNumber: 1,
   mostMembers: maxMembers,
+  copiesSource: true,
   // Users of the coreos etcd-operator select by these.
   labels: (cluster, member) => ({
     app: 'etcd',

@@ -23,7 +23,7 @@ type Where = (metadata: Metadata) => string | Promise<string>;
 
 export type Brokers = ReturnType<typeof openBrokers>;
 
-export function openBrokers(kafka: typeof Kafka, hosts: string[], { tls, signal }: BackupAccess) {
+export function openBrokers(kafka: typeof Kafka, hosts: string[], { tls, foreign, signal }: BackupAccess) {
   const open = new Map<string, Kafka.Connection>();
   let known: Metadata | undefined;
   let turn = 0;
@@ -38,7 +38,7 @@ export function openBrokers(kafka: typeof Kafka, hosts: string[], { tls, signal 
     const connection = before ?? connectionFor(kafka, trusted, answerTimeoutMs + 5000);
     open.set(host, connection);
     try {
-      if (!before) await connection.connect(host, (tls ? tlsPorts : ports).client);
+      if (!before) await connection.connect(host, foreign?.port ?? (tls ? tlsPorts : ports).client);
       return await use(connection, kafka);
     } catch (error) {
       connection.socket?.destroy();

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { clusterBackup, ownKind, podSpec, preset, storage } from '../../members/index.ts';
+import { copiedSource } from '../../members/source/spec.ts';
 import { duration } from '../../members/spec/duration.ts';
 import { checkExternalAccess, externalAccess } from '../../members/spec/external-access.ts';
 import { password, paused, quantity, replaceAfter, repository } from '../../members/spec/fields.ts';
@@ -88,6 +89,7 @@ const fields = z.object({
     ),
   users: users.optional(),
   backup: clusterBackup.optional(),
+  source: copiedSource.optional(),
   pod: podSpec().optional(),
   preset,
   replaceAfter,

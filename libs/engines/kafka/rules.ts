@@ -33,6 +33,7 @@ export const kafkaRules: Rules<KafkaSpec, KafkaMemberStatus, Start> = {
   authField: 'spec.users',
   firstNumber: 1,
   mostMembers: maxMembers,
+  copiesSource: true,
   isLoaded: true,
   template,
   process,

@@ -1,3 +1,4 @@
+import { observeArchiver, pollArchiver } from '../../members/backup/observe.ts';
 import { defineEngine, timedClient } from '../../members/runtime.ts';
 import { script } from '../../members/scripts/load.ts';
 import { backupDriver } from './backup/index.ts';
@@ -13,6 +14,10 @@ export const engine = defineEngine({
   rules: mongodbRules,
   client: timedClient(connectMongodb),
   credentials: 'password',
+  async observe(context, { observeMembers, isSimulated }) {
+    const log = observeArchiver(isSimulated ? undefined : pollArchiver, context);
+    return { ...(await observeMembers()), log: await log };
+  },
   steps: mongodbSteps,
   simulator: () => mongodbSimulator(),
   copying: backupDriver,

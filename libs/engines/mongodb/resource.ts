@@ -1,6 +1,8 @@
 import { z } from 'zod';
 import { checkAccess, checkGrants, databasesOf, usersWithGrants } from '../../members/auth/users.ts';
-import { clusterBackup, ownKind, podSpec, preset, storage } from '../../members/index.ts';
+import { continuousBackup } from '../../members/backup/spec.ts';
+import { ownKind, podSpec, preset, storage } from '../../members/index.ts';
+import { copiedSource } from '../../members/source/spec.ts';
 import { paused, replaceAfter, repository } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
@@ -68,7 +70,8 @@ const fields = z.object({
     .optional()
     .describe('Databases in addition to "app". Removing one from the list does not drop it.'),
   tls,
-  backup: clusterBackup.optional(),
+  backup: continuousBackup.optional(),
+  source: copiedSource.optional(),
   pod: podSpec().optional(),
   preset,
   replaceAfter,

@@ -23,6 +23,7 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   switchesOver: true,
   firstNumber: 1,
   mostMembers: maxMembers,
+  copiesSource: true,
   template,
   listed: (report) =>
     report.ok && report.value.set ? [...report.value.set.voters, ...report.value.set.others] : [],

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { clusterBackup } from '../../members/backup/spec.ts';
+import { copiedSource } from '../../members/source/spec.ts';
 import { password, paused, preset, replaceAfter, repository, storage } from '../../members/spec/fields.ts';
 import { podSpec } from '../../members/spec/pod.ts';
 import { ownKind } from '../../members/spec/resource.ts';
@@ -34,6 +35,7 @@ export const natsSpec = z.object({
     ),
   tls,
   backup: clusterBackup.optional(),
+  source: copiedSource.optional(),
   pod: podSpec().optional(),
   preset,
   replaceAfter,

@@ -56,6 +56,7 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
   authField: 'spec.password',
   firstNumber: 1,
   mostMembers: 5,
+  copiesSource: true,
   isLoaded: true,
   template: ({ version, image, members, storage, password, backup, pod = {}, paused, replaceAfter }) => ({
     replaceAfter,

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { clusterBackup, ownKind, podSpec, preset, storage } from '../../members/index.ts';
+import { copiedSource } from '../../members/source/spec.ts';
 import { password, paused, replaceAfter, repository } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
@@ -37,6 +38,7 @@ export const zookeeperSpec = z.object({
     ),
   tls,
   backup: clusterBackup.optional(),
+  source: copiedSource.optional(),
   pod: podSpec().optional(),
   preset,
   replaceAfter,

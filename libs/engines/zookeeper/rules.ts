@@ -28,6 +28,7 @@ export const zookeeperRules: Rules<ZookeeperSpec, ZookeeperMemberStatus, Start> 
   authField: 'spec.password',
   firstNumber: 1,
   mostMembers: maxMembers,
+  copiesSource: true,
   template,
   process,
   takes: (text, before) => withoutVoters(text) === withoutVoters(before),

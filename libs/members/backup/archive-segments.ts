@@ -21,34 +21,44 @@ export interface ArchiveSegment {
   file: string;
   offset: number;
   sizeBytes: number;
+  /** Of the content before compression, like `sizeBytes`. */
   sha256: string;
+  /** A zstd file, in the subfolder `format-2`. Earlier releases did not compress. */
+  isCompressed?: true;
 }
 
-export const segmentName = ({
-  stretch,
-  number,
-  untilMs,
-  file,
-  offset,
-  sizeBytes,
-  sha256,
-}: ArchiveSegment): string =>
-  `${stretch}/${[String(number).padStart(9, '0'), timeName(untilMs), file, offset, sizeBytes, sha256].join('_')}`;
+export function segmentName(segment: ArchiveSegment): string {
+  const { stretch, number, untilMs, file, offset, sizeBytes, sha256, isCompressed } = segment;
+  const name = [String(number).padStart(9, '0'), timeName(untilMs), file, offset, sizeBytes, sha256].join(
+    '_',
+  );
+  return isCompressed ? `${stretch}/format-2/${name}.zst` : `${stretch}/${name}`;
+}
 
-const pattern = /^(.+)\/(\d{9})_\d{8}T\d{6}_([^/]+)_(\d+)_(\d+)_([0-9a-f]{64})$/;
+const pattern = /^(.+?)\/(?:format-2\/)?(\d{9})_\d{8}T\d{6}_([^/]+)_(\d+)_(\d+)_([0-9a-f]{64})(\.zst)?$/;
 
-/** A later format is archived in a folder `format-N`. The names above are format 1. */
+/** A later format is archived in a folder `format-N`. */
 const laterFormat = /(?:^|\/)format-(\d+)\//;
 
 /** Parses and sorts segment names. Duplicates from two briefly overlapping pods both count. Throws FORMAT_NEWER. */
 export const segmentsIn = (names: readonly string[]): ArchiveSegment[] =>
   names
     .flatMap((name): ArchiveSegment[] => {
-      refuseNewer(name, laterFormat.exec(name)?.[1], 1);
-      const [, stretch = '', number, file = '', offset, sizeBytes, sha256 = ''] = pattern.exec(name) ?? [];
+      refuseNewer(name, laterFormat.exec(name)?.[1], 2);
+      const [, stretch = '', number, file = '', offset, sizeBytes, sha256 = '', ending] =
+        pattern.exec(name) ?? [];
       if (number === undefined) return [];
       const counted = { number: Number(number), offset: Number(offset), sizeBytes: Number(sizeBytes) };
-      return [{ stretch, file, sha256, untilMs: timeInName(name), ...counted }];
+      return [
+        {
+          stretch,
+          file,
+          sha256,
+          untilMs: timeInName(name),
+          ...counted,
+          ...(ending && { isCompressed: true as const }),
+        },
+      ];
     })
     .sort((a, b) => (a.stretch === b.stretch ? a.number - b.number : a.stretch < b.stretch ? -1 : 1));
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type ResourceDefinition, resourceTypeOf } from '../../kube/definition.ts';
 import { observedStatus } from '../../reconciler/status.ts';
-import { backupDestination, keep } from './spec.ts';
+import { backupDestination, backupMethod, keep } from './spec.ts';
 
 export const backupSpec = z.object({
   cluster: z
@@ -18,6 +18,7 @@ export const backupSpec = z.object({
       'Backs up this member, even if it can no longer reach the others. This is the last resort after a permanent loss of quorum.',
     ),
   ...backupDestination.partial().shape,
+  ...backupMethod.shape,
   keep: keep
     .optional()
     .describe(
@@ -49,8 +50,9 @@ export const backupResource = {
   spec: backupSpec,
   status: observedStatus('Complete (stored and verified) or Failed (not retried).').extend({
     state: z.enum(states).optional().describe('State of the backup.'),
-    size: z.string().optional().describe('Size written so far, or the total once complete.'),
+    size: z.string().optional().describe('Size read so far, or the total once complete, before compression.'),
     sizeBytes: z.number().int().optional().describe('Size in bytes.'),
+    storedBytes: z.number().int().optional().describe('What this backup added to the destination, in bytes.'),
     location: z.string().optional().describe('Directory of the backup at the destination.'),
     clusterVersion: z.string().optional().describe('Database version at the time of the backup.'),
     completedAt: z.string().optional().describe('Completion time.'),

@@ -2,8 +2,8 @@ import type { Counts } from '../../reconciler/backup.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { CertificateFiles } from '../tls/certificates.ts';
 import type { Inherited } from './inherited.ts';
-import type { Failed, FillProgress, LogProgress, Progress, Taken } from './job.ts';
-import type { BackupDestination } from './spec.ts';
+import type { Failed, FillProgress, Found, LogProgress, Progress, Taken } from './job.ts';
+import type { BackupDestination, BackupMethod } from './spec.ts';
 import type { StoredBackup } from './state.ts';
 
 export interface BackupFacts {
@@ -45,6 +45,8 @@ export interface ClusterFact {
   uid: string;
   /** The backup destination in its spec. */
   place: BackupDestination | null;
+  /** Absent if its spec has the defaults. */
+  method?: BackupMethod;
   /** Its reconciliation is paused. */
   isPaused?: true;
   /** The names of its members that are ready. */
@@ -78,6 +80,8 @@ export interface BackupPodFact {
   isVerified: boolean;
   /** The counts from reading all of a cluster's data. */
   counts?: Counts;
+  /** The newest backup at a destination. */
+  found?: Found;
   failed: Failed | null;
   /** Why it is not running, as Kubernetes reports it. */
   trouble: string | null;

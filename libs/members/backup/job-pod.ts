@@ -3,7 +3,7 @@ import type { ObserveContext } from '../../reconciler/contract.ts';
 import { readWarnings } from '../facts/events.ts';
 import { timeOf } from '../facts/objects.ts';
 import type { BackupPodFact } from './facts.ts';
-import { dataRead, failed, taken, verified } from './job.ts';
+import { dataRead, failed, found, taken, verified } from './job.ts';
 import { ownContainer } from './pod.ts';
 import { readAs } from './state.ts';
 
@@ -64,6 +64,7 @@ function podFact(pod: KubeObject): BackupPodFact {
   const unscheduled = scheduled?.status === 'False' ? scheduled.message : undefined;
   const held = waiting && !isBeginning ? `${waiting.reason}: ${waiting.message ?? ''}` : undefined;
   const read = phase === 'Succeeded' ? readAs(dataRead, words) : null;
+  const newest = phase === 'Succeeded' ? readAs(found, words) : null;
   return {
     name,
     uid,
@@ -75,6 +76,7 @@ function podFact(pod: KubeObject): BackupPodFact {
     taken: phase === 'Succeeded' ? readAs(taken, words) : null,
     isVerified: phase === 'Succeeded' && readAs(verified, words) !== null,
     ...read,
+    ...(newest && { found: newest }),
     failed: phase === 'Failed' ? readAs(failed, words) : null,
     trouble: unscheduled ?? held ?? null,
   };

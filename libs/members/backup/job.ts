@@ -58,6 +58,12 @@ export const backupJob = backupSource.extend({
   /** File names of the client TLS credentials. */
   tls: certificateFiles.optional(),
   keep: keepSchema.optional(),
+  /** The host is that of `spec.source`, whose Secret is mounted. */
+  foreign: z.object({ port: z.number(), tls: z.boolean() }).optional(),
+  /** It shares no chunk with other backups. */
+  isFull: z.literal(true).optional(),
+  /** A dump, also where the database has physical backups. */
+  isLogical: z.literal(true).optional(),
   /** Excluded from a numeric `keep`. */
   extra: z.boolean().optional(),
   /** Directories of older backups to retain, because a restore is waiting for them. */
@@ -75,6 +81,8 @@ export type BackupJob = z.infer<typeof backupJob>;
 export const verifyJob = backupSource.extend({
   /** Disk space of each member that will restore it. */
   roomBytes: z.number().optional(),
+  /** The members share the backup's files, and need no second copy of them. */
+  isSpread: z.literal(true).optional(),
 });
 
 export type VerifyJob = z.infer<typeof verifyJob>;
@@ -98,6 +106,18 @@ export type ReadJob = z.infer<typeof readJob>;
 export const fillJob = backupSource.extend(readJob.shape);
 
 export type FillJob = z.infer<typeof fillJob>;
+
+/** Looks for the newest backup below `home`. With `replays`, also for the end of its archived log. */
+export const findJob = backupSource
+  .pick({ to: true, isEncrypted: true })
+  .extend({ home: z.string(), replays: z.boolean() });
+
+export type FindJob = z.infer<typeof findJob>;
+
+/** The termination message of that. `null` proves that there is no backup. */
+export const found = z.object({ folder: z.string().nullable(), at: z.string().optional() });
+
+export type Found = z.infer<typeof found>;
 
 /** Archives a cluster's log for the cluster's lifetime. */
 export const logJob = backupJob
@@ -134,6 +154,8 @@ export const counts = z.record(z.string(), z.number());
 /** The termination message of a successful backup. */
 export const taken = z.object({
   sizeBytes: z.number(),
+  /** What it added to the store. */
+  storedBytes: z.number().optional(),
   version: z.string(),
   /** See `Copy`. */
   revision: z.string().optional(),

@@ -4,29 +4,46 @@ import { counts, keepSchema } from './job.ts';
 /** Lists a backup's files. It is written last, so a directory without it is not a backup. */
 export const manifestName = 'manifest.json';
 
-export const manifest = z.object({
-  format: z.literal(1),
+const shared = z.object({
   cluster: z.object({ kind: z.string(), namespace: z.string(), name: z.string(), uid: z.string() }),
   /** The version of the database. */
   version: z.string(),
   takenAt: z.string(),
   /** When the backup finished. It is consistent only from then on, so PITR cannot target an earlier time. */
   endedAt: z.string(),
-  parts: z.array(
-    z.object({
-      name: z.string(),
-      /** Before it was encrypted. */
-      sizeBytes: z.number(),
-      sha256: z.string(),
-    }),
-  ),
   isEncrypted: z.boolean(),
   counts: counts.optional(),
-  /** See `Copy`. */
+  /** See `OpenBackup`. */
   logFile: z.string().optional(),
   keep: keepSchema.optional(),
-  /** See `takeJob`. */
+  /** See `backupJob`. */
   extra: z.boolean().optional(),
 });
 
+/** `sizeBytes` is before compression and encryption. */
+const part = z.object({ name: z.string(), sizeBytes: z.number() });
+
+/** Each file is one object beside the manifest. */
+const whole = shared.extend({ format: z.literal(1), parts: z.array(part.extend({ sha256: z.string() })) });
+
+/** Each file is a list of compressed chunks, see services/backup/chunks. */
+const chunked = shared.extend({
+  format: z.literal(2),
+  parts: z.array(part.extend({ chunks: z.number().int().min(0), isTar: z.literal(true).optional() })),
+  /** The SHA-256 of each index file. */
+  index: z.array(z.string()),
+  /** The chunks are shared with the cluster's other backups. Otherwise they are in the backup's own directory. */
+  isIncremental: z.boolean(),
+  /** The same for backups with the same encryption key. */
+  keyId: z.string(),
+  /** What this backup added to the store. */
+  storedBytes: z.number(),
+});
+
+export const manifestFormat = chunked.shape.format.value;
+
+export const manifest = z.discriminatedUnion('format', [whole, chunked]);
+
 export type Manifest = z.infer<typeof manifest>;
+
+export type ChunkedManifest = z.infer<typeof chunked>;

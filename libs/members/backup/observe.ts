@@ -10,6 +10,7 @@ import { loaderKey } from '../situations/restore.ts';
 import { archiverPodName } from './archiving.ts';
 import type { ArchiverFact, BackupPodFact, LoaderFact } from './facts.ts';
 import { isInheritedVariable } from './inherited.ts';
+import { finderKey } from './initial-data.ts';
 import { type FillProgress, fillProgress, type LogProgress, logProgress, progressPort } from './job.ts';
 import { readJobPod } from './job-pod.ts';
 
@@ -45,6 +46,17 @@ export const observeLoaders =
     const pods = () => jobPodsOf({ ...context, key: loaderKey(context.key) });
     return { loaders: await answer(async () => Promise.all((await pods()).map(asked))) };
   };
+
+/** The pods that find or take the backup that a new cluster starts from. */
+export async function observeFinders(context: ObserveContext): Promise<Pick<Facts, 'finders'>> {
+  const { source, backup } = (context.resource?.['spec'] ?? {}) as {
+    source?: unknown;
+    backup?: { recover?: unknown };
+  };
+  if (!source && !backup?.recover) return {};
+  const pods = () => jobPodsOf({ ...context, key: finderKey(context.key) });
+  return { finders: await answer(async () => ({ pods: await pods(), image: ownImage() })) };
+}
 
 /** Queries the archiver pod's progress. */
 export type AskLog = (ip: string, signal: AbortSignal) => Promise<LogProgress | null>;

@@ -22,6 +22,7 @@ import {
   type BackupSource,
   type FetchJob,
   type FillJob,
+  type FindJob,
   folders,
   jobVariable,
   type LoadJob,
@@ -43,8 +44,8 @@ export interface JobPod {
   metadata: ObjectMeta;
   image: string;
   /** What is done, see services/backup. */
-  command: 'take' | 'verify' | 'reach' | 'load' | 'fill' | 'read' | 'log' | 'source';
-  job: BackupJob | VerifyJob | LoadJob | FillJob | ReadJob | LogJob | SourceJob;
+  command: 'take' | 'verify' | 'reach' | 'load' | 'fill' | 'read' | 'log' | 'source' | 'find';
+  job: BackupJob | VerifyJob | LoadJob | FillJob | ReadJob | LogJob | SourceJob | FindJob;
   place: BackupDestination;
   /** Empty where it has no resource. */
   clusterName: string;

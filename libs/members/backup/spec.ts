@@ -22,6 +22,24 @@ export const backupDestination = z.object({
 
 export type BackupDestination = z.infer<typeof backupDestination>;
 
+/** How a backup is made. A Backup's own values override those of its cluster. */
+export const backupMethod = z.object({
+  type: z
+    .enum(['physical', 'logical'])
+    .optional()
+    .describe(
+      'For databases that have both. A physical backup, the default, copies the data files. A logical one is a dump: it restores more slowly, but also into other versions.',
+    ),
+  incremental: z
+    .boolean()
+    .optional()
+    .describe(
+      'By default, backups share their unchanged data. Set false if the bucket expires or locks objects by age: each backup then has all its data in its own directory.',
+    ),
+});
+
+export type BackupMethod = z.infer<typeof backupMethod>;
+
 /** Whether the schedule parses and ever fires. 31 February does not. */
 function isSchedule(schedule: string, timezone = 'UTC'): boolean {
   try {
@@ -43,6 +61,7 @@ export const timeZone = z
 /** `spec.backup` of a cluster. */
 export const clusterBackup = backupDestination
   .extend({
+    ...backupMethod.shape,
     schedule: schedule
       .optional()
       .describe(
@@ -54,6 +73,12 @@ export const clusterBackup = backupDestination
       .describe(
         'Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted only ' +
           'once a newer one is complete.',
+      ),
+    recover: z
+      .boolean()
+      .optional()
+      .describe(
+        'A new cluster starts from the newest backup of its kind, namespace and name at this destination. It starts empty only if there is none.',
       ),
     drill: z
       .enum(['daily', 'weekly', 'monthly'])

@@ -5,7 +5,7 @@ import type { BindingFact } from '../auth/binding.ts';
 import type { PasswordFact } from '../auth/password.ts';
 import type { UserBindingsFact } from '../auth/user-bindings.ts';
 import type { UsersFact } from '../auth/users.ts';
-import type { ArchiverFact, LoaderFact } from '../backup/facts.ts';
+import type { ArchiverFact, BackupPodFact, LoaderFact } from '../backup/facts.ts';
 import type { Outcome } from '../backup/last-outcome.ts';
 import type { Origin } from '../backup/origin.ts';
 import type { Commands } from '../commands/annotations.ts';
@@ -43,6 +43,8 @@ export interface Facts<MemberStatus = unknown> {
   log?: Answer<ArchiverFact>;
   /** Only if the cluster follows or followed `spec.source`. */
   source?: Answer<SourcePodFact>;
+  /** The pods that find a new cluster's initial data, and Quorate's own image. Only if the spec may ask for that. */
+  finders?: Answer<{ pods: BackupPodFact[]; image: string }>;
   /** The pods that run a logical restore. */
   loaders?: Answer<LoaderFact[]>;
   /** The connection Secret for applications. `null` if its content cannot be determined. */

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { messageOf } from '../../../errors/catalogue.ts';
+import { addressOf } from '../../../members/names.ts';
 import type { BackupAccess, BackupDriver, OpenBackup } from '../../../reconciler/backup.ts';
 import { type ClientTls, connectEtcd } from '../client/client.ts';
 import { etcdError } from '../client/errors.ts';
@@ -25,8 +26,9 @@ export const backupDriver: BackupDriver = {
     bumpsRevision(version)
       ? undefined
       : `etcd ${version} reverts to the backup's revision, so resumed watches miss events: restart all clients, or use ${bumpsSince} or later`,
-  async copy(hosts, access) {
-    const { tls, signal } = access;
+  async copy(given, access) {
+    const { tls, foreign, signal } = access;
+    const hosts = foreign ? given.map((host) => addressOf(host, foreign.port)) : given;
     const tlsTo = (host: string) => tls && { ...tls, name: host.replace(port, '') };
     const asked = await Promise.allSettled(hosts.map((host) => candidateAt(host, tlsTo(host), access)));
     const answers = asked.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
@@ -84,11 +86,14 @@ function copyAt(
 async function candidateAt(
   host: string,
   tls: ClientTls | undefined,
-  { password, signal }: BackupAccess,
+  { password, foreign, signal }: BackupAccess,
   needsQuorum = true,
 ) {
   const tokens = new Map<string, string>();
-  const login = password === undefined ? undefined : { user: ownUser, password, tokens, member: host };
+  const login =
+    password === undefined
+      ? undefined
+      : { user: foreign?.username ?? ownUser, password, tokens, member: host };
   const client = connectEtcd(endpointAt(host), { timeoutMs: queryTimeoutMs, signal, tls, login });
   try {
     // A login needs quorum too.

@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import type { MongoClient, Timestamp } from 'mongodb';
+import type { MongoClient, MongoClientOptions, Timestamp } from 'mongodb';
 import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
 import type { Names } from '../../../members/backup/counts.ts';
 import type { BackupAccess, BackupFile } from '../../../reconciler/backup.ts';
@@ -20,7 +20,7 @@ const blockBytes = 1 << 18;
 const accounts = { 'system.users': { _id: { $ne: 'app.app' } }, 'system.roles': {}, 'system.version': {} };
 
 /** Internal namespaces, whose oplog entries must not be replayed. */
-const ownNames = /^(config|local)\.|^admin\.system\./;
+export const ownNames = /^(config|local)\.|^admin\.system\./;
 
 interface Found {
   name: string;
@@ -28,18 +28,31 @@ interface Found {
   options: object;
 }
 
-const connectTo = (endpoint: string, { password = '', tls }: BackupAccess) =>
+export const oplogName = 'oplog.bson';
+
+/** A timestamp as a name that sorts. */
+export const logFileAt = (time: Timestamp): string => time.toBigInt().toString(16).padStart(16, '0');
+
+const loginOf = ({ password = '', foreign }: BackupAccess): MongoClientOptions =>
+  foreign
+    ? {
+        ...(foreign.username !== undefined && {
+          auth: { username: foreign.username, password },
+          authSource: 'admin',
+        }),
+      }
+    : { auth: { username: '__system', password }, authSource: 'local', authMechanism: 'SCRAM-SHA-256' };
+
+export const connectTo = (endpoint: string, access: BackupAccess): MongoClient =>
   new (driver().MongoClient)(`mongodb://${endpoint}`, {
     directConnection: true,
     appName: 'quorate-backup',
     readPreference: 'secondaryPreferred',
-    auth: { username: '__system', password },
-    authSource: 'local',
-    authMechanism: 'SCRAM-SHA-256',
+    ...loginOf(access),
     serverSelectionTimeoutMS: 5000,
     readConcern: { level: 'majority' },
     promoteValues: false,
-    ...tlsOptions(tls && { authority: tls.authority, name: endpoint.replace(/:\d+$/, '') }),
+    ...tlsOptions(access.tls && { authority: access.tls.authority, name: endpoint.replace(/:\d+$/, '') }),
   });
 
 async function databasesOf(client: MongoClient): Promise<string[]> {
@@ -70,7 +83,7 @@ export async function dumpOf(
   endpoint: string,
   access: BackupAccess,
   reached?: unknown,
-): Promise<{ version: string; parts: BackupFile[] }> {
+): Promise<{ version: string; parts: BackupFile[]; logFile: string }> {
   const { signal } = access;
   const connect = () => connectTo(endpoint, access);
 
@@ -156,8 +169,8 @@ export async function dumpOf(
           );
       }
     }
-    parts.push(part('oplog.bson', (each) => oplogSince(each, begin)));
-    return { version: String(version), parts };
+    parts.push(part(oplogName, (each) => oplogSince(each, begin)));
+    return { version: String(version), parts, logFile: logFileAt(begin) };
   } catch (error) {
     signal.throwIfAborted();
     throw error instanceof QuorateError
@@ -178,7 +191,7 @@ const stemOf = (database: string, collection: string): string =>
 
 const fileOf = (database: string, collection: string): string => `${stemOf(database, collection)}.bson`;
 
-const oplogOf = (client: MongoClient) =>
+export const oplogOf = (client: MongoClient) =>
   client.db('local').collection<{ ts: Timestamp; ns: string }>('oplog.rs');
 
 /** The last write before the dump, or the start of the oldest open transaction. */
@@ -192,7 +205,7 @@ async function oplogStartOf(client: MongoClient): Promise<Timestamp> {
     .limit(1)
     .toArray();
   const begin = open?.startOpTime?.ts ?? last?.ts;
-  if (!begin) throw new Error('the member has no oplog');
+  if (!begin) throw new Error('the server has no oplog: it must be a member of a replica set');
   return begin;
 }
 

@@ -3,20 +3,16 @@ import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { messageOf } from '../../../errors/catalogue.ts';
 import { countLasting } from '../../../members/backup/counts.ts';
+import { addressOf } from '../../../members/names.ts';
 import type { BackupAccess, BackupDriver, OpenBackup } from '../../../reconciler/backup.ts';
 import { connectMongodb, type MongodbMember } from '../client/client.ts';
 import { mongoError } from '../errors.ts';
-import type { MemberFact } from '../facts.ts';
 import { restoredFolder } from '../pod/start.ts';
 import { clientPort } from '../ports.ts';
 import { collectionsOf, dumpOf } from './dump.ts';
+import { log } from './oplog.ts';
 
 const answerTimeoutMs = 5000;
-
-interface Server {
-  host: string;
-  report: MemberFact;
-}
 
 /** Dumps a secondary that has all acknowledged writes, plus the oplog written during the dump. */
 export const backupDriver: BackupDriver = {
@@ -24,6 +20,7 @@ export const backupDriver: BackupDriver = {
   isUnpacked: true,
 
   async copy(hosts, access) {
+    if (access.foreign) return copyOf(hosts[0] ?? '', access);
     const asked = await Promise.allSettled(
       hosts.map((host) => at(host, access, async (member) => ({ host, report: await member.look() }))),
     );
@@ -36,13 +33,12 @@ export const backupDriver: BackupDriver = {
     // A member at this cluster time has all earlier acknowledged writes.
     const reached = await at(primary.host, access, (member) => member.confirm());
     const spare = servers.find(({ report }) => report.state === 'secondary' && report.isCurrent);
-    return copyOf(spare ?? primary, access, reached);
+    return copyOf((spare ?? primary).host, access, reached);
   },
 
-  async copyOf(host, access) {
-    const report = await at(host, access, (member) => member.look());
-    return copyOf({ host, report }, access);
-  },
+  copyOf,
+
+  log,
 
   hasBegun: (folder) => existsSync(join(folder, 'db')),
 
@@ -55,11 +51,11 @@ export const backupDriver: BackupDriver = {
   },
 };
 
-async function copyOf({ host }: Server, access: BackupAccess, reached?: unknown): Promise<OpenBackup> {
-  const endpoint = `${host}:${clientPort}`;
-  const { version, parts } = await dumpOf(endpoint, access, reached);
+async function copyOf(host: string, access: BackupAccess, reached?: unknown): Promise<OpenBackup> {
+  const endpoint = addressOf(host, access.foreign?.port ?? clientPort);
+  const dump = await dumpOf(endpoint, access, reached);
   const lasting = await countLasting(() => collectionsOf(endpoint, access));
-  return { version, from: host.split('.')[0] ?? host, parts, ...lasting };
+  return { ...dump, from: host.split('.')[0] ?? host, ...lasting };
 }
 
 async function at<Result>(

@@ -10,6 +10,7 @@ import { mysqlError } from '../errors.ts';
 import { isServing, type ServerFact } from '../facts.ts';
 import { dumpName, restoredFolder } from '../pod/start.ts';
 import { currentFile, log } from './binlog.ts';
+import { canClone, clonedFiles } from './clone.ts';
 import { checkDump, dumpAll, dumpDatabases, dumpingProgram, loadDatabases } from './dump.ts';
 import { tablesOf } from './tables.ts';
 
@@ -25,17 +26,14 @@ interface Server {
   report: ServerFact;
 }
 
-/** Dumps a replica that has every acknowledged write, or else the primary. */
+/** Clones or dumps a replica that has every acknowledged write, or else the primary. */
 export const backupDriver: BackupDriver = {
   program: dumpingProgram,
   smallest: { members: 1 },
   isUnpacked: true,
 
-  async copy(hosts, access) {
-    const { primary, replicas } = await servingOf(hosts, access);
-    const logFile = await fileAt(primary.host, access);
-    return { ...(await copyOf((await caughtUp(replicas, access)) ?? primary, access)), ...logFile };
-  },
+  copy: (hosts, access) => copyAll(hosts, access, false),
+  copyFiles: (hosts, access) => copyAll(hosts, access, true),
 
   file: { name: fileName, check: checkDump },
 
@@ -58,7 +56,10 @@ export const backupDriver: BackupDriver = {
 
   hasBegun: (folder) => existsSync(join(folder, 'db')),
 
-  /** The member's image has already loaded the dump. */
+  // The volume may have no room for two copies.
+  beginAgain: (folder) => rm(join(folder, restoredFolder), { recursive: true, force: true }),
+
+  /** The member's image has already built the data directory. */
   async settle(folder) {
     const [data, restored] = [join(folder, 'db'), join(folder, restoredFolder)];
     if (!existsSync(data) && existsSync(restored)) await rename(restored, data);
@@ -77,6 +78,18 @@ const copyOf = async (server: Server, access: BackupAccess): Promise<OpenBackup>
   parts: [{ name: dumpName, open: () => dumpAll(server.host, access) }],
   ...(await countLasting(() => tablesOf(server.host, access))),
 });
+
+async function copyAll(hosts: string[], access: BackupAccess, isPhysical: boolean): Promise<OpenBackup> {
+  const { primary, replicas } = await servingOf(hosts, access);
+  const logFile = await fileAt(primary.host, access);
+  const server = (await caughtUp(replicas, access)) ?? primary;
+  const isCloned = isPhysical && (await canClone(server.host, server.report.version, access));
+  return {
+    ...(await copyOf(server, access)),
+    ...logFile,
+    ...(isCloned && { parts: [clonedFiles(server.host, access)] }),
+  };
+}
 
 async function servingOf(
   hosts: string[],

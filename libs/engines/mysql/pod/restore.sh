@@ -1,13 +1,14 @@
 #!/bin/sh
-# Loads a mysqldump into a server without networking. Users and system tables come from the dump, and are upgraded to this
-# version. The user's my.cnf applies, since some settings are fixed at initialization. For PITR the server replays the archived
-# binlogs as relay logs, and skips the GTIDs that it already has.
+# Recovers a physical backup, or loads a mysqldump, in a server without networking. Users and system tables come from the backup,
+# and are upgraded to this version. The user's my.cnf applies, since some settings are fixed at initialization. For PITR the server
+# replays the archived binlogs as relay logs, and skips the GTIDs that it already has.
 
 set -eu
 umask 077
 cd /data
-[ -e backup/all.sql ] || exit 0
-rm -rf restored
+[ ! -e db ] || exit 0
+[ ! -e backup/data ] || mv -T backup/data restored
+[ -e backup/all.sql ] || [ -e restored ] || exit 0
 socket=$PWD/restore.sock
 printf '%s\n' "$MY_CNF" >given.cnf
 server() {
@@ -25,20 +26,30 @@ answers() {
     sleep 0.3
   done
 }
-server --initialize-insecure
-server --log-bin=binlog --gtid-mode=ON --enforce-gtid-consistency=ON --loose-log-bin-trust-function-creators=ON &
-answers
-client <backup/all.sql
-client --execute 'FLUSH LOCAL PRIVILEGES; SHUTDOWN'
-wait $!
-if [ ! -e backup/log ]; then
-  echo 'SHUTDOWN;' >end.sql
-  server --upgrade=FORCE --init-file="$PWD/end.sql"
-  exit 0
+if [ -e backup/all.sql ]; then
+  rm -rf restored
+  server --initialize-insecure
+  server --log-bin=binlog --gtid-mode=ON --enforce-gtid-consistency=ON --loose-log-bin-trust-function-creators=ON &
+  answers
+  client <backup/all.sql
+  client --execute 'FLUSH LOCAL PRIVILEGES; SHUTDOWN'
+  wait $!
+  if [ ! -e backup/log ]; then
+    echo 'SHUTDOWN;' >end.sql
+    server --upgrade=FORCE --init-file="$PWD/end.sql"
+    exit 0
+  fi
+else
+  # The donor's replication channels refer to relay logs that a clone does not have.
+  printf 'DELETE FROM mysql.slave_%s_info;\n' master relay_log worker >end.sql
+  echo 'SHUTDOWN;' >>end.sql
+  server --skip-log-bin --gtid-mode=ON --enforce-gtid-consistency=ON --skip-replica-start --init-file="$PWD/end.sql"
 fi
 
+rm -f restored/relay.*
 number=0
 for file in backup/log/*; do
+  [ -e "$file" ] || continue
   number=$((number + 1))
   name=relay.$(printf %06d $number)
   # Not every volume supports hard links.
@@ -57,16 +68,18 @@ server --upgrade=FORCE --skip-log-bin --gtid-mode=ON --enforce-gtid-consistency=
   --relay-log-recovery=OFF --skip-replica-start --innodb-flush-log-at-trx-commit=0 --init-file="$PWD/begin.sql" &
 answers
 rm begin.sql
-client --execute "CHANGE REPLICATION SOURCE TO SOURCE_HOST = 'none', RELAY_LOG_FILE = 'relay.000001', RELAY_LOG_POS = 4;
-  START REPLICA SQL_THREAD"
-all="SELECT received_transaction_set FROM performance_schema.replication_connection_status WHERE channel_name = ''"
-until client --skip-column-names --execute "SELECT WAIT_FOR_EXECUTED_GTID_SET(($all), 1)" | grep -qx 0; do
-  state=$(client --vertical --execute 'SHOW REPLICA STATUS')
-  echo "$state" | grep -q 'Replica_SQL_Running: Yes' && continue
-  echo "$state" | grep 'Last_SQL_Error:'
-  exit 1
-done
-client --execute 'STOP REPLICA; RESET REPLICA ALL'
+if [ "$number" != 0 ]; then
+  client --execute "CHANGE REPLICATION SOURCE TO SOURCE_HOST = 'none', RELAY_LOG_FILE = 'relay.000001', RELAY_LOG_POS = 4;
+    START REPLICA SQL_THREAD"
+  all="SELECT received_transaction_set FROM performance_schema.replication_connection_status WHERE channel_name = ''"
+  until client --skip-column-names --execute "SELECT WAIT_FOR_EXECUTED_GTID_SET(($all), 1)" | grep -qx 0; do
+    state=$(client --vertical --execute 'SHOW REPLICA STATUS')
+    echo "$state" | grep -q 'Replica_SQL_Running: Yes' && continue
+    echo "$state" | grep 'Last_SQL_Error:'
+    exit 1
+  done
+  client --execute 'STOP REPLICA; RESET REPLICA ALL'
+fi
 # A member may have the server_id of an event's originator, and would treat the event as disabled by a user.
 client --skip-column-names --raw <<'SQL' | client
 SELECT CONCAT('ALTER DEFINER = ', QUOTE(LEFT(definer, CHAR_LENGTH(definer) - LOCATE('@', REVERSE(definer)))), '@',

@@ -107,14 +107,18 @@ function partNamed(parts: StoredFile[], name: string): StoredFile {
 
 async function withCluster<Result>(
   hosts: string[],
-  { password, tls, signal }: BackupAccess,
+  { password, tls, foreign, signal }: BackupAccess,
   use: (manager: JetStreamManager, client: NatsConnection) => Promise<Result>,
 ): Promise<Result> {
-  const servers = hosts.map((host) => addressOf(host, ports.client));
+  const servers = hosts.map((host) => addressOf(host, foreign?.port ?? ports.client));
   // All members have the same certificate.
   const trusted = tls && { authority: tls.authority, name: hosts[0] ?? '' };
   // The client's own resolver ignores the pod's search domains and /etc/hosts.
-  const client = await connectAsClient({ servers, timeout, resolve: false }, { password, tls: trusted });
+  const client = await connectAsClient(
+    { servers, timeout, resolve: false },
+    { password, tls: trusted },
+    foreign?.username,
+  );
   const close = () => void client.close();
   signal.addEventListener('abort', close);
   try {

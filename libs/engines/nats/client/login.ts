@@ -19,8 +19,11 @@ export const connectAsSystem = (options: ConnectionOptions, access: Access): Pro
   connectAs('system', { user: 'system', pass: 'system' }, options, access);
 
 /** The account that has the streams. Without `spec.password` it has no users, and refuses every login. */
-export const connectAsClient = (options: ConnectionOptions, access: Access): Promise<NatsConnection> =>
-  connectAs('quorate', {}, options, access);
+export const connectAsClient = (
+  options: ConnectionOptions,
+  access: Access,
+  user = 'quorate',
+): Promise<NatsConnection> => connectAs(user, {}, options, access);
 
 async function connectAs(
   user: string,

@@ -78,7 +78,8 @@ export async function baseBackupOf(
       archives.push({ name: oid ? `${oid}.tar` : backupName, stream });
     },
     handleCommandComplete() {
-      if (results === 2) resolve(archives.map(({ name, stream }) => ({ name, open: () => stream })));
+      if (results === 2)
+        resolve(archives.map(({ name, stream }) => ({ name, isTar: true, open: () => stream })));
     },
     handleCopyData({ chunk }: { chunk: Buffer }) {
       if (chunk[0] === messageTypes.archive) archives[index++]?.stream.push(null);

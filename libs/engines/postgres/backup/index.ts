@@ -53,7 +53,10 @@ export const backupDriver: BackupDriver = {
   // See pod/own-data.sh for the second name.
   hasBegun: (folder) => ['db', 'db.own'].some((name) => existsSync(join(folder, name))),
 
-  /** The member's image has unpacked the backup. It still has the source cluster's passwords. */
+  // The volume may have no room for two copies.
+  beginAgain: (folder) => rm(join(folder, restoredFolder), { recursive: true, force: true }),
+
+  /** The member's image has prepared the backup. It still has the source cluster's passwords. */
   async settle(folder) {
     const [data, restored] = [join(folder, 'db'), join(folder, restoredFolder)];
     if (!existsSync(data) && existsSync(restored)) {

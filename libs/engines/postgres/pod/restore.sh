@@ -1,22 +1,28 @@
 #!/bin/sh
-# Unpacks a base backup, which must be of this major version. For PITR, the first start replays the archived WAL with the
-# settings in recovery.signal.
+# Makes a data directory of a base backup, which must be of this major version. For PITR, the first start replays the archived
+# WAL with the settings in recovery.signal. Each step can be repeated.
 
 set -e
 cd /data
-if [ ! -e backup/base.tar ] || [ -e db ]; then exit 0; fi
-rm -rf restored
-mkdir -m 700 restored
-tar --extract --file=backup/base.tar --directory=restored
+[ ! -e db ] || exit 0
+# Backups of earlier releases are not unpacked as they arrive.
+for archive in backup/*.tar; do
+  [ -e "$archive" ] || continue
+  mkdir -p "${archive%.tar}"
+  tar --extract --file="$archive" --directory="${archive%.tar}"
+  rm "$archive"
+done
+[ ! -e backup/base ] || mv -T backup/base restored
+[ -e restored ] || exit 0
 has=$(cat restored/PG_VERSION)
 PATH="$(printf %s: /usr/lib/postgresql/*/bin)$PATH"
 case "$(postgres --version)" in
   *" $has."*) ;;
   *) echo "the backup is of PostgreSQL $has, and this is $(postgres --version): set spec.version to one of $has"; exit 1 ;;
 esac
-for archive in backup/[0-9]*.tar; do
-  [ -e "$archive" ] || continue
-  oid=$(basename "$archive" .tar)
+for unpacked in backup/[0-9]*; do
+  [ -e "$unpacked" ] || continue
+  oid=${unpacked#backup/}
   location=$(sed -n "s/^$oid //p" restored/tablespace_map)
   case $location in
     '') location=restored/pg_tblspc/$oid ;;
@@ -24,8 +30,9 @@ for archive in backup/[0-9]*.tar; do
     # Only the data volume is persistent.
     *) location=/data/tablespaces/$oid; sed -i "s|^$oid .*|$oid $location|" restored/tablespace_map ;;
   esac
-  mkdir -p "$location"
-  tar --extract --file="$archive" --directory="$location"
+  rm -rf "$location"
+  mkdir -p "$(dirname "$location")"
+  mv "$unpacked" "$location"
 done
 [ -e backup/log ] || exit 0
 timeline=current

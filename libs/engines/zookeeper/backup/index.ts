@@ -24,6 +24,11 @@ export const backupDriver: BackupDriver = {
   smallest: { members: 1 },
 
   async copy(hosts, access) {
+    if (access.foreign && access.foreign.port !== ports.client)
+      throw zookeeperError(
+        'ZOOKEEPER_REFUSED',
+        `the source must listen on ports ${ports.client} and ${ports.admin}`,
+      );
     const looks = await Promise.allSettled(
       hosts.map(async (host) => ({
         host,

@@ -292,6 +292,17 @@ spec:
                           description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
+                    type:
+                      description: "For databases that have both. A physical backup, the default, copies the data files. A logical
+                        one is a dump: it restores more slowly, but also into other versions."
+                      type: string
+                      enum:
+                        - physical
+                        - logical
+                    incremental:
+                      description: "By default, backups share their unchanged data. Set false if the bucket expires or locks objects
+                        by age: each backup then has all its data in its own directory."
+                      type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
                         when you create a Backup."
@@ -305,6 +316,10 @@ spec:
                       description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
                         only once a newer one is complete."
                       x-kubernetes-int-or-string: true
+                    recover:
+                      description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
+                        It starts empty only if there is none.
+                      type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
                         the data and deletes that cluster.
@@ -313,9 +328,38 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    continuous:
+                      default: false
+                      description: Archives every write within seconds. This enables point-in-time recovery (PITR) with a Restore's
+                        "at".
+                      type: boolean
                   required:
                     - to
                   description: Backup settings.
+                source:
+                  type: object
+                  properties:
+                    host:
+                      type: string
+                      maxLength: 253
+                      pattern: ^[0-9A-Za-z:][0-9A-Za-z.:-]*$
+                      description: DNS name or IP address of the source's primary.
+                    port:
+                      description: Defaults to the database's usual port.
+                      type: integer
+                      minimum: 1
+                      maximum: 65535
+                      format: int32
+                    secret:
+                      description: Secret with the entries "username" and "password", and "ca.crt" for a private CA.
+                      type: string
+                      minLength: 1
+                    tls:
+                      description: Connects with TLS, and verifies the source's certificate.
+                      type: boolean
+                  required:
+                    - host
+                  description: A database whose data a new cluster copies once. It has no effect on an existing cluster.
                 pod:
                   type: object
                   properties:
@@ -941,6 +985,44 @@ spec:
                     - totalSeconds
                     - primaries
                     - changedAt
+                source:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      description: Address of the source.
+                    phase:
+                      type: string
+                      enum:
+                        - Checking
+                        - Following
+                        - Draining
+                        - Detaching
+                        - CleaningUp
+                        - Promoted
+                        - Demoting
+                      description: The cluster takes writes in the phases CleaningUp and Promoted.
+                    lag:
+                      description: How far the cluster is behind, rounded. Absent if unknown.
+                      type: string
+                    message:
+                      description: What is being done, or why it fails.
+                      type: string
+                    skipped:
+                      description: What is not copied from the source.
+                      type: array
+                      items:
+                        type: string
+                    position:
+                      description: The cluster's last position before its demotion.
+                      type: string
+                    pauseSeconds:
+                      description: Time from the source's last write until the promoted cluster took writes.
+                      type: number
+                  required:
+                    - name
+                    - phase
+                  description: Replication from spec.source.
                 selector:
                   description: Label selector of the member pods, for HPA and VPA.
                   type: string

@@ -1,0 +1,159 @@
+import { labelsOf, type Step } from '../../reconciler/contract.ts';
+import { digest } from '../../reconciler/digest.ts';
+import type { ClusterName } from '../names.ts';
+import { ownerReference } from '../objects/owned.ts';
+import type { SourceSpec } from '../source/spec.ts';
+import { hasBootstrapped } from '../state.ts';
+import type { CreateObject } from '../steps/objects.ts';
+import { recordState } from '../steps/plan.ts';
+import { type Choice, highestNumber, type World } from '../world.ts';
+import { inheritedIn } from './inherited.ts';
+import { type BackupJob, clusterFolder, type FindJob, folders } from './job.ts';
+import { formatOrigin, type Origin, originAnnotation } from './origin.ts';
+import { deletePods, type JobPod, jobPod, tryAgain } from './pod.ts';
+import type { BackupDestination } from './spec.ts';
+import { timeName } from './time-name.ts';
+
+/**
+ * A new cluster may get its data from a backup that its own spec leads to: the newest at a destination, or one that is
+ * taken of `spec.source`. A pod finds or takes it. From there on it is an ordinary restore. Pure.
+ */
+
+export const finderKey = ({ namespace, name }: ClusterName) => ({ engine: 'find', namespace, name });
+
+type Asked = Pick<JobPod, 'command' | 'job' | 'mounted'> & {
+  place: BackupDestination;
+  /** The pod's task, for messages. */
+  task: string;
+  mayBeEmpty?: true;
+};
+
+const placeOf = ({ to, encryption }: BackupDestination): BackupDestination => ({
+  to,
+  ...(encryption && { encryption }),
+});
+
+const sourceOf = ({ rules, spec }: Pick<World, 'rules' | 'spec'>): SourceSpec | undefined =>
+  rules.source || rules.copiesSource ? (spec as { source?: SourceSpec }).source : undefined;
+
+function askedIn(world: World): Asked | undefined {
+  const { rules, template, cluster, resource } = world;
+  const [{ backup }, source, { kind }] = [template, sourceOf(world), rules.resource];
+  const finding = (place: BackupDestination, of: string, replays: boolean): Asked => {
+    const home = `${kind.toLowerCase()}/${of}`;
+    const job: FindJob = { to: place.to, isEncrypted: place.encryption !== undefined, home, replays };
+    return { command: 'find', job, place: placeOf(place), task: `looking for the newest backup of ${of}` };
+  };
+  if (source?.archive) return finding(source.archive, source.archive.cluster, false);
+  if (backup?.recover && !source)
+    return { ...finding(backup, `${cluster.namespace}/${cluster.name}`, true), mayBeEmpty: true };
+  if (!rules.copiesSource || source?.host === undefined || !backup) return undefined;
+  const { host, port = template.ports.client, secret, tls = false } = source;
+  const job: BackupJob = {
+    to: backup.to,
+    folder: `${clusterFolder({ kind, ...cluster })}/${timeName(resource.createdAtMs)}-source-1`,
+    isEncrypted: backup.encryption !== undefined,
+    engine: rules.name,
+    cluster: { kind, namespace: cluster.namespace, name: cluster.name, uid: cluster.uid },
+    hosts: [host],
+    foreign: { port, tls },
+    keep: backup.keep,
+    ...(backup.incremental === false && { isFull: true }),
+  };
+  const mounted = secret && { [folders.source]: { name: 'source', secret: { secretName: secret } } };
+  return {
+    command: 'take',
+    job,
+    place: placeOf(backup),
+    task: `copying ${host}`,
+    ...(mounted && { mounted }),
+  };
+}
+
+/** Retained PVCs of a deleted cluster are newer than any backup, so they come first. */
+const isNew = ({ notes, resource, facts, pods, services }: World): boolean =>
+  !hasBootstrapped(notes) &&
+  !resource.origin &&
+  pods.length + services.length === 0 &&
+  facts.claims.ok &&
+  facts.claims.value.every(({ ownerUid }) => ownerUid === null);
+
+const rule = 'a cluster starts empty only if it provably has no data to start from';
+
+/** `undefined` lets the runbook go on with `current`. */
+export function initialData(world: World, [, current]: Choice): Choice | undefined {
+  const { facts, template, cluster, rules, nowMs } = world;
+  if (!facts.finders || !isNew(world) || template.paused || current.blocked) return undefined;
+  const asked = askedIn(world);
+  const waits = { requeueAfterMs: 1000 };
+  const refused = (evidence: string, action: string): Choice => [
+    'InitialDataFailed',
+    { message: evidence, blocked: { rule, evidence, action }, requeueAfterMs: 5000 },
+  ];
+  if (!asked && rules.copiesSource && sourceOf(world))
+    return refused(
+      'spec.source is copied through a backup, and there is no destination',
+      'set spec.backup.to',
+    );
+  if (!asked) return undefined;
+  if (!facts.finders.ok) return ['FindingInitialData', { message: facts.finders.error, ...waits }];
+  const { pods, image } = facts.finders.value;
+  const { task, mayBeEmpty, ...options } = asked;
+  // An answer counts only for this resource and this destination.
+  const name = `${cluster.name}-find-${digest([cluster.uid, options]).slice(0, 8)}`;
+  const pod = pods.find((each) => each.name === name);
+  const message = `pod ${name}: ${task}`;
+  if (!pod) {
+    const { namespace } = cluster;
+    const metadata = {
+      name,
+      namespace,
+      labels: labelsOf(finderKey(cluster)),
+      ownerReferences: [ownerReference(rules, cluster)],
+    };
+    const object = jobPod({ ...options, image, clusterName: '', inherited: inheritedIn(world), metadata });
+    const args: CreateObject = { type: 'pod', object };
+    const steps = [
+      ...deletePods(pods, 'the spec has changed'),
+      { step: 'createPod', subject: name, why: message, args },
+    ];
+    return ['FindingInitialData', { message, steps, ...waits }];
+  }
+  if (!['Succeeded', 'Failed'].includes(pod.phase))
+    return [
+      'FindingInitialData',
+      { message: pod.trouble ? `${message}: ${pod.trouble}` : message, about: [name], ...waits },
+    ];
+  const found = pod.taken && 'folder' in asked.job ? { folder: asked.job.folder } : pod.found;
+  if (found?.folder === null && mayBeEmpty) return undefined;
+  if (found?.folder) return restoring(world, asked.place, { ...found, folder: found.folder, image });
+  const why = found ? 'there is none' : (pod.failed?.message ?? 'it exited without a termination message');
+  const [reason, decided] = refused(`${message}: ${why}`, 'fix that; Quorate keeps trying');
+  return [reason, { ...decided, steps: tryAgain(pod, 'trying again', nowMs) }];
+}
+
+function restoring(
+  world: World,
+  place: BackupDestination,
+  found: Pick<Origin, 'folder' | 'at' | 'image'>,
+): Choice {
+  const { cluster, resource, notes, wantedVersion: version } = world;
+  const origin: Origin = {
+    ...place,
+    ...found,
+    isEncrypted: place.encryption !== undefined,
+    restore: cluster.uid,
+    askedAtMs: resource.createdAtMs,
+    ...(place.to.claim && { releasesClaim: true }),
+  };
+  const message = `starting from the backup in ${found.folder}${found.at ? `, with PITR to ${found.at}` : ''}`;
+  const empty = { seeds: 0, lastNumber: Math.max(0, highestNumber(world)), formed: false, version };
+  const steps = [recordState(world, notes ?? empty, message, { [originAnnotation]: formatOrigin(origin) })];
+  return ['InitialDataFound', { message, steps, requeueAfterMs: 100 }];
+}
+
+/** The pod is the evidence that there is no backup, so it stays until the bootstrap is recorded. */
+export const finderSteps = ({ facts: { finders }, notes, resource }: World): Step[] =>
+  finders?.ok && (hasBootstrapped(notes) || resource.origin)
+    ? deletePods(finders.value.pods, 'it has finished').map((step) => ({ ...step, independent: true }))
+    : [];
