@@ -98,11 +98,15 @@ describe('backups', () => {
   });
 
   test('a corrupt backup neither creates nor replaces a cluster', async () => {
-    await backup('damaged');
+    await backup('damaged', { incremental: false });
     await until('it is complete', () => isComplete('damaged'), limitMs);
     const { location } = statusOf(await stage.get('backups.quorate.io', 'damaged'));
-    const file = `/backups/${location}/snapshot.db`;
-    const command = ['sh', '-c', `printf damaged | dd of=${file} bs=1 seek=1000 conv=notrunc`];
+    const file = `/backups/${location}/*/*.zst`;
+    const command = [
+      'sh',
+      '-c',
+      `for file in ${file}; do printf damaged | dd of=$file bs=1 seek=100 conv=notrunc; done`,
+    ];
     await stage.apply({
       apiVersion: 'v1',
       kind: 'Pod',

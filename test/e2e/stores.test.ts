@@ -75,7 +75,7 @@ describe('other stores', { concurrency: true, skip: s3.skip }, () => {
         const backup = `${name}-kept`;
         await complete(ours, 'Backup', backup, { cluster: { kind: 'EtcdCluster', name }, to });
         const location = String(statusOf(await stage.get('backups.quorate.io', backup))['location']);
-        assert.ok((await kept(location)).includes(`${location}/snapshot.db`));
+        assert.ok((await kept(location)).includes(`${location}/manifest.json`));
         const table = await stage.kubectl('get', 'backups.quorate.io', backup);
         assert.match(table, /^NAME +KIND +CLUSTER +STATE +SIZE +AGE\n/);
         assert.match(

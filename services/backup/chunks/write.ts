@@ -59,6 +59,7 @@ export async function writeParts(
   const isIncremental = similar !== undefined;
   const chunks = { ...place, folder: chunkFolder(place.folder, isIncremental) };
   const parts: Written['parts'] = [];
+  let [doneBytes, storedBytes] = [0, 0];
   async function* allChunks() {
     for (const file of files) {
       const { name, isTar, mayBeEmpty } = file;
@@ -67,6 +68,8 @@ export async function writeParts(
       for await (const chunk of chunksOf(file, addAbortSignal(place.signal, file.open()))) {
         part.sizeBytes += chunk.data.length;
         part.chunks += 1;
+        doneBytes += chunk.data.length;
+        progress(doneBytes);
         yield { ...chunk, name };
       }
       if (part.sizeBytes === 0 && !mayBeEmpty)
@@ -74,16 +77,13 @@ export async function writeParts(
     }
   }
   const index = indexWriter(place);
-  let [doneBytes, storedBytes] = [0, 0];
   const written = inOrder(allChunks(), chunksAtOnce, async ({ key, data, name }) => ({
-    ...{ key, name, sizeBytes: data.length },
+    ...{ key, name },
     ...(await writeChunk(chunks, data, chainIn(similar, key)).finally(() => free(data))),
   }));
   for await (const chunk of written) {
     await index.add(chunk, chunk.name);
     storedBytes += chunk.storedBytes;
-    doneBytes += chunk.sizeBytes;
-    progress(doneBytes);
   }
   return { parts, index: await index.end(), keyId: keyIdOf(place), isIncremental, storedBytes };
 }

@@ -96,7 +96,7 @@ async function member(
       const { uid } = await stat(join(folder, 'db'));
       await shell(`cd ${folder}; find . -mindepth 1 -delete; mv ${fetched}/backup .; chown -R ${uid} backup`);
       await start(
-        `(${scripts.restore}\n) && mv /data/restored /data/db && rm -r /data/backup || exit\n${scripts.start}`,
+        `set -e; (${scripts.restore}\n)\nmv /data/restored /data/db; rm -r /data/backup\n${scripts.start}`,
       );
     },
   };

@@ -127,6 +127,7 @@ async function* archiveOf(messages: AsyncIterable<CloneMessage>): AsyncGenerator
   if (redo.length === 0) throw new Error('the donor sent no redo log');
   for (const { name, sizeBytes, finalBytes, isCopied } of [...files, ...redo])
     if (!isCopied || finalBytes > sizeBytes) yield headerOf(changeName(name, finalBytes), 0);
+  yield headerOf('mysql/', 0, '5');
   // It makes the server recreate what a clone leaves out: empty schemas, and the files of other storage engines.
   yield headerOf('#clone/#status_fix', 0);
   yield endOfArchive();
