@@ -20,6 +20,7 @@ cat "$backup"/index-* | while IFS='	' read -r _ ids file; do
     mv "$work/next" "$work/chunk"
     base=$id
   done
+  mkdir -p "$(dirname "$2/$file")"
   cat "$work/chunk" >>"$2/$file"
 done
 

@@ -3,6 +3,7 @@ import { addAbortSignal, Readable } from 'node:stream';
 import { QuorateError } from '../errors/catalogue.ts';
 import type { StoreDestination } from './destination.ts';
 import { storeErrorOf } from './errors.ts';
+import { patient } from './idle-timeout.ts';
 import { resuming } from './resume.ts';
 import type { Store } from './store.ts';
 
@@ -27,22 +28,6 @@ function folderOf(prefix = ''): string {
   if (prefix.split('/').includes('..'))
     throw new QuorateError('CONFIG_INVALID', `the prefix "${prefix}" must not contain ".."`);
   return posix.normalize(`/${prefix}`).slice(1);
-}
-
-/** The idle timeout. It is long, because some databases write a full snapshot to disk before they send anything. */
-const timeoutMinutes = 15;
-
-/** A signal that is aborted if `moved` is not called within the idle timeout. */
-function patient(signal: AbortSignal) {
-  const stalled = new AbortController();
-  const why = `no data was transferred for ${timeoutMinutes} minutes`;
-  const giveUp = () => stalled.abort(new QuorateError('STORE_UNREACHABLE', why));
-  const timer = setTimeout(giveUp, timeoutMinutes * 60_000);
-  return {
-    signal: AbortSignal.any([signal, stalled.signal]),
-    moved: () => void timer.refresh(),
-    end: () => clearTimeout(timer),
-  };
 }
 
 /** Adds the prefix, error codes and detection of truncated streams to any store. */

@@ -35,9 +35,11 @@ export function databasesOf(
 
 function copyFor({ job, copying, password, tls, foreign, signal }: Taking): Promise<OpenBackup> {
   const access = { password, tls, foreign, signal };
+  if (job.type && !copying.copyFiles)
+    throw new QuorateError('CONFIG_INVALID', `${job.engine} has only one type of backup: remove spec.type`);
   if (job.databases) return databasesOf(copying, job.engine).copy(job.hosts, job.databases, access);
   if (!job.isAlone)
-    return (job.isLogical ? copying.copy : (copying.copyFiles ?? copying.copy))(job.hosts, access);
+    return (job.type === 'logical' ? copying.copy : (copying.copyFiles ?? copying.copy))(job.hosts, access);
   const [host = ''] = job.hosts;
   if (copying.copyOf) return copying.copyOf(host, access);
   const why = `${job.engine} cannot back up a single member`;
@@ -81,7 +83,7 @@ async function takeChunks(taking: Taking): Promise<{ manifest: ChunkedManifest; 
   const place = { store, cipher, folder, signal };
   const lease = isFull ? undefined : await leaseForBackup({ ...place, folder: chunkFolder(folder, true) });
   try {
-    const similar = isFull ? undefined : await similarChunks(place);
+    const similar = lease && (await similarChunks(place));
     const takenAt = now().toISOString();
     const copy = await copyFor(taking);
     const written = await writeParts(place, copy.parts, similar, progressOf(taking, copy));

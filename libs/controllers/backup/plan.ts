@@ -167,7 +167,7 @@ const backupJob = (
   ...(keep !== undefined && { keep }),
   ...(extra && { extra }),
   ...((incremental ?? method?.incremental) === false && { isFull: true as const }),
-  ...((type ?? method?.type) === 'logical' && { isLogical: true as const }),
+  ...((type ?? method?.type) && { type: type ?? method?.type }),
 });
 
 function ownerOf({ resource: { group, version, kind } }: Asking, name: string, uid: string) {

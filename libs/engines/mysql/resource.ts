@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { checkAccess, checkGrants, databasesOf, usersWithGrants } from '../../members/auth/users.ts';
-import { continuousBackup } from '../../members/backup/spec.ts';
+import { backupMethod, continuousBackup } from '../../members/backup/spec.ts';
 import { withSharedFields } from '../../members/spec/cluster-fields.ts';
 import {
   keepAfterDelete,
@@ -115,7 +115,10 @@ const fields = z.looseObject({
   databases: databasesOf('root')
     .optional()
     .describe('Databases to create. Removing one from the list does not drop it.'),
-  backup: continuousBackup.optional(),
+  backup: continuousBackup
+    .safeExtend({ type: backupMethod.shape.type })
+    .describe('Backup settings.')
+    .optional(),
   storage: z.object({ max: maxSize, keepAfterDelete }).optional().describe("Settings for the members' PVCs."),
   pod: podSpec().optional(),
   preset,

@@ -62,8 +62,8 @@ export const backupJob = backupSource.extend({
   foreign: z.object({ port: z.number(), tls: z.boolean() }).optional(),
   /** It shares no chunk with other backups. */
   isFull: z.literal(true).optional(),
-  /** A dump, also where the database has physical backups. */
-  isLogical: z.literal(true).optional(),
+  /** Only if the user chose one. */
+  type: z.enum(['physical', 'logical']).optional(),
   /** Excluded from a numeric `keep`. */
   extra: z.boolean().optional(),
   /** Directories of older backups to retain, because a restore is waiting for them. */

@@ -28,7 +28,7 @@ export const backupMethod = z.object({
     .enum(['physical', 'logical'])
     .optional()
     .describe(
-      'For databases that have both. A physical backup, the default, copies the data files. A logical one is a dump: it restores more slowly, but also into other versions.',
+      'Only for databases that have both. A physical backup, the default, copies the data files. A logical one is a dump: it restores more slowly, but also into other versions.',
     ),
   incremental: z
     .boolean()
@@ -61,7 +61,7 @@ export const timeZone = z
 /** `spec.backup` of a cluster. */
 export const clusterBackup = backupDestination
   .extend({
-    ...backupMethod.shape,
+    incremental: backupMethod.shape.incremental,
     schedule: schedule
       .optional()
       .describe(

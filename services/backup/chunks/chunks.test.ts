@@ -255,6 +255,24 @@ test('backups with different keys share nothing, and a full one has all in its o
   assert.equal(globSync(join(root, home, '**/*.zst')).length, 2);
 });
 
+test('credentials that may not list get full backups', async (t) => {
+  const { store, backUp, chunks } = destination(t);
+  const refuse = () => Promise.reject(new QuorateError('STORE_REFUSED', 'AccessDenied'));
+  const blind: Store = { ...store, list: refuse, read: (...asked) => store.read(...asked).catch(refuse) };
+  await (await backUp('a', Buffer.from('one'), { store: blind })).verify();
+  assert.deepEqual(chunks(), []);
+});
+
+test('a member that stops sending fails the attempt', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const { backUp } = destination(t);
+  async function* silent() {
+    t.mock.timers.tick(15 * 60_000);
+    yield Buffer.from('too late');
+  }
+  await assert.rejects(backUp('a', silent()), /no data was transferred for 15 minutes/);
+});
+
 test('recovery finds the newest backup, says none only of an empty place, and never falls back', async (t) => {
   const { root, store, backUp } = destination(t);
   const find = (of: string) =>

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { QuorateError } from '../../../libs/errors/catalogue.ts';
+import { isError, QuorateError } from '../../../libs/errors/catalogue.ts';
 import { timeInName, timeName } from '../../../libs/members/backup/time-name.ts';
 import type { ChunkPlace } from './objects.ts';
 
@@ -69,14 +69,15 @@ export async function isLeased({ store, folder, signal }: Place, purpose: Purpos
   return names.length > expired.length;
 }
 
-/** Resolves once no chunk is being pruned, and none will be until the release. */
-export async function leaseForBackup(place: Place): Promise<Lease> {
+/** Resolves once no chunk is being pruned, and none will be until the release. `undefined` if the credentials may not list. */
+export async function leaseForBackup(place: Place): Promise<Lease | undefined> {
   const lease = await takeLease(place, 'backup');
   try {
     while (await isLeased(place, 'prune')) await sleep(1000, undefined, { signal: place.signal });
     return lease;
   } catch (error) {
     await lease.release();
+    if (isError(error, 'STORE_REFUSED')) return undefined;
     throw error;
   }
 }

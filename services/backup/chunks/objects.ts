@@ -116,9 +116,9 @@ export async function readChunk(place: ChunkPlace, chain: Chain): Promise<Buffer
   throw new QuorateError('BACKUP_DAMAGED', `${name} failed its integrity check`);
 }
 
-/** A missing or damaged object is stored again. */
+/** A missing or damaged object is stored again. Without the right to list, S3 refuses to read a missing one. */
 function unlessUnusable(error: unknown): undefined {
-  const codes = ['BACKUP_MISSING', 'BACKUP_DAMAGED', 'BACKUP_KEY_WRONG'] as const;
+  const codes = ['BACKUP_MISSING', 'BACKUP_DAMAGED', 'BACKUP_KEY_WRONG', 'STORE_REFUSED'] as const;
   if (codes.some((code) => isError(error, code))) return undefined;
   throw error;
 }

@@ -3,6 +3,7 @@ import { addAbortSignal } from 'node:stream';
 import { messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
 import type { ChunkedManifest } from '../../../libs/members/backup/manifest.ts';
 import type { BackupFile } from '../../../libs/reconciler/backup.ts';
+import { patient } from '../../../libs/store/idle-timeout.ts';
 import { inOrder } from '../concurrency.ts';
 import { backupsIn, readManifest } from '../manifests.ts';
 import { chunksOf } from './cut.ts';
@@ -47,6 +48,22 @@ const chainIn = (similar: Similar | undefined, key: string): Chain | undefined =
     .toString('hex')
     .match(/.{40}/g) ?? undefined;
 
+/** Fails if the member stops sending. */
+async function* contentOf({ open }: BackupFile, given: AbortSignal): AsyncGenerator<Buffer> {
+  const { signal, moved, end } = patient(given);
+  try {
+    for await (const block of addAbortSignal(signal, open())) {
+      moved();
+      yield block;
+    }
+  } catch (error) {
+    signal.throwIfAborted();
+    throw error;
+  } finally {
+    end();
+  }
+}
+
 export type Written = Pick<ChunkedManifest, 'parts' | 'index' | 'keyId' | 'isIncremental' | 'storedBytes'>;
 
 /** Stores and verifies a backup's files and its index. Without `similar`, it shares no chunk with another backup. */
@@ -65,7 +82,7 @@ export async function writeParts(
       const { name, isTar, mayBeEmpty } = file;
       const part = { name, sizeBytes: 0, chunks: 0, ...(isTar && { isTar }) };
       parts.push(part);
-      for await (const chunk of chunksOf(file, addAbortSignal(place.signal, file.open()))) {
+      for await (const chunk of chunksOf(file, contentOf(file, place.signal))) {
         part.sizeBytes += chunk.data.length;
         part.chunks += 1;
         doneBytes += chunk.data.length;

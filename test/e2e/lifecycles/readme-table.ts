@@ -21,14 +21,17 @@ export const columns: Record<string, Phase[]> = {
   'Undo a deletion': ['it is deleted by mistake and applied again: it has its data'],
 };
 
-/** The README with a new row for this engine. A column has its mark if each of its phases passed in each lifecycle. Pure. */
+/** The README with new marks for this engine. The columns after them stay. A column has its mark if each of its phases passed in each lifecycle. Pure. */
 export function withRow(readme: string, engine: string, lives: Results[], where: string): string {
   const marks = Object.values(columns).map((phases) => {
     const results = lives.flatMap((lifecycle) => phases.map((phase) => lifecycle[phase]));
     if (results.includes(false)) return '**failed**';
     return results.every(Boolean) ? '✓' : '–';
   });
-  const row = RegExp(String.raw`^(\| \[[^\]]+\]\(docs/engines/${engine}\.md\)) \|.*$`, 'm');
+  const row = RegExp(
+    String.raw`^(\| \[[^\]]+\]\(docs/engines/${engine}\.md\)) \|(?:[^|\n]*\|){${marks.length + 1}}`,
+    'm',
+  );
   if (!row.test(readme)) throw new Error(`the README's table has no row for ${engine}`);
   return readme.replace(row, `$1 | ${[...marks, where].join(' | ')} |`);
 }
