@@ -342,5 +342,6 @@ reasons:
     PromotionFailed: The promotion was refused, cancelled, or did not reach zero lag within 10 minutes. The cluster still follows its source.
     Demoting: The cluster stops taking writes, to become a standby.
     Demoted: The cluster is read-only, and follows its source.
+    Superseded: The primary is read-only, but the cluster is not demoted. Its standby was promoted by force.
     DemotionFailed: The demotion was refused.
 other: [Checking, CleaningUp, Detaching, Following, Always, Bootstrap, ContainerCreating, Failover, 'False', Ingress, InSync, LoadBalancer, Never, Normal, NotReady, PodInitializing, ReadWriteOnce, RuntimeDefault, Succeeded, ToBeDeletedByClusterAutoscaler, 'True', Unknown, Waits]

@@ -20,6 +20,9 @@ steps:
   applyCertificate: Creates or updates the cert-manager Certificate.
   applyNetworkPolicy: Creates or updates the NetworkPolicy.
   deleteNetworkPolicy: Deletes the NetworkPolicy.
+  demote: Restarts a primary in recovery, as the designated primary of a standby.
+  designate: Makes a standby's replica its designated primary, which streams from the source.
+  finishReplay: Waits until a standby has replayed all of its source's WAL, and stops streaming.
   inheritMetadata: Applies a change of `spec.inheritedMetadata` to existing objects.
   applyService: Creates or updates a Service.
   assignSlots: Assigns hash slots to a primary.
@@ -76,6 +79,7 @@ steps:
   lead: Promotes a member to primary.
   leave: Removes a member from the replica set.
   leaveGroup: Removes a member from the replication group.
+  leaveSource: Makes a former designated primary a replica.
   letGo: Removes the archived operator's finalizer.
   letLead: Switches over to a replica.
   limit: Changes the throttle of running reassignments.
@@ -89,6 +93,7 @@ steps:
   noteStorage: Records on a PVC the size and class in the spec.
   pausePoolers: Makes PgBouncer hold new transactions before a switchover.
   promoteMember: Promotes a learner to a voter.
+  promoteStandby: Ends the recovery of a standby's designated primary.
   protectRoot: Moves the admin permission on the root znode to the user `app`, or back.
   raiseFeatures: Raises feature levels.
   readCertificate: Makes a member reload its certificate.

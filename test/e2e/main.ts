@@ -62,6 +62,7 @@ const alone: Record<'sandbox' | 'real', string[]> = {
     'versions',
     'node-failures',
     'standby',
+    'postgres-forced',
     'monitoring',
   ],
 };
@@ -84,7 +85,16 @@ const sandboxOnly = [
 ];
 
 /** They need images, an installation or a quiet machine of their own. */
-const namedOnly = ['release-upgrade', 'versions', 'node-failures', 'standby', 'stalls', 'idle', 'monitoring'];
+const namedOnly = [
+  'release-upgrade',
+  'versions',
+  'node-failures',
+  'standby',
+  'postgres-forced',
+  'stalls',
+  'idle',
+  'monitoring',
+];
 
 async function runWanted(
   files: string[],

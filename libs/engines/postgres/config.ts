@@ -35,7 +35,7 @@ function problemOf(spelt: string, value: unknown): string | undefined {
 }
 
 /** A replica needs at least the values that its primary had when it wrote the WAL (PostgreSQL, "Hot Standby"). */
-const limits: Record<string, number> = {
+export const limits: Record<string, number> = {
   max_connections: 100,
   max_worker_processes: 8,
   max_prepared_transactions: 0,

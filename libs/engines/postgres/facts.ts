@@ -27,7 +27,12 @@ export interface ServerFact {
   /** Changes at each restart. */
   id: string;
   version: string;
+  /** Also true for the designated primary of a standby. */
   isPrimary: boolean;
+  /** Designated primary: it is in recovery and takes no writes. It streams from the source, and the replicas from it. */
+  standby?: { timeline: number };
+  /** Primary: a promoted standby has made its databases read-only. */
+  isSuperseded?: true;
   /** Replica: the member in `primary_conninfo`, or `null`. */
   follows: string | null;
   /** Replica: requires TLS and verifies the primary against the CA. */

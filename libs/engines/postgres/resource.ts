@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { checkAccess, checkGrants, databasesOf, usersWithGrants } from '../../members/auth/users.ts';
 import { continuousBackup } from '../../members/backup/spec.ts';
 import { ownKind, podSpec, preset, storage } from '../../members/index.ts';
+import { standbySource } from '../../members/source/spec.ts';
 import { password, paused, replaceAfter, repository } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { partsOf } from '../../members/spec/versions.ts';
@@ -64,6 +65,7 @@ const fields = z.object({
   pooler: pooler.optional(),
   tls,
   backup: continuousBackup.optional(),
+  source: standbySource.optional(),
   pod: podSpec().optional(),
   preset,
   replaceAfter,

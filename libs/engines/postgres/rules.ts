@@ -9,11 +9,13 @@ import { configText } from './config.ts';
 import type { PostgresStatus } from './facts.ts';
 import { hbaLines } from './hba.ts';
 import { metrics } from './metrics.ts';
-import { clientPort, dataFolder, passwordFile, tlsFolder } from './pod/files.ts';
+import { clientPort, dataFolder, passwordFile, sourceFolder, tlsFolder } from './pod/files.ts';
 import { livenessProbe, preStop, readinessProbe } from './pod/probes.ts';
 import { asPostgres, startScript, unpack } from './pod/start.ts';
 import { tie } from './replication.ts';
 import { maxMembers, type PostgresSpec, postgresResource } from './resource.ts';
+import { standbyConninfo } from './source/conninfo.ts';
+import { sourceSettings } from './source/settings.ts';
 import { postgresState } from './state.ts';
 
 /** Values of the role label, and suffixes of the Service names. */
@@ -21,9 +23,9 @@ export const roles = { primary: 'primary', replica: 'replica' };
 
 /**
  * How an empty volume is initialized: `first` creates an empty database, `later` clones the primary, and `successor`
- * subscribes to it for a major upgrade.
+ * subscribes to it for a major upgrade. `standby` clones `spec.source`.
  */
-export type Start = 'first' | 'later' | 'successor';
+export type Start = 'first' | 'later' | 'successor' | 'standby';
 
 /** Responds, and is not the target of an unfinished major upgrade. */
 const isMember = (report: PostgresStatus): report is Extract<PostgresStatus, { ok: true }> =>
@@ -49,6 +51,7 @@ export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   restoreLogin: `allow the role postgres to log in on the primary; the readiness probe then restores the role ${ownRole}. As any superuser, run: ALTER ROLE postgres LOGIN`,
   // The server itself reports which settings need a restart.
   takes: () => true,
+  source: { settings: sourceSettings },
   process,
 };
 
@@ -83,12 +86,22 @@ function template(spec: PostgresSpec): Template {
   };
 }
 
-function process({ cluster, start, template: { tls } }: NewMember<PostgresSpec, Start>): MemberProcess {
+function process({ cluster, spec, start, template: { tls } }: NewMember<PostgresSpec, Start>): MemberProcess {
   const secret = (name: string, key: string) => ({
     name,
     valueFrom: { secretKeyRef: { name: passwordSecretName(cluster.name), key } },
   });
   const primary = `${roleServiceName(cluster.name, roles.primary)}.${cluster.namespace}.svc`;
+  const {
+    host,
+    port = clientPort,
+    tls: isSecured,
+    secret: authority,
+  } = (start === 'standby' && spec.source) || {};
+  const secrets = {
+    ...(tls?.members && { [tlsFolder]: tls.members.files.secret }),
+    ...(host && isSecured && authority && { [sourceFolder]: authority }),
+  };
   return {
     command: ['sh', '-c', asPostgres, startScript, start],
     variables: [
@@ -100,9 +113,10 @@ function process({ cluster, start, template: { tls } }: NewMember<PostgresSpec, 
       { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
       secret('PASSWORD', 'password'),
       secret('MEMBERS_PASSWORD', 'members'),
+      ...(host ? [{ name: 'SOURCE', value: standbyConninfo(host, port, isSecured === true) }] : []),
     ],
     dataFolder,
-    ...(tls?.members && { secrets: { [tlsFolder]: tls.members.files.secret } }),
+    ...(Object.keys(secrets).length > 0 && { secrets }),
     restore: ['sh', '-c', unpack],
     readinessProbe,
     // A base backup or WAL replay can take arbitrarily long.

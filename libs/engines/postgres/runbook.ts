@@ -42,6 +42,13 @@ import { limitsKept, rolling, scalingIn } from './situations/rolling-update.ts';
 import { settingUp, setupCauses } from './situations/setup.ts';
 import { withSlots } from './situations/slots.ts';
 import {
+  demoting,
+  demotingUnreachable,
+  promotingStandby,
+  resyncingFromSource,
+  supersededCauses,
+} from './situations/standby.ts';
+import {
   formerLeaving,
   unsubscribing,
   upgradeSourceLines,
@@ -49,6 +56,7 @@ import {
   upgradeTargetOutdated,
   upgrading,
 } from './situations/upgrade.ts';
+import { sourceLines } from './source/mode.ts';
 import { statusOf } from './status.ts';
 import { processOf } from './steps/plan.ts';
 import { withTls } from './tls.ts';
@@ -104,7 +112,7 @@ const promoting = [switchingOver, failingOver].map((first) =>
 );
 
 const usersChanged = usersUpdated<World>(({ primary }) =>
-  isRunningPrimary(primary)
+  isRunningPrimary(primary) && !primary.report.standby
     ? { name: primary.name, access: primary.report.access, place: processOf(primary) }
     : undefined,
 );
@@ -140,11 +148,15 @@ const runbook: Situation<World>[] = [
     formerLeaving,
     upgradeSwitchover,
     leaderOutdated,
+    demotingUnreachable,
+    resyncingFromSource,
     ...promoting,
     accountMissing,
+    demoting,
     deposed,
     joining,
     syncStandbysChanged,
+    promotingStandby,
     switchover,
     returning,
     correctingDown,
@@ -180,6 +192,7 @@ function withOwnLines(world: Omit<World, 'keptLimits'>): Pick<World, 'template' 
       world,
       sizes.filter((size) => typeof size === 'string'),
     ),
+    ...sourceLines(world),
   ].map((line) => `${line}\n`);
   // spec.config can override this.
   const patient = template.backup?.continuous
@@ -207,7 +220,7 @@ export const plan = planBy<PostgresSpec, PostgresStatus, World>({
   },
   runbook: withPooler(runbook),
   status: statusOf,
-  causes: (world) => [...setupCauses(world), ...poolerCauses(world)],
+  causes: (world) => [...supersededCauses(world), ...setupCauses(world), ...poolerCauses(world)],
   survives,
   whyIrreplaceable,
 });

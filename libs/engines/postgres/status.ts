@@ -3,6 +3,7 @@ import { lowestVersion } from '../../members/spec/versions.ts';
 import { statusFor } from '../../members/status/status.ts';
 import type { ClusterStatus } from '../../reconciler/contract.ts';
 import { slotsSurvive } from './situations/slots.ts';
+import { followsSource } from './source/mode.ts';
 import { isRunningPrimary, type Server, type World } from './topology.ts';
 
 /** A PostgreSQL cluster is available while its primary accepts writes. Pure. */
@@ -17,7 +18,10 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
   const status = statusFor(world, reason, decided, {
     // A primary that Quorate cannot reach may still serve clients.
     serves: formed && (isRunningPrimary(primary) || replicas.some(({ report }) => report?.isLinked)),
-    sentence: 'the primary accepts writes',
+    sentence:
+      followsSource(world) || primary?.report?.isSuperseded
+        ? 'the primary is read-only'
+        : 'the primary accepts writes',
     ready,
     unready: servers.map(({ name }) => name).filter((name) => !ready.includes(name)),
     wanted: template.members,

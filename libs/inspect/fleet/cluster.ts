@@ -1,6 +1,7 @@
 import { formatKey } from '../../kube/key.ts';
 import { type KubeObject, labels } from '../../kube/object.ts';
 import type { Placement } from '../../members/nodes/survival.ts';
+import type { SourceStatus } from '../../members/source/status.ts';
 import type { BlockedStatus } from '../../reconciler/blocked.ts';
 import type { Decision } from '../../reconciler/decision.ts';
 
@@ -14,6 +15,8 @@ export interface ClusterView {
   notes: Note[];
   /** The backup and drill conditions, if the spec enables them. */
   backups: { type: string; holds: boolean; message: string }[];
+  /** Replication from `spec.source`. */
+  source?: SourceStatus;
   /** Problems that need attention, but block nothing. */
   warnings?: string[];
   /** Available with all members ready, nothing in progress, and the status is of the current generation. */
@@ -57,6 +60,7 @@ interface Status {
   conditions?: { type: string; status: string; reason?: string; message?: string }[];
   blocked?: BlockedStatus;
   placement?: Placement;
+  source?: SourceStatus;
 }
 
 interface PodStatus {
@@ -123,6 +127,7 @@ export function viewCluster(
     version: status.currentVersion || spec.version || '',
     notes,
     backups,
+    ...(status.source && { source: status.source }),
     ...(warnings.length > 0 && { warnings }),
     settled:
       (holds('Stopped') === true || (holds('Available') === true && isWhole)) &&

@@ -1,3 +1,4 @@
+import type { SourceStatus } from '../../members/source/status.ts';
 import { blockedLines } from '../../reconciler/blocked.ts';
 import { type ClusterView, type MemberView, placeOf } from '../fleet/cluster.ts';
 import type { Paint } from './paint.ts';
@@ -20,7 +21,34 @@ function oneCluster(cluster: ClusterView, paint: Paint): string[] {
     ({ type, holds, message }) => `  ${paint(holds ? 'green' : 'yellow', type)}: ${message}`,
   );
   const warnings = (cluster.warnings ?? []).map((message) => `  ${paint('yellow', 'Warning')}: ${message}`);
-  return [head, ...memberLines(cluster.members, paint), ...doing(cluster, paint), ...backups, ...warnings];
+  const source = cluster.source ? sourceLines(cluster.source).map((line) => `  ${line}`) : [];
+  return [
+    head,
+    ...memberLines(cluster.members, paint),
+    ...doing(cluster, paint),
+    ...source,
+    ...backups,
+    ...warnings,
+  ];
+}
+
+export function sourceLines({
+  name,
+  phase,
+  lag,
+  message,
+  pauseSeconds,
+  skipped = [],
+}: SourceStatus): string[] {
+  const details = [
+    phase,
+    ...(lag ? [`lag ${lag}`] : []),
+    ...(pauseSeconds === undefined ? [] : [`writes paused for ${pauseSeconds} s`]),
+  ];
+  return [
+    `Source ${name}: ${details.join(', ')}${message ? `; ${message}` : ''}`,
+    ...(phase === 'Promoted' ? [] : skipped.map((text) => `  Not copied: ${text}`)),
+  ];
 }
 
 function colourOf({ phase, settled }: ClusterView) {

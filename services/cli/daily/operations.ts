@@ -53,7 +53,7 @@ const done = (message: string): Result => ({ isDone: true, message });
 const specOf = ({ resource }: Cluster) =>
   (resource['spec'] ?? {}) as { paused?: boolean; stopped?: boolean; maintenance?: object };
 
-function refuseIf(cluster: Cluster, ...fields: ('paused' | 'stopped')[]): void {
+export function refuseIf(cluster: Cluster, ...fields: ('paused' | 'stopped')[]): void {
   const field = fields.find((each) => specOf(cluster)[each]);
   if (field)
     throw new QuorateError('KUBE_REFUSED', `${cluster.resource.metadata.name} has spec.${field}: true`);

@@ -24,7 +24,7 @@ export interface RunOptions {
   wait: boolean;
 }
 
-const exitCodes = { done: 0, failed: 1, blocked: 3 };
+export const exitCodes = { done: 0, failed: 1, blocked: 3 };
 
 /** Returns the exit code. */
 export async function runOperation(
@@ -32,7 +32,7 @@ export async function runOperation(
   operation: Operation,
   options: RunOptions,
 ): Promise<number> {
-  const { kube, engine, key } = target;
+  const { key } = target;
   const screen = openScreen(process.stdout);
   const before = await read(target);
   const shown = await forecastOf(target, before.resource, operation.edit(before, Date.now())).catch(
@@ -54,11 +54,22 @@ export async function runOperation(
     screen.line('Nothing was changed.');
     return exitCodes.failed;
   }
+  return applyOperation({ ...target, resource: before.resource }, operation, options.wait, screen);
+}
+
+/** Writes the edit, and follows it if `waits`. Returns the exit code. */
+export async function applyOperation(
+  target: NamedCluster,
+  operation: Operation,
+  waits: boolean,
+  screen: Screen,
+): Promise<number> {
+  const { kube, engine, key } = target;
   const since = new Date();
   const { spec, annotations } = operation.edit(await read(target), since.getTime());
-  const patch = { metadata: { uid: before.resource.metadata.uid, annotations }, spec };
+  const patch = { metadata: { uid: existing(target).metadata.uid, annotations }, spec };
   await kube.patch(resourceTypeOf(engine.resource), key.namespace, key.name, patch);
-  if (options.wait) return follow(target, operation, since, screen);
+  if (waits) return follow(target, operation, since, screen);
   screen.line(`Requested. To follow it: quorate status ${formatKey(key)} --watch`);
   return exitCodes.done;
 }

@@ -51,7 +51,8 @@ export async function chooseKubeconfig({ kubeconfig, context, dir }: Target): Pr
   return false;
 }
 
-function contextFile(context: string): string {
+/** A kubeconfig that only selects the context. It goes first in a list of files. */
+export function contextFile(context: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-context-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   const file = join(folder, 'config');

@@ -50,6 +50,8 @@ export const backupDriver: BackupDriver = {
 
   log,
 
+  source: async () => (await import('../source/index.ts')).sourceDriver,
+
   // See pod/own-data.sh for the second name.
   hasBegun: (folder) => ['db', 'db.own'].some((name) => existsSync(join(folder, name))),
 

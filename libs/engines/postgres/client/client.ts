@@ -3,7 +3,7 @@ import type { MemberOptions } from '../../../members/auth/credentials.ts';
 import type { Connection } from '../../../members/client/member-client.ts';
 import type { UserAdmin } from '../../../members/steps/users.ts';
 import { forAnyRole, ownRole, restoreRole } from '../account.ts';
-import { segmentBytes } from '../backup/wal-files.ts';
+import { segmentAt, segmentBytes } from '../backup/wal-files.ts';
 import { isPostgresError, postgresError } from '../errors.ts';
 import {
   bytesOf,
@@ -32,6 +32,7 @@ import { hasFreeSpace, volumeOf } from './disk-space.ts';
 import { escapeLiteral } from './driver.ts';
 import { type UpgradeAdmin, uncopiedOf, upgradeAdmin, upgradeBlockersOf } from './major-upgrade.ts';
 import {
+  currentTimeline,
   factOf,
   isDetached,
   isWalSegment,
@@ -39,12 +40,19 @@ import {
   positionOf,
   statusQuery,
   timeline,
+  visibleLocation,
 } from './query.ts';
 import { setUpDatabase } from './setup.ts';
 import { type SlotAdmin, slotAdmin, withDatabase } from './slots.ts';
+import { type StandbyAdmin, standbyAdmin } from './standby.ts';
 import { userAdmin, verifierFor, verifierOf } from './users.ts';
 
-export interface PostgresServer extends Connection<ServerFact>, UserAdmin, SlotAdmin, UpgradeAdmin {
+export interface PostgresServer
+  extends Connection<ServerFact>,
+    UserAdmin,
+    SlotAdmin,
+    UpgradeAdmin,
+    StandbyAdmin {
   /** Detaches a replica, so that it acknowledges no more writes. Returns whether it has replayed all its WAL. */
   turnAway(): Promise<boolean>;
   /** The LSN that a replica has received. */
@@ -145,9 +153,9 @@ export const connectPostgres: Connect = (ip, options) => {
     const text = formatSyncStandbys(confirming);
     await set({ synchronous_standby_names: text });
     const list = confirming.names.map((name) => escapeLiteral(name)).join(', ') || 'NULL';
-    // Every WAL sender must have reloaded, so that a removed standby no longer counts.
+    // Every WAL sender must have reloaded, so that a removed standby no longer counts. In recovery, none counts yet.
     const isInForce = `current_setting('synchronous_standby_names') = ${escapeLiteral(text)} AND NOT EXISTS (
-      SELECT FROM pg_stat_replication WHERE (sync_priority > 0) <> coalesce(application_name IN (${list}), false))`;
+      SELECT FROM pg_stat_replication WHERE NOT pg_is_in_recovery() AND (sync_priority > 0) <> coalesce(application_name IN (${list}), false))`;
     if (!(await awaitTrue(isInForce))) return false;
     // Commits only wait once the checkpointer has reloaded too, which it does between tasks.
     await sleep(reloadMs, undefined, { signal });
@@ -161,6 +169,27 @@ export const connectPostgres: Connect = (ip, options) => {
     void ask(commit).catch(() => undefined);
     return awaitTrue(`(SELECT count(pg_terminate_backend(pid)) > 0 FROM pg_stat_activity
       WHERE wait_event = 'SyncRep' AND query = ${escapeLiteral(commit)})`);
+  }
+
+  /** PostgreSQL picks the timeline after the last one it knows. Those assigned to other primaries are skipped. */
+  async function skipTimelines(present: number, next: number): Promise<void> {
+    const commands: string[] = [];
+    for (let number = present + 1; number < next; number++) {
+      const file = `${databaseFolder}/pg_wal/${timelineName(number)}.history`;
+      // An earlier promotion may have finished meanwhile, and its history must stay.
+      commands.push(`[ -s ${file} ] || printf "1\\t0/1\\t${passedOver}\\n" >${file}`);
+    }
+    if (commands.length > 0)
+      await ask(`COPY (SELECT WHERE false) TO PROGRAM ${escapeLiteral(commands.join('; '))}`);
+  }
+
+  /** Whether enough of the standbys have flushed all WAL so far. */
+  async function isReplicated({ count, names }: SyncStandbys): Promise<boolean> {
+    if (count === 0) return true;
+    const list = names.map((name) => escapeLiteral(name)).join(', ') || 'NULL';
+    const reached = await queryValue<string>(visibleLocation);
+    return awaitTrue(`(SELECT count(*) FROM pg_stat_replication WHERE application_name IN (${list})
+      AND flush_lsn >= '${reached}') >= ${count}`);
   }
 
   const confirmNothing = async (): Promise<string | undefined> =>
@@ -199,19 +228,11 @@ export const connectPostgres: Connect = (ip, options) => {
 
     reached: () => positionAt('greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())'),
 
-    shows: () =>
-      positionAt(
-        'CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_flush_lsn() END',
-      ),
+    shows: () => positionAt(visibleLocation),
 
     async lead(position, number, confirming) {
       await set({ synchronous_standby_names: formatSyncStandbys(confirming) });
-      // PostgreSQL picks the timeline after the last one it knows. Skip those assigned to lost primaries.
-      const passed = Array.from({ length: Math.max(0, number - position.timeline - 1) }, (_, index) =>
-        timelineName(position.timeline + 1 + index),
-      );
-      for (const name of passed)
-        await ask(write(`${databaseFolder}/pg_wal/${name}.history`, `1\t0/1\t${passedOver}`));
+      await skipTimelines(position.timeline, number);
       const isThere = `${isDetached} AND pg_last_wal_replay_lsn() = '${locationOf(position.bytes)}'`;
       const [promoted] = await ask<{ done: boolean }>(`SELECT pg_promote(true, 3) AS done WHERE ${isThere}`);
       return (
@@ -221,12 +242,14 @@ export const connectPostgres: Connect = (ip, options) => {
 
     async lacksFor({ timeline: number, bytes }) {
       // The next segment that the replica needs may not exist yet.
-      const [own] = await ask<{ digits: string; has: boolean }>(
-        `SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) AS digits,
-          min(substr(name, 9)) <= substr(pg_walfile_name('${locationOf(bytes)}'::pg_lsn + 1), 9) AS has
-          FROM pg_ls_waldir() WHERE ${isWalSegment}`,
+      const needed = segmentAt({ timeline: number, bytes: Number.parseInt(bytes, 16) }).slice(8);
+      const [own] = await ask<{ digits: string; has: boolean; isStandby: boolean }>(
+        `SELECT ${currentTimeline} AS digits, min(substr(name, 9)) <= '${needed}' AS has,
+          pg_is_in_recovery() AS "isStandby" FROM pg_ls_waldir() WHERE ${isWalSegment}`,
       );
       const current = Number.parseInt(own?.digits ?? '', 16);
+      // The replica has seen a failover of the source that its designated primary has yet to follow.
+      if (own?.isStandby && number > current) return undefined;
       if (number !== current) {
         const file = `${databaseFolder}/pg_wal/${timelineName(current)}.history`;
         const history = current === 1 ? '' : await queryValue<string>(`pg_read_file(${escapeLiteral(file)})`);
@@ -263,15 +286,7 @@ export const connectPostgres: Connect = (ip, options) => {
       await ask(`COPY (SELECT 1) TO PROGRAM 'echo "${forAnyRole}$MEMBERS_PASSWORD" >${passwordFile}'`);
     },
 
-    async confirmBy(confirming) {
-      const { count, names } = confirming;
-      if (!(await setSyncStandbys(confirming))) return false;
-      if (count === 0) return true;
-      const list = names.map((name) => escapeLiteral(name)).join(', ') || 'NULL';
-      const reached = await queryValue<string>('pg_current_wal_flush_lsn()');
-      return awaitTrue(`(SELECT count(*) FROM pg_stat_replication WHERE application_name IN (${list})
-        AND flush_lsn >= '${reached}') >= ${count}`);
-    },
+    confirmBy: async (confirming) => (await setSyncStandbys(confirming)) && isReplicated(confirming),
 
     async beginAnew(how, isRestarted) {
       await ask(write(resyncFile, how));
@@ -306,6 +321,11 @@ export const connectPostgres: Connect = (ip, options) => {
 
     ...userAdmin(ask, queryValue<boolean>),
     ...slotAdmin(ask, awaitTrue),
+    ...standbyAdmin({
+      ...{ ask, awaitTrue, set, skipTimelines, isReplicated },
+      hasReplayed: () => awaitTrue(isDetached, terminateBlockingQueries),
+      restart: () => server.restart(),
+    }),
     ...upgradeAdmin(ask, awaitTrue, confirmNothing),
   };
   return server;

@@ -32,14 +32,35 @@ export const isWalSegment = `name ~ '^[0-9A-F]{24}$'`;
 /** Read from the WAL file names, because the control file may be stale. */
 export const timeline = `(SELECT max(substr(name, 1, 8)) FROM pg_ls_waldir() WHERE ${isWalSegment})`;
 
+/**
+ * Marks the designated primary of a standby. The setting is otherwise unused, can be reloaded, and is not passed on to
+ * clones.
+ */
+export const designation = { restore_command: 'false' };
+
+export const isDesignated = `(pg_is_in_recovery() AND current_setting('restore_command') = '${designation.restore_command}')`;
+
+/** The timeline that a primary writes or a replica replays. */
+export const currentTimeline = `CASE WHEN pg_is_in_recovery() THEN ${timeline}
+  ELSE substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) END`;
+
+/** The LSN visible to clients. */
+export const visibleLocation =
+  'CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_flush_lsn() END';
+
+/** A setting of the databases that a promoted standby has made read-only. */
+export const supersededSetting = 'quorate.superseded';
+
 export const statusQuery = `SELECT json_build_object(
   'version', split_part(current_setting('server_version'), ' ', 1),
   'id', extract(epoch FROM pg_postmaster_start_time())::text,
-  'isPrimary', NOT pg_is_in_recovery(),
+  'isPrimary', NOT pg_is_in_recovery() OR ${isDesignated},
+  'standby', CASE WHEN ${isDesignated} THEN ${timeline} END,
+  'isSuperseded', EXISTS (SELECT FROM pg_db_role_setting WHERE '${supersededSetting}=yes' = ANY (setconfig)),
   'conninfo', current_setting('primary_conninfo'),
-  'isLinked', EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'
+  'isLinked', NOT ${isDesignated} AND EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'
     AND last_msg_receipt_time > clock_timestamp() - interval '${silentSeconds} s'),
-  'position', CASE WHEN pg_is_in_recovery() AND ${isDetached}
+  'position', CASE WHEN pg_is_in_recovery() AND NOT ${isDesignated} AND ${isDetached}
     THEN json_build_object('timeline', ${timeline}, 'location', pg_last_wal_replay_lsn()) END,
   'confirming', current_setting('synchronous_standby_names'),
   'copies', (SELECT json_agg(application_name) FROM pg_stat_replication
@@ -78,7 +99,11 @@ export interface MemberStatus
     | 'slots'
     | 'setups'
     | 'slotSync'
+    | 'standby'
+    | 'isSuperseded'
   > {
+  standby: string | null;
+  isSuperseded: boolean;
   lacksAccount: boolean;
   slots: string[] | null;
   slotSync: SlotSync;
@@ -105,6 +130,8 @@ export function factOf(answer: MemberStatus): ServerFact {
     slots,
     slotSync,
     setups: outcomes,
+    standby,
+    isSuperseded,
     ...report
   } = rest;
   const { isPrimary } = report;
@@ -119,6 +146,8 @@ export function factOf(answer: MemberStatus): ServerFact {
     ...(behind && { behind }),
     access: isPrimary ? { users: users ?? {}, databases: databases ?? {} } : noAccess,
     restartFor: (restartFor ?? []).toSorted(),
+    ...(standby && { standby: { timeline: Number.parseInt(standby, 16) } }),
+    ...(isPrimary && !standby && isSuperseded && { isSuperseded }),
     ...(lacksAccount && { lacksAccount }),
     ...(isPrimary && outcomes && { setups: outcomes }),
     ...(isPrimary && slots && { slots }),

@@ -59,3 +59,19 @@ export const hbaRules = (settings: string): string =>
 export const backupName = 'base.tar';
 export const restoredFolder = 'restored';
 export const restoredFile = 'other-passwords';
+
+/** If present with `resyncFile`, it has the `conninfo` of the source that a standby's designated primary resyncs from. */
+export const resyncSourceFile = `${dataFolder}/anew-from`;
+
+/** The CA of `spec.source`, and where a standby's first member has its Secret mounted. */
+export const sourceAuthorityFile = `${dataFolder}/source-ca.crt`;
+export const sourceFolder = '/etc/postgres-source';
+
+/** In a standby's config. A former primary then starts in recovery. */
+export const standbyLine = '# read-only standby of spec.source';
+
+/** Replaces that line during a promotion, where the other side reads it. */
+export const promotingLine = '# promotion of the standby is under way';
+
+/** In the config while a migration may create and replace databases. */
+export const migrationLine = '# read-only migration from spec.source';

@@ -1,6 +1,6 @@
 #!/bin/sh
 # A member with data starts in the role that it had. One without data clones the primary. The argument "first" runs initdb
-# instead, and "successor" makes the target of a major upgrade.
+# instead, and "successor" makes the target of a major upgrade. "standby" clones $SOURCE, another cluster.
 
 set -eu
 umask 077
@@ -18,6 +18,8 @@ if ! id -un >/dev/null 2>&1; then
   done
 fi
 export PGUSER=quorate-admin PGDATABASE=postgres
+# Tells Quorate that this script knows the file anew-from.
+export CLONES_SOURCE=yes
 # fsGroup makes old files group-accessible. libpq ignores such a password file, and the server refuses such a key.
 rm -f passwords tls.new
 echo "*:*:*:*:$MEMBERS_PASSWORD" >/data/passwords
@@ -76,13 +78,25 @@ host replication postgres,quorate-admin all scram-sha-256'
 quoted=$(printf %s "$PASSWORD" | sed "s/'/''/g")
 asks() { psql "$primary" --no-psqlrc --tuples-only --no-align --command "$1"; }
 
+# The designated primary of a standby is in recovery, and only it has a restore_command.
+is_primary() { [ "$(asks "SELECT NOT pg_is_in_recovery() OR current_setting('restore_command') = 'false'")" = t ]; }
+
+# If no member is primary, the file anew-from names the source to clone.
 find_primary() {
   # The TLS mode may have changed since this pod was created.
   secured=$(! grep -qF '# nobody comes without TLS' /data/settings.conf || echo 'sslmode=verify-ca sslrootcert=/etc/postgres-tls/ca.crt')
-  # shellcheck disable=SC2153 # PRIMARY comes from the environment
-  primary="host=$PRIMARY port=5432 user=quorate-admin dbname=postgres connect_timeout=5 $secured"
-  until [ "$(asks 'SELECT NOT pg_is_in_recovery()')" = t ]; do
-    echo "waiting for a primary at $PRIMARY to clone from"
+  while :; do
+    # shellcheck disable=SC2153 # PRIMARY comes from the environment
+    primary="host=$PRIMARY port=5432 user=quorate-admin dbname=postgres connect_timeout=5 $secured"
+    if is_primary; then
+      rm -f anew-from
+      return
+    fi
+    if [ -e anew-from ]; then
+      primary=$(cat anew-from)
+      ! is_primary || return 0
+    fi
+    echo "waiting for a primary to clone from: $primary"
     sleep 1
     [ -z "$ending" ] || exit 0
   done
@@ -107,6 +121,11 @@ CREATE DATABASE app OWNER app
 DO 'BEGIN CREATE ROLE "quorate-admin"; EXCEPTION WHEN duplicate_object THEN NULL; END'; ALTER ROLE "quorate-admin" SUPERUSER LOGIN REPLICATION CONNECTION LIMIT -1 VALID UNTIL 'infinity' PASSWORD '$MEMBERS_PASSWORD'; ALTER ROLE "quorate-admin" RESET ALL
 SQL
   mv new db
+fi
+
+if [ "$1" = standby ] && [ ! -e db ] && [ -n "${SOURCE:-}" ]; then
+  printf %s "$SOURCE" >anew-from
+  [ ! -e /etc/postgres-source/ca.crt ] || cat /etc/postgres-source/ca.crt >source-ca.crt
 fi
 
 # Prints a field of pg_control, such as the timeline or the cluster state.
@@ -140,6 +159,16 @@ SQL
   rm -f other-passwords moment
 fi
 
+# A primary that was down during the demotion of its cluster must not take a single write.
+case "$SETTINGS" in *'# read-only standby of spec.source'*)
+  if [ -e db ] && [ ! -e db/standby.signal ]; then
+    echo "restore_command = 'false'" >>db/postgresql.auto.conf
+    touch db/standby.signal
+    sync
+  fi
+  ;;
+esac
+
 ending=
 child=
 holder=
@@ -167,8 +196,11 @@ run() {
 
 # The data is consistent only after more WAL from the primary. Quorate sets the real application_name once the server runs.
 as_replica() {
-  echo "primary_conninfo = 'host=$PRIMARY user=quorate-admin passfile=/data/passwords application_name=anew $secured'" \
-    >"$1/postgresql.auto.conf"
+  if [ -e anew-from ]; then
+    printf '%s\n' "primary_conninfo = '$primary'" "restore_command = 'false'"
+  else
+    echo "primary_conninfo = 'host=$PRIMARY user=quorate-admin passfile=/data/passwords application_name=anew $secured'"
+  fi >"$1/postgresql.auto.conf"
   touch "$1/standby.signal"
   sync
 }
@@ -223,7 +255,7 @@ resync() {
     if [ "$(asks 'SELECT timeline_id FROM pg_control_checkpoint()')" != "$(control "Latest checkpoint's TimeLineID")" ] &&
       run pg_rewind --target-pgdata=db --source-server="$primary"; then
       as_replica db
-      rm /data/anew
+      rm -f /data/anew anew-from
       return
     fi
     [ -z "$ending" ] || exit 0
@@ -239,7 +271,7 @@ resync() {
   as_replica copy
   rm -rf db
   mv copy db
-  rm /data/anew
+  rm -f /data/anew anew-from
 }
 
 begin_as_upgrade_target() {

@@ -15,6 +15,8 @@ export interface Data {
   /** The switch point of each earlier timeline. */
   left: Record<number, number>;
   isReplica: boolean;
+  /** Is the designated primary of a standby: it has replicas, and takes no writes. */
+  isDesignated?: boolean;
   /** The upstream member. */
   follows: string | null;
   /** Replication requires TLS. */

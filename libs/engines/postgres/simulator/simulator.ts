@@ -6,6 +6,7 @@ import type { Disk } from '../../../members/simulator/node.ts';
 import type { Connect, PostgresServer } from '../client/client.ts';
 import { postgresError } from '../errors.ts';
 import { fencingStandbys, locationOf, noStandbys, type PostgresStatus, type ServerFact } from '../facts.ts';
+import { standbyLine } from '../pod/files.ts';
 import { upgradeLine } from '../pod/major-upgrade.ts';
 import { acceptedConnectionsOf, type Data, dataOf, isOnlyTls, type Server } from './server.ts';
 
@@ -79,7 +80,7 @@ export function postgresSimulator({
         if (server.tls?.without === false && primary.tls?.withTls === false) continue;
         copyAll(server, primary);
         Object.assign(data, { isReplica: true, follows: null, isSecured: false });
-        Object.assign(data, { confirming: noStandbys, isRecloning: false });
+        Object.assign(data, { confirming: noStandbys, isRecloning: false, isDesignated: false });
         server.isWaiting = false;
         continue;
       }
@@ -100,7 +101,7 @@ export function postgresSimulator({
     all().filter((each) => isUp(each) && each.isLinked && each.data.follows === process.name);
 
   function write(): void {
-    for (const primary of all().filter((each) => isUp(each) && isLeading(each))) {
+    for (const primary of all().filter((each) => isUp(each) && isLeading(each) && !each.data.isDesignated)) {
       const { data, process } = primary;
       data.writes.push(++given);
       link();
@@ -140,6 +141,7 @@ export function postgresSimulator({
     return {
       ...(isPrimary && isGiving && { obstacles: [...obstacles] }),
       ...(data.isGetting && { uncopied: 0 }),
+      ...(data.isDesignated && { standby: { timeline: data.timeline } }),
       id,
       isPrimary,
       isLinked: !isPrimary && isLinked,
@@ -187,6 +189,28 @@ export function postgresSimulator({
         if (data.follows !== null || positionOf(data).bytes !== position.bytes) return false;
         Object.assign(data, { isReplica: false, timeline });
         data.left[position.timeline] = data.writes.length;
+        return true;
+      },
+      async designate(position, confirming) {
+        const { data } = await at();
+        if (data.follows !== null || positionOf(data).bytes !== position.bytes) return false;
+        Object.assign(data, { isReplica: false, isDesignated: true, confirming });
+        return true;
+      },
+      async leaveSource() {
+        Object.assign((await at()).data, { isReplica: true, isDesignated: false, follows: null });
+      },
+      async demote() {
+        const server = await at();
+        server.id = `run-${++given}`;
+        server.data.isDesignated = true;
+      },
+      // The simulator has no source.
+      finishReplay: async () => (await at()).data.isDesignated === true,
+      async promoteStandby(_present, timeline) {
+        const { data } = await at();
+        data.left[data.timeline] = data.writes.length;
+        Object.assign(data, { isDesignated: false, timeline });
         return true;
       },
       async lacksFor({ timeline, bytes }) {
@@ -268,7 +292,8 @@ export function postgresSimulator({
       const { name, disk, command, image } = process;
       const pod = podOf(name);
       const isUpgradeTarget = command.at(-1) === 'successor';
-      const isFirst = command.at(-1) === 'first' || isUpgradeTarget;
+      const isDesignated = command.at(-1) === 'standby';
+      const isFirst = command.at(-1) === 'first' || isUpgradeTarget || isDesignated;
       const isNew = dataOf(disk) === undefined;
       const major = Number.parseInt(image.split(':').at(-1) ?? '', 10);
       disk['data'] ??= {
@@ -276,6 +301,7 @@ export function postgresSimulator({
         timeline: 1,
         left: {},
         isReplica: !isFirst,
+        isDesignated,
         follows: null,
         isSecured: false,
         confirming: noStandbys,
@@ -286,6 +312,8 @@ export function postgresSimulator({
       } satisfies Data;
       const data = disk['data'] as Data;
       if (data.major !== major) return `database files are incompatible with server: ${data.major}`;
+      if (!data.isReplica && pod?.metadata.annotations?.[configAnnotation]?.includes(standbyLine))
+        data.isDesignated = true;
       const isLinked = disk['isLinked'] === true;
       delete disk['isLinked'];
       servers.set(name, {
@@ -308,6 +336,7 @@ export function postgresSimulator({
         timeline: 1,
         left: {},
         isReplica: !isPrimary,
+        isDesignated: answer.value.standby !== undefined,
         follows,
         isSecured,
         confirming,

@@ -7,6 +7,7 @@ import type { ApplyConfig } from '../../../members/steps/config.ts';
 import { createMember, recordNumber } from '../../../members/steps/plan.ts';
 import { highestNumber } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
+import { isStandby } from '../source/mode.ts';
 import { leaderAt } from '../steps/plan.ts';
 import { isRunningPrimary, type World } from '../topology.ts';
 
@@ -48,19 +49,19 @@ export const bootstrapping: Situation<World> = {
       // An earlier pod may have left a binding Secret without the CA that this one needs.
       const steps = [
         ...(binding?.ok && binding.value?.state === 'outdated' ? ensureUnformed(world) : []),
-        ...createMember(world, number, 'first', why),
+        ...createMember(world, number, isStandby(world) ? 'standby' : 'first', why),
       ];
       return { message: `starting ${name}: ${why}`, steps };
     }
     if (!isRunningPrimary(first))
       return {
-        message: `waiting for ${name} to accept writes`,
+        message: `waiting for ${name} to ${isStandby(world) ? 'clone the source' : 'accept writes'}`,
         about: [name],
         // It may need corrected settings to start.
         steps: [...ensureUnformed(world), ...(settingsReloaded.decide(world)?.steps ?? [])],
         requeueAfterMs: 500,
       };
-    const why = `${name} accepts writes: the cluster is bootstrapped`;
+    const why = `${name} ${isStandby(world) ? 'has cloned the source' : 'accepts writes'}: the cluster is bootstrapped`;
     const formed = { ...notes, formed: true, leader: leaderAt(first, 1) };
     return {
       message: why,

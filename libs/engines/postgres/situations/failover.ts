@@ -5,7 +5,8 @@ import { whyLeaving } from '../../../members/nodes/state.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import { isAhead, type Position } from '../facts.ts';
 import { roles } from '../rules.ts';
-import { detach, leaderAt, promote, recordPrimary, requiredAcks } from '../steps/plan.ts';
+import { isStandby } from '../source/mode.ts';
+import { designate, detach, leaderAt, promote, recordPrimary, requiredAcks } from '../steps/plan.ts';
 import {
   hasReturned,
   isResponding,
@@ -126,13 +127,16 @@ function promoted(world: World, candidates: Detached[], cause: string): Decided 
 function promotionSteps(world: World, server: Detached, others: Server[], why: string) {
   const { notes, template } = world;
   const { position } = server.report;
-  const timeline = Math.max(notes?.leader?.timeline ?? 1, position.timeline) + 1;
+  // A standby replays the timelines of its source, and starts none.
+  const timeline = Math.max(notes?.leader?.timeline ?? 1, position.timeline) + (isStandby(world) ? 0 : 1);
   const names = others.map(({ name }) => name).sort();
   const confirming = { count: requiredAcks(template.members, names), names };
   return [
     ...takeRole(world, roles.primary, [server.pod]),
     ...recordPrimary(world, leaderAt(server, timeline), why),
-    promote(server, position, timeline, confirming, why),
+    isStandby(world)
+      ? designate(server, position, confirming, why)
+      : promote(server, position, timeline, confirming, why),
     ...giveRole(roles.primary, server.pod),
   ];
 }

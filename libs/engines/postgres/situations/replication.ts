@@ -24,6 +24,11 @@ export const deposed: Situation<World> = {
     const { primary, replicas } = world;
     const server = replicas.filter(isRunningPrimary).find(({ pod }) => !isTerminating(pod));
     if (!server || !isRunningPrimary(primary)) return undefined;
+    if (server.report.standby) {
+      const why = `${server.name}: no longer streams from the source, because ${primary.name} is primary`;
+      const step = { step: 'leaveSource', subject: server.name, why, args: processOf(server) };
+      return { message: why, steps: [step], requeueAfterMs: 100 };
+    }
     const why = `${server.name}: rewinding the former primary to rejoin as a replica of ${primary.name}`;
     const update = updateIn(world, server);
     const steps = [
@@ -85,7 +90,10 @@ export const syncStandbysChanged: Situation<World> = {
     const { primary, template, notes } = world;
     if (!isRunningPrimary(primary) || !notes?.leader) return undefined;
     const names = streamingReplicas(world).map(({ name }) => name);
-    const { confirming: present, isAwaited } = primary.report;
+    const { confirming: present, standby } = primary.report;
+    // A standby has no commits, but its promotion waits for the same replicas.
+    const isAwaited =
+      primary.report.isAwaited || (standby !== undefined && notes.source?.phase === 'Detaching');
     const count = requiredAcks(template.members, names);
     // A lone primary that is still fenced after an aborted upgrade would block its next client.
     const isKept = !isDeepStrictEqual(present, fencingStandbys) || notes.leader.copies !== undefined;

@@ -2,12 +2,14 @@ import type { Situation } from '../../../members/index.ts';
 import type { Cause } from '../../../members/status/degraded.ts';
 import { digest } from '../../../reconciler/digest.ts';
 import type { Setup } from '../setup.ts';
+import { followsSource } from '../source/mode.ts';
 import { processOf } from '../steps/plan.ts';
 import { isRunningPrimary, type World } from '../topology.ts';
 
 /** The databases whose setup has not succeeded. A failed one is tried again with another spec or image. */
-function unfinished({ spec, primary }: World): { setup: Setup; error: string | undefined }[] {
-  if (!isRunningPrimary(primary)) return [];
+function unfinished(world: World): { setup: Setup; error: string | undefined }[] {
+  const { spec, primary } = world;
+  if (!isRunningPrimary(primary) || followsSource(world)) return [];
   const { access, setups = {} } = primary.report;
   const created = (spec.databases ?? []).filter(({ name, owner }) => access.databases[name] === owner);
   return [{ ...spec, name: 'app' }, ...created].flatMap(

@@ -16,6 +16,7 @@ import { maxSlotWalSize } from '../config.ts';
 import { formedLine } from '../pod/files.ts';
 import { logicalLine, upgradeLine } from '../pod/major-upgrade.ts';
 import { roles } from '../rules.ts';
+import { followsSource } from '../source/mode.ts';
 import type { FinalSync } from '../steps/index.ts';
 import { leaderAt, processOf } from '../steps/plan.ts';
 import { isResponding, isRunningPrimary, type World } from '../topology.ts';
@@ -40,6 +41,7 @@ export function upgradeSourceLines(
   sizes: readonly string[],
 ): string[] {
   if (!notes?.formed || (!notes.successor && majorOf(askedVersion) <= majorOf(template.version))) return [];
+  if (followsSource({ notes }) && !notes.successor) return [];
   const most = maxSlotWalSize(sizes);
   // Setting `wal_level` takes a restart, so skip it while the upgrade is blocked. Once set, keep it: reverting takes
   // another restart, and blockers can be intermittent.
@@ -212,6 +214,11 @@ export const upgrading: Situation<World> = {
     const { notes, primary, successor, askedVersion, template } = world;
     if (majorOf(askedVersion) <= majorOf(template.version) || !notes?.leader) return undefined;
     if (!isRunningPrimary(primary)) return undefined;
+    if (followsSource(world))
+      return refused(
+        'the cluster follows spec.source',
+        'revert spec.version, and upgrade after the promotion',
+      );
     if (!template.claim)
       return refused('the members have no PVCs', 'revert spec.version, and restore a backup');
     if (template.backup?.continuous)

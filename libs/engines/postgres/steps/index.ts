@@ -9,6 +9,7 @@ import { setupLimitMs } from '../client/setup.ts';
 import { fencingStandbys, locationOf, type Position, type ServerFact, type SyncStandbys } from '../facts.ts';
 import { poolerSteps } from '../pooler/console.ts';
 import type { Setup } from '../setup.ts';
+import { standbySteps } from './standby.ts';
 
 /** Steps that act on the servers. Each rechecks its preconditions first. */
 
@@ -175,6 +176,8 @@ export function postgresSteps(
       }),
 
     ...poolerSteps,
+
+    ...standbySteps(connect, atSeen),
 
     restoreAccount: (args: Process, context) =>
       atSeen(args, context, async (server) => {

@@ -12,6 +12,7 @@ import {
   type World,
 } from '../topology.ts';
 import type { Follow, Process, Promote, Resync, SetSyncStandbys } from './index.ts';
+import type { Designate } from './standby.ts';
 
 /** Builds the plan steps for a primary and its replicas. Pure. */
 
@@ -101,6 +102,17 @@ export function promote(
 ): Step {
   const args: Promote = { ...processOf(server), position, timeline, confirming };
   return { step: 'lead', subject: server.name, why, args };
+}
+
+/** The standby's form of a promotion. */
+export function designate(
+  server: Responding,
+  position: Position,
+  confirming: SyncStandbys,
+  why: string,
+): Step {
+  const args: Designate = { ...processOf(server), position, confirming };
+  return { step: 'designate', subject: server.name, why, args };
 }
 
 /** Whether a failover based on `noted` finds every write acknowledged under this setting. */

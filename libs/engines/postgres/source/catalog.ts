@@ -1,0 +1,105 @@
+import type { Database } from './connections.ts';
+
+/** What a migration reads from the source's catalogs. The queries run on PostgreSQL 10 and later. */
+
+export const relations = 'pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace';
+
+/** Neither PostgreSQL's nor an extension's. */
+export const isUsers = `nspname !~ '^pg_' AND nspname <> 'information_schema'
+  AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = pg_class.oid AND deptype = 'e')`;
+
+/** The tables whose rows are replicated. Those of a partitioned table are in its partitions. */
+export const isReplicated = `relkind = 'r' AND relpersistence = 'p' AND ${isUsers}`;
+
+/** Quoted, so that it can be used in SQL. */
+export const relationName = `format('%I.%I', nspname, relname)`;
+
+export interface SourceDatabase {
+  name: string;
+  /** The source's user may connect to it. */
+  isReadable: boolean;
+  owner: string;
+  encoding: string;
+  collate: string;
+  ctype: string;
+  /** From PostgreSQL 15: `c` for libc, `i` for ICU, `b` for builtin, and the locale of the last two. */
+  provider: string | null;
+  locale: string | null;
+}
+
+/** Managed services keep these for themselves. */
+const ofProviders = ['rdsadmin', 'cloudsqladmin', 'alloydbadmin', 'azure_maintenance', 'azure_sys'];
+
+export const databasesOf = (server: Database): Promise<SourceDatabase[]> =>
+  server.ask(
+    `SELECT datname AS name, has_database_privilege(oid, 'CONNECT') AS "isReadable", pg_get_userbyid(datdba) AS owner,
+      pg_encoding_to_char(encoding) AS encoding, datcollate AS collate, datctype AS ctype,
+      to_jsonb(each) ->> 'datlocprovider' AS provider,
+      coalesce(to_jsonb(each) ->> 'datlocale', to_jsonb(each) ->> 'daticulocale') AS locale
+      FROM pg_database AS each WHERE datallowconn AND datname <> 'template1' AND datname <> ALL ($1) ORDER BY datname`,
+    [ofProviders],
+  );
+
+export const textsOf = async (database: Database, query: string, values?: unknown[]): Promise<string[]> =>
+  (await database.run<Record<string, string>>(query, values)).flatMap((row) => Object.values(row));
+
+/** The replicated tables that are not in this publication. */
+export const unpublishedIn = (database: Database, publication: string): Promise<string[]> =>
+  textsOf(
+    database,
+    `SELECT ${relationName} FROM ${relations} WHERE ${isReplicated} AND pg_class.oid NOT IN (
+      SELECT prrelid FROM pg_publication_rel JOIN pg_publication ON pg_publication.oid = prpubid WHERE pubname = $1)
+      ORDER BY 1`,
+    [publication],
+  );
+
+export const hasTables = async (database: Database): Promise<boolean> =>
+  (await database.ask(`SELECT FROM ${relations} WHERE ${isReplicated} LIMIT 1`)).length > 0;
+
+const about = (text: string, condition: string): string =>
+  `SELECT format('${text}', ${relationName}, current_user) FROM ${relations} WHERE ${condition}`;
+
+/** What prevents the migration of a database, each with its remedy. */
+export const obstaclesIn = (database: Database): Promise<string[]> =>
+  textsOf(
+    database,
+    [
+      // Once such a table is published, its UPDATEs and DELETEs fail on the source.
+      about(
+        '%s has no replica identity: add a primary key, or run ALTER TABLE %1$s REPLICA IDENTITY FULL',
+        `${isReplicated} AND relreplident <> 'f' AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = pg_class.oid
+          AND indimmediate AND indisvalid AND (relreplident = 'd' AND indisprimary OR relreplident = 'i' AND indisreplident))`,
+      ),
+      `SELECT DISTINCT format('only the owner of a table can publish it: GRANT %I TO %I', pg_get_userbyid(relowner), current_user)
+        FROM ${relations} WHERE ${isReplicated} AND NOT pg_has_role(relowner, 'USAGE')`,
+      about(
+        '%s hides rows: ALTER ROLE %I BYPASSRLS',
+        `CASE WHEN ${isReplicated} THEN row_security_active(pg_class.oid) END`,
+      ),
+      about(
+        '%s cannot be read: GRANT SELECT ON %1$s TO %I, and USAGE on its schema',
+        `relkind IN ('r', 'p', 'S') AND ${isUsers}
+          AND NOT (has_table_privilege(pg_class.oid, 'SELECT') AND has_schema_privilege(relnamespace, 'USAGE'))`,
+      ),
+      `SELECT format('a publication cannot be created: GRANT CREATE ON DATABASE %I TO %I', current_database(), current_user)
+        WHERE NOT has_database_privilege(current_database(), 'CREATE') AND EXISTS (SELECT FROM ${relations} WHERE ${isReplicated})`,
+    ].join(' UNION ALL '),
+  );
+
+/** What logical replication leaves out of a database. */
+export const skippedIn = (database: Database): Promise<string[]> =>
+  textsOf(
+    database,
+    [
+      `SELECT 'its large objects' WHERE EXISTS (SELECT FROM pg_largeobject_metadata)`,
+      `SELECT format('the rows that the extension %s keeps in its own tables', extname) FROM pg_extension WHERE extconfig IS NOT NULL`,
+      about('the rows of the unlogged table %s', `relkind = 'r' AND relpersistence = 'u' AND ${isUsers}`),
+      about(
+        'the rows of %s: after the promotion, run REFRESH MATERIALIZED VIEW %1$s',
+        `relkind = 'm' AND ${isUsers}`,
+      ),
+      `SELECT format('the publication %I', pubname) FROM pg_publication WHERE pubname !~ '^quorate_'`,
+      `SELECT format('the subscription %I', subname) FROM pg_subscription
+        WHERE subdbid = (SELECT oid FROM pg_database WHERE datname = current_database())`,
+    ].join(' UNION ALL '),
+  );

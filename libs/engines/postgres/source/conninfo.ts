@@ -1,0 +1,45 @@
+import type { SourceServer } from '../../../reconciler/source.ts';
+import { ownRole } from '../account.ts';
+import { databaseFolder, passwordFile, sourceAuthorityFile } from '../pod/files.ts';
+
+/** How members connect to the source. A connection string never holds a password. Pure. */
+
+/**
+ * Both sides have the same roles and passwords. Each cluster has a CA of its own, so the certificate need not name the
+ * address. The text has no quotes, because pod/start.sh writes it into a config file.
+ */
+export const standbyConninfo = (host: string, port: number, isSecured: boolean): string =>
+  [
+    `host=${host} port=${port} user=${ownRole} dbname=postgres passfile=${passwordFile}`,
+    'application_name=quorate-standby connect_timeout=5',
+    ...(isSecured ? [`sslmode=verify-ca sslrootcert=${sourceAuthorityFile}`] : []),
+  ].join(' ');
+
+/** PostgreSQL deletes files with this prefix whenever it starts, and leaves them out of backups and clones. */
+export const temporaryFile = (name: string): string =>
+  `${databaseFolder}/base/pgsql_tmp/pgsql_tmp_quorate_${name}`;
+
+/** Only the primary has it, and only until it restarts. See `admit` in migration.ts. */
+export const migrationPasswordFile = temporaryFile('source');
+
+export const conninfoOf = (fields: Record<string, string | number>): string =>
+  Object.entries(fields)
+    .map(([name, value]) => `${name}='${String(value).replace(/['\\]/g, '\\$&')}'`)
+    .join(' ');
+
+export const migrationConninfo = (
+  { host, port, username = 'postgres', tls }: SourceServer,
+  dbname: string,
+): string =>
+  conninfoOf({
+    ...{ host, port, user: username, dbname, passfile: migrationPasswordFile, connect_timeout: 10 },
+    ...{ keepalives_idle: 10, keepalives_interval: 5, keepalives_count: 4 },
+    // The copy must fail rather than omit rows, and must not be cancelled for its length.
+    options: '-c row_security=off -c statement_timeout=0 -c idle_in_transaction_session_timeout=0',
+    ...(tls && { sslmode: 'verify-full', sslrootcert: sourceAuthorityFile }),
+  });
+
+export const passwordEntry = (password: string): string => `*:*:*:*:${password.replace(/[:\\]/g, '\\$&')}\n`;
+
+/** A word for a POSIX shell. */
+export const shellWord = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;

@@ -1,0 +1,115 @@
+import { messageOf } from '../../../errors/catalogue.ts';
+import { partsOf } from '../../../members/spec/versions.ts';
+import type { SourceCheck, SourceLink } from '../../../reconciler/source.ts';
+import { databasesOf, hasTables, obstaclesIn, skippedIn } from './catalog.ts';
+import { codeOf, rowOf, type Server, serverOf } from './connections.ts';
+import { skippedOfRoles } from './roles.ts';
+import { settingsSchema } from './settings.ts';
+import { roomProblems } from './standby-check.ts';
+
+/** What blocks a migration, and what it leaves out. It changes nothing. */
+
+interface Found {
+  major: number;
+  walLevel: string;
+  isInRecovery: boolean;
+  mayReplicate: boolean;
+  user: string;
+  freeSlots: number;
+  freeSenders: number;
+  hasTablespaces: boolean;
+}
+
+/** Amazon RDS has a role in place of the attribute. */
+const serverQuery = `SELECT current_setting('server_version_num')::int / 10000 AS major,
+  current_setting('wal_level') AS "walLevel", pg_is_in_recovery() AS "isInRecovery", quote_ident(current_user) AS user,
+  EXISTS (SELECT FROM pg_roles WHERE rolname = current_user AND (rolsuper OR rolreplication)
+    OR rolname = 'rds_replication' AND pg_has_role(oid, 'USAGE')) AS "mayReplicate",
+  current_setting('max_replication_slots')::int - (SELECT count(*)::int FROM pg_replication_slots) AS "freeSlots",
+  current_setting('max_wal_senders')::int - (SELECT count(*)::int FROM pg_stat_replication) AS "freeSenders",
+  EXISTS (SELECT FROM pg_tablespace WHERE spcname !~ '^pg_') AS "hasTablespaces"`;
+
+/** The first copy takes this many more slots and WAL senders (`max_sync_workers_per_subscription`). */
+const copyWorkers = 2;
+
+const when = (holds: boolean, text: string): string[] => (holds ? [text] : []);
+
+export async function checkMigration(link: SourceLink, source: Server): Promise<SourceCheck> {
+  const { username, password } = serverOf(link);
+  if (!username || !password)
+    return { problems: ['source.secret must name a Secret with "username" and "password"'], skipped: [] };
+  try {
+    return await check(link, source);
+  } catch (error) {
+    if (!codeOf(error).startsWith('28')) throw error;
+    return {
+      problems: [`${messageOf(error)}: correct source.secret, source.tls, or the source's pg_hba.conf`],
+      skipped: [],
+    };
+  }
+}
+
+async function check(link: SourceLink, source: Server): Promise<SourceCheck> {
+  const found = await rowOf<Found>(source(), serverQuery);
+  const { major, user } = found;
+  if (major < 10)
+    return { problems: ['logical replication needs a source of PostgreSQL 10 or later'], skipped: [] };
+  const problems = [
+    ...when(major > partsOf(link.version).major, `the source runs PostgreSQL ${major}: raise spec.version`),
+    ...when(found.isInRecovery, 'source.host is a replica: name the primary'),
+    ...when(
+      found.walLevel !== 'logical',
+      `wal_level is ${found.walLevel}: set it to logical, and restart the source`,
+    ),
+    ...when(!found.mayReplicate, `${user} may not replicate: ALTER ROLE ${user} REPLICATION`),
+  ];
+  const skipped = when(found.hasTablespaces, 'tablespaces: their tables go into the default one');
+  let [subscribed, bytes] = [0, 0];
+  for (const { name, isReadable, encoding, collate } of await databasesOf(source())) {
+    if (!isReadable) {
+      skipped.push(`database ${name}: ${user} may not connect to it`);
+      continue;
+    }
+    const database = source(name);
+    const named = (texts: string[]): string[] => texts.map((text) => `database ${name}: ${text}`);
+    problems.push(...named(await obstaclesIn(database)));
+    skipped.push(...named(await skippedIn(database)));
+    if (!(await hasTables(database))) continue;
+    subscribed += 1;
+    const [size] = await database.run<{ bytes: string }>(
+      'SELECT pg_database_size(current_database()) AS bytes',
+    );
+    bytes += Number(size?.bytes);
+    // Quorate connects to this database, so it is not created again.
+    if (name !== 'postgres') continue;
+    problems.push(
+      ...named(
+        when(
+          encoding !== 'UTF8',
+          `its encoding is ${encoding}, not UTF8: rename it, and create an empty one`,
+        ),
+      ),
+    );
+    skipped.push(
+      ...named(when(!/^C(\.utf-?8)?$/i.test(collate), `its locale ${collate}: text sorts as in C.UTF-8`)),
+    );
+  }
+  const { maxDatabases } = settingsSchema.parse(link.settings);
+  const needed = subscribed + copyWorkers;
+  problems.push(
+    ...when(
+      found.freeSlots < needed,
+      `${needed} free replication slots are needed: raise max_replication_slots on the source`,
+    ),
+    ...when(
+      found.freeSenders < needed,
+      `${needed} free WAL senders are needed: raise max_wal_senders on the source`,
+    ),
+    ...when(
+      subscribed > maxDatabases,
+      `${subscribed} databases have tables: in spec.config, set max_logical_replication_workers, max_worker_processes and max_replication_slots to ${needed} or more`,
+    ),
+    ...roomProblems(bytes, link),
+  );
+  return { problems, skipped: [...skipped, ...(await skippedOfRoles(source()))] };
+}

@@ -1,0 +1,263 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { messageOf } from '../../../errors/catalogue.ts';
+import type { Following, SourceLink, SourceSession } from '../../../reconciler/source.ts';
+import { escapeIdentifier } from '../client/driver.ts';
+import { isDesignated, isDetached, isWalSegment, supersededSetting } from '../client/query.ts';
+import { type HistoryRow, historyColumns, historyOf } from '../client/standby.ts';
+import {
+  databaseFolder,
+  promotingLine,
+  restartFile,
+  resyncFile,
+  resyncSourceFile,
+  settingsFile,
+  sourceAuthorityFile,
+} from '../pod/files.ts';
+import {
+  alterSystem,
+  codeOf,
+  connect,
+  type Database,
+  endClientSessions,
+  ensureFile,
+  rowOf,
+  runProgram,
+  serverOf,
+  writeFile,
+} from './connections.ts';
+import { standbyConninfo } from './conninfo.ts';
+import { courseOf, formatPosition, type History, includes, parsePosition } from './history.ts';
+import { checkStandby } from './standby-check.ts';
+
+/** Connects a standby's designated primary to the source. situations/standby.ts changes the members' roles. */
+
+interface Side extends History {
+  /** Equal for all clones of one `initdb`. */
+  system: string;
+  /** Changes at each restart. */
+  started: string;
+  isInRecovery: boolean;
+  isDesignated: boolean;
+  isPromoting: boolean;
+  isStreaming: boolean;
+  /** It receives nothing, and has replayed all its WAL. */
+  isDetached: boolean;
+  conninfo: string;
+  oldestSegment: string;
+}
+
+const sideQuery = `SELECT ${historyColumns}, system_identifier::text AS system,
+  pg_postmaster_start_time()::text AS started, pg_is_in_recovery() AS "isInRecovery", ${isDesignated} AS "isDesignated",
+  position('${promotingLine}' IN pg_read_file('${settingsFile}')) > 0 AS "isPromoting",
+  EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming') AS "isStreaming", ${isDetached} AS "isDetached",
+  current_setting('primary_conninfo') AS conninfo,
+  (SELECT '00000000' || min(substr(name, 9)) FROM pg_ls_waldir() WHERE ${isWalSegment}) AS "oldestSegment"
+  FROM pg_control_system()`;
+
+async function sideOf(server: Database): Promise<Side> {
+  const row = await rowOf<HistoryRow & Omit<Side, keyof History>>(server, sideQuery);
+  return { ...row, ...historyOf(row) };
+}
+
+const activities = {
+  copy: 'cloning the source again, because it no longer has the WAL that this cluster needs',
+  rewind: 'rewinding to the timeline of the source',
+};
+
+/** Of a server that is shutting down or starting, on a host that is alive. */
+const restartCodes = ['ECONNREFUSED', 'ECONNRESET', '57P01', '57P03'];
+
+/** How long a WAL receiver may take to connect before the status says so. */
+const connectMs = 10_000;
+
+const pollMs = 50;
+
+export function standbySession(link: SourceLink): SourceSession {
+  const { source, primary } = connect(link);
+  /** The resync that was announced, and the server process that it ends. */
+  let resync: { how: keyof typeof activities; host: string | undefined; started: string } | undefined;
+  let streamedMs = Date.now();
+
+  /** Returns the `conninfo`. */
+  async function prepareLink(member: Database): Promise<string> {
+    const { host, port, tls } = serverOf(link);
+    if (tls) await ensureFile(member, sourceAuthorityFile, tls.authority ?? '');
+    return standbyConninfo(host, port, tls !== undefined);
+  }
+
+  async function stream(member: Database, own: Side): Promise<void> {
+    const conninfo = await prepareLink(member);
+    if (own.conninfo === conninfo) return;
+    await alterSystem(member, 'primary_conninfo', conninfo);
+    streamedMs = Date.now();
+  }
+
+  /** The first call only announces it, so that the plan knows why the primary goes away. */
+  async function resyncFromSource(
+    member: Database,
+    own: Side,
+    how: keyof typeof activities,
+  ): Promise<Partial<Following>> {
+    const host = link.order().primary;
+    try {
+      await runProgram(member, '[ -n "$CLONES_SOURCE" ]');
+    } catch (error) {
+      if (codeOf(error) !== '38000') throw error;
+      return {
+        problem: `the pod of ${host} was created by an earlier release, and cannot resync from the source: delete it`,
+      };
+    }
+    if (resync?.started === own.started) {
+      await writeFile(member, resyncSourceFile, await prepareLink(member));
+      await writeFile(member, resyncFile, how);
+      await writeFile(member, restartFile, 'now');
+      // The server may exit before it responds.
+      await runProgram(member, `kill -INT "$(head -n 1 ${databaseFolder}/postmaster.pid)"`).catch(
+        () => undefined,
+      );
+    }
+    resync = { how, host, started: own.started };
+    return { copying: activities[how] };
+  }
+
+  async function repair(member: Database, own: Side, other: Side): Promise<Partial<Following>> {
+    const { demotedAt = '', mayDiscard = false } = link.order();
+    const course = courseOf({ own, source: other, demotedAt: parsePosition(demotedAt), mayDiscard });
+    if (course === 'rewind' || (course === 'copy' && !own.isStreaming))
+      return resyncFromSource(member, own, course);
+    resync = undefined;
+    if (course === 'diverged')
+      return {
+        problem:
+          `this cluster is at ${formatPosition(own)}, and may have writes that the source, at ${formatPosition(other)}, lacks. ` +
+          'Save what you need, then run: quorate demote NAME --discard',
+      };
+    await stream(member, own);
+    if (own.isStreaming || other.isInRecovery) streamedMs = Date.now();
+    if (Date.now() - streamedMs < connectMs) return {};
+    return { trouble: `${link.order().primary} does not stream from the source: see the log of its pod` };
+  }
+
+  /** This side is read first. Each side then sees the other's promotion, or the other sees its own. */
+  async function follow(): Promise<Following> {
+    const failed = (error: unknown): { error: unknown } => ({ error });
+    const own = await (async () => sideOf(primary()()))().catch(failed);
+    const other = await sideOf(source()).catch(failed);
+    const { position: asked, primary: host } = link.order();
+    const wanted = asked === undefined ? undefined : parsePosition(asked);
+    if (asked !== undefined && !wanted)
+      return { isCaughtUp: false, problem: `"${asked}" is not a position such as 3:0/5000060` };
+    const isReady = (side: Side): boolean =>
+      side.isDesignated && side.isPromoting && (!wanted || includes(side, wanted));
+    if ('error' in other) {
+      // The position says that the source was demoted there.
+      if (wanted && !('error' in own) && isReady(own)) return { isCaughtUp: true, position: asked };
+      return { isCaughtUp: false, trouble: messageOf(other.error) };
+    }
+    // A plain replica belongs to a cluster that may take writes.
+    const known = {
+      isCaughtUp: false,
+      position: formatPosition(other),
+      isSourceWritable: !other.isDesignated || other.isPromoting,
+    };
+    if ('error' in own) {
+      const isResyncing = resync?.host === host && restartCodes.includes(codeOf(own.error));
+      return resync && isResyncing
+        ? { ...known, copying: activities[resync.how] }
+        : { ...known, trouble: messageOf(own.error) };
+    }
+    if (own.system !== other.system)
+      return {
+        isCaughtUp: false,
+        problem: 'the source is not a copy of the same database: correct spec.source',
+      };
+    if (!own.isDesignated)
+      return { ...known, trouble: `waiting for ${host} to become the designated primary` };
+    const found = await repair(primary()(), own, other).catch((error: unknown) => ({
+      trouble: messageOf(error),
+    }));
+    if (Object.keys(found).length > 0) return { ...known, ...found };
+    const lag = { amount: other.bytes - own.bytes, unit: 'bytes' } as const;
+    return { ...known, lag, isCaughtUp: isReady(own) && includes(own, other) };
+  }
+
+  /** Polls the primary while the plan changes its role. */
+  async function until(
+    what: string,
+    isDone: (own: Side, member: Database) => Promise<boolean>,
+  ): Promise<Side> {
+    let failure = what;
+    for (
+      const endMs = Date.now() + connectMs;
+      Date.now() < endMs;
+      await sleep(pollMs, undefined, { signal: link.signal })
+    ) {
+      try {
+        const member = primary()();
+        const own = await sideOf(member);
+        if (await isDone(own, member)) return own;
+        failure = what;
+      } catch (error) {
+        failure = `${what}: ${messageOf(error)}`;
+      }
+    }
+    throw new Error(failure);
+  }
+
+  return {
+    check: () => checkStandby(link, source()),
+    follow,
+
+    // Equal WAL means equal data.
+    compare: async () => [],
+
+    async detach() {
+      await until('waiting for the promotion of the designated primary', async (own, member) => {
+        const { position = '', isForced } = link.order();
+        const wanted = parsePosition(position);
+        // After a failover, the new designated primary may lack the source's last WAL.
+        if (own.isDesignated && !isForced && wanted && !includes(own, wanted)) await stream(member, own);
+        return !own.isInRecovery;
+      });
+    },
+
+    async cleanUp() {
+      const other = await sideOf(source());
+      const own = await sideOf(primary()());
+      if (own.system !== other.system || own.isInRecovery) return undefined;
+      if (other.isInRecovery && !other.isDesignated)
+        throw new Error('the former source answers from a replica');
+      if (!other.isInRecovery) await makeReadOnly(source());
+      if (includes(own, other)) return undefined;
+      return (
+        `the former source is at ${formatPosition(other)}, and may have writes that this cluster lacks. ` +
+        'It keeps them, read-only, until you run "quorate demote --discard" for it'
+      );
+    },
+
+    async demote() {
+      const own = await until('waiting for the primary to restart in recovery', async (side, member) => {
+        if (side.isDesignated && side.conninfo !== '') await alterSystem(member, 'primary_conninfo', '');
+        return side.isDesignated && side.isDetached;
+      });
+      return formatPosition(own);
+    },
+  };
+}
+
+/**
+ * For a former source whose own Quorate was not told. A restart in recovery would make that fail over, while these
+ * settings reach its replicas. The rewind removes them.
+ */
+async function makeReadOnly(server: Database): Promise<void> {
+  const databases = await server.ask<{ name: string }>(
+    'SELECT datname AS name FROM pg_database WHERE datallowconn',
+  );
+  const settings = databases.flatMap(({ name }) =>
+    ['default_transaction_read_only = on', `${supersededSetting} = 'yes'`].map(
+      (setting) => `ALTER DATABASE ${escapeIdentifier(name)} SET ${setting}`,
+    ),
+  );
+  await server.ask(settings.join('; '));
+  await server.ask(endClientSessions);
+}
