@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe } from 'node:test';
 import { sequentialPhases } from './lifecycles/lifecycle.ts';
 import { password, secretOf, sideOf, writerTo, writesGoOn } from './postgres-source.ts';
-import { openStage } from './stage.ts';
+import { conditionOf, openStage } from './stage.ts';
 
 /** A standby in another namespace, under writers: failovers on both sides, a switchover, and back. */
 
@@ -83,4 +83,34 @@ describe('a standby in another namespace', { concurrency: 1 }, () => {
       await to.until('it is cleaned up', () => to.source()?.phase === 'Promoted');
       assert.equal(to.source()?.message, undefined);
     });
+
+  phase('after a forced promotion, an old side that was not told is made read-only', async () => {
+    await writer.stop();
+    const stopped = (value: boolean) =>
+      here.stage.kubectl(
+        'patch',
+        'postgres',
+        'orders',
+        '--type=merge',
+        '-p',
+        JSON.stringify({ spec: { stopped: value } }),
+      );
+    await stopped(true);
+    await west.until(
+      'the source is gone',
+      () => east.holds('Stopped') && west.source()?.message?.startsWith(east.host),
+    );
+    assert.match(await west.quorate('promote', '--force', '--confirm', 'orders'), /Promotion done/);
+    await stopped(false);
+    await east.until('it says so', () => conditionOf(east.resource(), 'Degraded')?.reason === 'Superseded');
+    await assert.rejects(east.sql('CREATE TABLE split ()'), /read-only/);
+    await west.sql('CREATE TABLE later ()');
+    await east.quorate('demote', '--discard', '--confirm', 'orders');
+    for (const { metadata } of here.watched.pods('orders'))
+      await east.until(`${metadata.name} follows`, () =>
+        east.sql(`SELECT to_regclass('later')`, 'app', metadata.name).catch(() => ''),
+      );
+    await east.follows();
+    await writer.verify(west.addresses());
+  });
 });

@@ -126,7 +126,7 @@ describe('a migration from a StatefulSet', { concurrency: 1 }, () => {
   phase('DDL on the source is noticed, and that database is copied again on request', async () => {
     await atSource(`CREATE INDEX late ON ${quotedOdd} (${quotedOdd} DESC)`, odd);
     await shop.until('it is blocked', () => /its schema has changed on the source/.test(shop.blocked()));
-    await shop.sql(`ALTER DATABASE ${quotedOdd} RESET quorate.source`, 'postgres');
+    await shop.sql(/BEGIN READ WRITE.*COMMIT/.exec(shop.blocked())?.[0] ?? '', 'postgres');
     await shop.follows();
   });
 

@@ -1,6 +1,6 @@
 #!/bin/sh
 # A member with data starts in the role that it had. One without data clones the primary. The argument "first" runs initdb
-# instead, and "successor" makes the target of a major upgrade. "standby" clones $SOURCE, another cluster.
+# instead, and "successor" makes the target of a major upgrade. "standby" clones $SOURCE, or keeps a restored backup in recovery.
 
 set -eu
 umask 077
@@ -121,6 +121,14 @@ CREATE DATABASE app OWNER app
 DO 'BEGIN CREATE ROLE "quorate-admin"; EXCEPTION WHEN duplicate_object THEN NULL; END'; ALTER ROLE "quorate-admin" SUPERUSER LOGIN REPLICATION CONNECTION LIMIT -1 VALID UNTIL 'infinity' PASSWORD '$MEMBERS_PASSWORD'; ALTER ROLE "quorate-admin" RESET ALL
 SQL
   mv new db
+fi
+
+# A standby that starts from a backup stays in recovery, and keeps the passwords of its source.
+if [ "$1" = standby ] && [ -e other-passwords ]; then
+  echo "restore_command = 'false'" >db/postgresql.auto.conf
+  touch db/standby.signal
+  sync
+  rm other-passwords
 fi
 
 if [ "$1" = standby ] && [ ! -e db ] && [ -n "${SOURCE:-}" ]; then

@@ -19,7 +19,7 @@ export function parsePosition(text: string): WalLocation | undefined {
 }
 
 /** Where each earlier timeline ended, and why. */
-const switchesIn = (history: string): (WalLocation & { reason: string })[] =>
+export const switchesIn = (history: string): (WalLocation & { reason: string })[] =>
   history.split('\n').flatMap((line) => {
     const [, timeline, location, reason = ''] = /^\s*(\d+)\t(\S+)\t?(.*)/.exec(line) ?? [];
     return location === undefined ? [] : [{ timeline: Number(timeline), bytes: numberOf(location), reason }];

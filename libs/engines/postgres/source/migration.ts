@@ -44,7 +44,7 @@ const reviewShare = 0.02;
 const stalledMs = 5000;
 
 const startOver = (name: string): string =>
-  `to copy it again, run on this cluster: ALTER DATABASE ${escapeIdentifier(name)} RESET ${progressSetting}`;
+  `to copy it again, run on this cluster: BEGIN READ WRITE; ALTER DATABASE ${escapeIdentifier(name)} RESET ${progressSetting}; COMMIT`;
 
 export function migrationSession(link: SourceLink): SourceSession {
   const { source, primary } = connect(link);

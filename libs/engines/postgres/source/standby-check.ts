@@ -29,6 +29,7 @@ async function problemsOf(link: SourceLink, source: Database): Promise<string[]>
   const { major } = partsOf(link.version);
   if (major < 15) return ['a standby needs PostgreSQL 15 or later'];
   if (link.access().password === undefined) return [copyPassword];
+  if (link.archive) return [];
   const { tls } = serverOf(link);
   if (tls && !tls.authority) return [`with source.tls, source.secret must have the source's CA in "ca.crt"`];
   const { limits } = settingsSchema.parse(link.settings);

@@ -2,17 +2,15 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../errors/catalogue.ts';
 import type { Following, SourceLink, SourceSession } from '../../../reconciler/source.ts';
 import { escapeIdentifier } from '../client/driver.ts';
-import { isDesignated, isDetached, isWalSegment, supersededSetting } from '../client/query.ts';
-import { type HistoryRow, historyColumns, historyOf } from '../client/standby.ts';
+import { supersededSetting } from '../client/query.ts';
 import {
   databaseFolder,
-  promotingLine,
   restartFile,
   resyncFile,
   resyncSourceFile,
-  settingsFile,
   sourceAuthorityFile,
 } from '../pod/files.ts';
+import { archiveFeed } from './archive.ts';
 import {
   alterSystem,
   codeOf,
@@ -20,44 +18,16 @@ import {
   type Database,
   endClientSessions,
   ensureFile,
-  rowOf,
   runProgram,
   serverOf,
   writeFile,
 } from './connections.ts';
 import { standbyConninfo } from './conninfo.ts';
-import { courseOf, formatPosition, type History, includes, parsePosition } from './history.ts';
+import { courseOf, formatPosition, includes, parsePosition } from './history.ts';
+import { type Side, sideOf } from './side.ts';
 import { checkStandby } from './standby-check.ts';
 
 /** Connects a standby's designated primary to the source. situations/standby.ts changes the members' roles. */
-
-interface Side extends History {
-  /** Equal for all clones of one `initdb`. */
-  system: string;
-  /** Changes at each restart. */
-  started: string;
-  isInRecovery: boolean;
-  isDesignated: boolean;
-  isPromoting: boolean;
-  isStreaming: boolean;
-  /** It receives nothing, and has replayed all its WAL. */
-  isDetached: boolean;
-  conninfo: string;
-  oldestSegment: string;
-}
-
-const sideQuery = `SELECT ${historyColumns}, system_identifier::text AS system,
-  pg_postmaster_start_time()::text AS started, pg_is_in_recovery() AS "isInRecovery", ${isDesignated} AS "isDesignated",
-  position('${promotingLine}' IN pg_read_file('${settingsFile}')) > 0 AS "isPromoting",
-  EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming') AS "isStreaming", ${isDetached} AS "isDetached",
-  current_setting('primary_conninfo') AS conninfo,
-  (SELECT '00000000' || min(substr(name, 9)) FROM pg_ls_waldir() WHERE ${isWalSegment}) AS "oldestSegment"
-  FROM pg_control_system()`;
-
-async function sideOf(server: Database): Promise<Side> {
-  const row = await rowOf<HistoryRow & Omit<Side, keyof History>>(server, sideQuery);
-  return { ...row, ...historyOf(row) };
-}
 
 const activities = {
   copy: 'cloning the source again, because it no longer has the WAL that this cluster needs',
@@ -77,6 +47,7 @@ export function standbySession(link: SourceLink): SourceSession {
   /** The resync that was announced, and the server process that it ends. */
   let resync: { how: keyof typeof activities; host: string | undefined; started: string } | undefined;
   let streamedMs = Date.now();
+  const feed = link.archive && archiveFeed(link.archive);
 
   /** Returns the `conninfo`. */
   async function prepareLink(member: Database): Promise<string> {
@@ -142,17 +113,28 @@ export function standbySession(link: SourceLink): SourceSession {
   async function follow(): Promise<Following> {
     const failed = (error: unknown): { error: unknown } => ({ error });
     const own = await (async () => sideOf(primary()()))().catch(failed);
-    const other = await sideOf(source()).catch(failed);
     const { position: asked, primary: host } = link.order();
     const wanted = asked === undefined ? undefined : parsePosition(asked);
     if (asked !== undefined && !wanted)
       return { isCaughtUp: false, problem: `"${asked}" is not a position such as 3:0/5000060` };
     const isReady = (side: Side): boolean =>
       side.isDesignated && side.isPromoting && (!wanted || includes(side, wanted));
+    if (feed) {
+      if ('error' in own) throw own.error;
+      if (!own.isDesignated) throw new Error(`waiting for ${host} to become the designated primary`);
+      return {
+        ...(await feed(primary()(), own)),
+        position: asked,
+        isCaughtUp: wanted !== undefined && isReady(own),
+      };
+    }
+    const other = await sideOf(source()).catch(failed);
     if ('error' in other) {
       // The position says that the source was demoted there.
       if (wanted && !('error' in own) && isReady(own)) return { isCaughtUp: true, position: asked };
-      return { isCaughtUp: false, trouble: messageOf(other.error) };
+      const last =
+        'error' in own || !own.replayedAt ? '' : `; the last commit that arrived is of ${own.replayedAt}`;
+      return { isCaughtUp: false, trouble: `${messageOf(other.error)}${last}` };
     }
     // A plain replica belongs to a cluster that may take writes.
     const known = {
@@ -216,12 +198,17 @@ export function standbySession(link: SourceLink): SourceSession {
         const { position = '', isForced } = link.order();
         const wanted = parsePosition(position);
         // After a failover, the new designated primary may lack the source's last WAL.
-        if (own.isDesignated && !isForced && wanted && !includes(own, wanted)) await stream(member, own);
+        if (own.isDesignated && !isForced && wanted && !includes(own, wanted))
+          await (feed ?? stream)(member, own);
         return !own.isInRecovery;
       });
     },
 
     async cleanUp() {
+      if (feed)
+        return link.order().isForced
+          ? 'an archive gives no access to the former source: make sure that it takes no writes'
+          : undefined;
       const other = await sideOf(source());
       const own = await sideOf(primary()());
       if (own.system !== other.system || own.isInRecovery) return undefined;
