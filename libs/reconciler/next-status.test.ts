@@ -264,3 +264,11 @@ test('the conditions of optional fields leave with them, and any other stays', (
     [undefined, 'True'],
   );
 });
+
+test('the patch also removes nested fields', () => {
+  const patch = statusPatch(
+    { source: { phase: 'Following', lag: '0 bytes' } },
+    { source: { phase: 'Promoted' } },
+  );
+  assert.deepEqual(patch, { source: { phase: 'Promoted', lag: null } });
+});

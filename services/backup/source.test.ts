@@ -1,0 +1,101 @@
+import assert from 'node:assert/strict';
+import { describe, type TestContext, test } from 'node:test';
+import type { Order, SourceReport } from '../../libs/members/source/job.ts';
+import type { SourceSession } from '../../libs/reconciler/source.ts';
+import { until } from '../../test/support/wait.ts';
+import { runSource } from './source.ts';
+
+/** Runs the pod's loop on a driver that does only this, until the test ends. */
+function start(t: TestContext, phase: Order['phase'], isStandby: boolean, session: Partial<SourceSession>) {
+  const stop = new AbortController();
+  const { signal } = stop;
+  const order: Order = { phase, sinceMs: 1, members: [] };
+  const reports: SourceReport[] = [];
+  const link = { isStandby, signal, id: 'id', version: '1', roomBytes: undefined, settings: {} };
+  const running = runSource({
+    driver: { open: () => session as SourceSession },
+    link: { ...link, order: () => ({ ...order }), access: () => ({ signal }) },
+    report: (report) => reports.push(report),
+  });
+  t.after(() => {
+    stop.abort();
+    return assert.rejects(running, { name: 'AbortError' });
+  });
+  const reported = (what: string, isIt: (report: SourceReport) => unknown) =>
+    until(what, () => reports.find(isIt));
+  return { order, reports, reported };
+}
+
+describe('the source pod', { concurrency: true }, () => {
+  test('a migration is not compared until its source has stopped', async (t) => {
+    let [position, isWritten, compared] = [0, true, 0];
+    const { reported } = start(t, 'Draining', false, {
+      follow: async () => ({ isCaughtUp: true, position: String(isWritten ? ++position : position) }),
+      async compare() {
+        compared++;
+        return [];
+      },
+    });
+    await until('the source is written to', () => position > 3);
+    isWritten = false;
+    assert.equal(compared, 0);
+    const done = await reported('it is done', ({ isDone }) => isDone);
+    assert.equal(done?.position, String(position));
+    assert.ok(done?.lastWriteMs);
+  });
+
+  test('a write during the comparison voids it', async (t) => {
+    let [position, compared] = [0, 0];
+    const { reported } = start(t, 'Draining', true, {
+      follow: async () => ({ isCaughtUp: true, position: String(position), isSourceWritable: false }),
+      async compare() {
+        if (compared++ === 0) position++;
+        return [];
+      },
+    });
+    assert.equal((await reported('it is done', ({ isDone }) => isDone))?.position, '1');
+    assert.equal(compared, 2);
+  });
+
+  test('differences are reported, and shortened', async (t) => {
+    const { reported } = start(t, 'Draining', true, {
+      follow: async () => ({ isCaughtUp: true, position: '1' }),
+      compare: async () => Array.from({ length: 25 }, (_, index) => `table ${index}`),
+    });
+    const report = await reported('it has problems', ({ problems }) => problems);
+    assert.deepEqual([report?.isDone, report?.problems?.at(-1)], [undefined, 'and 5 more']);
+  });
+
+  test('a standby never drains while its source takes writes', async (t) => {
+    const { reports } = start(t, 'Draining', true, {
+      follow: async () => ({ isCaughtUp: true, position: '1', isSourceWritable: true }),
+    });
+    await until('it has looked again', () => reports.length > 2);
+    assert.ok(reports.every(({ isDone, activity }) => !isDone && activity?.includes('demote it')));
+  });
+
+  test('trouble keeps what is known of the source', async (t) => {
+    const { reported } = start(t, 'Following', true, {
+      follow: async () => ({ isCaughtUp: false, trouble: 'no primary', isSourceWritable: true }),
+    });
+    assert.equal((await reported('it has trouble', ({ trouble }) => trouble))?.isSourceWritable, true);
+  });
+
+  test("an error is reported and retried, and a phase's result does not count for the next", async (t) => {
+    let attempts = 0;
+    const { order, reported } = start(t, 'Detaching', false, {
+      async detach() {
+        if (attempts++ === 0) throw new Error('busy');
+      },
+      cleanUp: async () => 'late writes',
+    });
+    await reported('it is done', ({ isDone }) => isDone);
+    assert.ok(await reported('it had trouble', ({ trouble }) => trouble === 'busy'));
+    Object.assign(order, { phase: 'CleaningUp', sinceMs: 2 });
+    assert.equal(
+      (await reported('it has cleaned up', ({ phase }) => phase === 'CleaningUp'))?.warning,
+      'late writes',
+    );
+    assert.equal(attempts, 2);
+  });
+});
