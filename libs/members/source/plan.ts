@@ -2,7 +2,7 @@ import { commandAnnotations, sourceResultAnnotation } from '../commands/annotati
 import { hasBootstrapped, isOpen, type StoredState } from '../state.ts';
 import { recordState } from '../steps/plan.ts';
 import { type Choice, type Decided, highestNumber, type World } from '../world.ts';
-import { askedSource, reportOf, sourceIn } from './pod.ts';
+import { askedSource, reportOf, sourceId, sourceIn } from './pod.ts';
 import { sourceName } from './spec.ts';
 import { isReadOnly, type SourceState } from './state.ts';
 
@@ -58,6 +58,7 @@ function checking(world: World): Choice {
     phase: 'Following',
     sinceMs: nowMs,
     spec,
+    id: sourceId(world),
     ...(skipped.length > 0 && { skipped }),
   };
   const empty = { seeds: 0, lastNumber: Math.max(0, highestNumber(world)), formed: false, version };

@@ -37,6 +37,9 @@ export function sourceIn(world: Pick<World, 'rules' | 'spec' | 'notes'>): Source
   return stored && Boolean(asked?.standby) !== Boolean(stored.standby) ? stored : (asked ?? stored);
 }
 
+export const sourceId = ({ notes, cluster }: World): string =>
+  notes?.source?.id ?? digest(cluster.uid).slice(0, 8);
+
 /** `undefined` if the pod has nothing to do. */
 function orderOf(world: World): Order | undefined {
   const { cluster, notes, pods, resource } = world;
@@ -56,14 +59,14 @@ function orderOf(world: World): Order | undefined {
 
 function sourcePod(world: World, source: SourceSpec, order: Order, image: string): KubeObject {
   const { rules, cluster, template, pods, spec } = world;
-  const { name, namespace, uid } = cluster;
+  const { name, namespace } = cluster;
   const isCheck = order.phase === 'Checking';
   const tls = isCheck ? undefined : clientFiles(pods, template.tls?.clients?.own);
   const job: SourceJob = {
     engine: rules.name,
     kind: rules.resource.kind,
     source: { ...source, port: source.port ?? template.ports.client },
-    id: digest(uid).slice(0, 8),
+    id: sourceId(world),
     version: template.version,
     settings: rules.source?.settings?.(spec) ?? {},
     // Its text must not depend on the order of what was read.

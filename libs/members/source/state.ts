@@ -14,6 +14,8 @@ export const sourceState = z.object({
   phase: z.enum(phases),
   sinceMs: z.number(),
   spec: storedSource,
+  /** See `SourceLink`. It outlives the resource's uid, which changes when a deleted cluster returns from its PVCs. */
+  id: z.string().optional(),
   /** What the check said will not be copied. */
   skipped: z.array(z.string()).optional(),
   isForced: z.literal(true).optional(),
