@@ -13,7 +13,7 @@ const { stage, watched } = seen;
 const { endpoint, credentials, skip } = await startStoreForPods(stage);
 const [east, west] = [sideOf(seen, 'east'), sideOf(seen, 'west')];
 const spec = { version: '17.12', members: 2 };
-const to = { s3: { bucket: 'backups', endpoint, secret: 'store' } };
+const to = { s3: { bucket: 'backups', endpoint, forcePathStyle: true, secret: 'store' } };
 
 describe('a standby from the archive', { concurrency: 1, skip }, () => {
   const phase = sequentialPhases();

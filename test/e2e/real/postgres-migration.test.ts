@@ -59,6 +59,8 @@ const schema = `SET ROLE app;
   CREATE SEQUENCE restarted; ALTER SEQUENCE restarted RESTART 500;
   GRANT SELECT ON orders TO reports`;
 
+const reader = { name: 'reader', secret: 'known-password', grants: [{ database: 'app', access: 'read' }] };
+
 describe('a migration from a StatefulSet', { concurrency: 1 }, () => {
   const phase = sequentialPhases();
   let address = '';
@@ -94,7 +96,12 @@ describe('a migration from a StatefulSet', { concurrency: 1 }, () => {
       odd,
     );
     writer = writerTo(() => [address], 'source/');
-    await shop.apply({ version, members: 3, source: { host: 'legacy', secret: 'legacy-login' } });
+    await shop.apply({
+      version,
+      members: 3,
+      users: [reader],
+      source: { host: 'legacy', secret: 'legacy-login' },
+    });
     await shop.until('it is refused', () => /public\.notes has no replica identity/.test(shop.blocked()));
     assert.deepEqual(watched.pods('shop'), []);
     assert.equal(await atSource('SELECT count(*) FROM pg_publication'), '0');
@@ -145,6 +152,8 @@ describe('a migration from a StatefulSet', { concurrency: 1 }, () => {
     );
     await writer.verify(shop.addresses());
     assert.equal(await asApp('SELECT (TABLE notes), (TABLE parts)'), 'kept|1');
+    const login = { user: reader.name, password, database: 'app' };
+    assert.equal(await sqlAt(shop.addresses().join(), login, 'TABLE notes'), 'kept');
     const inOdd = `INSERT INTO ${quotedOdd} DEFAULT VALUES RETURNING *, to_regclass('late')`;
     assert.equal(
       await sqlAt(shop.addresses().join(), { user: 'app', password, database: odd }, inOdd),

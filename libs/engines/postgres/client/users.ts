@@ -5,7 +5,7 @@ import { escapeIdentifier, escapeLiteral } from './driver.ts';
 import { replaceGrants } from './grants.ts';
 
 /** A custom setting that marks the roles and databases managed by Quorate. */
-const managedSetting = 'quorate.kept';
+export const managedSetting = 'quorate.kept';
 const isKept = `line LIKE '${managedSetting}=%'`;
 
 /** The last applied version of each user, as JSON. */

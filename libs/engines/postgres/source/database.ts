@@ -7,7 +7,7 @@ import { escapeIdentifier, escapeLiteral } from '../client/driver.ts';
 import { hasTables, type SourceDatabase, textsOf, unpublishedIn } from './catalog.ts';
 import { type Database, rowOf, runProgram, type Server, serverOf } from './connections.ts';
 import { conninfoOf, migrationConninfo, shellWord, temporaryFile } from './conninfo.ts';
-import { copyAccess } from './roles.ts';
+import { copyAccess, renewingGrants } from './roles.ts';
 
 /** The steps that migrate one database. Each can be repeated. */
 
@@ -112,7 +112,8 @@ export async function loadSchema(
     // As after a restore, initSql does not run on data.
     ...((await hasTables(source(name))) ? [`quorate.initialized = 'yes'`] : []),
   ].map((setting) => `ALTER DATABASE ${quoted} SET ${setting}`);
-  await target().run([...settings, recording(name, { stage: 'loaded', ...dumped })].join('; '));
+  const renewing = await renewingGrants(target());
+  await target().run([...settings, ...renewing, recording(name, { stage: 'loaded', ...dumped })].join('; '));
   return undefined;
 }
 

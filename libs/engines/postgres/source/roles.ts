@@ -1,6 +1,6 @@
 import { ownRole } from '../account.ts';
 import { escapeIdentifier, escapeLiteral } from '../client/driver.ts';
-import { managedUsers } from '../client/users.ts';
+import { managedSetting, managedUsers } from '../client/users.ts';
 import { textsOf } from './catalog.ts';
 import { codeOf, type Database, rowOf } from './connections.ts';
 
@@ -50,6 +50,17 @@ export async function skippedOfRoles(source: Database): Promise<string[]> {
   return [...ofApp, ...hashed];
 }
 
+async function managedRoles(target: Database): Promise<string[]> {
+  const { managed } = await rowOf<{ managed: object | null }>(target, `SELECT ${managedUsers} AS managed`);
+  return Object.keys(managed ?? {});
+}
+
+/** Statements after which the plan applies the grants of `spec.users` again. A replaced database has lost them. */
+export const renewingGrants = async (target: Database): Promise<string[]> =>
+  (await managedRoles(target)).map(
+    (name) => `ALTER ROLE ${escapeIdentifier(name)} SET ${managedSetting} = 'outdated'`,
+  );
+
 /** Quorate's Secrets must stay valid, so `app` and the roles of `spec.users` keep their logins. */
 export async function copyRoles(source: Database, target: Database): Promise<void> {
   const roles = await source.ask<Role>(
@@ -58,8 +69,7 @@ export async function copyRoles(source: Database, target: Database): Promise<voi
       : `SELECT rolname AS name, ${attributes} AS attributes, NULL AS password FROM pg_roles WHERE ${isCopied}`,
   );
   const present = await textsOf(target, 'SELECT rolname FROM pg_roles');
-  const { managed } = await rowOf<{ managed: object | null }>(target, `SELECT ${managedUsers} AS managed`);
-  const kept = ['app', ...Object.keys(managed ?? {})];
+  const kept = ['app', ...(await managedRoles(target))];
   const definitions = roles
     .filter(({ name }) => !kept.includes(name))
     .map(({ name, attributes: options, password }) =>

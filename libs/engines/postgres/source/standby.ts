@@ -134,7 +134,9 @@ export function standbySession(link: SourceLink): SourceSession {
       if (wanted && !('error' in own) && isReady(own)) return { isCaughtUp: true, position: asked };
       const last =
         'error' in own || !own.replayedAt ? '' : `; the last commit that arrived is of ${own.replayedAt}`;
-      return { isCaughtUp: false, trouble: `${messageOf(other.error)}${last}` };
+      // too_many_connections: it is busy, and alive.
+      const busy = codeOf(other.error) === '53300' && { isSourceWritable: true };
+      return { isCaughtUp: false, trouble: `${messageOf(other.error)}${last}`, ...busy };
     }
     // A plain replica belongs to a cluster that may take writes.
     const known = {
