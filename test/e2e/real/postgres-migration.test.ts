@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe } from 'node:test';
 import { until } from '../../support/wait.ts';
-import type { Writer } from '../../support/writer.ts';
 import { sequentialPhases } from '../lifecycles/lifecycle.ts';
 import { addressesOf } from '../lifecycles/running-cluster.ts';
 import { password, secretOf, sideOf, sqlAt, writerTo, writesGoOn } from '../postgres-source.ts';
@@ -64,7 +63,8 @@ const reader = { name: 'reader', secret: 'known-password', grants: [{ database: 
 describe('a migration from a StatefulSet', { concurrency: 1 }, () => {
   const phase = sequentialPhases();
   let address = '';
-  let writer: Writer;
+  const written: string[] = [];
+  const writer = writerTo(() => written, 'source/');
   const atSource = (text: string, database = 'app') =>
     sqlAt(address, { user: 'postgres', password: 'admin', database }, text);
   const asApp = (text: string) =>
@@ -95,7 +95,7 @@ describe('a migration from a StatefulSet', { concurrency: 1 }, () => {
       `SET ROLE app; CREATE TABLE ${quotedOdd} (${quotedOdd} serial PRIMARY KEY); INSERT INTO ${quotedOdd} DEFAULT VALUES`,
       odd,
     );
-    writer = writerTo(() => [address], 'source/');
+    written.push(address);
     await shop.apply({
       version,
       members: 3,
@@ -119,6 +119,7 @@ describe('a migration from a StatefulSet', { concurrency: 1 }, () => {
   });
 
   phase('it survives the loss of its primary and of the source pod', async () => {
+    await writesGoOn(writer, shop);
     const lost = shop.primary();
     await stage.kubectl('delete', 'pod', lost, 'shop-source', '--grace-period=1', '--wait=false');
     await shop.until('it has failed over', () => ![lost, ''].includes(shop.primary()));
