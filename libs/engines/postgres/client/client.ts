@@ -3,10 +3,9 @@ import type { MemberOptions } from '../../../members/auth/credentials.ts';
 import type { Connection } from '../../../members/client/member-client.ts';
 import type { UserAdmin } from '../../../members/steps/users.ts';
 import { forAnyRole, ownRole, restoreRole } from '../account.ts';
-import { segmentAt, segmentBytes } from '../backup/wal-files.ts';
+import { segmentBytes } from '../backup/wal-files.ts';
 import { isPostgresError, postgresError } from '../errors.ts';
 import {
-  bytesOf,
   fencingStandbys,
   formatSyncStandbys,
   locationOf,
@@ -20,7 +19,6 @@ import {
   hbaFile,
   hbaRules,
   onlyTlsOptions,
-  passedOver,
   passwordFile,
   restartFile,
   resyncFile,
@@ -32,10 +30,8 @@ import { hasFreeSpace, volumeOf } from './disk-space.ts';
 import { escapeLiteral } from './driver.ts';
 import { type UpgradeAdmin, uncopiedOf, upgradeAdmin, upgradeBlockersOf } from './major-upgrade.ts';
 import {
-  currentTimeline,
   factOf,
   isDetached,
-  isWalSegment,
   type MemberStatus,
   positionOf,
   statusQuery,
@@ -45,6 +41,7 @@ import {
 import { setUpDatabase } from './setup.ts';
 import { type SlotAdmin, slotAdmin, withDatabase } from './slots.ts';
 import { type StandbyAdmin, standbyAdmin } from './standby.ts';
+import { lacksFor, skipTimelines } from './timelines.ts';
 import { userAdmin, verifierFor, verifierOf } from './users.ts';
 
 export interface PostgresServer
@@ -79,8 +76,6 @@ export interface PostgresServer
 }
 
 export type Connect = (ip: string, options: MemberOptions) => PostgresServer;
-
-const timelineName = (number: number): string => number.toString(16).toUpperCase().padStart(8, '0');
 
 /** Time for all idle server processes to pick up a reload. */
 const reloadMs = 200;
@@ -171,18 +166,6 @@ export const connectPostgres: Connect = (ip, options) => {
       WHERE wait_event = 'SyncRep' AND query = ${escapeLiteral(commit)})`);
   }
 
-  /** PostgreSQL picks the timeline after the last one it knows. Those assigned to other primaries are skipped. */
-  async function skipTimelines(present: number, next: number): Promise<void> {
-    const commands: string[] = [];
-    for (let number = present + 1; number < next; number++) {
-      const file = `${databaseFolder}/pg_wal/${timelineName(number)}.history`;
-      // An earlier promotion may have finished meanwhile, and its history must stay.
-      commands.push(`[ -s ${file} ] || printf "1\\t0/1\\t${passedOver}\\n" >${file}`);
-    }
-    if (commands.length > 0)
-      await ask(`COPY (SELECT WHERE false) TO PROGRAM ${escapeLiteral(commands.join('; '))}`);
-  }
-
   /** Whether enough of the standbys have flushed all WAL so far. */
   async function isReplicated({ count, names }: SyncStandbys): Promise<boolean> {
     if (count === 0) return true;
@@ -232,7 +215,7 @@ export const connectPostgres: Connect = (ip, options) => {
 
     async lead(position, number, confirming) {
       await set({ synchronous_standby_names: formatSyncStandbys(confirming) });
-      await skipTimelines(position.timeline, number);
+      await skipTimelines(ask, position.timeline, number);
       const isThere = `${isDetached} AND pg_last_wal_replay_lsn() = '${locationOf(position.bytes)}'`;
       const [promoted] = await ask<{ done: boolean }>(`SELECT pg_promote(true, 3) AS done WHERE ${isThere}`);
       return (
@@ -240,28 +223,7 @@ export const connectPostgres: Connect = (ip, options) => {
       );
     },
 
-    async lacksFor({ timeline: number, bytes }) {
-      // The next segment that the replica needs may not exist yet.
-      const needed = segmentAt({ timeline: number, bytes: Number.parseInt(bytes, 16) }).slice(8);
-      const [own] = await ask<{ digits: string; has: boolean; isStandby: boolean }>(
-        `SELECT ${currentTimeline} AS digits, min(substr(name, 9)) <= '${needed}' AS has,
-          pg_is_in_recovery() AS "isStandby" FROM pg_ls_waldir() WHERE ${isWalSegment}`,
-      );
-      const current = Number.parseInt(own?.digits ?? '', 16);
-      // The replica has seen a failover of the source that its designated primary has yet to follow.
-      if (own?.isStandby && number > current) return undefined;
-      if (number !== current) {
-        const file = `${databaseFolder}/pg_wal/${timelineName(current)}.history`;
-        const history = current === 1 ? '' : await queryValue<string>(`pg_read_file(${escapeLiteral(file)})`);
-        // Each line has a timeline and its switch point.
-        const left = history
-          .split('\n')
-          .map((line) => line.split('\t'))
-          .find(([digits]) => Number(digits) === number);
-        if (!left?.[1] || bytesOf(left[1]) < bytes) return 'diverged';
-      }
-      return own?.has ? undefined : 'gone';
-    },
+    lacksFor: (position) => lacksFor(ask, position),
 
     async follow(host, name, isSecured) {
       const conninfo = [
@@ -322,7 +284,7 @@ export const connectPostgres: Connect = (ip, options) => {
     ...userAdmin(ask, queryValue<boolean>),
     ...slotAdmin(ask, awaitTrue),
     ...standbyAdmin({
-      ...{ ask, awaitTrue, set, skipTimelines, isReplicated },
+      ...{ ask, awaitTrue, set, isReplicated },
       hasReplayed: () => awaitTrue(isDetached, terminateBlockingQueries),
       restart: () => server.restart(),
     }),

@@ -4,6 +4,7 @@ import { databaseFolder } from '../pod/files.ts';
 import { type History, includes } from '../source/history.ts';
 import type { RunSql } from './connection.ts';
 import { currentTimeline, designation, isDesignated, isDetached, visibleLocation } from './query.ts';
+import { skipTimelines } from './timelines.ts';
 
 /** Operations on the designated primary of a standby. */
 
@@ -43,7 +44,6 @@ interface Server {
   ask: RunSql;
   awaitTrue(expression: string): Promise<boolean>;
   set(settings: Record<string, string>): Promise<void>;
-  skipTimelines(present: number, next: number): Promise<void>;
   isReplicated(confirming: SyncStandbys): Promise<boolean>;
   hasReplayed(): Promise<boolean>;
   restart(): Promise<void>;
@@ -91,7 +91,8 @@ export function standbyAdmin(server: Server): StandbyAdmin {
     },
 
     async promoteStandby(present, next) {
-      await server.skipTimelines(present, next);
+      // An earlier attempt may finish meanwhile, and its history must stay.
+      await skipTimelines(ask, present, next, { keepsFiles: true });
       await ask('SELECT pg_promote(false)');
       if (!(await awaitTrue('NOT pg_is_in_recovery()'))) return false;
       await set({ restore_command: '' });

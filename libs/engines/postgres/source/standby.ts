@@ -101,7 +101,7 @@ export function standbySession(link: SourceLink): SourceSession {
       return {
         problem:
           `this cluster is at ${formatPosition(own)}, and may have writes that the source, at ${formatPosition(other)}, lacks. ` +
-          'Save what you need, then run: quorate demote NAME --discard',
+          'Save what you need, then run "quorate demote --discard" for this cluster',
       };
     await stream(member, own);
     if (own.isStreaming || other.isInRecovery) streamedMs = Date.now();
