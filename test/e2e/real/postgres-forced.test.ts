@@ -3,9 +3,10 @@ import { describe } from 'node:test';
 import { entriesOf } from '../../../libs/members/auth/password.ts';
 import { realBenchOf } from '../bench/bench.ts';
 import { sequentialPhases } from '../lifecycles/lifecycle.ts';
-import { machine } from '../nodes/machines.ts';
+import { machine, nodeOf } from '../nodes/machines.ts';
 import { password, type Side, secretOf, sideOf } from '../postgres-source.ts';
 import { openStage } from '../stage.ts';
+import { isReady } from '../watched.ts';
 
 /** A standby is promoted by force after the first side has lost power. Both sides require TLS. */
 
@@ -59,6 +60,20 @@ describe('a forced promotion', { concurrency: 1 }, async () => {
     await west.follows();
     await here.stage.apply(secretOf('other-ca', { 'ca.crt': await authorityOf(there) }));
     await east.apply({ ...placed('In', node), source: sourceAt(west) });
+  });
+
+  phase("the standby's source pod moves to the node that will be lost", async () => {
+    const others = `--selector=kubernetes.io/hostname!=${node}`;
+    await there.stage.kubectl('cordon', others);
+    try {
+      await there.stage.kubectl('delete', 'pod', 'orders-source');
+      await west.until('it is there', async () => {
+        const pod = await there.stage.get('pod', 'orders-source');
+        return pod && isReady(pod) && nodeOf(pod) === node;
+      });
+    } finally {
+      await there.stage.kubectl('uncordon', others);
+    }
   });
 
   phase(

@@ -176,4 +176,37 @@ describe('a migration from a StatefulSet', { concurrency: 1 }, () => {
     const everything = JSON.stringify([logs, watched.decisions('shop'), shop.resource(), watched.past('')]);
     assert.ok(!everything.includes('in the \\"source'), "the source's password has leaked");
   });
+
+  const trial = sideOf(seen, 'trial');
+
+  phase('a superuser brings the passwords along, and a difference fails the promotion', async () => {
+    await stage.kubectl('delete', 'postgres', 'shop', '--wait=false');
+    await stage.apply(secretOf('legacy-admin', { username: 'postgres', password: 'admin' }));
+    await trial.apply({ version, members: 1, source: { host: 'legacy', secret: 'legacy-admin' } });
+    await trial.follows();
+    const mover = { user: 'mover', password: moverPassword, database: 'app' };
+    assert.equal(await sqlAt(trial.addresses().join(), mover, 'TABLE notes'), 'kept');
+    await trial.sql(
+      'BEGIN READ WRITE; DELETE FROM notes; UPDATE orders SET total = 0 WHERE id = 50000; COMMIT',
+    );
+    await assert.rejects(trial.quorate('promote', '--yes'), ({ stdout }: { stdout: string }) =>
+      /Promotion failed.*public\.notes has 0 rows here, and 1.*public\.orders has sampled rows that differ/.test(
+        stdout,
+      ),
+    );
+  });
+
+  phase('it is abandoned by force, and writes that it lacks are reported', async () => {
+    await trial.sql(`BEGIN READ WRITE; DO $$ BEGIN EXECUTE (SELECT format('ALTER SUBSCRIPTION %I DISABLE', subname)
+      FROM pg_subscription JOIN pg_database ON pg_database.oid = subdbid WHERE datname = 'app'); END $$; COMMIT`);
+    await trial.until('it says that replication has stopped', () =>
+      /replication fails/.test(trial.source()?.message ?? ''),
+    );
+    await atSource('INSERT INTO orders (total) VALUES (2)');
+    assert.match(await trial.quorate('promote', '--force', '--confirm', 'trial'), /Promotion done/);
+    await trial.until('it is cleaned up', () => trial.source()?.phase === 'Promoted');
+    assert.match(trial.source()?.message ?? '', /writes that this cluster lacks, in database app$/);
+    assert.equal(await trial.sql('INSERT INTO orders (total) VALUES (3) RETURNING id'), '50003');
+    assert.equal(await atSource('SELECT count(*) FROM pg_replication_slots'), '0');
+  });
 });

@@ -1,14 +1,24 @@
 import assert from 'node:assert/strict';
 import { describe } from 'node:test';
-import { sequentialPhases } from './lifecycles/lifecycle.ts';
-import { password, secretOf, sideOf, writerTo, writesGoOn } from './postgres-source.ts';
-import { conditionOf, openStage } from './stage.ts';
+import { sequentialPhases } from '../lifecycles/lifecycle.ts';
+import { password, secretOf, sideOf, writerTo, writesGoOn } from '../postgres-source.ts';
+import { conditionOf, openStage } from '../stage.ts';
 
 /** A standby in another namespace, under writers: failovers on both sides, a switchover, and back. */
 
 const [here, there] = [await openStage(), await openStage()];
 const [east, west] = [sideOf(here, 'orders'), sideOf(there, 'orders')];
 const spec = { version: '17.12', members: 2 };
+
+const stopped = ({ stage }: typeof here, value: boolean): Promise<string> =>
+  stage.kubectl(
+    'patch',
+    'postgres',
+    'orders',
+    '--type=merge',
+    '-p',
+    JSON.stringify({ spec: { stopped: value } }),
+  );
 
 describe('a standby in another namespace', { concurrency: 1 }, () => {
   const phase = sequentialPhases();
@@ -66,6 +76,28 @@ describe('a standby in another namespace', { concurrency: 1 }, () => {
     await replicates(east, west, there);
   });
 
+  phase('it is cloned again when the source no longer has its WAL', async () => {
+    await stopped(there, true);
+    await west.until('it is stopped', () => west.holds('Stopped'));
+    const recycling = ['SELECT pg_switch_wal()', 'CHECKPOINT'];
+    for (const text of [
+      'ALTER SYSTEM SET wal_keep_size = 0',
+      'SELECT pg_reload_conf()',
+      ...recycling,
+      ...recycling,
+      ...recycling,
+    ])
+      await east.sql(text);
+    for (const text of ['ALTER SYSTEM RESET wal_keep_size', 'SELECT pg_reload_conf()']) await east.sql(text);
+    await stopped(there, false);
+    await west.until('it is cloned', () =>
+      there.watched
+        .decisions('orders')
+        .some(({ plan }) => plan?.message.includes('cloning the source again')),
+    );
+    await replicates(east, west, there);
+  });
+
   for (const [name, from, to, old] of [
     ['a switchover', east, west, here],
     ['the way back', west, east, there],
@@ -86,22 +118,13 @@ describe('a standby in another namespace', { concurrency: 1 }, () => {
 
   phase('after a forced promotion, an old side that was not told is made read-only', async () => {
     await writer.stop();
-    const stopped = (value: boolean) =>
-      here.stage.kubectl(
-        'patch',
-        'postgres',
-        'orders',
-        '--type=merge',
-        '-p',
-        JSON.stringify({ spec: { stopped: value } }),
-      );
-    await stopped(true);
+    await stopped(here, true);
     await west.until(
       'the source is gone',
       () => east.holds('Stopped') && west.source()?.message?.startsWith(east.host),
     );
     assert.match(await west.quorate('promote', '--force', '--confirm', 'orders'), /Promotion done/);
-    await stopped(false);
+    await stopped(here, false);
     await east.until('it says so', () => conditionOf(east.resource(), 'Degraded')?.reason === 'Superseded');
     await assert.rejects(east.sql('CREATE TABLE split ()'), /read-only/);
     await west.sql('CREATE TABLE later ()');

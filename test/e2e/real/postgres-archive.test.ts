@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { describe } from 'node:test';
-import { servers as postgres } from '../../libs/engines/postgres/local-programs.ts';
-import { sequentialPhases } from './lifecycles/lifecycle.ts';
-import { password, secretOf, sideOf, writerTo, writesGoOn } from './postgres-source.ts';
-import { conditionOf, openStage } from './stage.ts';
-import { startStoreForPods } from './store-for-pods.ts';
+import { servers as postgres } from '../../../libs/engines/postgres/local-programs.ts';
+import { sequentialPhases } from '../lifecycles/lifecycle.ts';
+import { password, secretOf, sideOf, writerTo, writesGoOn } from '../postgres-source.ts';
+import { conditionOf, openStage } from '../stage.ts';
+import { startStoreForPods } from '../store-for-pods.ts';
 
 /** A standby that has only its source's backups and archived WAL. */
 
