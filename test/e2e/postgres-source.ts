@@ -94,7 +94,13 @@ export function sideOf({ stage, watched }: Seen, name: string) {
 
 /** Writes as `app` until the enclosing suite ends. */
 export function writerTo(endpoints: () => string[], prefix: string): Writer {
-  const writer = startWriter({ endpoints, connect: connectServer, prefix, betweenWritesMs: 20, afterFailureMs: 150 });
+  const writer = startWriter({
+    endpoints,
+    connect: connectServer,
+    prefix,
+    betweenWritesMs: 20,
+    afterFailureMs: 150,
+  });
   after(() => writer.stop());
   return writer;
 }
