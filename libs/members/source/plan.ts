@@ -2,7 +2,7 @@ import { commandAnnotations, sourceResultAnnotation } from '../commands/annotati
 import { hasBootstrapped, isOpen, type StoredState } from '../state.ts';
 import { recordState } from '../steps/plan.ts';
 import { type Choice, type Decided, highestNumber, type World } from '../world.ts';
-import { askedSource, reportOf, sourceIn } from './pod.ts';
+import { askedSource, reportOf, sourceId, sourceIn } from './pod.ts';
 import { sourceName } from './spec.ts';
 import { isReadOnly, type SourceState } from './state.ts';
 
@@ -21,7 +21,7 @@ export function withSource(world: World, current: Choice): Choice {
   if (template.paused || (!facts.source && !isAsked(world))) return current;
   if (reason === 'NotBegun' && askedSource(world) && !notes?.source) return checking(world);
   if (!notes || !hasBootstrapped(notes)) return current;
-  const next = demotion(world, notes) ?? promotion(world, notes);
+  const next = demotion(world, notes) ?? promotion(world, notes) ?? consentUsed(world, notes);
   if (next) return next;
   const { source } = notes;
   if (!source || source.phase === 'Promoted') return current;
@@ -58,6 +58,7 @@ function checking(world: World): Choice {
     phase: 'Following',
     sinceMs: nowMs,
     spec,
+    id: sourceId(world),
     ...(skipped.length > 0 && { skipped }),
   };
   const empty = { seeds: 0, lastNumber: Math.max(0, highestNumber(world)), formed: false, version };
@@ -92,13 +93,7 @@ function demotion(world: World, notes: StoredState): Choice | undefined {
   }
   if (asked === undefined || source?.phase === 'Detaching') return undefined;
   const spec = askedSource(world);
-  const refusal = !['planned', 'discard'].includes(asked)
-    ? `${commandAnnotations.demote} must be "planned" or "discard"`
-    : !spec?.standby
-      ? 'spec.source must name the other side, with standby: true'
-      : !isOpen(notes)
-        ? `${cluster.name} is not bootstrapped`
-        : undefined;
+  const refusal = whyNotDemoted(world, notes, asked);
   if (refusal !== undefined || !spec)
     return [
       'DemotionFailed',
@@ -113,6 +108,29 @@ function demotion(world: World, notes: StoredState): Choice | undefined {
   const annotations = { [sourceResultAnnotation]: null, [commandAnnotations.promote]: null };
   const message = `demotion was requested: ${cluster.name} stops taking writes`;
   return ['Demoting', recorded(world, { ...notes, source: demoting }, message, annotations)];
+}
+
+/** The consent to discard is for one divergence. After a later one, the cluster may hold the last good copy. */
+function consentUsed(world: World, notes: StoredState): Choice | undefined {
+  const { source } = notes;
+  if (source?.phase !== 'Following' || !source.mayDiscard) return undefined;
+  const { lag, isSourceWritable, isCopying, problems, trouble } = reportOf(world);
+  if (lag === undefined || !isSourceWritable || isCopying || problems?.length || trouble) return undefined;
+  const message = `${world.cluster.name} follows ${sourceName(source.spec)}, and discards nothing more`;
+  return ['Demoted', recorded(world, { ...notes, source: { ...source, mayDiscard: undefined } }, message)];
+}
+
+function whyNotDemoted(world: World, notes: StoredState, asked: string): string | undefined {
+  const { name } = world.cluster;
+  const { source } = notes;
+  if (!['planned', 'discard'].includes(asked))
+    return `${commandAnnotations.demote} must be "planned" or "discard"`;
+  if (!askedSource(world)?.standby) return 'spec.source must name the other side, with standby: true';
+  if (!isOpen(notes)) return `${name} is not bootstrapped`;
+  // Its objects on the source would never be removed.
+  if (source && !source.spec.standby && source.phase !== 'Promoted')
+    return `the migration from ${sourceName(source.spec)} has not ended`;
+  return undefined;
 }
 
 function promotion(world: World, notes: StoredState): Choice | undefined {
@@ -131,13 +149,18 @@ function promotion(world: World, notes: StoredState): Choice | undefined {
       : ['PromotionFailed', recorded(world, notes, message, annotations)];
   };
   if (source?.phase === 'Detaching') {
-    if (!report.isDone) return undefined;
+    if (!report.isDone) {
+      // The member that had caught up may be lost, and the source too.
+      if (asked !== 'forced' || source.isForced) return undefined;
+      const message = `forced promotion: ${cluster.name} no longer waits for ${source.position}`;
+      return enter('Promoting', { ...source, isForced: true }, message);
+    }
     const pauseMs = source.isForced ? undefined : nowMs - (source.lastWriteMs ?? source.sinceMs);
     const pause = pauseMs === undefined ? '' : `; writes paused for ${(pauseMs / 1000).toFixed(1)} s`;
     const message = `${cluster.name} takes writes${pause}`;
     return enter(
       'Promoted',
-      { ...source, phase: 'CleaningUp', pauseMs },
+      { ...source, phase: 'CleaningUp', pauseMs, demotedAt: undefined, mayDiscard: undefined },
       message,
       ended('promote', `${sourceDone}: ${message}`),
     );

@@ -11,7 +11,7 @@ import { madeForAnnotation, pvcSizeOf } from '../objects/made-with.ts';
 import { ownerReference } from '../objects/owned.ts';
 import { amountOf } from '../spec/quantity.ts';
 import { hasBootstrapped } from '../state.ts';
-import type { CreateObject, SetZone } from '../steps/objects.ts';
+import type { CreateObject, DeleteObject, SetZone } from '../steps/objects.ts';
 import { certificateFiles, clientFiles } from '../tls/certificates.ts';
 import { memberNumbers, type World } from '../world.ts';
 import type { SourcePodFact } from './facts.ts';
@@ -37,18 +37,21 @@ export function sourceIn(world: Pick<World, 'rules' | 'spec' | 'notes'>): Source
   return stored && Boolean(asked?.standby) !== Boolean(stored.standby) ? stored : (asked ?? stored);
 }
 
+export const sourceId = ({ notes, cluster }: World): string =>
+  notes?.source?.id ?? digest(cluster.uid).slice(0, 8);
+
 /** `undefined` if the pod has nothing to do. */
 function orderOf(world: World): Order | undefined {
   const { cluster, notes, pods, resource } = world;
   if (!sourceIn(world) || isStopped(world) || resource.replacement) return undefined;
   if (!notes?.source)
     return hasBootstrapped(notes) ? undefined : { phase: 'Checking', sinceMs: 0, members: [] };
-  const { phase, sinceMs, isForced, mayDiscard, position } = notes.source;
+  const { phase, sinceMs, isForced, mayDiscard, position, demotedAt } = notes.source;
   if (!notes.formed || phase === 'Promoted') return undefined;
   const leading = pods.filter((pod) => leads(world, pod)).map(({ name }) => name);
   const number = memberNumber(cluster.name, notes.leader?.name ?? leading[0] ?? '');
   return {
-    ...{ phase, sinceMs, isForced, mayDiscard, position },
+    ...{ phase, sinceMs, isForced, mayDiscard, position, demotedAt },
     primary: number === undefined ? undefined : memberHost(cluster, number),
     members: memberNumbers(world).map((each) => memberHost(cluster, each)),
   };
@@ -56,14 +59,14 @@ function orderOf(world: World): Order | undefined {
 
 function sourcePod(world: World, source: SourceSpec, order: Order, image: string): KubeObject {
   const { rules, cluster, template, pods, spec } = world;
-  const { name, namespace, uid } = cluster;
+  const { name, namespace } = cluster;
   const isCheck = order.phase === 'Checking';
   const tls = isCheck ? undefined : clientFiles(pods, template.tls?.clients?.own);
   const job: SourceJob = {
     engine: rules.name,
     kind: rules.resource.kind,
     source: { ...source, port: source.port ?? template.ports.client },
-    id: digest(uid).slice(0, 8),
+    id: sourceId(world),
     version: template.version,
     settings: rules.source?.settings?.(spec) ?? {},
     // Its text must not depend on the order of what was read.
@@ -121,7 +124,13 @@ export function sourceSteps(world: World): Step[] {
     const args: CreateObject | undefined = wanted && { type: 'pod', object: wanted };
     return args ? [{ ...own, step: 'createPod', why: `pod ${subject}: connects to spec.source`, args }] : [];
   }
-  if (pod.deleting || pod.ownerUid !== world.cluster.uid) return [];
+  if (pod.ownerUid !== world.cluster.uid) return [];
+  if (pod.isOnLostNode) {
+    // Its kubelet may never confirm the deletion, and no promotion can finish without the pod.
+    const args: DeleteObject = { type: 'pod', name: subject, uid: pod.uid, force: true };
+    return [{ ...own, step: 'deletePod', why: `pod ${subject}: its node is unreachable`, args }];
+  }
+  if (pod.deleting) return [];
   if (!isCurrent(wanted, pod))
     return [{ ...deletePod(pod, wanted ? 'is recreated' : 'has finished'), independent: true }];
   const order = wanted?.metadata.annotations?.[orderAnnotation] ?? '';
