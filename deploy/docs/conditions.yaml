@@ -182,6 +182,7 @@ reasons:
   Data loss:
     AllLost: Every pod and PVC is gone. Quorate does not bootstrap an empty cluster in its place.
     DataCorrupt: A member has raised the alarm CORRUPT.
+    Fenced: The primary is read-only, because its standby was promoted. Demote the cluster to make it follow.
     GroupLost: No member is in a replication group. It is bootstrapped again from the member with all transactions, if that is safe.
     GroupsApart: Two separate replication groups are running (split brain). You choose which one stays.
     LossAccepted: You accepted the loss of a shard. Its slots go to another primary.

@@ -14,6 +14,7 @@ transitions:
 steps:
   addMember: Adds a member to the database's membership.
   addVoter: Adds a controller to the quorum.
+  allowWrites: Makes a cluster writable that was restored from the backup of a standby.
   annotatePod: Tells the pod `<name>-source` the current phase and primary.
   applyBinding: Writes the Secret `<name>-app`, or the binding Secret of a user.
   applyBudget: Creates or updates a PDB.

@@ -61,6 +61,7 @@ const alone: Record<'sandbox' | 'real', string[]> = {
     'release-upgrade',
     'versions',
     'node-failures',
+    'mysql-source-standby',
     'standby',
     'monitoring',
   ],

@@ -1,4 +1,5 @@
 import { driver } from './client/driver.ts';
+import type { Ask } from './client/read-only.ts';
 import { membersUser } from './pod/start.ts';
 
 /**
@@ -7,12 +8,15 @@ import { membersUser } from './pod/start.ts';
  * primary enables the rest.
  */
 
+/** Disabled only because this server is a replica. */
+export const parked = "status NOT IN ('ENABLED', 'DISABLED')";
+
 /** Events from a previous primary. */
-const fromPreviousPrimary = "(status NOT IN ('ENABLED', 'DISABLED') AND originator <> @@server_id)";
+const fromPreviousPrimary = `(${parked} AND originator <> @@server_id)`;
 
-const key = 'CAST(JSON_ARRAY(event_schema, event_name) AS CHAR)';
+export const eventKey = 'CAST(JSON_ARRAY(event_schema, event_name) AS CHAR)';
 
-const off = `(SELECT COALESCE(CAST(JSON_OBJECTAGG(${key}, 1) AS CHAR), '{}') FROM information_schema.events
+const off = `(SELECT COALESCE(CAST(JSON_OBJECTAGG(${eventKey}, 1) AS CHAR), '{}') FROM information_schema.events
   WHERE status <> 'ENABLED' AND NOT ${fromPreviousPrimary})`;
 
 /** Stored as text, because MySQL would merge an object with the previous value. */
@@ -30,21 +34,25 @@ interface Event {
   key: string;
 }
 
+async function alterEvents(ask: Ask, which: string, stateOf: (key: string) => string): Promise<void> {
+  const events = await ask<Event>(
+    `SELECT event_schema AS \`schema\`, event_name AS name, definer AS definer, ${eventKey} AS \`key\`
+      FROM information_schema.events WHERE ${which}`,
+  );
+  for (const event of events) {
+    const name = `${driver().escapeId(event.schema, true)}.${driver().escapeId(event.name, true)}`;
+    await ask(`ALTER DEFINER = ${accountOf(event.definer)} EVENT ${name} ${stateOf(event.key)}`);
+  }
+}
+
+/** Makes loaded events look like replicated ones. */
+export const parkEvents = (ask: Ask): Promise<void> => alterEvents(ask, 'TRUE', () => 'DISABLE ON REPLICA');
+
 /** Enables the previous primary's events, and records which are disabled. */
-export async function enableEvents(
-  ask: <Row extends object>(sql: string, values?: string[]) => Promise<Row[]>,
-): Promise<void> {
+export async function enableEvents(ask: Ask, which = fromPreviousPrimary): Promise<void> {
   const [before] = await ask<{ noted: string }>(`SELECT ${noted} AS noted`);
   const areOff = JSON.parse(before?.noted ?? '{}') as Record<string, 1>;
-  const asleep = await ask<Event>(
-    `SELECT event_schema AS \`schema\`, event_name AS name, definer AS definer, ${key} AS \`key\`
-      FROM information_schema.events WHERE ${fromPreviousPrimary}`,
-  );
-  for (const event of asleep) {
-    const state = event.key in areOff ? 'DISABLE' : 'ENABLE';
-    const name = `${driver().escapeId(event.schema, true)}.${driver().escapeId(event.name, true)}`;
-    await ask(`ALTER DEFINER = ${accountOf(event.definer)} EVENT ${name} ${state}`);
-  }
+  await alterEvents(ask, which, (key) => (key in areOff ? 'DISABLE' : 'ENABLE'));
   const [now] = await ask<{ off: string }>(`SELECT ${off} AS off`);
   await ask('ALTER USER ? ATTRIBUTE ?', [membersUser, JSON.stringify({ eventsOff: now?.off })]);
 }

@@ -43,6 +43,8 @@ export interface ServerFact {
   access: AccessFact;
   /** Primary: has not yet enabled the previous primary's scheduled events. */
   areEventsLate: boolean;
+  /** Primary: the group stays read-only, see client/read-only.ts. */
+  isReadOnly?: true;
   /** Has recently logged a full disk. */
   lacksRoom?: true;
   /** Primary: writes still fail or hang for that reason. */

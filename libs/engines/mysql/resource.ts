@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { checkAccess, checkGrants, databasesOf, usersWithGrants } from '../../members/auth/users.ts';
 import { continuousBackup } from '../../members/backup/spec.ts';
+import { standbySource } from '../../members/source/spec.ts';
 import { withSharedFields } from '../../members/spec/cluster-fields.ts';
 import {
   keepAfterDelete,
@@ -116,6 +117,7 @@ const fields = z.looseObject({
     .optional()
     .describe('Databases to create. Removing one from the list does not drop it.'),
   backup: continuousBackup.optional(),
+  source: standbySource.optional(),
   storage: z.object({ max: maxSize, keepAfterDelete }).optional().describe("Settings for the members' PVCs."),
   pod: podSpec().optional(),
   preset,
@@ -133,6 +135,19 @@ export const mysqlSpec = fields
     if (spec.multiMaster && spec.backup?.continuous) {
       const message = 'needs a single primary to archive the binlog from: remove it or spec.multiMaster';
       context.addIssue({ code: 'custom', path: ['backup', 'continuous'], message });
+    }
+    if (spec.multiMaster && spec.source) {
+      const message = 'needs a single primary to replicate to: remove it or spec.multiMaster';
+      context.addIssue({ code: 'custom', path: ['source'], message });
+    }
+    if (spec.source?.archive) {
+      const message = 'is not supported for MySQL: name the source in spec.source.host';
+      context.addIssue({ code: 'custom', path: ['source', 'archive'], message });
+    }
+    if (spec.source?.standby && !spec.rootPasswordSecret) {
+      const message =
+        'the root password replicates between both sides: name a Secret with the same password on each';
+      context.addIssue({ code: 'custom', path: ['rootPasswordSecret'], message });
     }
     if (spec.tls && spec.sslSecret) {
       const message = 'conflicts with spec.tls: remove it, and name your own certificate in spec.tls.secret';

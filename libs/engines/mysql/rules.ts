@@ -11,6 +11,7 @@ import { metrics } from './metrics.ts';
 import { clientFile, clientPort, dataFolder, restore, startScript, tlsFolder } from './pod/start.ts';
 import { tie } from './replication.ts';
 import { type MysqlSpec, maxMembers, mysqlResource } from './resource.ts';
+import { settingsOf } from './source/settings.ts';
 import { tlsOptions } from './tls.ts';
 
 /** Values of the role label, and suffixes of the Service names. */
@@ -42,6 +43,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
         : roles.replica
       : undefined,
   takes: canApplyOnline,
+  source: { program: 'mysqldump', settings: settingsOf },
   restoreLogin:
     'each member restores the account at startup. Restart them one at a time: kubectl delete pod POD',
   process,
@@ -84,6 +86,7 @@ function template(spec: MysqlSpec): Template {
       'spec.sslSecret': spec.sslSecret?.name,
       'spec.baseServerId': spec.baseServerId,
       'spec.hostNetwork': spec.hostNetwork,
+      'spec.source.tls': spec.source?.tls ? (spec.source.secret ?? true) : undefined,
     },
     roles: Object.values(roles),
     paths: {
@@ -110,6 +113,17 @@ const asked = (question: string): string =>
 
 const readiness = script('libs/engines/mysql/pod/readiness.sh');
 
+/** The channel needs the source's CA in a file. The Secret is optional, because it may be deleted after a migration. */
+const sourceAuthority = ({ source }: MysqlSpec): object[] =>
+  source?.tls && source.secret
+    ? [
+        {
+          name: 'SOURCE_CA',
+          valueFrom: { secretKeyRef: { name: source.secret, key: 'ca.crt', optional: true } },
+        },
+      ]
+    : [];
+
 function process({ cluster, spec, number, template: { tls } }: NewMember<MysqlSpec, unknown>): MemberProcess {
   const secret = (name: string, key: string, optional = false) => ({
     name,
@@ -130,6 +144,7 @@ function process({ cluster, spec, number, template: { tls } }: NewMember<MysqlSp
       { name: 'MY_CNF', ...settings },
       { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
       ...(tls ? [{ name: 'TLS_OPTIONS', value: tlsOptions(tls).join('\n') }] : []),
+      ...sourceAuthority(spec),
     ],
     dataFolder,
     restore: ['sh', '-c', restore],

@@ -38,6 +38,15 @@ import {
 } from './situations/config.ts';
 import { groupLost, splitBrain } from './situations/recovery.ts';
 import { rolling, scalingIn, unready, versionRefused } from './situations/rolling-update.ts';
+import {
+  fenced,
+  firstCopy,
+  isClosed,
+  isDiscarding,
+  whileRotatable,
+  whileWritable,
+  withoutArchiver,
+} from './situations/source.ts';
 import { statusOf } from './status.ts';
 import { bootstrapGroup, enableEvents, processOf, recordGroup } from './steps/plan.ts';
 import { groupOf, type World } from './topology.ts';
@@ -84,7 +93,7 @@ const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
           : []),
         ...(isNoting ? [] : recordGroup(world)),
       ];
-      const all = [...steps, ...(decided.steps ?? []), ...enableEvents(world)];
+      const all = [...steps, ...(decided.steps ?? []), ...(isClosed(world) ? [] : enableEvents(world))];
       return all.length > 0 ? { ...decided, steps: all } : decided;
     },
   }));
@@ -109,6 +118,7 @@ const runbook: Situation<World>[] = [
   bootstrapping,
   ...withRoleLabels([
     allLost,
+    firstCopy,
     groupLost,
     splitBrain,
     returning,
@@ -118,15 +128,16 @@ const runbook: Situation<World>[] = [
     scalingOut,
     joining,
     scalingIn,
-    usersChanged,
+    whileWritable(usersChanged),
     settingsApplied,
-    passwordChanging,
+    whileRotatable(passwordChanging),
     settingsMissing,
     unready,
     rolling,
-    planned(modeChanged),
+    whileWritable(planned(modeChanged)),
     versionRefused,
     awaitingClients,
+    fenced,
     healthy,
   ]),
 ];
@@ -142,7 +153,7 @@ const planWithLines = planBy<MysqlSpec, MysqlStatus, World>({
       askedVersion: world.wantedVersion,
       wantedVersion: version,
       versionRefusal: refusal,
-      template: templateOf(world),
+      template: { ...templateOf(world), ...(isDiscarding(plain) && { members: 1 }) },
     };
   },
   runbook,
@@ -150,5 +161,6 @@ const planWithLines = planBy<MysqlSpec, MysqlStatus, World>({
   whyIrreplaceable,
 });
 
-export const plan: typeof planWithLines = (spec, facts, nowMs) =>
-  planWithLines(spec && withLines(spec, facts), facts, nowMs);
+export const plan: typeof planWithLines = withoutArchiver((spec, facts, nowMs) =>
+  planWithLines(spec && withLines(spec, facts), facts, nowMs),
+);

@@ -3,7 +3,7 @@ import { createConnection } from './client/driver.ts';
 import { sessionWith } from './client/session.ts';
 
 /** Objects that mysqldump omits, although the dumped tables depend on them. */
-const statements = `SELECT CONCAT('CREATE TABLESPACE \`', REPLACE(name, '\`', '\`\`'), '\`',
+export const unlistedQuery = `SELECT CONCAT('CREATE TABLESPACE \`', REPLACE(name, '\`', '\`\`'), '\`',
     IF(zip_page_size > 0, CONCAT(' FILE_BLOCK_SIZE = ', zip_page_size), '')) AS statement
   FROM information_schema.innodb_tablespaces WHERE space_type = 'General' AND name <> 'mysql'
   UNION ALL SELECT CONCAT('CREATE SPATIAL REFERENCE SYSTEM ', srs_id, ' NAME ', QUOTE(srs_name), ' DEFINITION ', QUOTE(definition),
@@ -16,7 +16,7 @@ const statements = `SELECT CONCAT('CREATE TABLESPACE \`', REPLACE(name, '\`', '\
 export async function unlistedOf(host: string, { password }: BackupAccess): Promise<Buffer> {
   const session = await createConnection(sessionWith({ host, password }));
   try {
-    const [rows] = await session.query({ sql: statements, timeout: 10_000 });
+    const [rows] = await session.query({ sql: unlistedQuery, timeout: 10_000 });
     const found = (rows as { statement: string }[]).map(({ statement }) => `${statement};\n`);
     // Not binlogged: the dump sets its own GTID set.
     return Buffer.from(

@@ -54,6 +54,8 @@ export const backupDriver: BackupDriver = {
 
   log,
 
+  source: async () => (await import('../source/index.ts')).sourceDriver,
+
   copyOf: async (host, access) => copyOf(await serverAt(host, access), access),
 
   hasBegun: (folder) => existsSync(join(folder, 'db')),

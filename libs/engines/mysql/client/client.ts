@@ -13,7 +13,9 @@ import { areEventsLate, enableEvents } from '../events.ts';
 import type { Peer, ServerFact } from '../facts.ts';
 import { countOf } from '../gtids.ts';
 import { membersUser } from '../pod/start.ts';
+import { channel } from '../source/settings.ts';
 import { createConnection } from './driver.ts';
+import { allowWrites, staysReadOnly } from './read-only.ts';
 import { codeOf, openSession, sessionWith } from './session.ts';
 import { setVariables } from './set-variables.ts';
 import { managedDatabases, managedUsers, userAdmin } from './users.ts';
@@ -38,6 +40,8 @@ export interface MysqlServer extends Connection<ServerFact>, UserAdmin {
   takePassword(passwords: Passwords): Promise<void>;
   /** Enables the scheduled events that ran on the previous primary. */
   takeEvents(): Promise<void>;
+  /** Makes a primary writable whose group stays read-only. */
+  allowWrites(): Promise<void>;
   close(): void;
 }
 
@@ -77,6 +81,7 @@ const statusQuery = `SELECT JSON_OBJECT(
   'users', ${managedUsers},
   'databases', ${managedDatabases},
   'areEventsLate', ${areEventsLate},
+  'staysReadOnly', ${staysReadOnly},
   'fullSecondsAgo', ${fullSecondsAgo},
   'hasWaitingCommit', ${hasWaitingCommit}
 ) AS said`;
@@ -104,6 +109,7 @@ interface MemberStatus
   users: Record<string, string> | null;
   databases: Record<string, string> | null;
   areEventsLate: number | boolean;
+  staysReadOnly: number | boolean;
   fullSecondsAgo: number | null;
   hasWaitingCommit: number | boolean;
 }
@@ -139,6 +145,7 @@ function factOf(answer: MemberStatus): ServerFact {
     ...(behind && { behind }),
     access: isPrimary ? { users: users ?? {}, databases: databases ?? {} } : noAccess,
     areEventsLate: isPrimary && Boolean(late),
+    ...(isPrimary && Boolean(answer.staysReadOnly) && { isReadOnly: true }),
     ...(fullAgo !== null && { lacksRoom: true }),
     ...(isPrimary && isStillFull && { refusesWrites: true }),
   };
@@ -221,6 +228,11 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
     },
 
     async handOver(id) {
+      // MySQL refuses a switchover while the primary replicates. The source pod starts the channel on the next one.
+      if ((await server.look()).isReadOnly)
+        await ask(`STOP REPLICA FOR CHANNEL '${channel}'`, [], groupTimeoutMs).catch((error: unknown) => {
+          if (!isMysqlError(error, 'MYSQL_REFUSED')) throw error;
+        });
       await ask(`SELECT group_replication_set_as_primary(?, ${switchoverSeconds})`, [id], groupTimeoutMs);
     },
 
@@ -240,7 +252,11 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
 
     async takePassword({ password: first, other }) {
       // In multi-primary mode, a member with a newer version than the others is read-only.
-      const [row] = await ask<{ isClosed: number }>('SELECT @@super_read_only AS isClosed');
+      const [row] = await ask<{ isClosed: number; stays: number }>(
+        `SELECT @@super_read_only AS isClosed, ${staysReadOnly} AS stays`,
+      );
+      // Only its source writes to such a group.
+      if (row?.stays) return;
       if (!row?.isClosed && (await server.look()).isPrimary) {
         // Another primary may just have done the same.
         await ask("SET SESSION group_replication_consistency = 'BEFORE'");
@@ -264,6 +280,8 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
     },
 
     ...userAdmin(ask),
+
+    allowWrites: () => allowWrites(ask),
 
     takeEvents: () => enableEvents(ask),
 

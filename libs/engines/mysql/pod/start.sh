@@ -50,6 +50,8 @@ gtid_mode=ON
 enforce_gtid_consistency=ON
 # A server outside the group is read-only. Group Replication makes its primary writable.
 super_read_only=ON
+# A replication channel that starts by itself would write outside the group.
+skip_replica_start=ON
 plugin_load_add=group_replication.so;mysql_clone.so
 loose_group_replication_group_name=$3
 loose_group_replication_local_address=$2:3306
@@ -65,6 +67,11 @@ if [ -e /tls/tls.crt ]; then
   printf 'ssl_ca=%s\nssl_cert=%s\nssl_key=%s\n' /tls/ca.crt /tls/tls.crt /tls/tls.key >>my.cnf
 fi
 printf '%s\n' "${TLS_OPTIONS-}" >>my.cnf
+# The CA certificates for spec.source: those of its Secret, or else the image's.
+rm -f source-ca.crt
+printf '%s\n' "${SOURCE_CA-}" >source-ca.crt
+[ -n "${SOURCE_CA-}" ] || cat /etc/pki/tls/certs/ca-bundle.crt /etc/ssl/certs/ca-certificates.crt >source-ca.crt 2>/dev/null || :
+owned source-ca.crt
 # INSTALL PLUGIN reads them again, when the server is no longer root.
 owned my.cnf
 owned given.cnf

@@ -233,6 +233,7 @@ export function mysqlSimulator({
       async endUser(name) {
         delete (await access()).users[name];
       },
+      allowWrites: async () => undefined,
       takeEvents: async () => undefined,
       close: () => undefined,
     };

@@ -6,8 +6,9 @@ import { seedNumbers } from '../../../members/state.ts';
 import { createMember, recordNumber } from '../../../members/steps/plan.ts';
 import { highestNumber } from '../../../members/world.ts';
 import { isServing } from '../facts.ts';
-import { bootstrapGroup, joinGroup, leaderWith } from '../steps/plan.ts';
+import { bootstrapGroup, joinGroup, leaderWith, processOf } from '../steps/plan.ts';
 import { isResponding, type World } from '../topology.ts';
+import { isFollowing } from './source.ts';
 
 /** Bootstrap, scale-out and joining. */
 
@@ -34,7 +35,14 @@ export const bootstrapping: Situation<World> = {
         steps: services,
         requeueAfterMs: 500,
       };
-    if (!isServing(first.report)) {
+    // The source pod needs a formed cluster, and the group must wait for the first copy.
+    const awaitsCopy = isFollowing(notes) && first.report.has === '';
+    if (first.report.isReadOnly && !isFollowing(notes)) {
+      const why = `${name}: allowing writes, because its backup is of a read-only standby`;
+      const step = { step: 'allowWrites', subject: name, why, args: processOf(first) };
+      return { message: why, steps: [...services, step], requeueAfterMs: 200 };
+    }
+    if (!isServing(first.report) && !awaitsCopy) {
       const why = `bootstrapping the group on ${name}`;
       return {
         message: why,
@@ -42,7 +50,9 @@ export const bootstrapping: Situation<World> = {
         requeueAfterMs: 200,
       };
     }
-    const why = `${name} accepts writes: the cluster is bootstrapped`;
+    const why = awaitsCopy
+      ? `${name} is ready for the first copy of spec.source`
+      : `${name} accepts writes: the cluster is bootstrapped`;
     return {
       message: why,
       steps: [

@@ -144,6 +144,13 @@ export function mysqlSteps(
         return done;
       }),
 
+    allowWrites: (args: Process, context) =>
+      at(args, context, async (server, { isPrimary }) => {
+        if (!isPrimary) return moved('the member is no longer primary');
+        await server.allowWrites();
+        return done;
+      }),
+
     changeAccess: (args: Process & AccessChange, context) =>
       at(args, context, async (server, { isPrimary }) =>
         isPrimary

@@ -1,0 +1,79 @@
+import type { World as AnyWorld, Situation, StoredState } from '../../../members/index.ts';
+import { reportOf } from '../../../members/source/pod.ts';
+import { isReadOnly } from '../../../members/source/state.ts';
+import type { Blocked, Plan } from '../../../reconciler/contract.ts';
+import type { MysqlFacts } from '../facts.ts';
+import type { MysqlSpec } from '../resource.ts';
+import type { World } from '../topology.ts';
+
+/** A cluster with `spec.source`. The source pod does the work, see source/index.ts. */
+
+/** The source pod decides whether the primary is writable. */
+export const isFollowing = (notes: StoredState | undefined): boolean =>
+  isReadOnly(notes?.source) || notes?.source?.phase === 'Detaching';
+
+/** Quorate writes neither users nor events. Its transactions would make a standby diverge. */
+export const isClosed = ({ notes, primary }: World): boolean =>
+  isFollowing(notes) || primary?.report.isReadOnly === true;
+
+export const whileWritable = ({ reason, decide }: Situation<World>): Situation<World> => ({
+  reason,
+  decide: (world) => (isClosed(world) ? undefined : decide(world)),
+});
+
+/** A standby gets a new root password by replication, so its Secret must follow the spec. */
+export const whileRotatable = (situation: Situation<World>): Situation<World> => ({
+  reason: situation.reason,
+  decide: (world) => (world.notes?.source?.spec.standby ? situation : whileWritable(situation)).decide(world),
+});
+
+/** The group starts once its only member has a GTID set, which is the last step of the copy. */
+export const firstCopy: Situation<World> = {
+  reason: 'CopyingSource',
+  decide(world) {
+    const [{ name, report } = {}, ...others] = world.servers;
+    const isEmpty = report?.state === 'offline' && report.has === '';
+    if (!isFollowing(world.notes) || !isEmpty || others.length > 0) return undefined;
+    return { message: `${name} is loading the first copy of spec.source`, requeueAfterMs: 1000 };
+  },
+};
+
+/** The user has agreed to a new first copy, and the source pod needs one. That takes a single member. */
+export const isDiscarding = (world: AnyWorld): boolean =>
+  world.notes?.source?.phase === 'Following' &&
+  world.notes.source.mayDiscard === true &&
+  reportOf(world).isCopying === true;
+
+export const isFenced = ({ notes, primary }: World): boolean =>
+  !isFollowing(notes) && primary?.report.isReadOnly === true;
+
+export const fenced: Situation<World> = {
+  reason: 'Fenced',
+  decide(world) {
+    if (!isFenced(world)) return undefined;
+    const blocked: Blocked = {
+      rule: 'a cluster and its standby never both take writes',
+      evidence: `${world.primary?.name} is read-only: a promoted standby, or a user, has disabled the member action mysql_disable_super_read_only_if_primary`,
+      action:
+        'name the promoted standby in spec.source, and run "quorate demote"; or, if there is none, turn read_only off and call group_replication_enable_member_action()',
+    };
+    return { message: blocked.evidence, blocked, requeueAfterMs: 5000 };
+  },
+};
+
+type Planner = (spec: MysqlSpec | undefined, facts: MysqlFacts, nowMs: number) => Plan;
+
+/** The archiver writes a heartbeat, so it runs only once the cluster takes writes. */
+export const withoutArchiver =
+  (plan: Planner): Planner =>
+  (spec, facts, nowMs) => {
+    const stored = facts.resource?.notes;
+    if (!spec?.backup?.continuous || stored?.state !== 'recorded' || !isFollowing(stored.notes))
+      return plan(spec, facts, nowMs);
+    const planned = plan({ ...spec, backup: { ...spec.backup, continuous: false } }, facts, nowMs);
+    const { status } = planned;
+    if (!status) return planned;
+    const message = 'the binlog is archived once the cluster is promoted';
+    const waiting = { type: 'BackedUpContinuously', status: 'False', reason: 'Starting', message } as const;
+    return { ...planned, status: { ...status, conditions: [...status.conditions, waiting] } };
+  };

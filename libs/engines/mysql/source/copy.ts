@@ -1,0 +1,145 @@
+import type { SourceLink } from '../../../reconciler/source.ts';
+import { keepReadOnly, withOwnWrites } from '../client/read-only.ts';
+import { setVariables } from '../client/set-variables.ts';
+import { mysqlError } from '../errors.ts';
+import { parkEvents } from '../events.ts';
+import { withOwnRoot, writeAccounts } from './accounts.ts';
+import { atMember, errnoOf, ignoring, quoted, type Session } from './sessions.ts';
+import { copyVariables, sourceSettings } from './settings.ts';
+import { databasesAt, executedQuery, openSnapshot, type Snapshot } from './snapshot.ts';
+
+/**
+ * The first copy. It is loaded into the only member before that starts its group, because MySQL sets `gtid_purged` only
+ * outside a group. No Service leads to such a member. Nothing is binlogged, so its GTID set stays empty until the copy
+ * is complete. The runbook waits for that, and an interrupted copy starts over.
+ */
+
+/**
+ * A GTID that means: this server holds a complete copy. It is in no binlog, so later members must clone a donor, even if
+ * the source's GTID set was empty. The UUID spells "quorate".
+ */
+export const copiedGtid = '71756f72-6174-6500-0000-000000000000:1';
+
+/** A copy without progress for this long has lost one of its servers. */
+const stallMs = 10 * 60_000;
+
+export interface Copy {
+  /** How far it is. */
+  progress: string;
+  /** Set once it has ended. */
+  end?: { error?: unknown; atMs: number };
+  /** Resolves once it has ended. */
+  abort(): Promise<void>;
+}
+
+/** Runs in the background, so that the pod still follows its order. */
+export function startCopy(link: SourceLink, host: string): Copy {
+  const stop = new AbortController();
+  const stall = setTimeout(
+    () => stop.abort(mysqlError('MYSQL_UNREACHABLE', 'the copy has stalled')),
+    stallMs,
+  );
+  const show = (progress: string): void => {
+    copy.progress = progress;
+    stall.refresh();
+  };
+  const end = (outcome: { error?: unknown }): void => {
+    clearTimeout(stall);
+    // Ends mysqldump.
+    stop.abort();
+    copy.end = { ...outcome, atMs: Date.now() };
+  };
+  const signal = AbortSignal.any([stop.signal, link.signal]);
+  const running = atMember(link, host, (member) => copyInto(member, { link, host, signal, show }), {
+    signal,
+    timeoutMs: 0,
+  }).then(
+    () => end({}),
+    (error: unknown) => end({ error }),
+  );
+  const copy: Copy = {
+    progress: 'taking a snapshot',
+    abort() {
+      stop.abort();
+      return running;
+    },
+  };
+  return copy;
+}
+
+interface Copying {
+  link: SourceLink;
+  host: string;
+  signal: AbortSignal;
+  show(progress: string): void;
+}
+
+/** Ends the session of a lost pod that may still be writing. */
+async function takeOver({ ask, one }: Session, lock: string): Promise<void> {
+  const { id } = await one<{ id: number | null }>(`SELECT IS_USED_LOCK('${lock}') AS id`);
+  // 1094: it has just ended.
+  if (id !== null) await ask(`KILL ${Number(id)}`).catch(ignoring(1094));
+  const { has } = await one<{ has: number }>(`SELECT GET_LOCK('${lock}', 60) AS has`);
+  if (Number(has) !== 1) throw mysqlError('MYSQL_TOO_BUSY', 'an earlier copy is still rolling back');
+}
+
+async function copyInto(member: Session, copying: Copying): Promise<void> {
+  const { link, host, signal } = copying;
+  const { ask } = member;
+  await takeOver(member, 'quorate.copy');
+  if ((await member.one<{ gtids: string }>(executedQuery)).gtids !== '') return;
+  // The session idles during the load.
+  await ask('SET SESSION sql_log_bin = OFF, foreign_key_checks = OFF, wait_timeout = 31536000');
+  await keepReadOnly(ask);
+  await setVariables(ask, copyVariables);
+  await ask('SET GLOBAL super_read_only = OFF');
+  const load = async (loader: Session): Promise<Snapshot> => {
+    await takeOver(loader, 'quorate.load');
+    for (const name of await databasesAt(member)) await ask(`DROP DATABASE ${quoted(name)}`);
+    const snapshot = await openSnapshot(link, signal);
+    // An earlier attempt may have created the tablespace or the spatial reference system.
+    for (const statement of snapshot.unlisted) await ask(statement).catch(ignoring(1813, 3712));
+    await loadDump(loader, snapshot, copying);
+    return snapshot;
+  };
+  const { accounts, gtids } = await atMember(link, host, load, { signal, timeoutMs: 0, isBinary: true });
+  await writeAccounts(member, accounts, link.isStandby);
+  await markCopied(link, member, gtids);
+}
+
+async function loadDump({ ask }: Session, snapshot: Snapshot, { link, show }: Copying): Promise<void> {
+  // Every table must be as it is on the source, or its row events would not fit.
+  await ask(`SET SESSION sql_log_bin = OFF, sql_generate_invisible_primary_key = OFF, sql_require_primary_key = OFF,
+    innodb_strict_mode = OFF, restrict_fk_on_non_standard_key = OFF`);
+  let begun = 0;
+  for await (const statement of snapshot.statements) {
+    const isRows = statement.startsWith('INSERT ');
+    if (statement.startsWith('CREATE TABLE ')) begun++;
+    show(`copying table ${begun} of ${snapshot.tables}`);
+    await ask(isRows || link.isStandby ? statement : withOwnRoot(statement)).catch((error: unknown) => {
+      if (!isRows || errnoOf(error) === undefined) throw error;
+      // MySQL's message may quote a row, which must stay out of the status.
+      const [table] = statement.slice(0, 200).split(/ \(| VALUES /);
+      throw mysqlError('MYSQL_REFUSED', `error ${errnoOf(error)} for ${table}`);
+    });
+  }
+}
+
+/** The last step of a copy. The runbook then starts the group. */
+export async function markCopied(link: SourceLink, { ask }: Session, gtids: string): Promise<void> {
+  const { variables } = sourceSettings.parse(link.settings);
+  const configured = Object.keys(copyVariables).map((name) => [name, variables[name] ?? null]);
+  await ask('SET SESSION sql_log_bin = OFF');
+  await withOwnWrites(ask, () => parkEvents(ask));
+  await setVariables(ask, Object.fromEntries(configured));
+  await ask('FLUSH LOCAL ENGINE LOGS');
+  await ask('SET GLOBAL gtid_purged = ?', [`+${[gtids, copiedGtid].filter(Boolean).join(',')}`]);
+}
+
+/** Makes the only member of a group empty in the eyes of the runbook. The next copy drops its databases. */
+export async function discard({ ask }: Session): Promise<void> {
+  await ask('STOP GROUP_REPLICATION');
+  // Otherwise the group would apply its relay log again.
+  await ask("RESET REPLICA ALL FOR CHANNEL 'group_replication_applier'");
+  await withOwnWrites(ask, () => ask('RESET BINARY LOGS AND GTIDS'));
+}

@@ -1,0 +1,126 @@
+import type { Connection, ConnectionOptions, RowDataPacket } from 'mysql2/promise';
+import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
+import type { SourceLink, SourceServer } from '../../../reconciler/source.ts';
+import { createConnection, driver } from '../client/driver.ts';
+import type { Ask } from '../client/read-only.ts';
+import { codeOf, openSession, sessionWith } from '../client/session.ts';
+import { mysqlError } from '../errors.ts';
+
+/** Connections of the source pod. None is kept between calls, because a Service may move to another server. */
+
+export interface Session {
+  ask: Ask;
+  /** The first row. */
+  one<Row extends object>(sql: string, values?: string[]): Promise<Row>;
+  isEncrypted: boolean;
+}
+
+interface Options {
+  signal?: AbortSignal;
+  /** For each statement. 0 means no limit. */
+  timeoutMs?: number;
+  /** Statements are bytes, one per character. */
+  isBinary?: true;
+}
+
+const connectTimeoutMs = 5000;
+
+const binaryCharset = 63;
+
+/** Both sides must quote and print alike, whatever their defaults. */
+const sessionSettings = `SET SESSION sql_mode = '', time_zone = '+00:00', autocommit = ON, lock_wait_timeout = 20`;
+
+export const systemDatabases = `('mysql', 'sys', 'performance_schema', 'information_schema')`;
+
+export const quoted = (...names: string[]): string =>
+  names.map((name) => driver().escapeId(name, true)).join('.');
+
+/** MySQL's error number, if a server answered. */
+export function errnoOf(error: unknown): number | undefined {
+  const errno = error instanceof QuorateError ? Number(error.fields['errno']) : 0;
+  return errno > 1000 ? errno : undefined;
+}
+
+/** For `catch`: ignores these errors of MySQL. */
+export const ignoring =
+  (...numbers: number[]) =>
+  (error: unknown): undefined => {
+    if (!numbers.includes(errnoOf(error) ?? 0)) throw error;
+    return undefined;
+  };
+
+export function sourceServer({ server }: SourceLink): SourceServer {
+  if (!server) throw new QuorateError('CONFIG_INVALID', 'spec.source.host is missing');
+  return server;
+}
+
+export function atSource<Result>(
+  link: SourceLink,
+  run: (session: Session) => Promise<Result>,
+  options: Options = {},
+): Promise<Result> {
+  const { host, port, username: user = 'root', password = '', tls } = sourceServer(link);
+  const plain: ConnectionOptions = { host, port, user, password, connectTimeout: connectTimeoutMs };
+  const verified = { ...(tls?.authority && { ca: tls.authority }), verifyIdentity: true };
+  // Without `tls` this is MySQL's mode PREFERRED.
+  const opening = createConnection({
+    ...plain,
+    ssl: { ...(tls && verified), rejectUnauthorized: !!tls },
+  }).catch((error: { code?: string }) =>
+    !tls && error.code === 'HANDSHAKE_NO_SSL_SUPPORT' ? createConnection(plain) : Promise.reject(error),
+  );
+  return using(host, opening, run, { signal: link.signal, ...options });
+}
+
+export function atMember<Result>(
+  link: SourceLink,
+  host: string | undefined,
+  run: (session: Session) => Promise<Result>,
+  options: Options = {},
+): Promise<Result> {
+  if (host === undefined) throw mysqlError('MYSQL_UNREACHABLE', 'the cluster has no primary');
+  const { password } = link.access();
+  const opening = openSession(sessionWith({ host, password, timeoutMs: connectTimeoutMs }));
+  return using(host, opening, run, { signal: link.signal, ...options });
+}
+
+async function using<Result>(
+  host: string,
+  opening: Promise<Connection>,
+  run: (session: Session) => Promise<Result>,
+  { signal, isBinary, timeoutMs = 30_000 }: Options,
+): Promise<Result> {
+  const fail = (error: { errno?: number }): never => {
+    const { errno } = error;
+    throw mysqlError(codeOf(errno), `${host}: ${messageOf(error)}`, { errno });
+  };
+  const connection = await opening.catch(fail);
+  // A lost connection also rejects its pending statement.
+  connection.on('error', () => undefined);
+  let interrupt = (): void => undefined;
+  const abort = (): void => interrupt();
+  signal?.addEventListener('abort', abort);
+  const ask: Ask = <Row extends object>(sql: string, values?: string[]) =>
+    new Promise<Row[]>((resolve, reject) => {
+      signal?.throwIfAborted();
+      // The driver follows SET NAMES, and would encode the bytes again.
+      if (isBinary) connection.config.charsetNumber = binaryCharset;
+      interrupt = () => reject(signal?.reason);
+      connection
+        .query<RowDataPacket[]>({ sql, values, ...(timeoutMs > 0 && { timeout: timeoutMs }) })
+        .then(([rows]) => resolve(rows as unknown as Row[]), fail)
+        .catch(reject);
+    });
+  const one = async <Row extends object>(sql: string, values?: string[]): Promise<Row> =>
+    (await ask<Row>(sql, values))[0] as Row;
+  try {
+    await ask(sessionSettings);
+    const result = await run({ ask, one, isEncrypted: Boolean(connection.config.ssl) });
+    // Otherwise the server counts an aborted client.
+    await connection.end().catch(() => undefined);
+    return result;
+  } finally {
+    signal?.removeEventListener('abort', abort);
+    connection.destroy();
+  }
+}
