@@ -53,6 +53,8 @@ export interface SourceOrder {
   mayDiscard?: true | undefined;
   /** A position of the source: the one that a promotion waits for, and afterwards the one that it reached. */
   position?: string | undefined;
+  /** What `demote` returned. The cluster may hold writes up to there that its source lacks. */
+  demotedAt?: string | undefined;
 }
 
 /**
@@ -89,6 +91,8 @@ export interface Following {
   copying?: string | undefined;
   /** Why replication cannot continue without a person, with the remedy. */
   problem?: string | undefined;
+  /** A failure that may pass. Unlike a thrown error, it keeps the other fields in the report. */
+  trouble?: string | undefined;
   /** In the database's own unit. */
   lag?: { amount: number; unit: 'bytes' | 'transactions' | 'seconds' } | undefined;
   /** The source's position. It must stay the same while no client writes there. */

@@ -85,7 +85,7 @@ async function work({ phase }: Order, working: Working): Promise<Findings> {
 async function drain({ session, writes, isStandby, show }: Working): Promise<Findings> {
   const before = writes.see(await session.follow());
   const found = findingsOf(before);
-  if (found.problems || found.isCopying) return found;
+  if (found.problems || found.trouble || found.isCopying) return found;
   if (isStandby && before.isSourceWritable)
     return { ...found, activity: 'the source takes writes: demote it' };
   if (!isStandby && writes.quietForMs() < quietMs)
@@ -109,6 +109,8 @@ function writeWatch() {
   return {
     see(following: Following): Following {
       const [{ position }, seenMs] = [following, Date.now()];
+      // A source that does not answer may have stopped at any time since the previous look.
+      if (position === undefined && following.trouble !== undefined) return following;
       // The write came after the previous look, so the reported pause is never too short.
       last =
         last && last.position === position
@@ -123,9 +125,10 @@ function writeWatch() {
   };
 }
 
-const findingsOf = ({ copying, problem, lag, isSourceWritable }: Following): Findings => ({
+const findingsOf = ({ copying, problem, trouble, lag, isSourceWritable }: Following): Findings => ({
   ...(copying !== undefined && { activity: copying, isCopying: true }),
   ...(problem !== undefined && { problems: shortened([problem]) }),
+  ...(trouble !== undefined && { trouble: trouble.slice(0, maxCharacters) }),
   ...(lag && { lag: lagText(lag) }),
   isSourceWritable,
 });

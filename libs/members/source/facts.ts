@@ -3,7 +3,14 @@ import type { SourceReport } from './job.ts';
 
 /** The pod `<cluster>-source`. */
 export interface SourcePodFact {
-  pod: (BackupPodFact & { madeFor: string | null; ownerUid: string | null; order: string | null }) | null;
+  pod:
+    | (BackupPodFact & {
+        madeFor: string | null;
+        ownerUid: string | null;
+        order: string | null;
+        isOnLostNode?: true;
+      })
+    | null;
   /** `null` if the pod reports nothing. */
   report: SourceReport | null;
   /** Quorate's own image. */

@@ -37,6 +37,7 @@ export const order = z.object({
   isForced: z.literal(true).optional(),
   mayDiscard: z.literal(true).optional(),
   position: z.string().optional(),
+  demotedAt: z.string().optional(),
 });
 
 export type Order = z.infer<typeof order>;

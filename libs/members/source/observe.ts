@@ -1,6 +1,6 @@
-import { controllerOf, resourceTypes } from '../../kube/object.ts';
+import { controllerOf, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
-import { readJobPod } from '../backup/job-pod.ts';
+import { readJobPod, statusOf } from '../backup/job-pod.ts';
 import { ownImage, pollJobPod } from '../backup/observe.ts';
 import { answer } from '../facts/answer.ts';
 import type { Facts } from '../facts/facts.ts';
@@ -27,7 +27,21 @@ export async function observeSource(
     const { [madeForAnnotation]: madeFor = null, [orderAnnotation]: order = null } =
       pod.metadata.annotations ?? {};
     const report = fact.ip === null || isSimulated ? null : await pollJobPod(fact.ip, sourceReport, signal);
-    return { pod: { ...fact, madeFor, order, ownerUid: controllerOf(pod)?.uid ?? null }, report, image };
+    const lost = report === null && isOnLostNode(pod) && { isOnLostNode: true as const };
+    return {
+      pod: { ...fact, ...lost, madeFor, order, ownerUid: controllerOf(pod)?.uid ?? null },
+      report,
+      image,
+    };
   });
   return { source };
+}
+
+/** The node controller clears only Ready. A kubelet would clear ContainersReady with it. */
+function isOnLostNode(pod: KubeObject): boolean {
+  const { conditions = [] } = statusOf(pod);
+  const has = (wanted: string, value: string): boolean =>
+    conditions.some(({ type, status }) => type === wanted && status === value);
+  const { readinessGates } = (pod['spec'] ?? {}) as { readinessGates?: unknown[] };
+  return has('Ready', 'False') && has('ContainersReady', 'True') && !readinessGates?.length;
 }

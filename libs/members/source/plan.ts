@@ -92,13 +92,7 @@ function demotion(world: World, notes: StoredState): Choice | undefined {
   }
   if (asked === undefined || source?.phase === 'Detaching') return undefined;
   const spec = askedSource(world);
-  const refusal = !['planned', 'discard'].includes(asked)
-    ? `${commandAnnotations.demote} must be "planned" or "discard"`
-    : !spec?.standby
-      ? 'spec.source must name the other side, with standby: true'
-      : !isOpen(notes)
-        ? `${cluster.name} is not bootstrapped`
-        : undefined;
+  const refusal = whyNotDemoted(world, notes, asked);
   if (refusal !== undefined || !spec)
     return [
       'DemotionFailed',
@@ -113,6 +107,19 @@ function demotion(world: World, notes: StoredState): Choice | undefined {
   const annotations = { [sourceResultAnnotation]: null, [commandAnnotations.promote]: null };
   const message = `demotion was requested: ${cluster.name} stops taking writes`;
   return ['Demoting', recorded(world, { ...notes, source: demoting }, message, annotations)];
+}
+
+function whyNotDemoted(world: World, notes: StoredState, asked: string): string | undefined {
+  const { name } = world.cluster;
+  const { source } = notes;
+  if (!['planned', 'discard'].includes(asked))
+    return `${commandAnnotations.demote} must be "planned" or "discard"`;
+  if (!askedSource(world)?.standby) return 'spec.source must name the other side, with standby: true';
+  if (!isOpen(notes)) return `${name} is not bootstrapped`;
+  // Its objects on the source would never be removed.
+  if (source && !source.spec.standby && source.phase !== 'Promoted')
+    return `the migration from ${sourceName(source.spec)} has not ended`;
+  return undefined;
 }
 
 function promotion(world: World, notes: StoredState): Choice | undefined {
@@ -131,13 +138,18 @@ function promotion(world: World, notes: StoredState): Choice | undefined {
       : ['PromotionFailed', recorded(world, notes, message, annotations)];
   };
   if (source?.phase === 'Detaching') {
-    if (!report.isDone) return undefined;
+    if (!report.isDone) {
+      // The member that had caught up may be lost, and the source too.
+      if (asked !== 'forced' || source.isForced) return undefined;
+      const message = `forced promotion: ${cluster.name} no longer waits for ${source.position}`;
+      return enter('Promoting', { ...source, isForced: true }, message);
+    }
     const pauseMs = source.isForced ? undefined : nowMs - (source.lastWriteMs ?? source.sinceMs);
     const pause = pauseMs === undefined ? '' : `; writes paused for ${(pauseMs / 1000).toFixed(1)} s`;
     const message = `${cluster.name} takes writes${pause}`;
     return enter(
       'Promoted',
-      { ...source, phase: 'CleaningUp', pauseMs },
+      { ...source, phase: 'CleaningUp', pauseMs, demotedAt: undefined, mayDiscard: undefined },
       message,
       ended('promote', `${sourceDone}: ${message}`),
     );

@@ -11,7 +11,7 @@ import { madeForAnnotation, pvcSizeOf } from '../objects/made-with.ts';
 import { ownerReference } from '../objects/owned.ts';
 import { amountOf } from '../spec/quantity.ts';
 import { hasBootstrapped } from '../state.ts';
-import type { CreateObject, SetZone } from '../steps/objects.ts';
+import type { CreateObject, DeleteObject, SetZone } from '../steps/objects.ts';
 import { certificateFiles, clientFiles } from '../tls/certificates.ts';
 import { memberNumbers, type World } from '../world.ts';
 import type { SourcePodFact } from './facts.ts';
@@ -43,12 +43,12 @@ function orderOf(world: World): Order | undefined {
   if (!sourceIn(world) || isStopped(world) || resource.replacement) return undefined;
   if (!notes?.source)
     return hasBootstrapped(notes) ? undefined : { phase: 'Checking', sinceMs: 0, members: [] };
-  const { phase, sinceMs, isForced, mayDiscard, position } = notes.source;
+  const { phase, sinceMs, isForced, mayDiscard, position, demotedAt } = notes.source;
   if (!notes.formed || phase === 'Promoted') return undefined;
   const leading = pods.filter((pod) => leads(world, pod)).map(({ name }) => name);
   const number = memberNumber(cluster.name, notes.leader?.name ?? leading[0] ?? '');
   return {
-    ...{ phase, sinceMs, isForced, mayDiscard, position },
+    ...{ phase, sinceMs, isForced, mayDiscard, position, demotedAt },
     primary: number === undefined ? undefined : memberHost(cluster, number),
     members: memberNumbers(world).map((each) => memberHost(cluster, each)),
   };
@@ -121,7 +121,13 @@ export function sourceSteps(world: World): Step[] {
     const args: CreateObject | undefined = wanted && { type: 'pod', object: wanted };
     return args ? [{ ...own, step: 'createPod', why: `pod ${subject}: connects to spec.source`, args }] : [];
   }
-  if (pod.deleting || pod.ownerUid !== world.cluster.uid) return [];
+  if (pod.ownerUid !== world.cluster.uid) return [];
+  if (pod.isOnLostNode) {
+    // Its kubelet may never confirm the deletion, and no promotion can finish without the pod.
+    const args: DeleteObject = { type: 'pod', name: subject, uid: pod.uid, force: true };
+    return [{ ...own, step: 'deletePod', why: `pod ${subject}: its node is unreachable`, args }];
+  }
+  if (pod.deleting) return [];
   if (!isCurrent(wanted, pod))
     return [{ ...deletePod(pod, wanted ? 'is recreated' : 'has finished'), independent: true }];
   const order = wanted?.metadata.annotations?.[orderAnnotation] ?? '';
