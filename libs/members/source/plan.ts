@@ -21,7 +21,7 @@ export function withSource(world: World, current: Choice): Choice {
   if (template.paused || (!facts.source && !isAsked(world))) return current;
   if (reason === 'NotBegun' && askedSource(world) && !notes?.source) return checking(world);
   if (!notes || !hasBootstrapped(notes)) return current;
-  const next = demotion(world, notes) ?? promotion(world, notes);
+  const next = demotion(world, notes) ?? promotion(world, notes) ?? consentUsed(world, notes);
   if (next) return next;
   const { source } = notes;
   if (!source || source.phase === 'Promoted') return current;
@@ -107,6 +107,16 @@ function demotion(world: World, notes: StoredState): Choice | undefined {
   const annotations = { [sourceResultAnnotation]: null, [commandAnnotations.promote]: null };
   const message = `demotion was requested: ${cluster.name} stops taking writes`;
   return ['Demoting', recorded(world, { ...notes, source: demoting }, message, annotations)];
+}
+
+/** The consent to discard is for one divergence. After a later one, the cluster may hold the last good copy. */
+function consentUsed(world: World, notes: StoredState): Choice | undefined {
+  const { source } = notes;
+  if (source?.phase !== 'Following' || !source.mayDiscard) return undefined;
+  const { lag, isSourceWritable, isCopying, problems, trouble } = reportOf(world);
+  if (lag === undefined || !isSourceWritable || isCopying || problems?.length || trouble) return undefined;
+  const message = `${world.cluster.name} follows ${sourceName(source.spec)}, and discards nothing more`;
+  return ['Demoted', recorded(world, { ...notes, source: { ...source, mayDiscard: undefined } }, message)];
 }
 
 function whyNotDemoted(world: World, notes: StoredState, asked: string): string | undefined {
