@@ -866,6 +866,44 @@ spec:
                     - totalSeconds
                     - primaries
                     - changedAt
+                source:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      description: Address of the source.
+                    phase:
+                      type: string
+                      enum:
+                        - Checking
+                        - Following
+                        - Draining
+                        - Detaching
+                        - CleaningUp
+                        - Promoted
+                        - Demoting
+                      description: The cluster takes writes in the phases CleaningUp and Promoted.
+                    lag:
+                      description: How far the cluster is behind, rounded. Absent if unknown.
+                      type: string
+                    message:
+                      description: What is being done, or why it fails.
+                      type: string
+                    skipped:
+                      description: What is not copied from the source.
+                      type: array
+                      items:
+                        type: string
+                    position:
+                      description: The cluster's last position before its demotion.
+                      type: string
+                    pauseSeconds:
+                      description: Time from the source's last write until the promoted cluster took writes.
+                      type: number
+                  required:
+                    - name
+                    - phase
+                  description: Replication from spec.source.
                 selector:
                   description: Label selector of the member pods, for HPA and VPA.
                   type: string

@@ -394,6 +394,140 @@ spec:
                   required:
                     - to
                   description: Backup settings.
+                source:
+                  type: object
+                  properties:
+                    host:
+                      type: string
+                      maxLength: 253
+                      pattern: ^[0-9A-Za-z:][0-9A-Za-z.:-]*$
+                      description: DNS name or IP address of the source's primary.
+                    port:
+                      description: Defaults to the database's usual port.
+                      type: integer
+                      minimum: 1
+                      maximum: 65535
+                      format: int32
+                    secret:
+                      description: Secret with the entries "username" and "password", and "ca.crt" for a private CA.
+                      type: string
+                      minLength: 1
+                    tls:
+                      description: Connects with TLS, and verifies the source's certificate.
+                      type: boolean
+                    standby:
+                      description: The source is another cluster of Quorate, and the two can switch roles. Otherwise this is a
+                        migration.
+                      type: boolean
+                    archive:
+                      type: object
+                      properties:
+                        to:
+                          type: object
+                          properties:
+                            s3:
+                              description: Amazon S3 or S3-compatible object storage.
+                              type: object
+                              properties:
+                                bucket:
+                                  type: string
+                                  minLength: 3
+                                  description: Bucket name.
+                                prefix:
+                                  description: Path prefix under which everything is stored.
+                                  type: string
+                                region:
+                                  description: Bucket region. Defaults to us-east-1.
+                                  type: string
+                                endpoint:
+                                  description: Endpoint URL, if it is not Amazon S3.
+                                  type: string
+                                  format: uri
+                                forcePathStyle:
+                                  description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                    S3-compatible services require it."
+                                  type: boolean
+                                secret:
+                                  description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                                  type: string
+                                  minLength: 1
+                              required:
+                                - bucket
+                            azure:
+                              description: Azure Blob Storage.
+                              type: object
+                              properties:
+                                container:
+                                  type: string
+                                  minLength: 3
+                                  description: Container name.
+                                prefix:
+                                  description: Path prefix under which everything is stored.
+                                  type: string
+                                endpoint:
+                                  description: Endpoint URL, if it is not Azure's default.
+                                  type: string
+                                  format: uri
+                                secret:
+                                  description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                                  type: string
+                                  minLength: 1
+                              required:
+                                - container
+                            gcs:
+                              description: Google Cloud Storage.
+                              type: object
+                              properties:
+                                bucket:
+                                  type: string
+                                  minLength: 3
+                                  description: Bucket name.
+                                prefix:
+                                  description: Path prefix under which everything is stored.
+                                  type: string
+                                endpoint:
+                                  description: Endpoint URL, if it is not Google's default.
+                                  type: string
+                                  format: uri
+                                secret:
+                                  description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                                  type: string
+                                  minLength: 1
+                              required:
+                                - bucket
+                            claim:
+                              description: A PersistentVolumeClaim, for trying out backups without object storage.
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Name of an existing PVC in the same namespace.
+                                prefix:
+                                  description: Path prefix under which everything is stored.
+                                  type: string
+                              required:
+                                - name
+                          description: Backup destination.
+                        encryption:
+                          description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
+                          type: object
+                          properties:
+                            secret:
+                              type: string
+                              minLength: 1
+                              description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
+                          required:
+                            - secret
+                        cluster:
+                          type: string
+                          pattern: ^[a-z0-9-]{1,63}\/[a-z0-9-]{1,63}$
+                          description: The source cluster, as NAMESPACE/NAME.
+                      required:
+                        - to
+                        - cluster
+                      description: The source's backups and archived log, for a standby without a route to it.
+                  description: A database that a new cluster copies and then follows, read-only, until "quorate promote".
                 storage:
                   description: Settings for the members' PVCs.
                   type: object
@@ -1033,6 +1167,44 @@ spec:
                     - totalSeconds
                     - primaries
                     - changedAt
+                source:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      description: Address of the source.
+                    phase:
+                      type: string
+                      enum:
+                        - Checking
+                        - Following
+                        - Draining
+                        - Detaching
+                        - CleaningUp
+                        - Promoted
+                        - Demoting
+                      description: The cluster takes writes in the phases CleaningUp and Promoted.
+                    lag:
+                      description: How far the cluster is behind, rounded. Absent if unknown.
+                      type: string
+                    message:
+                      description: What is being done, or why it fails.
+                      type: string
+                    skipped:
+                      description: What is not copied from the source.
+                      type: array
+                      items:
+                        type: string
+                    position:
+                      description: The cluster's last position before its demotion.
+                      type: string
+                    pauseSeconds:
+                      description: Time from the source's last write until the promoted cluster took writes.
+                      type: number
+                  required:
+                    - name
+                    - phase
+                  description: Replication from spec.source.
                 selector:
                   description: Label selector of the member pods, for HPA and VPA.
                   type: string
