@@ -85,7 +85,16 @@ const sandboxOnly = [
 ];
 
 /** They need images, an installation or a quiet machine of their own. */
-const namedOnly = ['release-upgrade', 'versions', 'node-failures', 'standby', 'stalls', 'idle', 'monitoring'];
+const namedOnly = [
+  'mysql-source-standby',
+  'release-upgrade',
+  'versions',
+  'node-failures',
+  'standby',
+  'stalls',
+  'idle',
+  'monitoring',
+];
 
 async function runWanted(
   files: string[],

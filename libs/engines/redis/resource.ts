@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { checkAccess } from '../../members/auth/users.ts';
 import { clusterBackup, ownKind, podSpec, preset, storage } from '../../members/index.ts';
+import { followedSource } from '../../members/source/spec.ts';
 import { password, paused, replaceAfter, repository } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { partsOf } from '../../members/spec/versions.ts';
@@ -67,6 +68,7 @@ const fields = z.object({
   users: users.optional(),
   tls,
   backup: clusterBackup.optional(),
+  source: followedSource.optional(),
   pod: podSpec().optional(),
   preset,
   replaceAfter,
@@ -81,7 +83,7 @@ export const redisSpec = fields
       context.addIssue({ code: 'custom', path: ['users'], message });
     }
   })
-  .superRefine(({ version, image, shards, config = {}, tls: isAsked }, context) => {
+  .superRefine(({ version, image, shards, config = {}, tls: isAsked, source }, context) => {
     // Redis 6 lacks cluster-port and cluster-announce-hostname, and would not start. Other images may number their tags
     // differently.
     if (shards > 1 && image === officialImage && partsOf(version).major < 7)
@@ -90,6 +92,11 @@ export const redisSpec = fields
         path: ['version'],
         message: 'a Redis Cluster needs 7.0.0 or later',
       });
+    if (shards > 1 && source) {
+      const message =
+        'needs shards: 1. For a Redis Cluster, restore a backup of the promoted cluster into one';
+      context.addIssue({ code: 'custom', path: ['source'], message });
+    }
     if (shards === 1) checkForPrimary(config, context);
     if (isAsked) checkForTls(config, context);
   });

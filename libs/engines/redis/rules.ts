@@ -14,6 +14,7 @@ import { busPort, clientPort, tlsPort } from './ports.ts';
 import { missedAfterSeconds, noPrimary } from './primary/facts.ts';
 import { primaryRole } from './primary/steps/plan.ts';
 import { maxMembers, type RedisSpec, redisResource } from './resource.ts';
+import { settingsOf as sourceSettingsOf } from './source/settings.ts';
 import { wantedNodes } from './topology.ts';
 import { withAclRules } from './users.ts';
 
@@ -43,6 +44,7 @@ export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
       (name) => after.get(name) === present.get(name) || (after.has(name) && !startOnly.has(name)),
     );
   },
+  source: { settings: sourceSettingsOf },
   process,
 };
 

@@ -1,5 +1,6 @@
 import { isBeforeChange } from '../../members/facts/facts.ts';
 import type { Decided } from '../../members/index.ts';
+import { isReadOnly } from '../../members/source/state.ts';
 import { isSameVersion, lowestVersion } from '../../members/spec/versions.ts';
 import { statusFor } from '../../members/status/status.ts';
 import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
@@ -20,7 +21,7 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
   const status = statusFor(world, reason, decided, {
     // Nodes that Quorate cannot reach may be available. If they were not, their peers would report it.
     serves: notes?.formed === true && ring.isWhole,
-    sentence: sentenceFor(spec.shards, decided),
+    sentence: isReadOnly(notes?.source) ? 'the primary serves reads' : sentenceFor(spec.shards, decided),
     ready: serving,
     unready: names.filter((name) => !serving.includes(name)),
     wanted: wantedNodes(spec),

@@ -65,6 +65,8 @@ export const backupDriver: BackupDriver = {
     };
   },
 
+  source: async () => (await import('../source/index.ts')).sourceDriver,
+
   hasBegun: (folder) => existsSync(join(folder, dataFolder)),
 
   /**

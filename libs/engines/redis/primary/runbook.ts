@@ -32,6 +32,7 @@ import { survives, switchover } from './nodes.ts';
 import { bootstrapping, formed, leaderOutdated, primaryLost } from './situations/failover.ts';
 import { alone, joining, leaving, replicated } from './situations/replication.ts';
 import { rolling } from './situations/rolling-update.ts';
+import { following } from './situations/source.ts';
 import { primaryRole } from './steps/plan.ts';
 import { groupOf, isActivePrimary, type World } from './topology.ts';
 
@@ -78,7 +79,7 @@ const runbook: Situation<World>[] = [
   imageCorrected,
   specCorrected,
   pvcMissing,
-  ...withEnsured([tlsSwitchResumed, podFinished, allLost, leaderOutdated, failover]),
+  ...withEnsured([tlsSwitchResumed, podFinished, allLost, ...following, leaderOutdated, failover]),
   ...withEnsured(
     withPrimaryLabel([
       joining,

@@ -1,6 +1,7 @@
 import { isBeforeChange } from '../../../members/facts/facts.ts';
 import { type World as AnyWorld, membersOf, type StoredState } from '../../../members/index.ts';
-import type { RedisMemberStatus } from '../facts.ts';
+import { isReadOnly } from '../../../members/source/state.ts';
+import type { NodeFact, RedisMemberStatus } from '../facts.ts';
 import type { RedisSpec } from '../resource.ts';
 import {
   isReachable,
@@ -48,13 +49,21 @@ export const stillConnectedTo = (primary: Node | undefined, replicas: Node[]): N
 
 type Seen = Pick<AnyWorld<RedisSpec, RedisMemberStatus>, 'facts' | 'cluster' | 'pods' | 'claims'>;
 
+/** Only the source sends pings, by default every ten seconds. So a silent link still counts. */
+function asFollower(report: NodeFact): NodeFact {
+  const isLinked = report.of !== null && report.copy?.offset === null;
+  return { ...report, isLinked, isWhole: isLinked };
+}
+
 export function groupOf(world: Seen): { ring: Ring; primary: Node | undefined; replicas: Node[] } {
   const noted = world.facts.resource?.notes;
   const leader = noted?.state === 'recorded' ? noted.notes.leader : undefined;
+  const isFollowing = noted?.state === 'recorded' && isReadOnly(noted.notes.source);
   const found = membersOf(world).map(
     (member): Node => ({
       id: member.report?.id ?? member.name,
       ...member,
+      ...(isFollowing && member.report && { report: asFollower(member.report) }),
       of: null,
       slots: [],
       isFailed: false,
@@ -74,7 +83,9 @@ export function groupOf(world: Seen): { ring: Ring; primary: Node | undefined; r
     hidden: 0,
     shards: primary ? [{ primary, replicas }] : [],
     // A primary that Quorate cannot reach may still be available.
-    isWhole: isActivePrimary(primary) || stillConnectedTo(primary, replicas) !== undefined,
+    isWhole:
+      (isFollowing ? primary?.report?.isLinked === true : isActivePrimary(primary)) ||
+      stillConnectedTo(primary, replicas) !== undefined,
   };
   return { ring, primary, replicas };
 }

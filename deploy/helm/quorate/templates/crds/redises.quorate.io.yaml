@@ -297,6 +297,30 @@ spec:
                   required:
                     - to
                   description: Backup settings.
+                source:
+                  type: object
+                  properties:
+                    host:
+                      type: string
+                      maxLength: 253
+                      pattern: ^[0-9A-Za-z:][0-9A-Za-z.:-]*$
+                      description: DNS name or IP address of the source's primary.
+                    port:
+                      description: Defaults to the database's usual port.
+                      type: integer
+                      minimum: 1
+                      maximum: 65535
+                      format: int32
+                    secret:
+                      description: Secret with the entries "username" and "password", and "ca.crt" for a private CA.
+                      type: string
+                      minLength: 1
+                    tls:
+                      description: Connects with TLS, and verifies the source's certificate.
+                      type: boolean
+                  required:
+                    - host
+                  description: A database that a new cluster copies and then follows, read-only, until "quorate promote".
                 pod:
                   type: object
                   properties:

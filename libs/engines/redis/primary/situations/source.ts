@@ -1,0 +1,128 @@
+import { isTerminating } from '../../../../members/facts/facts.ts';
+import { giveRole, recordState, type Situation, takeRole } from '../../../../members/index.ts';
+import { ensureServices } from '../../../../members/objects/ensure.ts';
+import { configReloaded } from '../../../../members/situations/config.ts';
+import { passwordChanging } from '../../../../members/situations/password.ts';
+import { isReadOnly } from '../../../../members/source/state.ts';
+import { podsMissing } from '../../situations/bootstrap.ts';
+import { modeChangeRefused } from '../../situations/kind.ts';
+import { correcting, unready } from '../../situations/rolling-update.ts';
+import { scalingOut } from '../../situations/shards.ts';
+import type { Node } from '../../topology.ts';
+import { leaderAt, primaryRole, recordPrimary } from '../steps/plan.ts';
+import { isActivePrimary, isDetached, isServer, type Server, type World } from '../topology.ts';
+import { leaving } from './replication.ts';
+import { rolling } from './rolling-update.ts';
+
+/**
+ * The runbook while the cluster follows `spec.source`. No server is promoted. The stored primary is the one that the
+ * source pod connects to the source, see source/index.ts. The source has all data, so any member can replace it.
+ */
+
+const forming: Situation<World> = {
+  reason: 'Forming',
+  decide(world) {
+    const { notes, ring } = world;
+    if (!notes || notes.formed) return undefined;
+    const living = ring.nodes.filter(isServer).filter(({ pod }) => !pod.deleting);
+    const [first] = living;
+    if (!first || living.length < notes.seeds) {
+      const message = `${living.length} of ${notes.seeds} servers respond`;
+      return { message, steps: ensureServices(world, false), requeueAfterMs: 500 };
+    }
+    const why = `all servers are up; ${first.name} replicates from spec.source`;
+    const formed = recordState(world, { ...notes, formed: true, leader: leaderAt(first) }, why);
+    return { message: why, steps: [formed, ...ensureServices(world, true)], requeueAfterMs: 100 };
+  },
+};
+
+/** A server does not respond while it loads a snapshot, so silence alone proves nothing. */
+function isGone({ facts }: World, { pod }: Node): boolean {
+  const node = facts.nodes[pod?.nodeName ?? ''];
+  return !pod?.ip || pod.deleting || (node?.ok === true && node.value?.ready !== true);
+}
+
+/** A replica that is still connected has no final offset, and is up to date. */
+const offsetOf = ({ report }: Server): number => report.copy.offset ?? Number.MAX_SAFE_INTEGER;
+
+const primaryReplaced: Situation<World> = {
+  reason: 'PrimaryLost',
+  decide(world) {
+    const { primary, replicas, notes } = world;
+    // A promotion must end on the member that it has compared.
+    if (notes?.source?.phase !== 'Following' || !notes.formed) return undefined;
+    if (primary && !isGone(world, primary)) return undefined;
+    const [best] = replicas
+      .filter(isServer)
+      .filter((node) => !isGone(world, node) && (!primary || offsetOf(node) > 0))
+      .sort((a, b) => offsetOf(b) - offsetOf(a));
+    if (!best) return undefined;
+    const why = `${best.name} replaces ${notes.leader?.name} as the replica of spec.source`;
+    const steps = [...takeRole(world, primaryRole), ...recordPrimary(world, leaderAt(best), why)];
+    return { message: why, steps, requeueAfterMs: 100 };
+  },
+};
+
+/** Readers find the primary by its Service. */
+const labelled: Situation<World> = {
+  reason: 'PrimaryChanged',
+  decide(world) {
+    const { pod } = world.primary ?? {};
+    if (!pod || pod.deleting) return undefined;
+    const steps = [...takeRole(world, primaryRole, [pod]), ...giveRole(primaryRole, pod)];
+    return steps.length === 0 ? undefined : { message: `${pod.name} replicates from spec.source`, steps };
+  },
+};
+
+/** While no snapshot loads, the update may be what the members need for it. */
+const updating: Situation<World> = {
+  reason: rolling.reason,
+  decide(world) {
+    const { ring, pods } = world;
+    const isCalm = ring.nodes.every(isServer) && !pods.some(isTerminating);
+    return isCalm && (!ring.isWhole || !unready.decide(world)) ? rolling.decide(world) : undefined;
+  },
+};
+
+const healthy: Situation<World> = {
+  reason: 'Healthy',
+  decide: ({ primary, replicas }) => ({
+    message: `${primary?.name} replicates from spec.source, with ${replicas.length} replica(s)`,
+    requeueAfterMs: 10_000,
+  }),
+};
+
+/** A primary that has restarted meanwhile is promoted by the usual runbook. */
+const detaching: Situation<World> = {
+  reason: 'Promoting',
+  decide({ notes, primary }) {
+    if (notes?.source?.phase !== 'Detaching' || !isServer(primary)) return undefined;
+    const { name } = primary;
+    if (isDetached(primary) || isActivePrimary(primary)) return undefined;
+    return { message: `waiting for ${name} to stop replicating from spec.source`, requeueAfterMs: 100 };
+  },
+};
+
+const whileFollowing: Situation<World>[] = [
+  primaryReplaced,
+  podsMissing,
+  correcting,
+  forming,
+  labelled,
+  scalingOut,
+  leaving,
+  configReloaded,
+  passwordChanging,
+  updating,
+  unready,
+  modeChangeRefused,
+  healthy,
+];
+
+export const following: Situation<World>[] = [
+  ...whileFollowing.map(({ reason, decide }) => ({
+    reason,
+    decide: (world: World) => (isReadOnly(world.notes?.source) ? decide(world) : undefined),
+  })),
+  detaching,
+];
