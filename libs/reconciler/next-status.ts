@@ -147,8 +147,15 @@ function blockedSince({ conditions, blocked }: WrittenStatus, reason: string): s
   return blocked?.since ?? present.lastTransitionTime;
 }
 
-/** A merge patch that also removes the fields missing from the next status. Pure. */
+const isObject = (value: unknown): value is WrittenStatus =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** A merge patch that also removes the fields missing from the next status, at any depth. Pure. */
 export function statusPatch(current: WrittenStatus, next: WrittenStatus): Record<string, unknown> {
   const gone = Object.keys(current).filter((field) => !(field in next));
-  return { ...Object.fromEntries(gone.map((field) => [field, null])), ...next };
+  const kept = Object.entries(next).map(([field, value]) => {
+    const before = current[field];
+    return [field, isObject(before) && isObject(value) ? statusPatch(before, value) : value];
+  });
+  return Object.fromEntries([...gone.map((field) => [field, null]), ...kept]);
 }
