@@ -140,10 +140,6 @@ export const mysqlSpec = fields
       const message = 'needs a single primary to replicate to: remove it or spec.multiMaster';
       context.addIssue({ code: 'custom', path: ['source'], message });
     }
-    if (spec.source?.archive) {
-      const message = 'is not supported for MySQL: name the source in spec.source.host';
-      context.addIssue({ code: 'custom', path: ['source', 'archive'], message });
-    }
     if (spec.source?.standby && !spec.rootPasswordSecret) {
       const message =
         'the root password replicates between both sides: name a Secret with the same password on each';

@@ -15,15 +15,15 @@ import { countOf } from '../gtids.ts';
 import { membersUser } from '../pod/start.ts';
 import { channel } from '../source/settings.ts';
 import { createConnection } from './driver.ts';
-import { allowWrites, staysReadOnly } from './read-only.ts';
+import { allowWrites, keepReadOnly, staysReadOnly } from './read-only.ts';
 import { codeOf, openSession, sessionWith } from './session.ts';
 import { setVariables } from './set-variables.ts';
 import { managedDatabases, managedUsers, userAdmin } from './users.ts';
 import { volumeOf } from './volume.ts';
 
 export interface MysqlServer extends Connection<ServerFact>, UserAdmin {
-  /** Bootstraps a new group. */
-  begin(isMultiPrimary: boolean): Promise<void>;
+  /** Bootstraps a new group. With `isReadOnly`, its primary never becomes writable by itself. */
+  begin(isMultiPrimary: boolean, isReadOnly?: boolean): Promise<void>;
   /** Starts joining the group, and may return before that completes. `isEmpty` allows cloning a donor. */
   join(seeds: string[], isEmpty: boolean, isMultiPrimary: boolean): Promise<void>;
   /** Returns whether the member has left its group. */
@@ -197,10 +197,11 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
 
     volume: () => volumeOf(ask),
 
-    async begin(isMultiPrimary) {
+    async begin(isMultiPrimary, isReadOnly) {
       const { state } = await server.look();
       if (state === 'offline') {
         await prepare(isMultiPrimary);
+        if (isReadOnly) await keepReadOnly(ask);
         await ask('SET GLOBAL group_replication_bootstrap_group = ON');
         await ask('START GROUP_REPLICATION', [], groupTimeoutMs);
       }

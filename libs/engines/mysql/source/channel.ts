@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { digest } from '../../../reconciler/digest.ts';
-import type { SourceLink } from '../../../reconciler/source.ts';
+import type { SourceLink, SourceServer } from '../../../reconciler/source.ts';
 import { includes } from '../gtids.ts';
-import { ignoring, type Session, sourceServer } from './sessions.ts';
+import { ignoring, type Session } from './sessions.ts';
 import { authorityFile, channel } from './settings.ts';
 
 /**
@@ -18,6 +18,8 @@ const noSuchChannel = 3074;
 const cannotSend = 13_114;
 
 const retryMs = 3000;
+
+type Upstream = SourceServer & { isEncrypted: boolean };
 
 interface Status {
   Replica_IO_Running: string;
@@ -50,8 +52,8 @@ export async function endChannel(member: Session, signal: AbortSignal): Promise<
 }
 
 /** A restart loses the filter and may tear the relay log, so the channel is always created again. */
-async function startChannel(link: SourceLink, member: Session, isEncrypted: boolean): Promise<void> {
-  const { host, port, username = 'root', password = '', tls } = sourceServer(link);
+async function startChannel(link: SourceLink, member: Session, upstream: Upstream): Promise<void> {
+  const { host, port, username = 'root', password = '', tls, isEncrypted } = upstream;
   const { ask } = member;
   // A new primary must first apply what the group has committed.
   await ask("SET SESSION group_replication_consistency = 'BEFORE'");
@@ -92,15 +94,14 @@ function failureOf(status: Status, member: string): Failure | undefined {
     : { problem: `${member} cannot replicate from the source: ${words}`, isOfData: false };
 }
 
-type KeepChannel = (member: Session, host: string, isEncrypted: boolean) => Promise<Failure | undefined>;
+type KeepChannel = (member: Session, host: string, upstream: Upstream) => Promise<Failure | undefined>;
 
 /** Returns a function that keeps the channel running. A failover also causes errors, so only a repeated one counts. */
 export function channelKeeper(link: SourceLink): KeepChannel {
   let started: { key: string; atMs: number } | undefined;
   let last: { failure: Failure; executed: string; isRepeated: boolean } | undefined;
-  return async (member, host, isEncrypted) => {
-    const server = sourceServer(link);
-    const key = digest([host, server, isEncrypted]);
+  return async (member, host, upstream) => {
+    const key = digest([host, upstream]);
     const found = await statusAt(member);
     const status = started?.key === key ? found : undefined;
     if (last?.executed !== status?.Executed_Gtid_Set) last = undefined;
@@ -111,7 +112,7 @@ export function channelKeeper(link: SourceLink): KeepChannel {
       else if (status && hasAppliedAll(status)) last = undefined;
       if (!status || failure || [status.Replica_IO_Running, status.Replica_SQL_Running].includes('No')) {
         started = undefined;
-        await startChannel(link, member, isEncrypted);
+        await startChannel(link, member, upstream);
         started = { key, atMs: Date.now() };
       }
     }

@@ -81,14 +81,18 @@ export function variableProblems(
     problems.push(`lower_case_table_names differs: set it to ${lowerCase} in the my.cnf of spec.config`);
   if (isOn(source['partial_revokes']) && !isOn(own['partial_revokes']))
     problems.push('the source has partial_revokes: turn it on in the my.cnf of spec.config');
-  const distance = Number(id) - baseServerId;
-  if (distance < serverIds && distance > (isStandby ? -serverIds : 0))
-    problems.push(
-      `a member could get the source's server_id ${id}: set spec.baseServerId to ${baseServerId + 1000}`,
-    );
+  const collision = serverIdProblem(Number(id), baseServerId, isStandby);
+  if (collision) problems.push(collision);
   if (isStandby && !source['group_replication_group_name'])
     problems.push('the source is no cluster of Quorate: remove spec.source.standby to migrate from it');
   return problems;
+}
+
+export function serverIdProblem(id: number, baseServerId: number, isStandby: boolean): string | undefined {
+  const distance = id - baseServerId;
+  return distance < serverIds && distance > (isStandby ? -serverIds : 0)
+    ? `a member could get the source's server_id ${id}: set spec.baseServerId to ${baseServerId + 1000}`
+    : undefined;
 }
 
 /** `grants`: the output of SHOW GRANTS, which includes the active roles. */

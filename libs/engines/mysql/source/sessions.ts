@@ -1,3 +1,4 @@
+import type { Socket } from 'node:net';
 import type { Connection, ConnectionOptions, RowDataPacket } from 'mysql2/promise';
 import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
 import type { SourceLink, SourceServer } from '../../../reconciler/source.ts';
@@ -13,6 +14,8 @@ export interface Session {
   /** The first row. */
   one<Row extends object>(sql: string, values?: string[]): Promise<Row>;
   isEncrypted: boolean;
+  /** This pod's address. */
+  localAddress: string;
 }
 
 interface Options {
@@ -115,7 +118,9 @@ async function using<Result>(
     (await ask<Row>(sql, values))[0] as Row;
   try {
     await ask(sessionSettings);
-    const result = await run({ ask, one, isEncrypted: Boolean(connection.config.ssl) });
+    const { localAddress = '' } = (connection as unknown as { connection: { stream: Socket } }).connection
+      .stream;
+    const result = await run({ ask, one, localAddress, isEncrypted: Boolean(connection.config.ssl) });
     // Otherwise the server counts an aborted client.
     await connection.end().catch(() => undefined);
     return result;

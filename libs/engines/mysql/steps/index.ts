@@ -23,6 +23,8 @@ export interface BootstrapGroup extends Process {
   /** None of them may be in a group. */
   others: Process[];
   isMultiPrimary: boolean;
+  /** The cluster follows `spec.source`. */
+  isReadOnly?: true;
 }
 
 export interface JoinGroup extends Process {
@@ -82,7 +84,7 @@ export function mysqlSteps(
       }
     }),
 
-    async beginGroup({ has, others, isMultiPrimary, ...args }: BootstrapGroup, context) {
+    async beginGroup({ has, others, isMultiPrimary, isReadOnly, ...args }: BootstrapGroup, context) {
       for (const other of others) {
         const { outcome } = await at(other, context, async (_server, { state, isBusy }) =>
           state === 'offline' && !isBusy ? done : moved('the member is in a group'),
@@ -94,7 +96,7 @@ export function mysqlSteps(
         // An earlier bootstrap may have been interrupted.
         if (report.state !== 'offline' && !report.isBeginning) return moved('the member has joined a group');
         if (report.state === 'offline' && report.has !== has) return moved('the GTID set has changed');
-        await server.begin(isMultiPrimary);
+        await server.begin(isMultiPrimary, isReadOnly);
         return done;
       });
     },

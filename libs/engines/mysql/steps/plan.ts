@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { memberHost, recordState, type StoredState } from '../../../members/index.ts';
+import { isReadOnly } from '../../../members/source/state.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { clientPort } from '../pod/start.ts';
 import { namesOf, type Responding, type Server, type World } from '../topology.ts';
@@ -14,12 +15,18 @@ export const processOf = ({ name, pod, report }: Responding): Process => ({
 });
 
 /** None of `others` may be in a group, or there would be two. */
-export function bootstrapGroup({ spec }: World, server: Responding, others: Responding[], why: string): Step {
+export function bootstrapGroup(
+  { spec, notes }: World,
+  server: Responding,
+  others: Responding[],
+  why: string,
+): Step {
   const args: BootstrapGroup = {
     ...processOf(server),
     has: server.report.has ?? '',
     others: others.map(processOf),
     isMultiPrimary: spec.multiMaster === true,
+    ...(isReadOnly(notes?.source) && { isReadOnly: true }),
   };
   return { step: 'beginGroup', subject: server.name, why, args };
 }
