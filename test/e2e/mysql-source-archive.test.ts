@@ -18,6 +18,7 @@ const [east, west] = [
   watchedCluster(seen, 'east', mysqlLifecycle),
   watchedCluster(seen, 'west', mysqlLifecycle),
 ];
+const restored = watchedCluster(seen, 'restored', mysqlLifecycle);
 const { connect, needs = [] } = mysqlLifecycle;
 const spec = { ...mysqlLifecycle.spec, members: 1 };
 const to = { s3: { bucket: 'backups', endpoint, forcePathStyle: true, secret: 'store' } };
@@ -68,6 +69,17 @@ describe('a standby from the archive', { concurrency: 1, skip }, () => {
   phase('it follows after both sides and the source pod have restarted', async () => {
     await Promise.all([east.loses('pod/east-1'), west.loses('pod/west-1'), loseSourcePod(west)]);
     await replicates('restarted');
+  });
+
+  phase("the standby's backup restores into a cluster that takes writes", async () => {
+    const ownKind = (kind: string, own: object) =>
+      stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name: 'of-west' }, spec: own });
+    await ownKind('Backup', { cluster: { kind: 'Cluster', name: 'west' }, to });
+    await stage.kubectl('wait', '--for=condition=Complete', 'backups.quorate.io/of-west', '--timeout=280s');
+    await ownKind('Restore', { backup: 'of-west', cluster: { name: 'restored' } });
+    await restored.settles(1);
+    await sql(restored, "INSERT INTO life.kept VALUES ('own', '')");
+    await restored.remove();
   });
 
   phase('a promotion after a position waits for it, and loses no write', async () => {

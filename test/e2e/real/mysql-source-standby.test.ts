@@ -7,8 +7,9 @@ import { command, loseSourcePod, replicating, sourceSays, sourceStatusOf } from 
 import { sequentialPhases } from '../lifecycles/lifecycle.ts';
 import { mysqlLifecycle, onPrimary } from '../lifecycles/mysql.ts';
 import { addressesOf, type RunningCluster, watchedCluster } from '../lifecycles/running-cluster.ts';
+import { namesOf } from '../look.ts';
 import { machine, nodeOf } from '../nodes/machines.ts';
-import { conditionOf, openStage } from '../stage.ts';
+import { conditionOf, openStage, statusOf } from '../stage.ts';
 
 /** Two clusters of MySQL in two namespaces switch roles, by plan and after a power loss. */
 
@@ -161,11 +162,14 @@ phase('the diverged side keeps its data until it may discard it', async () => {
   assert.match(await command(east, 'demote', 'planned'), /^done/);
   await sourceSays(east, /has 1 transactions that the source lacks/);
   await loseSourcePod(east);
+  await east.patch({ members: 2 });
+  await east.until('it has two members', () => statusOf(east.resource()).readyMembers === 2);
   assert.equal(await sql(east, unsent), '1');
   assert.match(await command(east, 'demote', 'discard'), /^done/);
   await east.until('it has a new copy', async () => (await sql(east, unsent).catch(() => '')) === '0');
   await replicating(east, 'Streaming');
-  await east.settles(1);
+  await east.settles(2);
+  assert.equal(namesOf(east.claims()), 'east-1 east-3', 'the other diverged member is replaced');
   await isReadOnly(east);
   await writer.stop();
   const count = (cluster: RunningCluster) => sql(cluster, 'SELECT COUNT(*) FROM life.kept');

@@ -23,6 +23,7 @@ test('each setting that prevents replication is named', () => {
   assert.match(problems({ gtid_mode: 'OFF_PERMISSIVE', binlog_format: 'MIXED' }), /gtid_mode .* ON.* to ROW/);
   assert.match(problems({ server_id: '1002' }), /spec.baseServerId to 2000/);
   assert.match(problems({ server_id: '990' }, [], true), /spec.baseServerId.*no cluster of Quorate/);
+  assert.match(problems({ group_replication_group_name: 'a' }, [], true), /spec.multiMaster/);
   const odd = { lower_case_table_names: '1', partial_revokes: 'ON' };
   assert.match(problems(odd), /lower_case_table_names.*partial_revokes/);
   assert.equal(problems(odd, ['lower_case_table_names=1', 'partial_revokes=ON']), '');

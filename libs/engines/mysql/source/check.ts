@@ -85,6 +85,10 @@ export function variableProblems(
   if (collision) problems.push(collision);
   if (isStandby && !source['group_replication_group_name'])
     problems.push('the source is no cluster of Quorate: remove spec.source.standby to migrate from it');
+  else if (isStandby && !isOn(source['group_replication_single_primary_mode']))
+    problems.push(
+      'a standby cannot make a multi-primary group read-only: remove spec.multiMaster from the source',
+    );
   return problems;
 }
 
