@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { checkAccess, checkGrants, databasesOf, usersWithGrants } from '../../members/auth/users.ts';
-import { continuousBackup } from '../../members/backup/spec.ts';
+import { backupMethod, continuousBackup } from '../../members/backup/spec.ts';
 import { standbySource } from '../../members/source/spec.ts';
 import { withSharedFields } from '../../members/spec/cluster-fields.ts';
 import {
@@ -116,8 +116,11 @@ const fields = z.looseObject({
   databases: databasesOf('root')
     .optional()
     .describe('Databases to create. Removing one from the list does not drop it.'),
-  backup: continuousBackup.optional(),
   source: standbySource.optional(),
+  backup: continuousBackup
+    .safeExtend({ type: backupMethod.shape.type })
+    .describe('Backup settings.')
+    .optional(),
   storage: z.object({ max: maxSize, keepAfterDelete }).optional().describe("Settings for the members' PVCs."),
   pod: podSpec().optional(),
   preset,
