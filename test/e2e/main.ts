@@ -61,6 +61,7 @@ const alone: Record<'sandbox' | 'real', string[]> = {
     'release-upgrade',
     'versions',
     'node-failures',
+    'mysql-source-standby',
     'standby',
     'postgres-forced',
     'monitoring',
@@ -86,6 +87,7 @@ const sandboxOnly = [
 
 /** They need images, an installation or a quiet machine of their own. */
 const namedOnly = [
+  'mysql-source-standby',
   'release-upgrade',
   'versions',
   'node-failures',
