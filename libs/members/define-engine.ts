@@ -86,7 +86,7 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
     ...(shell && { shell }),
     ...(commandFields && { commandFields }),
     owned: [resourceTypes.pod, resourceTypes.claim, resourceTypes.service, resourceTypes.budget],
-    observe(context) {
+    async observe(context) {
       const observeOwn = (): Promise<Facts<MemberStatus>> =>
         definition.credentials
           ? observeWithCredentials(
@@ -101,12 +101,11 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
         const facts = await observeOwn();
         return {
           ...facts,
-          ...(await observeFinders(context)),
           ...(await observeSource(rules, facts, context, isSimulated)),
         };
       };
       const own = definition.observe?.(context, { observeMembers, connect, ask, credentials, isSimulated });
-      return own ?? (observeMembers() as Promise<All>);
+      return { ...(await (own ?? (observeMembers() as Promise<All>))), ...(await observeFinders(context)) };
     },
     look:
       definition.look?.(defaults) ??

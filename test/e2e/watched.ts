@@ -103,8 +103,8 @@ export function watch({ kubeconfigPath, namespace, operator: { natsUrl } }: Stag
 
 function clusterOf({ kind, metadata }: KubeObject): string {
   if (clusterTypes.some((type) => type.kind === kind)) return metadata.name;
-  // PgBouncer, the pod that archives WAL or binlogs, and the source pod are not members.
-  return ['log', 'pooler', 'source'].includes(metadata.labels?.[labels.engine] ?? '')
+  // PgBouncer, the pod that archives WAL or binlogs, and the pods that bring data in are not members.
+  return ['log', 'pooler', 'source', 'find'].includes(metadata.labels?.[labels.engine] ?? '')
     ? ''
     : (metadata.labels?.[labels.cluster] ?? '');
 }
