@@ -305,7 +305,7 @@ reasons:
     Loading: A pod is loading the backup into the members.
     NoClaims: The cluster has no PVCs to retain, so it is not replaced.
     NoSpec: The source cluster is gone, and `spec.cluster.spec` is empty.
-    NotInPlace: This kind cannot be restored in place.
+    NotInPlace: This kind cannot be restored in place, or the cluster follows a source.
     OriginDamaged: The annotation `quorate.io/restored-from` is missing or unreadable. The cluster does not start empty.
     Proven: The drill succeeded.
     Reading: The drill is reading the restored data.

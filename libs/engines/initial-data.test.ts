@@ -37,7 +37,7 @@ const fetchJobOf = (pod: KubeObject): string =>
   JSON.stringify((pod['spec'] as { initContainers?: object[] }).initContainers ?? []);
 
 for (const name of allSimulated) {
-  const spec = { backup, ...(name === 'app' && { save: ['save'], restore: ['restore'] }) };
+  const spec = { backup, ...(name === 'app' && { save: ['save'], load: ['load'] }) };
 
   test(`${name} starts empty only after a listing without backups`, async () => {
     const cluster = await asking(name, spec);

@@ -208,6 +208,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     const later = [next, begun].find((origin) => origin && isLater(origin, asked));
     const notes = parseState(annotations[stateAnnotation], Number.POSITIVE_INFINITY);
     const warning = database.copying?.warning?.(cluster['spec'] ?? {});
+    const { phase = 'Promoted' } = (notes.state === 'recorded' && notes.notes.source) || {};
     const serves = isAvailable(cluster);
     const formed = notes.state === 'recorded' && isOpen(notes.notes);
     return {
@@ -222,6 +223,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       ...(later && { laterBackup: later.folder }),
       ...pullSecretsOf(pods?.items ?? []),
       inherited: inheritedFrom(cluster),
+      ...(phase !== 'Promoted' && { follows: true }),
       mayEnd: claims?.items.length !== 0 || !serves,
       formed,
       ...(begun?.releasesClaim &&

@@ -86,6 +86,8 @@ export interface Target {
   formed: boolean;
   /** A member still mounts the PVC of the backup, and is about to restart without it. */
   mountsBackup?: true;
+  /** It replicates from `spec.source`, or has not cleaned that up yet. */
+  follows?: true;
   /** Stopping its members is safe: they have PVCs, or the cluster is already unavailable. */
   mayEnd: boolean;
   createdAtMs: number;

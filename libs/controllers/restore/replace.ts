@@ -21,7 +21,7 @@ export function replaced(
   spec: RestoreSpec,
   facts: Asked,
   { origin, kind, of, member, isEachAlone, isUnpacked, isSpread }: FoundSource,
-  { uid, resourceVersion, mayEnd, serves, size, laterBackup, imagePullSecrets, inherited }: Target,
+  { uid, resourceVersion, mayEnd, serves, follows, size, laterBackup, imagePullSecrets, inherited }: Target,
   nowMs: number,
   asking: Asking,
 ): Plan {
@@ -38,6 +38,10 @@ export function replaced(
     const evidence = `${name} is unchanged: its PVC names are fixed, so the old PVCs cannot be retained beside new ones`;
     const action = `Restore under another name; or delete ${name} and its PVCs, and remove spec.cluster.replace`;
     return over(facts, 'NotInPlace', `${evidence}. ${action}`);
+  }
+  if (follows) {
+    const evidence = `${name} is unchanged: it follows spec.source, and a restore would make both sides take writes`;
+    return over(facts, 'NotInPlace', `${evidence}. Restore under another name; or promote ${name} first`);
   }
   if (laterBackup !== undefined) {
     const other = `a later Restore has restored ${name} from ${laterBackup}`;

@@ -180,7 +180,7 @@ function promotion(world: World, notes: StoredState): Choice | undefined {
     return source?.phase === 'Draining' ? failed('cancelled: its annotation was removed') : undefined;
   if (!source || !isReadOnly(source)) return failed(`refused: ${cluster.name} follows no source`);
   if (source.phase === 'Demoting') return undefined;
-  const { spec = source.spec } = { spec: sourceIn(world) };
+  const spec = sourceIn(world) ?? source.spec;
   if (asked === 'forced') {
     // Only the pod can tell whether the other side takes writes.
     if (report.isPending && isOpen(notes)) return undefined;

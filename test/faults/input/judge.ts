@@ -136,7 +136,8 @@ export function ignoredFields(resource: KubeObject, changed: string[]): string[]
         JSON.parse(annotations['quorate.io/inherited-metadata'] ?? '{}'),
         spec['inheritedMetadata'],
       ),
-    // These only matter for backups, cluster deletion or node loss.
+    // These only matter for backups, a new cluster, cluster deletion or node loss.
+    source: () => true,
     backup: () => true,
     storage: () => true,
     deletionProtection: () => true,
