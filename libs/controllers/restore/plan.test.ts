@@ -226,3 +226,7 @@ test('a drill reads the restored data, reports the result on the cluster, and cl
   const unread = 'the backup was restored, and could not be read: it does not answer';
   assert.deepEqual(endOf(true, 12 * hourMs, lost), ['Refuted', reported, unread]);
 });
+
+test('a cluster that follows a source is not restored in place', () => {
+  assert.deepEqual(planFor({ follows: true }, { pod: verified }), ['NotInPlace', 'recordNotes']);
+});
