@@ -262,150 +262,6 @@ spec:
                         pattern: ^[a-z][a-z0-9_]*$
                     required:
                       - name
-                backup:
-                  type: object
-                  properties:
-                    to:
-                      type: object
-                      properties:
-                        s3:
-                          description: Amazon S3 or S3-compatible object storage.
-                          type: object
-                          properties:
-                            bucket:
-                              type: string
-                              minLength: 3
-                              description: Bucket name.
-                            prefix:
-                              description: Path prefix under which everything is stored.
-                              type: string
-                            region:
-                              description: Bucket region. Defaults to us-east-1.
-                              type: string
-                            endpoint:
-                              description: Endpoint URL, if it is not Amazon S3.
-                              type: string
-                              format: uri
-                            forcePathStyle:
-                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
-                                S3-compatible services require it."
-                              type: boolean
-                            secret:
-                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
-                              type: string
-                              minLength: 1
-                          required:
-                            - bucket
-                        azure:
-                          description: Azure Blob Storage.
-                          type: object
-                          properties:
-                            container:
-                              type: string
-                              minLength: 3
-                              description: Container name.
-                            prefix:
-                              description: Path prefix under which everything is stored.
-                              type: string
-                            endpoint:
-                              description: Endpoint URL, if it is not Azure's default.
-                              type: string
-                              format: uri
-                            secret:
-                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
-                              type: string
-                              minLength: 1
-                          required:
-                            - container
-                        gcs:
-                          description: Google Cloud Storage.
-                          type: object
-                          properties:
-                            bucket:
-                              type: string
-                              minLength: 3
-                              description: Bucket name.
-                            prefix:
-                              description: Path prefix under which everything is stored.
-                              type: string
-                            endpoint:
-                              description: Endpoint URL, if it is not Google's default.
-                              type: string
-                              format: uri
-                            secret:
-                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
-                              type: string
-                              minLength: 1
-                          required:
-                            - bucket
-                        claim:
-                          description: A PersistentVolumeClaim, for trying out backups without object storage.
-                          type: object
-                          properties:
-                            name:
-                              type: string
-                              minLength: 1
-                              description: Name of an existing PVC in the same namespace.
-                            prefix:
-                              description: Path prefix under which everything is stored.
-                              type: string
-                          required:
-                            - name
-                      description: Backup destination.
-                    encryption:
-                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
-                      type: object
-                      properties:
-                        secret:
-                          type: string
-                          minLength: 1
-                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
-                      required:
-                        - secret
-                    type:
-                      description: "For databases that have both. A physical backup, the default, copies the data files. A logical
-                        one is a dump: it restores more slowly, but also into other versions."
-                      type: string
-                      enum:
-                        - physical
-                        - logical
-                    incremental:
-                      description: "By default, backups share their unchanged data. Set false if the bucket expires or locks objects
-                        by age: each backup then has all its data in its own directory."
-                      type: boolean
-                    schedule:
-                      description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
-                        when you create a Backup."
-                      type: string
-                    timeZone:
-                      default: UTC
-                      description: The time zone of the schedule.
-                      type: string
-                    keep:
-                      default: 7
-                      description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
-                        only once a newer one is complete."
-                      x-kubernetes-int-or-string: true
-                    recover:
-                      description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
-                        It starts empty only if there is none.
-                      type: boolean
-                    drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
-                        the data and deletes that cluster.
-                      type: string
-                      enum:
-                        - daily
-                        - weekly
-                        - monthly
-                    continuous:
-                      default: false
-                      description: Archives every write within seconds. This enables point-in-time recovery (PITR) with a Restore's
-                        "at".
-                      type: boolean
-                  required:
-                    - to
-                  description: Backup settings.
                 source:
                   type: object
                   properties:
@@ -540,6 +396,150 @@ spec:
                         - cluster
                       description: The source's backups and archived log, for a standby without a route to it.
                   description: A database that a new cluster copies and then follows, read-only, until "quorate promote".
+                backup:
+                  type: object
+                  properties:
+                    to:
+                      type: object
+                      properties:
+                        s3:
+                          description: Amazon S3 or S3-compatible object storage.
+                          type: object
+                          properties:
+                            bucket:
+                              type: string
+                              minLength: 3
+                              description: Bucket name.
+                            prefix:
+                              description: Path prefix under which everything is stored.
+                              type: string
+                            region:
+                              description: Bucket region. Defaults to us-east-1.
+                              type: string
+                            endpoint:
+                              description: Endpoint URL, if it is not Amazon S3.
+                              type: string
+                              format: uri
+                            forcePathStyle:
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                S3-compatible services require it."
+                              type: boolean
+                            secret:
+                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              type: string
+                              minLength: 1
+                          required:
+                            - bucket
+                        azure:
+                          description: Azure Blob Storage.
+                          type: object
+                          properties:
+                            container:
+                              type: string
+                              minLength: 3
+                              description: Container name.
+                            prefix:
+                              description: Path prefix under which everything is stored.
+                              type: string
+                            endpoint:
+                              description: Endpoint URL, if it is not Azure's default.
+                              type: string
+                              format: uri
+                            secret:
+                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              type: string
+                              minLength: 1
+                          required:
+                            - container
+                        gcs:
+                          description: Google Cloud Storage.
+                          type: object
+                          properties:
+                            bucket:
+                              type: string
+                              minLength: 3
+                              description: Bucket name.
+                            prefix:
+                              description: Path prefix under which everything is stored.
+                              type: string
+                            endpoint:
+                              description: Endpoint URL, if it is not Google's default.
+                              type: string
+                              format: uri
+                            secret:
+                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              type: string
+                              minLength: 1
+                          required:
+                            - bucket
+                        claim:
+                          description: A PersistentVolumeClaim, for trying out backups without object storage.
+                          type: object
+                          properties:
+                            name:
+                              type: string
+                              minLength: 1
+                              description: Name of an existing PVC in the same namespace.
+                            prefix:
+                              description: Path prefix under which everything is stored.
+                              type: string
+                          required:
+                            - name
+                      description: Backup destination.
+                    encryption:
+                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
+                      type: object
+                      properties:
+                        secret:
+                          type: string
+                          minLength: 1
+                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
+                      required:
+                        - secret
+                    incremental:
+                      description: "By default, backups share their unchanged data. Set false if the bucket expires or locks objects
+                        by age: each backup then has all its data in its own directory."
+                      type: boolean
+                    schedule:
+                      description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
+                        when you create a Backup."
+                      type: string
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedule.
+                      type: string
+                    keep:
+                      default: 7
+                      description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
+                        only once a newer one is complete."
+                      x-kubernetes-int-or-string: true
+                    recover:
+                      description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
+                        It starts empty only if there is none.
+                      type: boolean
+                    drill:
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
+                        the data and deletes that cluster.
+                      type: string
+                      enum:
+                        - daily
+                        - weekly
+                        - monthly
+                    continuous:
+                      default: false
+                      description: Archives every write within seconds. This enables point-in-time recovery (PITR) with a Restore's
+                        "at".
+                      type: boolean
+                    type:
+                      description: "Only for databases that have both. A physical backup, the default, copies the data files. A
+                        logical one is a dump: it restores more slowly, but also into other versions."
+                      type: string
+                      enum:
+                        - physical
+                        - logical
+                  required:
+                    - to
+                  description: Backup settings.
                 storage:
                   description: Settings for the members' PVCs.
                   type: object

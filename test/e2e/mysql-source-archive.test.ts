@@ -77,6 +77,7 @@ describe('a standby from the archive', { concurrency: 1, skip }, () => {
     await ownKind('Backup', { cluster: { kind: 'Cluster', name: 'west' }, to });
     await stage.kubectl('wait', '--for=condition=Complete', 'backups.quorate.io/of-west', '--timeout=280s');
     await ownKind('Restore', { backup: 'of-west', cluster: { name: 'restored' } });
+    await stage.kubectl('wait', '--for=condition=Complete', 'restores.quorate.io/of-west', '--timeout=280s');
     await restored.settles(1);
     await sql(restored, "INSERT INTO life.kept VALUES ('own', '')");
     await restored.remove();

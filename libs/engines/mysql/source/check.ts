@@ -5,6 +5,7 @@ import { skippedLts } from '../upgrade-path.ts';
 import { accountRows, isCopied, isSystemUser } from './accounts.ts';
 import { atSource, errnoOf, type Session, sourceServer, systemDatabases } from './sessions.ts';
 import { type SourceSettings, sourceSettings } from './settings.ts';
+import { databasesAt } from './snapshot.ts';
 
 /** What prevents a copy of the source, and what it leaves out. It only reads. */
 
@@ -148,6 +149,12 @@ async function tableProblems(source: Session, { roomBytes }: SourceLink): Promis
     const names = await tablesWhere(source, condition);
     if (names.length > 0) problems.push(`${remedy} ${listed(names)}`);
   }
+  // mysqldump escapes these names wrongly when it lists their routines.
+  const odd = (await databasesAt(source)).filter((name) => /['\\\n\r]/.test(name));
+  if (odd.length > 0)
+    problems.push(
+      `mysqldump fails on a quote, backslash or line break in a database's name: rename ${listed(odd)}`,
+    );
   const { bytes } = await source.one<{ bytes: string | null }>(
     `SELECT SUM(data_length + index_length) AS bytes FROM ${userTables}`,
   );
@@ -179,6 +186,10 @@ async function skippedOf(
       locked.map(({ user, host, plugin }) => `${user}@${host} (${plugin})`),
     ],
     ['digits of FLOAT values beyond the sixth, which mysqldump rounds', rounded],
+    [
+      'the SQL types of values within JSON, which become numbers and strings',
+      await tablesWhere(source, withColumn("data_type = 'json'")),
+    ],
   ];
   return [
     ...found.flatMap(([what, names]) => (names.length > 0 ? `${what}: ${listed(names)}` : [])),

@@ -53,23 +53,28 @@ const orphansIn = (own: Map<string, string>): string[] =>
 interface Table {
   name: string;
   key: string[];
+  /** Expressions. */
   columns: string[];
 }
 
 async function tablesAt({ ask }: Session): Promise<Table[]> {
-  type Column = { db: string; name: string; part: string };
-  const select = `SELECT table_schema AS db, table_name AS name, column_name AS part FROM information_schema`;
+  type Column = { db: string; name: string; part: string; type?: string };
+  const select = `SELECT table_schema AS db, table_name AS name, column_name AS part`;
   const tables = new Map<string, Table>();
-  const keys = await ask<Column>(`${select}.statistics
+  const keys = await ask<Column>(`${select} FROM information_schema.statistics
     WHERE index_name = 'PRIMARY' AND table_schema NOT IN ${systemDatabases} ORDER BY seq_in_index`);
   for (const { db, name, part } of keys) {
     const table = tables.get(quoted(db, name)) ?? { name: quoted(db, name), key: [], columns: [] };
     tables.set(table.name, { ...table, key: [...table.key, quoted(part)] });
   }
   // mysqldump rounds a FLOAT, and a generated column may depend on one.
-  const columns = await ask<Column>(`${select}.columns
+  const columns = await ask<Column>(`${select}, data_type AS type FROM information_schema.columns
     WHERE data_type <> 'float' AND generation_expression = '' AND table_schema NOT IN ${systemDatabases}`);
-  for (const { db, name, part } of columns) tables.get(quoted(db, name))?.columns.push(quoted(part));
+  // A dump has JSON as text, in which the decimal 1.10 becomes the number 1.1.
+  for (const { db, name, part, type } of columns)
+    tables
+      .get(quoted(db, name))
+      ?.columns.push(type === 'json' ? `JSON_LENGTH(${quoted(part)})` : quoted(part));
   return [...tables.values()];
 }
 

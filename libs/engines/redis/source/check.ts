@@ -43,10 +43,10 @@ export function checkSource(link: SourceLink): Promise<SourceCheck> {
   };
   return atSource(link, check).catch((error: unknown) => {
     if (!isRefusal(error)) throw error;
-    return {
-      problems: [`${messageOf(error)}: correct the Secret of spec.source.secret, or its user's ACL`],
-      skipped: [],
-    };
+    const problem = isRedisError(error, 'REDIS_LOGIN_REFUSED')
+      ? "the source refuses the login, INFO or COMMAND: correct the Secret of spec.source.secret, or its user's ACL"
+      : messageOf(error);
+    return { problems: [problem], skipped: [] };
   });
 }
 

@@ -159,8 +159,8 @@ spec:
                   required:
                     - secret
                 type:
-                  description: "For databases that have both. A physical backup, the default, copies the data files. A logical
-                    one is a dump: it restores more slowly, but also into other versions."
+                  description: "Only for databases that have both. A physical backup, the default, copies the data files. A
+                    logical one is a dump: it restores more slowly, but also into other versions."
                   type: string
                   enum:
                     - physical

@@ -226,13 +226,6 @@ spec:
                           description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
-                    type:
-                      description: "For databases that have both. A physical backup, the default, copies the data files. A logical
-                        one is a dump: it restores more slowly, but also into other versions."
-                      type: string
-                      enum:
-                        - physical
-                        - logical
                     incremental:
                       description: "By default, backups share their unchanged data. Set false if the bucket expires or locks objects
                         by age: each backup then has all its data in its own directory."
