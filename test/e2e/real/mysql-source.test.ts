@@ -82,7 +82,10 @@ async function allFollow(id: number): Promise<void> {
 }
 
 phase('the check refuses a table without a primary key, and no member is created', async () => {
-  const container = { image: `docker.io/library/mysql:${(spec as { version: string }).version}`, command: ['sh', '-ec', start] };
+  const container = {
+    image: `docker.io/library/mysql:${(spec as { version: string }).version}`,
+    command: ['sh', '-ec', start],
+  };
   source = addressesOf([await startStatefulSet(stage, 3306, container)], 3306).join();
   await sql(
     source,
