@@ -52,12 +52,15 @@ describe('initial data', { concurrency: 3, skip }, () => {
     const { copying, resource } = engineOf(given.engine) ?? assert.fail();
     const lifecycle = inGate(given);
     const small = mergePatch(lifecycle.spec, {
-      ...copying?.smallest,
+      // Its client asks for three replicas.
+      ...(name !== 'kafka' && copying?.smallest),
       storage: { keepAfterDelete: 0 },
     }) as object;
     const archived = copying?.log && { continuous: true, schedule: '0 3 * * *' };
 
-    test(`${name}: a lost cluster comes back by its manifest, and is copied once`, async (t) => {
+    test(`${name}: a lost cluster comes back by its manifest, and is copied once`, {
+      timeout: 900_000,
+    }, async (t) => {
       const cluster = runningCluster(seen, name, lifecycle);
       t.after(cluster.remove);
       const spec = (bucket: string) => ({
