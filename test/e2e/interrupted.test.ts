@@ -361,8 +361,8 @@ describe('a worker, the pod and the store are killed in the middle', {
     });
   });
 
-  phase('of a manual recovery from a backup after a permanent loss: the worker', async () => {
-    if (!sides.every(({ needed }) => needed)) return;
+  phase('of a manual recovery from a backup after a permanent loss: the worker', async (t) => {
+    if (!sides.every(({ needed }) => needed)) return t.skip('only for etcd and Redis');
     const keyOf = ({ lifecycle, name }: Side) => `${lifecycle.engine}/${stage.namespace}/${name}`;
     await each(async (side) => {
       const { name, cluster } = side;
