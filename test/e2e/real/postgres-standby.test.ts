@@ -90,12 +90,9 @@ describe('a standby in another namespace', { concurrency: 1 }, () => {
       await east.sql(text);
     for (const text of ['ALTER SYSTEM RESET wal_keep_size', 'SELECT pg_reload_conf()']) await east.sql(text);
     await stopped(there, false);
-    await west.until('it is cloned', () =>
-      there.watched
-        .decisions('orders')
-        .some(({ plan }) => plan?.message.includes('cloning the source again')),
-    );
+    await west.until('it has started', () => !west.holds('Stopped'));
     await replicates(east, west, there);
+    assert.match(await there.stage.kubectl('logs', west.primary()), /starting backup recovery/);
   });
 
   for (const [name, from, to, old] of [

@@ -30,7 +30,7 @@ export async function copySequences(source: Database, target: Database): Promise
 export async function advanceSequences(target: Database): Promise<void> {
   const statements = await textsOf(
     target,
-    `SELECT format('SELECT setval(%L, top) FROM (SELECT max(%I) AS top FROM %s) AS used, %1$s WHERE top >= last_value AND top <= %s',
+    `SELECT format('SELECT setval(%L, top) FROM (SELECT max(%I) AS top FROM %s) AS used, %1$s WHERE top >= last_value AND top <= %4$s',
         seqrelid::regclass, attname, attrelid::regclass, seqmax)
       FROM pg_sequence JOIN pg_depend ON classid = 'pg_class'::regclass AND objid = seqrelid AND deptype IN ('a', 'i')
       JOIN pg_attribute ON refclassid = 'pg_class'::regclass AND attrelid = refobjid AND attnum = refobjsubid
