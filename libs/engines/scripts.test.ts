@@ -104,7 +104,7 @@ const literals: Record<string, string[]> = {
   ],
   'postgres/pod/restore.sh': [
     postgres.programs,
-    `--file=backup/${postgres.backupName} --directory=${postgres.restoredFolder}\n`,
+    `mv -T backup/${postgres.backupName.replace('.tar', '')} ${postgres.restoredFolder}\n`,
     `truncate -s ${segmentBytes} `,
   ],
   'postgres/pod/pre-stop.sh': [postgres.programs, `--username=${ownRole} `],

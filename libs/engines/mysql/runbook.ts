@@ -45,7 +45,6 @@ import {
   isDiscarding,
   whileRotatable,
   whileWritable,
-  withoutArchiver,
 } from './situations/source.ts';
 import { statusOf } from './status.ts';
 import { bootstrapGroup, enableEvents, processOf, recordGroup } from './steps/plan.ts';
@@ -161,6 +160,5 @@ const planWithLines = planBy<MysqlSpec, MysqlStatus, World>({
   whyIrreplaceable,
 });
 
-export const plan: typeof planWithLines = withoutArchiver((spec, facts, nowMs) =>
-  planWithLines(spec && withLines(spec, facts), facts, nowMs),
-);
+export const plan: typeof planWithLines = (spec, facts, nowMs) =>
+  planWithLines(spec && withLines(spec, facts), facts, nowMs);

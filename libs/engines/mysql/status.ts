@@ -1,9 +1,10 @@
 import type { Decided } from '../../members/index.ts';
+import { isFollowing } from '../../members/source/state.ts';
 import { lowestVersion } from '../../members/spec/versions.ts';
 import { condition, statusFor } from '../../members/status/status.ts';
 import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
 import { mysqlSpec } from './resource.ts';
-import { isFenced, isFollowing } from './situations/source.ts';
+import { isFenced } from './situations/source.ts';
 import type { World } from './topology.ts';
 
 /** A MySQL cluster is available while its group has a primary. Pure. */
@@ -17,7 +18,7 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
     report.group.some(({ isPrimary, isHeard }) => isPrimary && isHeard),
   );
   const serves = formed && (primary !== undefined || isLed) && !isFenced(world);
-  const sentence = isFollowing(notes) ? 'the primary serves reads' : 'the primary accepts writes';
+  const sentence = isFollowing(notes?.source) ? 'the primary serves reads' : 'the primary accepts writes';
   const status = statusFor(world, reason, decided, {
     serves,
     sentence,

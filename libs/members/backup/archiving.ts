@@ -5,6 +5,7 @@ import { isStopped } from '../commands/stop.ts';
 import { roleServiceName } from '../names.ts';
 import { isAsAsked, madeForAnnotation } from '../objects/made-with.ts';
 import { ownerReference } from '../objects/owned.ts';
+import { isFollowing } from '../source/state.ts';
 import type { CreateObject, DeleteObject } from '../steps/objects.ts';
 import { certificateFiles, clientFiles } from '../tls/certificates.ts';
 import type { World } from '../world.ts';
@@ -31,6 +32,8 @@ function logPod(world: World, image: string): KubeObject | undefined {
   const { backup, roles: [leading = 'client'] = [] } = template;
   // During an in-place restore, the new log must not be mistaken for the old one.
   if (!backup?.continuous || !notes?.formed || resource.replacement) return undefined;
+  // It writes a heartbeat.
+  if (isFollowing(notes.source)) return undefined;
   // It stops last, to archive what the members wrote until then.
   if (isStopped(world) && pods.length === 0) return undefined;
   const { name, namespace, uid } = cluster;
@@ -92,7 +95,7 @@ export function archiverSteps(world: World): Step[] {
   if (pod.deleting || (wanted && isAsWanted && !isEnded)) return [];
   const { name, uid } = pod;
   const args: DeleteObject = { type: 'pod', name, uid };
-  const why = `pod ${name}: ${wanted ? 'is recreated' : isStopped(world) ? 'the cluster is stopped' : 'continuous archiving is disabled'}`;
+  const why = `pod ${name}: ${wanted ? 'is recreated' : isStopped(world) ? 'the cluster is stopped' : isFollowing(world.notes?.source) ? 'the cluster is read-only' : 'continuous archiving is disabled'}`;
   return [{ step: 'deletePod', subject: name, why, args, independent: true }];
 }
 
@@ -110,6 +113,8 @@ export function archivingCondition(world: World): Condition[] {
     reason,
     message,
   });
+  if (isFollowing(world.notes?.source))
+    return [condition('Starting', 'the log is archived once the cluster is promoted')];
   const { pod, said } = facts.log.value;
   if (pod && !archiverOf(world)) {
     const other = `pod ${pod.name} exists and does not belong to this cluster: delete or rename it`;

@@ -37,3 +37,7 @@ export type SourceState = z.infer<typeof sourceState>;
 /** Whether clients must not write. From Detaching on, they may. */
 export const isReadOnly = (source: SourceState | undefined): boolean =>
   source !== undefined && ['Following', 'Draining', 'Demoting'].includes(source.phase);
+
+/** Whether the promotion has not finished. Until then Quorate itself writes nothing that it can put off. */
+export const isFollowing = (source: SourceState | undefined): boolean =>
+  isReadOnly(source) || source?.phase === 'Detaching';

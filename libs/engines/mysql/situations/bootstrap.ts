@@ -2,13 +2,13 @@ import { isTerminating } from '../../../members/facts/facts.ts';
 import { memberName, recordState, type Situation } from '../../../members/index.ts';
 import { ensureServices, ensureUnformed } from '../../../members/objects/ensure.ts';
 import { notBootstrappedWith } from '../../../members/situations/bootstrap.ts';
+import { isFollowing } from '../../../members/source/state.ts';
 import { seedNumbers } from '../../../members/state.ts';
 import { createMember, recordNumber } from '../../../members/steps/plan.ts';
 import { highestNumber } from '../../../members/world.ts';
 import { isServing } from '../facts.ts';
 import { bootstrapGroup, joinGroup, leaderWith, processOf } from '../steps/plan.ts';
 import { isResponding, type World } from '../topology.ts';
-import { isFollowing } from './source.ts';
 
 /** Bootstrap, scale-out and joining. */
 
@@ -36,8 +36,8 @@ export const bootstrapping: Situation<World> = {
         requeueAfterMs: 500,
       };
     // The source pod needs a formed cluster, and the group must wait for the first copy.
-    const awaitsCopy = isFollowing(notes) && first.report.has === '';
-    if (first.report.isReadOnly && !isFollowing(notes)) {
+    const awaitsCopy = isFollowing(notes?.source) && first.report.has === '';
+    if (first.report.isReadOnly && !isFollowing(notes?.source)) {
       const why = `${name}: allowing writes, because its backup is of a read-only standby`;
       const step = { step: 'allowWrites', subject: name, why, args: processOf(first) };
       return { message: why, steps: [...services, step], requeueAfterMs: 200 };

@@ -1,20 +1,14 @@
-import type { World as AnyWorld, Situation, StoredState } from '../../../members/index.ts';
+import type { World as AnyWorld, Situation } from '../../../members/index.ts';
 import { reportOf } from '../../../members/source/pod.ts';
-import { isReadOnly } from '../../../members/source/state.ts';
-import type { Blocked, Plan } from '../../../reconciler/contract.ts';
-import type { MysqlFacts } from '../facts.ts';
-import type { MysqlSpec } from '../resource.ts';
+import { isFollowing } from '../../../members/source/state.ts';
+import type { Blocked } from '../../../reconciler/contract.ts';
 import type { World } from '../topology.ts';
 
 /** A cluster with `spec.source`. The source pod does the work, see source/index.ts. */
 
-/** The source pod decides whether the primary is writable. */
-export const isFollowing = (notes: StoredState | undefined): boolean =>
-  isReadOnly(notes?.source) || notes?.source?.phase === 'Detaching';
-
 /** Quorate writes neither users nor events. Its transactions would make a standby diverge. */
 export const isClosed = ({ notes, primary }: World): boolean =>
-  isFollowing(notes) || primary?.report.isReadOnly === true;
+  isFollowing(notes?.source) || primary?.report.isReadOnly === true;
 
 export const whileWritable = ({ reason, decide }: Situation<World>): Situation<World> => ({
   reason,
@@ -33,7 +27,7 @@ export const firstCopy: Situation<World> = {
   decide(world) {
     const [{ name, report } = {}, ...others] = world.servers;
     const isEmpty = report?.state === 'offline' && report.has === '';
-    if (!isFollowing(world.notes) || !isEmpty || others.length > 0) return undefined;
+    if (!isFollowing(world.notes?.source) || !isEmpty || others.length > 0) return undefined;
     return { message: `${name} is loading the first copy of spec.source`, requeueAfterMs: 1000 };
   },
 };
@@ -45,7 +39,7 @@ export const isDiscarding = (world: AnyWorld): boolean =>
   reportOf(world).isCopying === true;
 
 export const isFenced = ({ notes, primary }: World): boolean =>
-  !isFollowing(notes) && primary?.report.isReadOnly === true;
+  !isFollowing(notes?.source) && primary?.report.isReadOnly === true;
 
 export const fenced: Situation<World> = {
   reason: 'Fenced',
@@ -60,20 +54,3 @@ export const fenced: Situation<World> = {
     return { message: blocked.evidence, blocked, requeueAfterMs: 5000 };
   },
 };
-
-type Planner = (spec: MysqlSpec | undefined, facts: MysqlFacts, nowMs: number) => Plan;
-
-/** The archiver writes a heartbeat, so it runs only once the cluster takes writes. */
-export const withoutArchiver =
-  (plan: Planner): Planner =>
-  (spec, facts, nowMs) => {
-    const stored = facts.resource?.notes;
-    if (!spec?.backup?.continuous || stored?.state !== 'recorded' || !isFollowing(stored.notes))
-      return plan(spec, facts, nowMs);
-    const planned = plan({ ...spec, backup: { ...spec.backup, continuous: false } }, facts, nowMs);
-    const { status } = planned;
-    if (!status) return planned;
-    const message = 'the binlog is archived once the cluster is promoted';
-    const waiting = { type: 'BackedUpContinuously', status: 'False', reason: 'Starting', message } as const;
-    return { ...planned, status: { ...status, conditions: [...status.conditions, waiting] } };
-  };
