@@ -50,7 +50,7 @@ export function clonedFiles(host: string, access: BackupAccess): BackupFile {
       throw mysqlError('MYSQL_UNREACHABLE', `${host}: clone: ${messageOf(error)}`);
     }
   }
-  return { name: 'data.tar', isTar: true, open: () => Readable.from(blocks(), { objectMode: false }) };
+  return { name: 'data.tar', isTar: true, open: () => Readable.from(blocks(), { highWaterMark: 4 }) };
 }
 
 interface ClonedFile {

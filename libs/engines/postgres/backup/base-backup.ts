@@ -10,8 +10,11 @@ import { backupName } from '../pod/files.ts';
 
 const connectTimeoutMs = 5000;
 
+/** The server's messages are small. Passing them on in blocks saves most of the garbage collection. */
+const blockBytes = 1 << 19;
+
 /** Backpressure threshold. */
-const maxBufferedBytes = 1 << 20;
+const maxBufferedBlocks = 8;
 
 /** The slot is temporary: it is dropped with its connection. */
 const slotName = (): string => `quorate_backup_${randomBytes(4).toString('hex')}`;
@@ -51,6 +54,17 @@ export async function baseBackupOf(
   let source: Connection['stream'] | undefined;
   let [results, index, isComplete] = [0, -1, false];
   const end = () => void client.end().catch(() => undefined);
+  let [block, filled] = [Buffer.allocUnsafe(blockBytes), 0];
+  function flush(nextBytes = 0): void {
+    if (filled > 0 && !archives[index]?.stream.push(block.subarray(0, filled))) source?.pause();
+    [block, filled] = [Buffer.allocUnsafe(Math.max(blockBytes, nextBytes)), 0];
+  }
+  function endArchive(): void {
+    flush();
+    archives[index++]?.stream.push(null);
+    // An ended stream asks for nothing more.
+    source?.resume();
+  }
   function fail(error: unknown): void {
     if (isComplete) return;
     reject(failure(error));
@@ -70,7 +84,11 @@ export async function baseBackupOf(
     // The second result has a row for each archive.
     handleDataRow({ fields: [oid] }: { fields: (string | null)[] }) {
       if (results !== 2) return;
-      const stream = new Readable({ highWaterMark: maxBufferedBytes, read: () => source?.resume() });
+      const stream = new Readable({
+        objectMode: true,
+        highWaterMark: maxBufferedBlocks,
+        read: () => source?.resume(),
+      });
       // A reader that attaches later still gets the error.
       stream
         .on('error', () => undefined)
@@ -82,15 +100,15 @@ export async function baseBackupOf(
         resolve(archives.map(({ name, stream }) => ({ name, isTar: true, open: () => stream })));
     },
     handleCopyData({ chunk }: { chunk: Buffer }) {
-      if (chunk[0] === messageTypes.archive) archives[index++]?.stream.push(null);
-      // Copy the chunk: the driver may reuse its buffer.
-      if (chunk[0] === messageTypes.data && !archives[index]?.stream.push(Buffer.from(chunk.subarray(1))))
-        source?.pause();
+      if (chunk[0] === messageTypes.archive) endArchive();
+      if (chunk[0] !== messageTypes.data) return;
+      if (filled + chunk.length > block.length) flush(chunk.length);
+      filled += chunk.copy(block, filled, 1);
     },
     handleError: fail,
     handleReadyForQuery() {
       isComplete = true;
-      archives[index]?.stream.push(null);
+      endArchive();
       end();
     },
   };
