@@ -40,7 +40,14 @@ const [compress, decompress] = [promisify(zstdCompress), promisify(zstdDecompres
 /** Incompressible data grows a little. One output buffer of this size saves a copy. */
 const bufferBytes = maxChunkBytes + (1 << 17);
 
-const whole = { chunkSize: bufferBytes, params: { [constants.ZSTD_c_compressionLevel]: 1 } };
+/** With the size in its header, zstd works directly on both buffers, which is much faster in both directions. */
+const packing = ({ length }: Buffer, params: Record<number, number>) => ({
+  chunkSize: bufferBytes,
+  pledgedSrcSize: length,
+  params,
+});
+
+const wholeParams = { [constants.ZSTD_c_compressionLevel]: 1 };
 
 /** The window and the hash table must cover the base, or zstd finds no match in it. */
 const patchParams = {
@@ -140,13 +147,13 @@ export async function writeChunk(
     const isBase =
       similar && base && similar.length <= maxPatches && idOf(base.data, place.cipher) === similar.at(-1);
     if (isBase) {
-      const options = { chunkSize: bufferBytes, dictionary: base.data, params: patchParams };
+      const options = { ...packing(data, patchParams), dictionary: base.data };
       // zstd refuses a base that begins like one of its own dictionaries.
       const patch = await compress(data, options).then(kept, () => undefined);
       if (patch && patch.length / data.length < base.wholeBytes / base.data.length / 2)
         return await ensure(place, [...similar, id], data, base.data, async () => patch);
     }
-    return await ensure(place, [id], data, undefined, () => compress(data, whole).then(kept));
+    return await ensure(place, [id], data, undefined, () => compress(data, packing(data, wholeParams)).then(kept));
   } finally {
     free(base?.data);
   }
