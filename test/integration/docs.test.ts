@@ -108,7 +108,9 @@ describe('documentation', () => {
   test("every engine has a lifecycle test, whose results become its row in the README's table", () => {
     assert.deepEqual(new Set(Object.values(allLifecycles).map(({ engine }) => engine)), new Set(engineNames));
     const readme = readFileSync('README.md', 'utf8');
-    assert.ok(readme.includes(`| Database | ${Object.keys(columns).join(' | ')} | Shown on |\n`));
+    assert.ok(
+      readme.includes(`| Database | ${Object.keys(columns).join(' | ')} | Shown on | Migrate to it |`),
+    );
     const results = {
       'it is created': true,
       'it grows': true,
@@ -117,7 +119,9 @@ describe('documentation', () => {
     const changed = withRow(readme, 'etcd', [results], 'here').split('\n');
     assert.deepEqual(
       changed.filter((line) => !readme.includes(line)),
-      ['| [etcd](docs/engines/etcd.md) | ✓ | – | – | **failed** | – | – | – | here |'],
+      [
+        '| [etcd](docs/engines/etcd.md) | ✓ | – | – | **failed** | – | – | – | here | one copy | – | – | snapshot |',
+      ],
     );
   });
 
