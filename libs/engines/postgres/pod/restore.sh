@@ -30,9 +30,13 @@ for unpacked in backup/[0-9]*; do
     # Only the data volume is persistent.
     *) location=/data/tablespaces/$oid; sed -i "s|^$oid .*|$oid $location|" restored/tablespace_map ;;
   esac
-  rm -rf "$location"
-  mkdir -p "$(dirname "$location")"
-  mv "$unpacked" "$location"
+  mkdir -p "$location"
+  # Only this version's directory is replaced, because the location may hold another tablespace.
+  for version in "$unpacked"/PG_*; do
+    [ -e "$version" ] || continue
+    rm -rf "${location:?}/${version##*/}"
+    mv "$version" "$location"
+  done
 done
 [ -e backup/log ] || exit 0
 timeline=current

@@ -11,7 +11,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { after, test } from 'node:test';
 import { dataFolder } from './files.ts';
 import { startScript, unpack } from './start.ts';
@@ -33,6 +33,26 @@ test('archived WAL is unpacked without a second copy, and unpacking can be retri
   assert.equal(statSync(join(restored, 'pg_wal', file)).ino, statSync(join(log, file)).ino);
   assert.match(readFileSync(join(restored, 'pg_wal', file), 'latin1'), /^written/);
   assert.match(readFileSync(join(restored, 'recovery.signal'), 'utf8'), /2026-12-24T10:01:00.000\+00/);
+});
+
+test("a restore keeps a tablespace that is within another one's location, also when it is repeated", () => {
+  const data = join(folder, 'nested');
+  const files = {
+    'base/PG_VERSION': '17\n',
+    'base/tablespace_map': `1 ${data}/space/inner\n2 ${data}/space\n`,
+    '1/PG_17_1/table': 'inner',
+    '2/PG_17_1/table': 'outer',
+  };
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(data, 'backup', name)), { recursive: true });
+    writeFileSync(join(data, 'backup', name), content);
+  }
+  const script = `postgres() { echo 'postgres (PostgreSQL) 17.12'; }\n${unpack.replaceAll(dataFolder, data)}`;
+  for (const _ of ['first', 'again']) execFileSync('sh', ['-c', script]);
+  const tables = ['space/inner', 'space'].map((space) =>
+    readFileSync(join(data, space, 'PG_17_1/table'), 'utf8'),
+  );
+  assert.deepEqual(tables, ['inner', 'outer']);
 });
 
 test('a member interrupted right after reaching its recovery target neither overshoots nor recovers twice', () => {
