@@ -153,7 +153,9 @@ export async function writeChunk(
       if (patch && patch.length / data.length < base.wholeBytes / base.data.length / 2)
         return await ensure(place, [...similar, id], data, base.data, async () => patch);
     }
-    return await ensure(place, [id], data, undefined, () => compress(data, packing(data, wholeParams)).then(kept));
+    return await ensure(place, [id], data, undefined, () =>
+      compress(data, packing(data, wholeParams)).then(kept),
+    );
   } finally {
     free(base?.data);
   }
