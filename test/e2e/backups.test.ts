@@ -76,7 +76,7 @@ describe('backups', () => {
     await cluster.until('one that has less than it had is no proof', isRefuted, limitMs);
     const metrics = await metricsAfterFailedDrill(stage, 'kept');
     const [, provenAt = '', seconds] =
-      /complete: \S+, (\S+): .* within (\d+) s/.exec(condition('RestoreProven')?.message ?? '') ?? [];
+      /complete backup: \S+, (\S+): .* within (\d+) s/.exec(condition('RestoreProven')?.message ?? '') ?? [];
     assert.equal(metrics['drill_success_timestamp_seconds'], Date.parse(provenAt) / 1000);
     assert.equal(metrics['drill_success_duration_seconds'], Number(seconds));
     assert.equal(metrics['backup_failed'], 0);
