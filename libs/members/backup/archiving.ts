@@ -11,7 +11,8 @@ import { certificateFiles, clientFiles } from '../tls/certificates.ts';
 import type { World } from '../world.ts';
 import { inheritedIn } from './inherited.ts';
 import type { LogJob } from './job.ts';
-import { type JobPod, jobPod } from './pod.ts';
+import { lastingPod } from './lasting-pod.ts';
+import type { JobPod } from './pod.ts';
 import { isoSeconds } from './time-name.ts';
 
 /**
@@ -61,13 +62,7 @@ function logPod(world: World, image: string): KubeObject | undefined {
       ownerReferences: [ownerReference(rules, cluster)],
     },
   };
-  const inherited = inheritedIn(world);
-  const made = jobPod({ ...options, inherited });
-  // Values are secret, and are compared directly.
-  const env = inherited.pod.env?.map((variable) => ({ name: variable.name }));
-  const comparable = jobPod({ ...options, inherited: { ...inherited, pod: { ...inherited.pod, env } } });
-  const annotations = { ...made.metadata.annotations, [madeForAnnotation]: digest(comparable['spec']) };
-  return { ...made, metadata: { ...made.metadata, annotations } };
+  return lastingPod(options, inheritedIn(world));
 }
 
 /** The archiver pod. A pod of that name with another owner is ignored. */

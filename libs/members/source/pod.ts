@@ -3,7 +3,8 @@ import { labelsOf, type Step } from '../../reconciler/contract.ts';
 import { digest, sortedJson } from '../../reconciler/digest.ts';
 import { inheritedIn } from '../backup/inherited.ts';
 import { folders } from '../backup/job.ts';
-import { deletePod, type JobPod, jobPod } from '../backup/pod.ts';
+import { lastingPod } from '../backup/lasting-pod.ts';
+import { deletePod, type JobPod } from '../backup/pod.ts';
 import { isStopped } from '../commands/stop.ts';
 import { memberHost, memberNumber } from '../names.ts';
 import { leads } from '../nodes/state.ts';
@@ -74,7 +75,6 @@ function sourcePod(world: World, source: SourceSpec, order: Order, image: string
     ...(isCheck && { isCheck, roomBytes: amountOf(pvcSizeOf(template) ?? '') }),
   };
   const { program } = rules.source ?? {};
-  const inherited = inheritedIn(world);
   const items = [{ path: 'order', fieldRef: { fieldPath: `metadata.annotations['${orderAnnotation}']` } }];
   const options: JobPod = {
     ...{ image, job, command: 'source', clusterName: name },
@@ -91,16 +91,7 @@ function sourcePod(world: World, source: SourceSpec, order: Order, image: string
       ownerReferences: [ownerReference(rules, cluster)],
     },
   };
-  const made = jobPod({ ...options, inherited });
-  // The values of variables are secret, and stay out of the digest.
-  const env = inherited.pod.env?.map((variable) => ({ name: variable.name }));
-  const comparable = jobPod({ ...options, inherited: { ...inherited, pod: { ...inherited.pod, env } } });
-  const annotations = {
-    ...made.metadata.annotations,
-    [madeForAnnotation]: digest(comparable['spec']),
-    [orderAnnotation]: sortedJson(order),
-  };
-  return { ...made, metadata: { ...made.metadata, annotations } };
+  return lastingPod(options, inheritedIn(world), { [orderAnnotation]: sortedJson(order) });
 }
 
 function wantedPod(world: World, { image }: SourcePodFact): KubeObject | undefined {
