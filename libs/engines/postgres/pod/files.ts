@@ -61,7 +61,7 @@ export const restoredFolder = 'restored';
 export const restoredFile = 'other-passwords';
 
 /** If present with `resyncFile`, it has the `conninfo` of the source that a standby's designated primary resyncs from. */
-export const resyncSourceFile = `${dataFolder}/anew-from`;
+export const resyncSourceFile = `${dataFolder}/resync-source`;
 
 /** The CA of `spec.source`, and where a standby's first member has its Secret mounted. */
 export const sourceAuthorityFile = `${dataFolder}/source-ca.crt`;

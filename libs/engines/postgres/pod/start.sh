@@ -18,7 +18,7 @@ if ! id -un >/dev/null 2>&1; then
   done
 fi
 export PGUSER=quorate-admin PGDATABASE=postgres
-# Tells Quorate that this script knows the file anew-from.
+# Tells Quorate that this script knows the file resync-source.
 export CLONES_SOURCE=yes
 # fsGroup makes old files group-accessible. libpq ignores such a password file, and the server refuses such a key.
 rm -f passwords tls.new
@@ -81,7 +81,7 @@ asks() { psql "$primary" --no-psqlrc --tuples-only --no-align --command "$1"; }
 # The designated primary of a standby is in recovery, and only it has a restore_command.
 is_primary() { [ "$(asks "SELECT NOT pg_is_in_recovery() OR current_setting('restore_command') = 'false'")" = t ]; }
 
-# If no member is primary, the file anew-from names the source to clone.
+# If no member is primary, the file resync-source names the source to clone.
 find_primary() {
   # The TLS mode may have changed since this pod was created.
   secured=$(! grep -qF '# nobody comes without TLS' /data/settings.conf || echo 'sslmode=verify-ca sslrootcert=/etc/postgres-tls/ca.crt')
@@ -89,11 +89,11 @@ find_primary() {
     # shellcheck disable=SC2153 # PRIMARY comes from the environment
     primary="host=$PRIMARY port=5432 user=quorate-admin dbname=postgres connect_timeout=5 $secured"
     if is_primary; then
-      rm -f anew-from
+      rm -f resync-source
       return
     fi
-    if [ -e anew-from ]; then
-      primary=$(cat anew-from)
+    if [ -e resync-source ]; then
+      primary=$(cat resync-source)
       ! is_primary || return 0
     fi
     echo "waiting for a primary to clone from: $primary"
@@ -132,7 +132,7 @@ if [ "$1" = standby ] && [ -e other-passwords ]; then
 fi
 
 if [ "$1" = standby ] && [ ! -e db ] && [ -n "${SOURCE:-}" ]; then
-  printf %s "$SOURCE" >anew-from
+  printf %s "$SOURCE" >resync-source
   [ ! -e /etc/postgres-source/ca.crt ] || cat /etc/postgres-source/ca.crt >source-ca.crt
 fi
 
@@ -204,7 +204,7 @@ run() {
 
 # The data is consistent only after more WAL from the primary. Quorate sets the real application_name once the server runs.
 as_replica() {
-  if [ -e anew-from ]; then
+  if [ -e resync-source ]; then
     printf '%s\n' "primary_conninfo = '$primary'" "restore_command = 'false'"
   else
     echo "primary_conninfo = 'host=$PRIMARY user=quorate-admin passfile=/data/passwords application_name=anew $secured'"
@@ -263,7 +263,7 @@ resync() {
     if [ "$(asks 'SELECT timeline_id FROM pg_control_checkpoint()')" != "$(control "Latest checkpoint's TimeLineID")" ] &&
       run pg_rewind --target-pgdata=db --source-server="$primary"; then
       as_replica db
-      rm -f /data/anew anew-from
+      rm -f /data/anew resync-source
       return
     fi
     [ -z "$ending" ] || exit 0
@@ -279,7 +279,7 @@ resync() {
   as_replica copy
   rm -rf db
   mv copy db
-  rm -f /data/anew anew-from
+  rm -f /data/anew resync-source
 }
 
 begin_as_upgrade_target() {
