@@ -15,6 +15,7 @@ export interface ProcessContext {
 export async function runProcess(
   name: string,
   main: (context: ProcessContext) => Promise<void>,
+  exit: (code: number) => void = process.exit,
 ): Promise<void> {
   const log = createLog(name);
   const stop = new AbortController();
@@ -27,13 +28,13 @@ export async function runProcess(
   process.on('disconnect', onSignal);
   try {
     await main({ log, signal: stop.signal });
-    process.exit(0);
+    exit(0);
   } catch (error) {
     // Stopping while waiting for a server is not an error.
-    if (stop.signal.aborted) process.exit(0);
+    if (stop.signal.aborted) return exit(0);
     const named =
       error instanceof QuorateError ? { code: error.code, help: error.help, ...error.fields } : { error };
     log.error({ ...named, reason: messageOf(error) }, 'service stopped');
-    process.exit(1);
+    exit(1);
   }
 }

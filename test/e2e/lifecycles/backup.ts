@@ -109,7 +109,15 @@ async function untilComplete(
   const wait = () =>
     stage.kubectl('wait', '--for=condition=Complete', object, '--timeout=60s').catch(() => '');
   await until(`${object} is complete`, wait).catch(async (cause: unknown) => {
-    throw new Error(await stage.kubectl('describe', object), { cause });
+    // The most telling lines come first, because a long report gets cut.
+    const { message } =
+      conditionOf(await stage.get(`${kind.toLowerCase()}s.quorate.io`, name), 'Complete') ?? {};
+    const pods = (await stage.kubectl('get', 'pods', '--no-headers')).split('\n');
+    const unready = pods.filter((line) => / 0\/\d/.test(line));
+    throw new Error(
+      [`${object}: ${message}`, ...unready, await stage.kubectl('describe', object)].join('\n'),
+      { cause },
+    );
   });
 }
 

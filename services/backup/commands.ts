@@ -1,0 +1,203 @@
+import { readFileSync } from 'node:fs';
+import type { z } from 'zod';
+import { backupDriverOf } from '../../libs/engines/backups.ts';
+import { QuorateError } from '../../libs/errors/catalogue.ts';
+import {
+  type BackupJob,
+  backupJob,
+  type dataRead,
+  type FetchJob,
+  type FillProgress,
+  fetchJob,
+  fillJob,
+  findJob,
+  folders,
+  type LogJob,
+  type LogProgress,
+  loadJob,
+  logJob,
+  type Progress,
+  readJob,
+  type verified,
+  verifyJob,
+} from '../../libs/members/backup/job.ts';
+import { order, orderFolder, type SourceReport, sourceJob } from '../../libs/members/source/job.ts';
+import type { LogPosition } from '../../libs/reconciler/backup.ts';
+import { archiveLog, reportedProgress } from './archive-log.ts';
+import { accessFor, jobAs, placeOf, sourceAccess, storeOf } from './environment.ts';
+import { fetchBackup } from './fetch.ts';
+import { fill } from './fill.ts';
+import { findNewest } from './find.ts';
+import { followArchive } from './follow-archive.ts';
+import { readManifest } from './manifests.ts';
+import { markNeeded } from './needed.ts';
+import { serveProgress } from './progress.ts';
+import { verifyBackup } from './read.ts';
+import { readData } from './read-data.ts';
+import { fetchLog, findLog, verifyLog } from './read-log.ts';
+import { checkDiskSpace } from './room.ts';
+import { entriesIn } from './secrets.ts';
+import { runSource } from './source.ts';
+import { databasesOf, take } from './take.ts';
+
+/** Its result becomes the pod's termination message. */
+type Command = (signal: AbortSignal) => Promise<object | undefined>;
+
+export const commands: Record<string, Command> = {
+  /** Creates a backup. */
+  take: takeFrom,
+  /** Reads a whole backup. */
+  verify: (signal) => verify(true, signal),
+  /** Checks that the archive covers a target time. */
+  reach: (signal) => verify(false, signal),
+  /** Downloads a member's share of a backup. */
+  fetch: fetchShare,
+  /** Turns that into the member's data directory. */
+  settle,
+  /** Reads a restored cluster. */
+  read: readCounts,
+  /** Restores some databases into a running cluster. */
+  load: loadDatabases,
+  /** Restores a whole backup into a new, running cluster. */
+  fill: fillCluster,
+  /** Archives the WAL, binlog or oplog. */
+  log: logOf,
+  /** Replicates from `spec.source`. */
+  source: sourceOf,
+  /** Looks for the newest backup. */
+  find: async (signal) => findNewest(jobAs(findJob), await storeOf(jobAs(findJob)), signal),
+};
+
+const whole: z.infer<typeof verified> = { isWhole: true };
+
+async function verify(readsAll: boolean, signal: AbortSignal): Promise<typeof whole> {
+  const job = jobAs(verifyJob);
+  const file = job.fileOf && (await backupDriverOf(job.fileOf)).file;
+  const place = await placeOf(job);
+  await markNeeded(job, place.store, new Date(), signal);
+  const reading = { ...place, job, ...(file && { file }), signal };
+  if (job.at) await (readsAll ? verifyLog : findLog)(reading, job.at);
+  else if (!job.fileOf) checkDiskSpace(job, await readManifest(place.store, job.folder, signal), []);
+  if (readsAll) await verifyBackup(reading);
+  return whole;
+}
+
+async function fetchShare(signal: AbortSignal): Promise<undefined> {
+  const job = jobAs<FetchJob>(fetchJob);
+  const { hasBegun, beginAgain, file, log, isEachAlone } = await backupDriverOf(job.engine);
+  if (hasBegun?.(job.dataFolder)) return;
+  shareWithGroup();
+  const place = await placeOf(job);
+  await markNeeded(job, place.store, new Date(), signal);
+  await beginAgain?.(job.dataFolder);
+  await fetchBackup({ ...place, job, file, isEachAlone, signal });
+  if (job.at) await fetchLog({ ...place, job, log, signal }, job.at);
+}
+
+async function settle(): Promise<undefined> {
+  const { engine, dataFolder } = jobAs<FetchJob>(fetchJob);
+  shareWithGroup();
+  await (await backupDriverOf(engine)).settle?.(dataFolder);
+}
+
+/** A member with another uid accesses the files through `fsGroup`. */
+const shareWithGroup = (): number => process.umask(0o002);
+
+async function readCounts(signal: AbortSignal): Promise<z.infer<typeof dataRead>> {
+  const job = jobAs(readJob);
+  return { counts: await readData(job, await backupDriverOf(job.engine), accessFor(job, signal)) };
+}
+
+async function loadDatabases(signal: AbortSignal): Promise<typeof whole> {
+  const job = jobAs(loadJob);
+  const [copying, place] = await Promise.all([backupDriverOf(job.into.engine), placeOf(job)]);
+  const { load } = databasesOf(copying, job.into.engine);
+  await verifyBackup({ ...place, job, file: copying.file, signal });
+  if (Date.now() > job.notAfterMs)
+    throw new QuorateError('RESTORE_TOO_LATE', `it was due by ${new Date(job.notAfterMs).toISOString()}`);
+  await load(job.into.host, await place.store.read(job.folder, signal), accessFor({}, signal));
+  return whole;
+}
+
+async function fillCluster(signal: AbortSignal): Promise<typeof whole> {
+  const job = jobAs(fillJob);
+  const place = await placeOf(job);
+  await markNeeded(job, place.store, new Date(), signal);
+  const reported: Partial<FillProgress> = {};
+  serveProgress((_request, reply) => reply.end(JSON.stringify(reported)));
+  const progress = (report: FillProgress) => Object.assign(reported, report);
+  await fill({ ...place, job, signal, progress }, await backupDriverOf(job.engine), accessFor(job, signal));
+  return whole;
+}
+
+async function takeFrom(ended: AbortSignal): Promise<object> {
+  const job = jobAs<BackupJob>(backupJob);
+  const limit = job.timeoutSeconds && AbortSignal.timeout(job.timeoutSeconds * 1000);
+  const signal = limit ? AbortSignal.any([ended, limit]) : ended;
+  const progress: Progress = { doneBytes: 0 };
+  serveProgress((_request, reply) => reply.end(JSON.stringify(progress)));
+  return take({
+    // A new backup is never under an older name.
+    ...(await placeOf({ ...job, folder: undefined })),
+    job,
+    copying: await backupDriverOf(job.engine),
+    now: () => new Date(),
+    ...(job.foreign ? sourceAccess(job.foreign, signal) : accessFor(job, signal)),
+    progress: (doneBytes, expectedBytes) => Object.assign(progress, { doneBytes, expectedBytes }),
+  });
+}
+
+async function logOf(signal: AbortSignal): Promise<undefined> {
+  const job = jobAs<LogJob>(logJob);
+  const { log } = await backupDriverOf(job.engine);
+  if (!log) throw new QuorateError('CONFIG_INVALID', `${job.engine} does not support continuous archiving`);
+  const progress: LogProgress = {};
+  // Also serves the readiness probe, which fails if archiving is behind.
+  serveProgress((_request, reply) => {
+    const report = reportedProgress(progress, Date.now());
+    reply.statusCode =
+      report.trouble === undefined && report.untilMs === undefined && report.sinceMs ? 200 : 503;
+    reply.end(JSON.stringify(report));
+  });
+  return archiveLog({
+    ...(await placeOf(job)),
+    job,
+    log,
+    access: () => accessFor(job, signal),
+    signal,
+    progress,
+  });
+}
+
+async function sourceOf(signal: AbortSignal): Promise<undefined> {
+  const job = jobAs(sourceJob);
+  const { engine, kind, source, id, version, roomBytes, settings } = job;
+  const driver = await (await backupDriverOf(engine)).source?.();
+  if (!driver) throw new QuorateError('CONFIG_INVALID', `${engine} cannot follow a source`);
+  const { host, port = 0, tls, archive, standby: isStandby = false } = source;
+  const place = archive && (await placeOf({ ...archive, isEncrypted: archive.encryption !== undefined }));
+  let reported: SourceReport | null = null;
+  serveProgress((_request, reply) => reply.end(JSON.stringify(reported)));
+  const link = {
+    ...{ id, version, roomBytes, settings, isStandby, signal },
+    // The Secret may be corrected while the pod runs.
+    get server() {
+      const { username, password, 'ca.crt': authority } = entriesIn(folders.source);
+      return host === undefined
+        ? undefined
+        : { host, port, username, password, tls: tls ? { authority } : undefined };
+    },
+    archive:
+      place &&
+      ((from: LogPosition) => followArchive({ ...place, kind, cluster: archive.cluster, signal }, from)),
+    order: () => order.parse(JSON.parse(readFileSync(`${orderFolder}/order`, 'utf8'))),
+    access: () => accessFor(job, signal),
+  };
+  return runSource({
+    driver,
+    link,
+    report: (report) => {
+      reported = report;
+    },
+  });
+}

@@ -1,0 +1,65 @@
+import type { z } from 'zod';
+import { type BackupJob, type BackupSource, folders, jobVariable } from '../../libs/members/backup/job.ts';
+import type { CertificateFiles } from '../../libs/members/tls/certificates.ts';
+import type { BackupAccess } from '../../libs/reconciler/backup.ts';
+import { openStore } from '../../libs/store/open.ts';
+import type { Store } from '../../libs/store/store.ts';
+import type { Reading } from './read.ts';
+import { entriesIn } from './secrets.ts';
+
+/** What the pod provides: the job in a variable, and credentials in mounted Secrets. */
+
+export function accessFor({ tls }: Pick<BackupJob, 'tls'>, signal: AbortSignal): BackupAccess {
+  const passwords = entriesIn(folders.password);
+  return {
+    // Backups use the members' password, if there is one.
+    password: passwords['members'] ?? passwords['password'],
+    tls: tls && tlsIn(entriesIn(folders.tls), tls),
+    signal,
+  };
+}
+
+export function sourceAccess(
+  { port, tls }: NonNullable<BackupJob['foreign']>,
+  signal: AbortSignal,
+): BackupAccess {
+  const entries = entriesIn(folders.source);
+  const files = { authority: 'ca.crt', certificate: 'tls.crt', key: 'tls.key' };
+  const foreign = { port, username: entries['username'] };
+  return { password: entries['password'], tls: tls ? tlsIn(entries, files) : undefined, foreign, signal };
+}
+
+const tlsIn = (
+  entries: Record<string, string>,
+  files: Omit<CertificateFiles, 'secret'>,
+): BackupAccess['tls'] => {
+  const [authority = '', certificate = '', key = ''] = [files.authority, files.certificate, files.key].map(
+    (name) => entries[name],
+  );
+  return { authority, certificate, key };
+};
+
+export const placeOf = async (
+  job: Pick<BackupSource, 'to' | 'isEncrypted'> & { folder?: string | undefined },
+): Promise<Pick<Reading, 'store' | 'cipher'>> => ({
+  store: await storeOf(job),
+  // Loading age takes 0.15 s of CPU.
+  cipher: job.isEncrypted ? (await import('./cipher.ts')).cipherOf(entriesIn(folders.encryption)) : undefined,
+});
+
+/** Until 0.2.0 Kubernetes made `$` of `$$` in a job, so older backups are under that name. */
+export async function storeOf({
+  to,
+  folder,
+}: Pick<BackupSource, 'to'> & { folder?: string | undefined }): Promise<Store> {
+  const open = (place: BackupSource['to']) =>
+    openStore(place, entriesIn(folders.credentials), folders.backups);
+  const [store, text] = [await open(to), JSON.stringify(to)];
+  if (folder === undefined || !text.includes('$$')) return store;
+  const isThere = (await store.list(`${folder}*`, new AbortController().signal)).length > 0;
+  return isThere ? store : open(JSON.parse(text.replaceAll('$$', () => '$')));
+}
+
+export function jobAs<Job>(schema: z.ZodType<Job>): Job {
+  return schema.parse(JSON.parse(process.env[jobVariable] ?? 'null'));
+}
