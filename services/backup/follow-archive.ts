@@ -1,13 +1,16 @@
 import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
-import { logFolder, segmentsIn } from '../../libs/members/backup/archive-segments.ts';
+import { logFolder, prefixOf, segmentsIn } from '../../libs/members/backup/archive-segments.ts';
 import type { LogBlock, LogPosition } from '../../libs/reconciler/backup.ts';
 import type { Store } from '../../libs/store/store.ts';
 import { readSegment } from './read-log.ts';
 import type { Cipher } from './read-object.ts';
 
 const pollMs = 2000;
+
+/** A stretch of weeks takes hundreds of requests to list. That is needed only if nothing new is found where it belongs. */
+const idlePolls = 30;
 
 interface Archive {
   store: Store;
@@ -34,7 +37,7 @@ export async function* followArchive(archive: Archive, from: LogPosition): Async
   let next = own.find((each) => each.file === file)?.number;
   if (next === undefined)
     throw new QuorateError('LOG_INTERRUPTED', `the archive of ${cluster} does not go back to ${from.file}`);
-  for (let segments = own; ; segments = await listed(stretch)) {
+  for (let segments = own, idle = 0; ; ) {
     const first: number = next;
     for (const segment of segments.filter(({ number }) => number >= first)) {
       if (segment.number > next)
@@ -43,6 +46,10 @@ export async function* followArchive(archive: Archive, from: LogPosition): Async
       yield { file: segment.file, offset: segment.offset, untilMs: segment.untilMs, data };
       next = segment.number + 1;
     }
+    idle = next > first ? 0 : (idle + 1) % idlePolls;
     await sleep(pollMs, undefined, { signal });
+    // An earlier release archives uncompressed, in another folder.
+    const isNear = segments.at(-1)?.isCompressed !== undefined || segments.length === 0;
+    segments = await listed(isNear && idle < idlePolls - 1 ? prefixOf({ stretch, number: next }) : stretch);
   }
 }

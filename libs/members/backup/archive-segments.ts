@@ -35,6 +35,10 @@ export function segmentName(segment: ArchiveSegment): string {
   return isCompressed ? `${stretch}/format-2/${name}.zst` : `${stretch}/${name}`;
 }
 
+/** Lists this segment and its next neighbours, however long the stretch is. */
+export const prefixOf = ({ stretch, number }: Pick<ArchiveSegment, 'stretch' | 'number'>): string =>
+  `${stretch}/format-2/${String(number).padStart(9, '0').slice(0, -2)}*`;
+
 const pattern = /^(.+?)\/(?:format-2\/)?(\d{9})_\d{8}T\d{6}_([^/]+)_(\d+)_(\d+)_([0-9a-f]{64})(\.zst)?$/;
 
 /** A later format is archived in a folder `format-N`. */
