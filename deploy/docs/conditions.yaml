@@ -138,6 +138,7 @@ reasons:
     VotersNoted: Quorate records the current voters, for use after a quorum loss.
   Failover and replication:
     AllApart: No member finds itself in the replica set configuration. Quorate reintroduces them.
+    BackupLockAbandoned: The pod of a physical backup is gone, and left a member locked. Quorate unlocks it.
     Electing: The members are electing a leader.
     LogicalSlots: The named logical replication slots would be lost in a failover or switchover.
     PrimaryAlone: No replica is connected. The primary accepts writes alone, and cannot be failed over.

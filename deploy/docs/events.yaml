@@ -102,6 +102,7 @@ steps:
   recordNotes: Writes the annotation `quorate.io/notes`.
   recount: Resets the alarm NOSPACE, so that members account for a compaction.
   release: Drops the subscription after a major upgrade.
+  releaseBackupLock: Unlocks a member that the lost pod of a physical backup had locked.
   removeMember: Removes a member from the database's membership.
   removePeer: Removes a peer from the JetStream cluster.
   removeVoter: Removes a controller from the quorum.

@@ -1358,8 +1358,9 @@ spec:
                   required:
                     - secret
                 type:
-                  description: "Only for databases that have both. A physical backup, the default, copies the data files. A
-                    logical one is a dump: it restores more slowly, but also into other versions."
+                  description: "Only for databases that have both, and their pages name the default. A physical backup copies
+                    the data files. A logical one is a dump: it restores more slowly, but also into other
+                    versions."
                   type: string
                   enum:
                     - physical
@@ -5659,6 +5660,14 @@ spec:
                       description: Archives every write within seconds. This enables point-in-time recovery (PITR) with a Restore's
                         "at".
                       type: boolean
+                    type:
+                      description: "Only for databases that have both, and their pages name the default. A physical backup copies
+                        the data files. A logical one is a dump: it restores more slowly, but also into other
+                        versions."
+                      type: string
+                      enum:
+                        - physical
+                        - logical
                   required:
                     - to
                   description: Backup settings.
@@ -7367,8 +7376,9 @@ spec:
                         "at".
                       type: boolean
                     type:
-                      description: "Only for databases that have both. A physical backup, the default, copies the data files. A
-                        logical one is a dump: it restores more slowly, but also into other versions."
+                      description: "Only for databases that have both, and their pages name the default. A physical backup copies
+                        the data files. A logical one is a dump: it restores more slowly, but also into other
+                        versions."
                       type: string
                       enum:
                         - physical

@@ -53,7 +53,7 @@ const literals: Record<string, string[]> = {
     `"${quiesceSetting}"`,
     voters,
   ],
-  'mongodb/pod/restore.sh': [`cd ${mongodb.dataFolder}\n`, `--dbpath ${mongodb.restoredFolder} `],
+  'mongodb/pod/restore.sh': [`cd ${mongodb.dataFolder}\n`, `data=${mongodb.restoredFolder}\n`],
   'mysql/pod/start.sh': [
     `cd ${mysql.dataFolder}\n`,
     `cat >${mysql.clientFile} `,

@@ -210,6 +210,11 @@ export const catalogue = {
     'the backup is corrupt',
     'Use another backup. "kubectl get backups" lists them.',
   ),
+  BACKUP_MEMBER_UNFIT: entry(
+    true,
+    "this member's files cannot be backed up",
+    'No action needed: the next attempt uses another member.',
+  ),
   BACKUP_KEY_WRONG: entry(
     false,
     'the key does not decrypt the backup',

@@ -30,6 +30,11 @@ export interface BackupDriver {
   copy(hosts: string[], access: BackupAccess): Promise<OpenBackup>;
   /** As `copy`, but of the data files, if `copy` is a dump. It is used unless the backup's type is `logical`. */
   copyFiles?(hosts: string[], access: BackupAccess): Promise<OpenBackup>;
+  /**
+   * A physical backup that reads one member's PVC, used only if the backup's type is `physical`. The pod runs as `uid` on
+   * that member's node, with the PVC at `folder`. Rejects with BACKUP_MEMBER_UNFIT to get another member.
+   */
+  volume?: { uid: number; copy(host: string, folder: string, access: BackupAccess): Promise<OpenBackup> };
   /** Opens a backup of one member, even if it has no quorum. Omit it if one member's data is useless alone. */
   copyOf?(host: string, access: BackupAccess): Promise<OpenBackup>;
   /**
@@ -118,6 +123,8 @@ export interface OpenBackup {
    * data. A drill backs up the restored member and compares the counts.
    */
   counts?(): Promise<Counts>;
+  /** Releases what the backup holds in the database, whether or not it was read. Never rejects. */
+  close?(): Promise<void>;
 }
 
 /** Counts by the database's own plural noun, e.g. `{ keys: 12 }`. */

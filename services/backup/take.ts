@@ -1,5 +1,5 @@
 import { messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
-import { type BackupJob, clusterFolder, type Taken } from '../../libs/members/backup/job.ts';
+import { type BackupJob, clusterFolder, folders, type Taken } from '../../libs/members/backup/job.ts';
 import { type ChunkedManifest, manifestName } from '../../libs/members/backup/manifest.ts';
 import type { BackupAccess, BackupDriver, Counts, OpenBackup } from '../../libs/reconciler/backup.ts';
 import type { Store } from '../../libs/store/store.ts';
@@ -35,7 +35,8 @@ export function databasesOf(
 
 function copyFor({ job, copying, password, tls, foreign, signal }: Taking): Promise<OpenBackup> {
   const access = { password, tls, foreign, signal };
-  if (job.type && !copying.copyFiles)
+  if (job.volumeOf && copying.volume) return copying.volume.copy(job.volumeOf, folders.volume, access);
+  if (job.type && !copying.copyFiles && !copying.volume)
     throw new QuorateError('CONFIG_INVALID', `${job.engine} has only one type of backup: remove spec.type`);
   if (job.databases) return databasesOf(copying, job.engine).copy(job.hosts, job.databases, access);
   if (!job.isAlone)
@@ -82,11 +83,13 @@ async function takeChunks(taking: Taking): Promise<{ manifest: ChunkedManifest; 
   const { folder, cluster, isEncrypted, keep, extra, isFull } = job;
   const place = { store, cipher, folder, signal };
   const lease = isFull ? undefined : await leaseForBackup({ ...place, folder: chunkFolder(folder, true) });
+  let copy: OpenBackup | undefined;
   try {
     const similar = lease && (await similarChunks(place));
     const takenAt = now().toISOString();
-    const copy = await copyFor(taking);
+    copy = await copyFor(taking);
     const written = await writeParts(place, copy.parts, similar, progressOf(taking, copy));
+    await copy.close?.();
     const endedAt = now().toISOString();
     const counts = await countsOf(copy);
     const { version, logFile } = copy;
@@ -102,7 +105,7 @@ async function takeChunks(taking: Taking): Promise<{ manifest: ChunkedManifest; 
     lease?.assertHeld();
     return { manifest, copy };
   } catch (error) {
-    await discard(folder, store);
+    await Promise.all([copy?.close?.(), discard(folder, store)]);
     throw error;
   } finally {
     await lease?.release();

@@ -64,6 +64,7 @@ const alone: Record<'sandbox' | 'real', string[]> = {
     'mysql-source-standby',
     'standby',
     'postgres-forced',
+    'mongodb-physical',
     'monitoring',
   ],
 };
@@ -75,7 +76,7 @@ const alone: Record<'sandbox' | 'real', string[]> = {
 const last = ['console', 'sizes'];
 
 /** In parallel, these starve their members on two cores. Not applied when files are named explicitly. */
-const heavy = ['life', 'secure', 'smoke', 'daily', 'pages', 'kafka', 'cassandra'];
+const heavy = ['life', 'secure', 'smoke', 'daily', 'pages', 'kafka', 'cassandra', 'mongodb-physical'];
 
 const isLong = (file: string): boolean => ['pages', 'life'].includes(nameOf(file));
 

@@ -41,9 +41,21 @@ export function replicaSet(seen: Seen, name: string) {
   }
 
   /** Connects to one member, by default with the members' key. */
-  async function at<Result>(member: string, use: (client: MongoClient) => Promise<Result>, key?: string) {
+  async function at<Result>(
+    member: string,
+    use: (client: MongoClient) => Promise<Result>,
+    key?: string,
+    appName = 'test',
+  ) {
     const auth = { username: '__system', password: key ?? (await secret('password'))['members'] ?? '' };
-    const options = { lookup, directConnection: true, auth, authSource: 'local', retryWrites: false };
+    const options = {
+      lookup,
+      directConnection: true,
+      auth,
+      authSource: 'local',
+      retryWrites: false,
+      appName,
+    };
     return using(new MongoClient(`mongodb://${member}.${name}`, options), use);
   }
 

@@ -79,7 +79,7 @@ async function neededFolders({ key: { namespace }, kube, signal }: ObserveContex
 /** `null` if the cluster does not exist. */
 export async function clusterFact(
   database: Engine,
-  { cluster: { name }, member }: Pick<BackupSpec, 'cluster' | 'member'>,
+  { cluster: { name }, member, type }: Pick<BackupSpec, 'cluster' | 'member' | 'type'>,
   { key: { namespace }, kube, signal }: ObserveContext,
 ): Promise<ClusterFact | null> {
   const { name: engine, resource, copying } = database;
@@ -102,12 +102,14 @@ export async function clusterFact(
   const tlsOf = ({ metadata }: KubeObject) =>
     parseMemberTls(metadata.annotations?.[tlsAnnotation])?.clients?.own;
   const tls = ready.map(tlsOf).find((files) => files !== undefined);
-  const hosts = ready
-    // During a TLS migration, the members that already use TLS suffice.
-    .filter((pod) => tlsOf(pod)?.secret === tls?.secret)
-    .map(({ metadata }) => `${metadata.name}.${name}.${namespace}.svc`);
+  // During a TLS migration, the members that already use TLS suffice.
+  const reachable = ready.filter((pod) => tlsOf(pod)?.secret === tls?.secret);
+  const hostOf = ({ metadata }: KubeObject) => `${metadata.name}.${name}.${namespace}.svc`;
   const place = backupDestination.safeParse(backup).data ?? null;
   const method = backupMethod.safeParse(backup).data ?? {};
+  const reader = (type ?? method.type) === 'physical' && member === undefined ? copying?.volume : undefined;
+  const volumes =
+    reader && newestFirst(reachable).map((pod) => ({ host: hostOf(pod), ...placeOf(pod), uid: reader.uid }));
   const program =
     copying?.program === undefined ? copying?.programOf?.(cluster['spec']) : { name: copying.program };
   return {
@@ -117,7 +119,8 @@ export async function clusterFact(
     uid: cluster.metadata.uid ?? '',
     place,
     ...(Object.keys(method).length > 0 && { method }),
-    hosts: hosts.sort(),
+    hosts: reachable.map(hostOf).sort(),
+    ...(volumes && { volumes }),
     ...(tls && { tls }),
     ...(paused && { isPaused: true }),
     ...pullSecretsOf(ready),
@@ -125,6 +128,16 @@ export async function clusterFact(
     ...(program && ready[0] && { program: { ...program, image: imageOf(ready[0], engine) } }),
   };
 }
+
+/** The oldest member is the most likely primary. */
+const newestFirst = (pods: KubeObject[]): KubeObject[] =>
+  pods.toSorted((a, b) => b.metadata.name.localeCompare(a.metadata.name, 'en', { numeric: true }));
+
+/** A member's PVC has the name of its pod. */
+const placeOf = ({ metadata, spec }: KubeObject): { claim: string; node: string } => ({
+  claim: metadata.name,
+  node: (spec as { nodeName?: string }).nodeName ?? '',
+});
 
 /** Quorate's image is usually in the same registry as the members' images. */
 export function pullSecretsOf(pods: readonly KubeObject[]): { imagePullSecrets?: object[] } {

@@ -150,3 +150,30 @@ test("a cluster's encryption also applies to another destination, and a key can 
   const other = notedBy(planFor(found, { ...rest, encryption: { secret: 'other' } }));
   assert.deepEqual([other.to, other.encryption, other.isEncrypted], [place.to, { secret: 'other' }, true]);
 });
+
+const volumes = [3, 2, 1].map((n) => ({
+  host: `orders-${n}`,
+  claim: `orders-${n}`,
+  node: `node${n}`,
+  uid: 999,
+}));
+const withVolumes = { ok: true, value: { ...cluster, volumes } } as const;
+
+test("a pod that reads a member's PVC runs on its node, as its user, and cannot write to it", () => {
+  const created = planFor({ cluster: withVolumes }).steps.find(({ step }) => step === 'createPod');
+  const text = JSON.stringify(created?.args);
+  assert.match(text, /"key":"metadata.name","operator":"In","values":\["node3"\]/);
+  assert.match(text, /"runAsUser":999/);
+  assert.match(text, /"claimName":"orders-3","readOnly":true/);
+});
+
+test('a retry reads the same member, unless that member or its node was the problem', () => {
+  const next = (volumeOf: string, pod: Partial<BackupPodFact>) =>
+    notedBy(planFor({ cluster: withVolumes, notes: { ...begun, volumeOf }, pods: pods(pod) })).volumeOf;
+  const failed = (code: string) => ({ phase: 'Failed', failed: { code, message: '', retryable: true } });
+  assert.equal(next('orders-2', failed('STORE_UNREACHABLE')), 'orders-2');
+  assert.equal(next('orders-2', failed('BACKUP_MEMBER_UNFIT')), 'orders-1');
+  assert.equal(next('orders-1', failed('BACKUP_MEMBER_UNFIT')), 'orders-3');
+  assert.equal(next('orders-3', { phase: 'Pending', createdAtMs: 0 }), 'orders-2');
+  assert.equal(next('orders-9', failed('STORE_UNREACHABLE')), 'orders-3');
+});

@@ -1,6 +1,6 @@
 import type { ResourceDefinition } from '../../kube/definition.ts';
 import { type BackupSpec, type BackupState, backupResource } from '../../members/backup/backup-resource.ts';
-import type { BackupFacts, BackupPodFact, ClusterFact } from '../../members/backup/facts.ts';
+import type { BackupFacts, BackupPodFact, ClusterFact, MemberVolume } from '../../members/backup/facts.ts';
 import { type BackupJob, clusterFolder, type Failed, type Taken } from '../../members/backup/job.ts';
 import type { Outcome } from '../../members/backup/last-outcome.ts';
 import { deletePods, jobPod } from '../../members/backup/pod.ts';
@@ -111,11 +111,20 @@ function begin(spec: BackupSpec, facts: BackupFacts, nowMs: number, asking: Aski
   // Another backup of the same cluster may start in the same second.
   const folder = `${clusterFolder(about)}/${timeName(nowMs)}-${resource.uid.slice(0, 4)}-${attempt}`;
   const source = { to, folder, isEncrypted: encryption !== undefined };
-  const notes: StoredBackup = { ...source, attempt, ...(encryption && { encryption }), ...asking.notes };
+  const volume = volumeFor(cluster, facts, asking);
+  const chosen = volume && { volumeOf: volume.host };
+  const notes: StoredBackup = {
+    ...source,
+    attempt,
+    ...(encryption && { encryption }),
+    ...chosen,
+    ...asking.notes,
+  };
   const { needed } = facts;
   const job = {
     ...backupJob(spec, cluster, source, about),
     ...(spec.keep !== undefined && needed?.length && { spared: needed }),
+    ...chosen,
     ...asking.job,
   };
   const pod = jobPod({
@@ -125,6 +134,7 @@ function begin(spec: BackupSpec, facts: BackupFacts, nowMs: number, asking: Aski
     command: 'take',
     clusterName: cluster.uid && clusterName,
     program: cluster.program,
+    volume,
     imagePullSecrets: cluster.imagePullSecrets,
     inherited: cluster.inherited,
     metadata: {
@@ -150,6 +160,19 @@ function begin(spec: BackupSpec, facts: BackupFacts, nowMs: number, asking: Aski
       },
     ],
   };
+}
+
+/** A retry stays with its member, whose chunks are partly stored. It moves on if the member or its node was the problem. */
+function volumeFor(
+  { volumes = [] }: ClusterFact,
+  facts: BackupFacts,
+  asking: Asking,
+): MemberVolume | undefined {
+  const { volumeOf, attempt = 0 } = facts.resource?.notes ?? {};
+  const pods = facts.pods.ok ? facts.pods.value : [];
+  const last = pods.find(({ name }) => name === podName(asking, facts.name, attempt));
+  const movesOn = last?.phase === 'Pending' || last?.failed?.code === 'BACKUP_MEMBER_UNFIT';
+  return volumes[volumes.findIndex(({ host }) => host === volumeOf) + Number(movesOn)] ?? volumes[0];
 }
 
 const backupJob = (

@@ -26,6 +26,8 @@ export interface MemberFact {
   isCurrent: boolean;
   /** Set for a lagging secondary. */
   behind?: Behind;
+  /** A physical backup has locked it. `abandoned`: the backup's pod is gone. */
+  backupLock?: 'held' | 'abandoned';
   /** The primary that it knows of. */
   primary: string | null;
   /** Its copy of the replica set config. */
@@ -53,6 +55,9 @@ export interface SetFact {
 
 /** MongoDB's limit. */
 export const maxVoters = 7;
+
+/** With fewer, one more failure would stop writes while a physical backup has locked a member. */
+export const minVotersToLock = 5;
 
 /** MongoDB's ordering. A forced config has no term. */
 export const isNewer = (one: SetFact, other: SetFact): boolean =>

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { checkAccess, checkGrants, databasesOf, usersWithGrants } from '../../members/auth/users.ts';
-import { continuousBackup } from '../../members/backup/spec.ts';
+import { backupMethod, continuousBackup } from '../../members/backup/spec.ts';
 import { ownKind, podSpec, preset, storage } from '../../members/index.ts';
 import { copiedSource } from '../../members/source/spec.ts';
 import { paused, replaceAfter, repository } from '../../members/spec/fields.ts';
@@ -8,6 +8,7 @@ import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
+import { minVotersToLock } from './facts.ts';
 
 /** The MongoDB resource: a replica set. */
 
@@ -70,7 +71,10 @@ const fields = z.object({
     .optional()
     .describe('Databases in addition to "app". Removing one from the list does not drop it.'),
   tls,
-  backup: continuousBackup.optional(),
+  backup: continuousBackup
+    .safeExtend({ type: backupMethod.shape.type })
+    .describe('Backup settings.')
+    .optional(),
   source: copiedSource.optional(),
   pod: podSpec().optional(),
   preset,
@@ -80,7 +84,11 @@ const fields = z.object({
 
 export const mongodbSpec = fields
   .superRefine(checkAccess('app', reserved))
-  .superRefine(checkGrants((name) => name === 'app'));
+  .superRefine(checkGrants((name) => name === 'app'))
+  .refine(({ backup, members }) => backup?.type !== 'physical' || members >= minVotersToLock, {
+    path: ['backup', 'type'],
+    error: `a physical backup locks a secondary, so it needs at least ${minVotersToLock} members`,
+  });
 
 export type MongodbSpec = z.infer<typeof mongodbSpec>;
 

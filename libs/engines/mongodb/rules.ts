@@ -6,7 +6,7 @@ import { binding } from './binding.ts';
 import { configText, layoutFlags, withSetting } from './config.ts';
 import type { MongodbMemberStatus } from './facts.ts';
 import { metrics } from './metrics.ts';
-import { dataFolder, restore, startScript, tlsFolder } from './pod/start.ts';
+import { dataFolder, mongodbUid, restore, startScript, tlsFolder } from './pod/start.ts';
 import { clientPort, setName } from './ports.ts';
 import { tie } from './replication.ts';
 import { type MongodbSpec, maxMembers, mongodbResource } from './resource.ts';
@@ -17,7 +17,7 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   resource: mongodbResource,
   binding,
   versions: () => versions.mongodb,
-  uid: 999,
+  uid: mongodbUid,
   sizesMemory: true,
   metrics,
   switchesOver: true,
@@ -28,6 +28,8 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   listed: (report) =>
     report.ok && report.value.set ? [...report.value.set.voters, ...report.value.set.others] : [],
   serves: (report) => report.ok && report.value.isCurrent,
+  whyNotServing: (report) =>
+    report.ok && report.value.backupLock ? 'locked for a physical backup' : undefined,
   needed: majorityOf,
   tie,
   role: (report) => (report.ok ? report.value.state : undefined),

@@ -39,9 +39,9 @@ import {
 } from './situations/membership.ts';
 import { featuresBetween, featuresChanged, rolling, versionRefused } from './situations/rolling-update.ts';
 import { statusOf } from './status.ts';
-import { endpointOf } from './steps/plan.ts';
+import { endpointOf, releaseBackupLock } from './steps/plan.ts';
 import { withTls } from './tls.ts';
-import { namesIn, see, type World } from './topology.ts';
+import { isReachable, namesIn, see, type World } from './topology.ts';
 
 /**
  * The MongoDB runbook. The members elect the primary, and Quorate manages membership. A majority-acknowledged write is
@@ -74,6 +74,17 @@ const versionOfFirstCorrected: Situation<World> = {
       : undefined,
 };
 
+/** A locked member cannot vote or replicate, so this comes before everything that needs a majority. */
+const lockAbandoned: Situation<World> = {
+  reason: 'BackupLockAbandoned',
+  decide({ members }) {
+    const member = members.filter(isReachable).find(({ report }) => report.backupLock === 'abandoned');
+    if (!member) return undefined;
+    const why = `${member.name}: unlocking it, because the pod of its physical backup is gone`;
+    return { message: why, steps: [releaseBackupLock(member, why)], requeueAfterMs: 500 };
+  },
+};
+
 const usersChanged = usersUpdated<World>(({ primary }) => {
   const { access } = primary?.report ?? {};
   return primary && access && { name: primary.name, access, place: endpointOf(primary) };
@@ -100,6 +111,7 @@ const runbook: Situation<World>[] = [
   bootstrapping,
   ...ensuringObjects([
     returning,
+    lockAbandoned,
     majorityLost,
     electing,
     memberGone,

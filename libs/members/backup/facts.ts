@@ -55,8 +55,18 @@ export interface ClusterFact {
   tls?: CertificateFiles;
   /** The binary that the backup needs from a member's image. */
   program?: CopiedProgram;
+  /** The PVCs of the ready members, newest first, if the backup reads one. */
+  volumes?: MemberVolume[];
   imagePullSecrets?: object[];
   inherited?: Inherited;
+}
+
+export interface MemberVolume {
+  host: string;
+  claim: string;
+  node: string;
+  /** The owner of the files, unless `spec.pod` names another. */
+  uid: number;
 }
 
 /** A program of another image. */

@@ -19,6 +19,7 @@ export const folders = {
   source: '/etc/quorate/source',
   program: '/program',
   backups: '/backups',
+  volume: '/member',
 };
 
 /** The entry of the Secret for encryption that holds the key. */
@@ -64,6 +65,8 @@ export const backupJob = backupSource.extend({
   isFull: z.literal(true).optional(),
   /** Only if the user chose one. */
   type: z.enum(['physical', 'logical']).optional(),
+  /** The member whose PVC is mounted, see `BackupDriver.volume`. */
+  volumeOf: z.string().optional(),
   /** Excluded from a numeric `keep`. */
   extra: z.boolean().optional(),
   /** Directories of older backups to retain, because a restore is waiting for them. */

@@ -15,7 +15,7 @@ import { script } from '../scripts/load.ts';
 import type { SourceJob } from '../source/job.ts';
 import type { PodSpec } from '../spec/pod.ts';
 import type { DeleteObject } from '../steps/objects.ts';
-import type { BackupPodFact, CopiedProgram } from './facts.ts';
+import type { BackupPodFact, CopiedProgram, MemberVolume } from './facts.ts';
 import { type Inherited, inheritedPod } from './inherited.ts';
 import {
   type BackupJob,
@@ -52,6 +52,8 @@ export interface JobPod {
   program?: CopiedProgram | undefined;
   imagePullSecrets?: object[] | undefined;
   inherited?: Inherited | undefined;
+  /** A member's PVC to read, on that member's node. */
+  volume?: MemberVolume | undefined;
   /** More volumes, by mount path. */
   mounted?: Record<string, { name: string; [source: string]: unknown }>;
 }
@@ -63,11 +65,12 @@ export interface JobPod {
 export function jobPod(asked: JobPod): KubeObject {
   const { metadata, image, command, job, place, clusterName, program, imagePullSecrets } = asked;
   const folder = { name: 'program', mountPath: folders.program };
-  const { inherited = { pod: {} }, mounted = {} } = asked;
+  const { inherited = { pod: {} }, volume } = asked;
+  const mounted = { ...asked.mounted, ...(volume && { [folders.volume]: readOnlyClaim(volume) }) };
   const { env: _env, volumeMounts: _mounts, containerSecurityContext: _context, ...ofPod } = inherited.pod;
   const { volumes = [], nodeSelector, securityContext: _ofPod, ...passedOn } = ofPod;
   const container = jobContainer({ name: ownContainer, image, command, job, place, pod: inherited.pod });
-  const annotations = { ...metadata.annotations, ...defaultUid(inherited.pod, nonRootUid) };
+  const annotations = { ...metadata.annotations, ...defaultUid(inherited.pod, volume?.uid ?? nonRootUid) };
   const env = [...container.env, ...(program?.variables ?? [])];
   const mounts = [
     ...container.volumeMounts,
@@ -82,7 +85,8 @@ export function jobPod(asked: JobPod): KubeObject {
       restartPolicy: command === 'log' || command === 'source' ? 'Always' : 'Never',
       automountServiceAccountToken: false,
       enableServiceLinks: false,
-      securityContext: securityContextOf(inherited, place),
+      securityContext: securityContextOf(inherited, place, volume),
+      ...(volume && { affinity: onNode(volume) }),
       ...passedOn,
       // The PVC may be on another node.
       ...(nodeSelector && !isMounted(place) && { nodeSelector }),
@@ -101,14 +105,34 @@ export function jobPod(asked: JobPod): KubeObject {
   return withMetadata(pod, inherited.metadata);
 }
 
-function securityContextOf({ pod, isNonRoot }: Inherited, place: BackupDestination): object {
+/** With `readOnly` here, the kubelet applies no `fsGroup` to the files of the running member. */
+const readOnlyClaim = ({ claim }: MemberVolume) => ({
+  name: 'quorate-member',
+  persistentVolumeClaim: { claimName: claim, readOnly: true },
+});
+
+/** Not `nodeName`: only the scheduler binds a destination PVC that waits for its first consumer. */
+const onNode = ({ node }: MemberVolume): object => ({
+  nodeAffinity: {
+    requiredDuringSchedulingIgnoredDuringExecution: {
+      nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: [node] }] }],
+    },
+  },
+});
+
+function securityContextOf(
+  { pod, isNonRoot }: Inherited,
+  place: BackupDestination,
+  volume?: MemberVolume,
+): object {
   const seccompProfile = { type: 'RuntimeDefault' };
   const asked = userAsked(pod);
   // Earlier releases wrote to the PVC as root, and hostPath and NFS ignore `fsGroup`. All capabilities are dropped.
   const isRoot =
     isMounted(place) && (asked === 'root' || !(isNonRoot || pod.securityContext?.['runAsNonRoot']));
-  if (isRoot) return { runAsUser: 0, fsGroup: nonRootUid, seccompProfile };
-  const { fsGroup, ...own } = restrictedPod(nonRootUid);
+  // Without capabilities, root could not read a member's files.
+  if (isRoot && !volume) return { runAsUser: 0, fsGroup: nonRootUid, seccompProfile };
+  const { fsGroup, ...own } = restrictedPod(volume?.uid ?? nonRootUid);
   return { ...own, ...(isMounted(place) && { fsGroup }), ...(asked !== 'root' && pod.securityContext) };
 }
 

@@ -28,7 +28,7 @@ export const backupMethod = z.object({
     .enum(['physical', 'logical'])
     .optional()
     .describe(
-      'Only for databases that have both. A physical backup, the default, copies the data files. A logical one is a dump: it restores more slowly, but also into other versions.',
+      'Only for databases that have both, and their pages name the default. A physical backup copies the data files. A logical one is a dump: it restores more slowly, but also into other versions.',
     ),
   incremental: z
     .boolean()

@@ -11,6 +11,8 @@ import { backupDestination } from './spec.ts';
 const backupState = backupSource.extend({
   attempt: z.number().int().min(1),
   encryption: backupDestination.shape.encryption,
+  /** The member whose PVC this attempt reads. */
+  volumeOf: z.string().optional(),
   /** Creating this attempt's pod was rejected. */
   refused: z.object({ atMs: z.number(), message: z.string() }).optional(),
   /** The status of earlier runs of a periodic backup. */

@@ -43,7 +43,11 @@ const loginOf = ({ password = '', foreign }: BackupAccess): MongoClientOptions =
       }
     : { auth: { username: '__system', password }, authSource: 'local', authMechanism: 'SCRAM-SHA-256' };
 
-export const connectTo = (endpoint: string, access: BackupAccess): MongoClient =>
+export const connectTo = (
+  endpoint: string,
+  access: BackupAccess,
+  more: MongoClientOptions = {},
+): MongoClient =>
   new (driver().MongoClient)(`mongodb://${endpoint}`, {
     directConnection: true,
     appName: 'quorate-backup',
@@ -53,6 +57,7 @@ export const connectTo = (endpoint: string, access: BackupAccess): MongoClient =
     readConcern: { level: 'majority' },
     promoteValues: false,
     ...tlsOptions(access.tls && { authority: access.tls.authority, name: endpoint.replace(/:\d+$/, '') }),
+    ...more,
   });
 
 async function databasesOf(client: MongoClient): Promise<string[]> {
@@ -76,6 +81,12 @@ export async function collectionsOf(endpoint: string, access: BackupAccess): Pro
   } finally {
     await client.close();
   }
+}
+
+/** The read blocks until the member has reached this cluster time. */
+export async function untilReached(client: MongoClient, afterClusterTime: unknown): Promise<void> {
+  const readConcern = { level: 'majority', afterClusterTime };
+  await client.db('local').command({ find: 'startup_log', limit: 1, readConcern, maxTimeMS: 60_000 });
 }
 
 /** `reached`: the cluster time that the member must reach before the dump. */
@@ -127,11 +138,7 @@ export async function dumpOf(
   const client = connect();
   try {
     const { version } = await client.db('admin').command({ buildInfo: 1 }, { promoteValues: true });
-    // This read blocks until the member has reached that time.
-    if (reached) {
-      const readConcern = { level: 'majority', afterClusterTime: reached };
-      await client.db('local').command({ find: 'startup_log', limit: 1, readConcern, maxTimeMS: 60_000 });
-    }
+    if (reached) await untilReached(client, reached);
     const begin = await oplogStartOf(client);
     const names = await databasesOf(client);
     const parts: BackupFile[] = Object.entries(accounts).map(([collection, filter]) =>

@@ -7,10 +7,11 @@ import { addressOf } from '../../../members/names.ts';
 import type { BackupAccess, BackupDriver, OpenBackup } from '../../../reconciler/backup.ts';
 import { connectMongodb, type MongodbMember } from '../client/client.ts';
 import { mongoError } from '../errors.ts';
-import { restoredFolder } from '../pod/start.ts';
+import { mongodbUid, restoredFolder } from '../pod/start.ts';
 import { clientPort } from '../ports.ts';
 import { collectionsOf, dumpOf } from './dump.ts';
 import { log } from './oplog.ts';
+import { copyVolume } from './physical.ts';
 
 const answerTimeoutMs = 5000;
 
@@ -38,14 +39,20 @@ export const backupDriver: BackupDriver = {
 
   copyOf,
 
+  volume: { uid: mongodbUid, copy: (host, folder, access) => copyVolume(host, join(folder, 'db'), access) },
+
   log,
 
   hasBegun: (folder) => existsSync(join(folder, 'db')),
 
   /** The restore script has already built the data directory, using the member's image. */
   async settle(folder) {
-    const [data, restored] = [join(folder, 'db'), join(folder, restoredFolder)];
-    if (!existsSync(data) && existsSync(restored)) await rename(restored, data);
+    const data = join(folder, 'db');
+    // A physical backup is restored where it was unpacked.
+    const restored = ['backup/db', restoredFolder]
+      .map((each) => join(folder, each))
+      .find((each) => existsSync(each));
+    if (!existsSync(data) && restored) await rename(restored, data);
     for (const left of ['backup', restoredFolder])
       await rm(join(folder, left), { recursive: true, force: true });
   },

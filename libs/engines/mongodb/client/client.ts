@@ -9,6 +9,7 @@ import { behindBy } from '../../../reconciler/lag.ts';
 import { mongoError } from '../errors.ts';
 import { type MemberFact, type MemberState, nameOf, type SetFact } from '../facts.ts';
 import { clientPort, setName } from '../ports.ts';
+import { backupLockOf, unlock } from './backup-lock.ts';
 import { driver } from './driver.ts';
 import { accessKeeper, accessOf, app, type KnownUser } from './users.ts';
 
@@ -41,6 +42,8 @@ export interface MongodbMember extends Connection<MemberFact>, UserAdmin {
   /** Calls an election. Members that are ahead of this one vote against it. */
   stepUp(): Promise<void>;
   setFeatures(version: string): Promise<void>;
+  /** Releases the lock of a physical backup, if its pod is gone. */
+  releaseBackupLock(): Promise<void>;
   /** Changes `tlsMode` at runtime. */
   setTls(mode: string): Promise<void>;
   close(): void;
@@ -84,6 +87,9 @@ function codeOf(number: number | undefined) {
   if (number === authenticationFailed) return 'MONGODB_LOGIN_REFUSED';
   return busy.has(number) ? 'MONGODB_BUSY' : 'MONGODB_REFUSED';
 }
+
+/** The state of a member in maintenance mode. */
+const recovering = 3;
 
 const states: Record<number, MemberState> = { 1: 'primary', 2: 'secondary', 10: 'apart' };
 
@@ -188,6 +194,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
       const leader = status.members.find((each) => each.state === 1);
       const behindMs = leader ? leader.optimeDate.getTime() - self.optimeDate.getTime() : 0;
       const behind = state === 'secondary' && behindMs >= maxLagMs && behindBy(behindMs / 1000, 'seconds');
+      const backupLock = status.myState === recovering && (await backupLockOf(ask));
       const { config } = await ask<{ config: Config }>({ replSetGetConfig: 1 });
       const namesOf = (isVoter: boolean) =>
         config.members
@@ -211,6 +218,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
         ...(targetVersion !== undefined && { nextFeatures: targetVersion }),
         isCurrent: state === 'primary' || (state === 'secondary' && behindMs < maxLagMs),
         ...(behind && { behind }),
+        ...(backupLock && { backupLock }),
         primary: hello.primary === undefined ? null : nameOf(hello.primary),
         ...(state === 'primary' && clientsOf(await users())),
       };
@@ -272,6 +280,10 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
     },
 
     ...accessKeeper((command) => ask(command, app), users),
+
+    async releaseBackupLock() {
+      await unlock(ask);
+    },
 
     async setTls(mode) {
       const { tlsMode } = await ask<{ tlsMode: string }>({ getParameter: 1, tlsMode: 1 });

@@ -1,15 +1,31 @@
 #!/bin/sh
-# Lays out a backup as a dump directory, and runs mongorestore against a mongod on a Unix socket. The arguments go to mongod.
+# Builds a data directory from a backup, with a mongod on a Unix socket. The arguments go to mongod.
 
 set -eu
 umask 077
 . libs/engines/mongodb/pod/fit-node.sh
 cd /var/lib/mongodb
-[ -e backup/oplog.bson ] || exit 0
+[ -e backup/oplog.bson ] && [ ! -e db ] || exit 0
 rm -rf restored
 mkdir -p restored/dump
+socket=$PWD/restored/only.sock
+# A physical backup has no second copy, so an interrupted restore goes on with the same files.
+data=backup/db
+[ -d $data ] || data=restored
+start() {
+  mongod --dbpath $data --bind_ip "$socket" --fork --logpath restored/log "$@" >/dev/null ||
+    { tail -n 3 restored/log; exit 1; }
+}
+if [ $data = backup/db ] && [ ! -e backup/recovered ]; then
+  # A standalone server would skip the writes after the last checkpoint.
+  start --setParameter recoverFromOplogAsStandalone=true --setParameter takeUnstableCheckpointOnShutdown=true "$@"
+  mongod --dbpath $data --shutdown >/dev/null
+  touch backup/recovered
+  sync backup
+fi
 ln backup/oplog.bson restored/dump
 for file in backup/*.*.*; do
+  [ -e "$file" ] || continue
   name=${file#backup/}
   mkdir -p "restored/dump/${name%%.*}"
   own=${name#*.}
@@ -17,9 +33,13 @@ for file in backup/*.*.*; do
   case $own in %24*) own=$(printf %238s "${own%%.*}" | tr ' ' x).${own#*.} ;; esac
   ln "$file" "restored/dump/${name%%.*}/$own"
 done
-socket=$PWD/restored/only.sock
-mongod --dbpath restored --bind_ip "$socket" --fork --logpath restored/log "$@" >/dev/null ||
-  { tail -n 3 restored/log; exit 1; }
+# MongoDB 8.3 no longer stores {_id: "authSchema", currentVersion: 5}, and mongorestore refuses users without it.
+versions=restored/dump/admin/system.version.bson
+if [ -e $versions ] && ! grep -qa authSchema $versions; then
+  rm $versions
+  printf '\055\0\0\0\2_id\0\13\0\0\0authSchema\0\20currentVersion\0\5\0\0\0\0' | cat backup/admin.system.version.bson - >$versions
+fi
+start "$@"
 mongorestore --uri "mongodb://$(printf %s "$socket" | sed 's|/|%2F|g')" --quiet --oplogReplay --bypassDocumentValidation --dir restored/dump
-mongod --dbpath restored --shutdown >/dev/null
-rm -rf restored/dump restored/log
+mongod --dbpath $data --shutdown >/dev/null
+rm -rf restored/dump restored/log*

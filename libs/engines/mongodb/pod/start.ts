@@ -5,6 +5,9 @@ import { script } from '../../../members/scripts/load.ts';
 /** Not under /data: MongoDB images declare ephemeral volumes there, which would shadow the PVC. */
 export const dataFolder = '/var/lib/mongodb';
 
+/** The user `mongodb` of the official image. */
+export const mongodbUid = 999;
+
 /** The subdirectory in which a restore builds the database. */
 export const restoredFolder = 'restored';
 

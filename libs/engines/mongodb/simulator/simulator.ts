@@ -274,6 +274,9 @@ export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map(
       async endUser(name) {
         delete (await atPrimary()).data.access.users[name];
       },
+      async releaseBackupLock() {
+        await at();
+      },
       async setTls() {
         await at();
       },

@@ -201,6 +201,12 @@ export function mongodbSteps(
       return moved(refused.join('; '));
     },
 
+    releaseBackupLock: (place: Endpoint, context) =>
+      at(place, context, async (member) => {
+        await member.releaseBackupLock();
+        return done;
+      }),
+
     setFeatures: ({ version, ...place }: SetFeatures, context) =>
       at(place, context, async (primary) => {
         await primary.setFeatures(version);

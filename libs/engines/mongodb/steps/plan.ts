@@ -72,6 +72,13 @@ export function handOverTo(primary: ReachableMember, target: Member, members: Me
   return { step: 'handOverTo', subject: primary.name, why, args };
 }
 
+export const releaseBackupLock = (member: ReachableMember, why: string): Step => ({
+  step: 'releaseBackupLock',
+  subject: member.name,
+  why,
+  args: endpointOf(member),
+});
+
 export function stepUp(before: string | null, members: ReachableMember[], why: string): Step {
   const args: StepUp = { before, ips: members.map((member) => endpointOf(member).ip) };
   return { step: 'stepUp', why, args };

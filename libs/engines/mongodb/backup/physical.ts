@@ -1,0 +1,183 @@
+import { randomUUID } from 'node:crypto';
+import { Readable } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Document, MongoClient, Timestamp } from 'mongodb';
+import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
+import { countLasting } from '../../../members/backup/counts.ts';
+import type { BackupAccess, BackupFile, OpenBackup } from '../../../reconciler/backup.ts';
+import { type Ask, lock, unlock } from '../client/backup-lock.ts';
+import { driver } from '../client/driver.ts';
+import { mongoError } from '../errors.ts';
+import { minVotersToLock, nameOf } from '../facts.ts';
+import { clientPort } from '../ports.ts';
+import { collectionsOf, connectTo, logFileAt, oplogName, untilReached } from './dump.ts';
+import { dataFilesIn, tarOf } from './files.ts';
+
+/**
+ * Copies a secondary's data files under `fsyncLock`, the only way that the Community Server has. The member replicates
+ * nothing meanwhile, so it is locked only while all others are healthy.
+ */
+
+const pollMs = 2000;
+
+/** How long to wait for a healthy replica set, such as for the release of a lost pod's lock. */
+const healthyWithinMs = 60_000;
+
+interface Status {
+  myState: number;
+  term: number;
+  votingMembersCount: number;
+  optimes: { appliedOpTime: { ts: Timestamp } };
+  members: { name: string; self?: boolean; state: number }[];
+}
+
+const [primaryState, secondaryState] = [1, 2];
+
+const statusOf = (ask: Ask): Promise<Status> => ask({ replSetGetStatus: 1 });
+
+export async function copyVolume(host: string, folder: string, access: BackupAccess): Promise<OpenBackup> {
+  const holder = `quorate-backup-${randomUUID()}`;
+  const client = connectTo(`${host}:${clientPort}`, access, { appName: holder, promoteValues: true });
+  const ask = asking(client, host);
+  const watching = new AbortController();
+  let released: Promise<boolean> | undefined;
+  const release = (): Promise<boolean> => {
+    watching.abort();
+    released ??= unlock(ask, holder);
+    return released;
+  };
+  // If this fails, the cluster's next reconcile releases the lock.
+  const close = (): Promise<void> =>
+    release()
+      .catch(() => undefined)
+      .then(() => client.close());
+  try {
+    const { primary, term } = await untilSpare(ask, host, access.signal);
+    const lasting = await countLasting(() => collectionsOf(primary, access));
+    await untilReached(client, await majorityTimeOf(primary, access));
+    if (!(await lock(ask, holder))) throw mongoError('MONGODB_BUSY', `${nameOf(host)} is already locked`);
+    const { ts } = (await statusOf(ask)).optimes.appliedOpTime;
+    await refuseUnfinished(ask, ts);
+    const { version } = await ask<{ version: string }>({ buildInfo: 1 });
+    const files = await dataFilesIn(folder);
+
+    const stop = new AbortController();
+    untilNeeded(ask, term, watching.signal).catch((error: unknown) => {
+      if (watching.signal.aborted) return;
+      stop.abort(error);
+      // At once, even if the upload is stalled.
+      release().catch(() => undefined);
+    });
+    async function* archive(): AsyncGenerator<Buffer> {
+      try {
+        yield* tarOf(folder, files, stop.signal);
+      } finally {
+        stop.signal.throwIfAborted();
+      }
+      if (!(await release()))
+        throw mongoError('MONGODB_BUSY', `${nameOf(host)} lost its lock during the backup`);
+      // The files may have writes that no majority had. They stay, if the same primary still gets a majority.
+      await majorityTimeOf(primary, access);
+      assertUndisturbed(await statusOf(ask), term);
+    }
+    const expectedBytes = files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+    const open = () => Readable.from(archive(), { objectMode: false });
+    const parts = [{ name: 'db.tar', isTar: true as const, expectedBytes, open }, droppingLocal(ts)];
+    return { version, from: nameOf(host), logFile: logFileAt(ts), parts, close, ...lasting };
+  } catch (error) {
+    await close();
+    throw error;
+  }
+}
+
+const asking =
+  (client: MongoClient, host: string): Ask =>
+  async <Reply>(command: Document, database = 'admin') => {
+    try {
+      return (await client.db(database).command(command)) as Reply;
+    } catch (error) {
+      throw mongoError('MONGODB_UNREACHABLE', `${host}: ${messageOf(error)}`);
+    }
+  };
+
+const unhealthyIn = ({ members }: Status): string[] =>
+  members
+    .filter(({ state }) => state !== primaryState && state !== secondaryState)
+    .map(({ name }) => nameOf(name));
+
+/** Waits until the replica set can do without this member. */
+async function untilSpare(
+  ask: Ask,
+  host: string,
+  signal: AbortSignal,
+): Promise<{ primary: string; term: number }> {
+  for (const endMs = Date.now() + healthyWithinMs; ; await sleep(pollMs, undefined, { signal })) {
+    const status = await statusOf(ask);
+    const { myState, term, members, votingMembersCount: voters } = status;
+    if (members.length < minVotersToLock)
+      throw new QuorateError(
+        'CONFIG_INVALID',
+        `a physical backup locks a secondary, so it needs ${minVotersToLock} members, and there are ${members.length}: add members, or set type: logical`,
+      );
+    if (myState === primaryState)
+      throw new QuorateError('BACKUP_MEMBER_UNFIT', `${nameOf(host)} is the primary`);
+    const primary = members.find(({ state }) => state === primaryState)?.name;
+    const unhealthy = unhealthyIn(status);
+    if (primary && unhealthy.length === 0 && voters >= minVotersToLock) return { primary, term };
+    if (Date.now() < endMs) continue;
+    const why =
+      unhealthy.length > 0 ? `not ready: ${unhealthy.join(', ')}` : 'it has no primary, or too few voters';
+    throw mongoError(
+      'MONGODB_BUSY',
+      `the replica set cannot spare a member for a physical backup (${why}). A Backup with type: logical works now`,
+    );
+  }
+}
+
+/** Rejects once the replica set needs the locked member. */
+async function untilNeeded(ask: Ask, term: number, signal: AbortSignal): Promise<never> {
+  for (;;) {
+    await sleep(pollMs, undefined, { signal });
+    assertUndisturbed(await statusOf(ask), term);
+  }
+}
+
+function assertUndisturbed(status: Status, term: number): void {
+  const failed = unhealthyIn({ ...status, members: status.members.filter(({ self }) => !self) });
+  if (failed.length === 0 && status.term === term) return;
+  const why = failed.length > 0 ? `${failed.join(', ')} failed` : 'there was an election';
+  throw mongoError('MONGODB_BUSY', `${why} during the backup, so the member was unlocked`);
+}
+
+/** Waits until a majority has all of the primary's writes. Returns their cluster time. */
+async function majorityTimeOf(primary: string, access: BackupAccess): Promise<unknown> {
+  const client = connectTo(primary, access);
+  const writeConcern = { w: 'majority', wtimeout: 60_000 };
+  const note = { appendOplogNote: 1, data: { by: 'quorate' }, writeConcern };
+  return (await asking(client, primary)(note).finally(() => client.close()))['operationTime'];
+}
+
+/** A restore starts outside the replica set, where neither of these can finish. */
+async function refuseUnfinished(ask: Ask, ts: Timestamp): Promise<void> {
+  const count = async (find: string, filter: object) =>
+    (await ask<{ cursor: { firstBatch: object[] } }>({ find, filter, limit: 1 }, 'local')).cursor.firstBatch
+      .length;
+  if (await count('oplog.rs', { ts, 'o.partialTxn': true }))
+    throw mongoError('MONGODB_BUSY', 'the member was locked in the middle of a large transaction');
+  const builds = await ask<{ inprog: object[] }>({
+    currentOp: 1,
+    $all: true,
+    desc: /^IndexBuildsCoordinator/,
+    active: true,
+  });
+  if (builds.inprog.length > 0) throw mongoError('MONGODB_BUSY', 'an index is being built');
+}
+
+/**
+ * The restored files must forget their replica set. An image may have no shell, so mongorestore replays this as the
+ * first oplog entry. PITR appends the later ones.
+ */
+function droppingLocal(ts: Timestamp): BackupFile {
+  const entry = driver().BSON.serialize({ ts, op: 'c', ns: 'local.$cmd', o: { dropDatabase: 1 } });
+  return { name: oplogName, open: () => Readable.from([Buffer.from(entry)], { objectMode: false }) };
+}
