@@ -3,7 +3,7 @@ import { type Condition, labelsOf, type Step } from '../../reconciler/contract.t
 import { digest } from '../../reconciler/digest.ts';
 import { isStopped } from '../commands/stop.ts';
 import { roleServiceName } from '../names.ts';
-import { isAsAsked, madeForAnnotation } from '../objects/made-with.ts';
+import { madeForAnnotation } from '../objects/made-with.ts';
 import { ownerReference } from '../objects/owned.ts';
 import { isFollowing } from '../source/state.ts';
 import type { CreateObject, DeleteObject } from '../steps/objects.ts';
@@ -11,7 +11,7 @@ import { certificateFiles, clientFiles } from '../tls/certificates.ts';
 import type { World } from '../world.ts';
 import { inheritedIn } from './inherited.ts';
 import type { LogJob } from './job.ts';
-import { lastingPod } from './lasting-pod.ts';
+import { hasVariables, lastingPod } from './lasting-pod.ts';
 import type { JobPod } from './pod.ts';
 import { isoSeconds } from './time-name.ts';
 
@@ -83,10 +83,9 @@ export function archiverSteps(world: World): Step[] {
     return [{ step: 'createPod', subject: name, why, args, independent: true }];
   }
   const isEnded = pod.phase === 'Failed' || pod.phase === 'Succeeded';
-  const { env = [] } = inheritedIn(world).pod;
   const isAsWanted =
     wanted?.metadata.annotations?.[madeForAnnotation] === pod.madeFor &&
-    env.every((variable) => pod.env?.some((present) => isAsAsked(present, variable)));
+    hasVariables(inheritedIn(world), pod.env);
   if (pod.deleting || (wanted && isAsWanted && !isEnded)) return [];
   const { name, uid } = pod;
   const args: DeleteObject = { type: 'pod', name, uid };

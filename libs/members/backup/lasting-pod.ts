@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../kube/object.ts';
 import { digest } from '../../reconciler/digest.ts';
-import { madeForAnnotation } from '../objects/made-with.ts';
+import { isAsAsked, madeForAnnotation } from '../objects/made-with.ts';
 import type { Inherited } from './inherited.ts';
 import { type JobPod, jobPod } from './pod.ts';
 
@@ -21,3 +21,7 @@ export function lastingPod(
   };
   return { ...made, metadata: { ...made.metadata, annotations } };
 }
+
+/** Whether a pod's variables have the values of `spec.pod`, which the digest leaves out. */
+export const hasVariables = ({ pod }: Inherited, present: object[] = []): boolean =>
+  (pod.env ?? []).every((variable) => present.some((each) => isAsAsked(each, variable)));

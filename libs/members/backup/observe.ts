@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { controllerOf, resourceTypes } from '../../kube/object.ts';
+import { controllerOf, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import { type Answer, labelsOf, type ObserveContext } from '../../reconciler/contract.ts';
 import { version } from '../../service/version.ts';
 import type { Facts } from '../facts/facts.ts';
@@ -76,13 +76,17 @@ export const observeArchiver = (
     const fact = await readJobPod(pod, context);
     const madeFor = pod.metadata.annotations?.[madeForAnnotation] ?? null;
     const said = fact.ip === null || !ask ? null : await ask(fact.ip, signal);
-    const { containers } = pod['spec'] as { containers: { env?: { name: string }[] }[] };
-    const env = containers.flatMap((each) => each.env ?? []).filter(isInheritedVariable);
     const ownerUid = controllerOf(pod)?.uid ?? null;
-    return { pod: { ...fact, madeFor, ownerUid, ...(env.length > 0 && { env }) }, said, image };
+    return { pod: { ...fact, madeFor, ownerUid, ...inheritedVariablesOf(pod) }, said, image };
   });
 
 /** The image that this process runs, for pods of Quorate's own. */
+export function inheritedVariablesOf(pod: KubeObject): { env?: object[] } {
+  const { containers } = pod['spec'] as { containers: { env?: { name: string }[] }[] };
+  const env = containers.flatMap((each) => each.env ?? []).filter(isInheritedVariable);
+  return env.length > 0 ? { env } : {};
+}
+
 export const ownImage = (): string => process.env['QUORATE_IMAGE'] ?? `quorate:${version}`;
 
 /** What the pod says, if it says anything. */

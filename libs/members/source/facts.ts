@@ -8,6 +8,7 @@ export interface SourcePodFact {
         madeFor: string | null;
         ownerUid: string | null;
         order: string | null;
+        env?: object[];
         isOnLostNode?: true;
       })
     | null;

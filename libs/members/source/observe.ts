@@ -1,7 +1,7 @@
 import { controllerOf, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import { readJobPod, statusOf } from '../backup/job-pod.ts';
-import { ownImage, pollJobPod } from '../backup/observe.ts';
+import { inheritedVariablesOf, ownImage, pollJobPod } from '../backup/observe.ts';
 import { answer } from '../facts/answer.ts';
 import type { Facts } from '../facts/facts.ts';
 import { madeForAnnotation } from '../objects/made-with.ts';
@@ -29,7 +29,14 @@ export async function observeSource(
     const report = fact.ip === null || isSimulated ? null : await pollJobPod(fact.ip, sourceReport, signal);
     const lost = report === null && isOnLostNode(pod) && { isOnLostNode: true as const };
     return {
-      pod: { ...fact, ...lost, madeFor, order, ownerUid: controllerOf(pod)?.uid ?? null },
+      pod: {
+        ...fact,
+        ...lost,
+        ...inheritedVariablesOf(pod),
+        madeFor,
+        order,
+        ownerUid: controllerOf(pod)?.uid ?? null,
+      },
       report,
       image,
     };

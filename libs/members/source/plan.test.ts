@@ -26,10 +26,12 @@ interface Given {
   /** Its phase and time default to those of the order. */
   report?: Partial<SourceReport>;
   pod?: object;
+  /** In `spec.pod`. */
+  env?: { name: string; value: string }[];
 }
 
 /** A cluster whose source pod is as the plan made it. */
-function worldOf({ asked = migration, state = {}, commands, report, pod }: Given): World {
+function worldOf({ asked = migration, state = {}, commands, report, pod, env }: Given): World {
   const source = state && { phase: 'Following' as const, sinceMs: nowMs - 1000, spec: asked, ...state };
   const notes: StoredState | undefined = source
     ? { seeds: 1, lastNumber: 1, formed: true, version: '1', source }
@@ -49,7 +51,7 @@ function worldOf({ asked = migration, state = {}, commands, report, pod }: Given
       },
       rules: { ...rules, source: {} },
       spec: { source: asked },
-      template: rules.template({ version: '1', pod: {} }),
+      template: rules.template({ version: '1', pod: { ...(env && { env }) } }),
       resource: { uid: cluster.uid, resourceVersion: '1', commands, notes: { state: 'recorded', notes } },
       facts: {
         members: {},
@@ -204,4 +206,15 @@ test("the pod is replaced by force on a lost node, and somebody else's is left a
     { step: 'deletePod', args: { force: true } },
   ]);
   assert.deepEqual(stepsFor({ isOnLostNode: true, ownerUid: 'another' }), []);
+});
+
+test('the pod is recreated when the value of a proxy variable changes', () => {
+  const proxy = (value: string) => [{ name: 'HTTPS_PROXY', value }];
+  const world = worldOf({ env: proxy('http://new'), pod: { env: proxy('http://new') } });
+  assert.deepEqual(sourceSteps(world), []);
+  const outdated = worldOf({ env: proxy('http://new'), pod: { env: proxy('http://old') } });
+  assert.deepEqual(
+    sourceSteps(outdated).map(({ step }) => step),
+    ['deletePod'],
+  );
 });

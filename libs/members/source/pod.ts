@@ -3,7 +3,7 @@ import { labelsOf, type Step } from '../../reconciler/contract.ts';
 import { digest, sortedJson } from '../../reconciler/digest.ts';
 import { inheritedIn } from '../backup/inherited.ts';
 import { folders } from '../backup/job.ts';
-import { lastingPod } from '../backup/lasting-pod.ts';
+import { hasVariables, lastingPod } from '../backup/lasting-pod.ts';
 import { deletePod, type JobPod } from '../backup/pod.ts';
 import { isStopped } from '../commands/stop.ts';
 import { memberHost, memberNumber } from '../names.ts';
@@ -122,7 +122,7 @@ export function sourceSteps(world: World): Step[] {
     return [{ ...own, step: 'deletePod', why: `pod ${subject}: its node is unreachable`, args }];
   }
   if (pod.deleting) return [];
-  if (!isCurrent(wanted, pod))
+  if (!isCurrent(wanted, pod) || !hasVariables(inheritedIn(world), pod.env))
     return [{ ...deletePod(pod, wanted ? 'is recreated' : 'has finished'), independent: true }];
   const order = wanted?.metadata.annotations?.[orderAnnotation] ?? '';
   if (pod.order === order) return [];
