@@ -167,8 +167,7 @@ async function refuseUnfinished(ask: Ask, ts: Timestamp): Promise<void> {
   const builds = await ask<{ inprog: object[] }>({
     currentOp: 1,
     $all: true,
-    desc: /^IndexBuildsCoordinator/,
-    active: true,
+    'command.createIndexes': { $exists: true },
   });
   if (builds.inprog.length > 0) throw mongoError('MONGODB_BUSY', 'an index is being built');
 }
