@@ -1,4 +1,5 @@
 import { Readable } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { MongoClient, MongoClientOptions, Timestamp } from 'mongodb';
 import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
 import type { Names } from '../../../members/backup/counts.ts';
@@ -83,10 +84,26 @@ export async function collectionsOf(endpoint: string, access: BackupAccess): Pro
   }
 }
 
-/** The read blocks until the member has reached this cluster time. */
+const invalidOptions = 72;
+
+/** Waits until the member has reached this cluster time. */
 export async function untilReached(client: MongoClient, afterClusterTime: unknown): Promise<void> {
-  const readConcern = { level: 'majority', afterClusterTime };
-  await client.db('local').command({ find: 'startup_log', limit: 1, readConcern, maxTimeMS: 60_000 });
+  const maxTimeMS = 60_000;
+  const read = {
+    find: 'startup_log',
+    limit: 1,
+    readConcern: { level: 'majority', afterClusterTime },
+    maxTimeMS,
+  };
+  for (const endMs = Date.now() + maxTimeMS; ; await sleep(100)) {
+    try {
+      await client.db('local').command(read);
+      return;
+    } catch (error) {
+      // A member that has not heard of that time yet refuses the read, instead of blocking it.
+      if (Number((error as { code?: unknown }).code) !== invalidOptions || Date.now() > endMs) throw error;
+    }
+  }
 }
 
 /** `reached`: the cluster time that the member must reach before the dump. */

@@ -178,5 +178,9 @@ async function refuseUnfinished(ask: Ask, ts: Timestamp): Promise<void> {
  */
 function droppingLocal(ts: Timestamp): BackupFile {
   const entry = driver().BSON.serialize({ ts, op: 'c', ns: 'local.$cmd', o: { dropDatabase: 1 } });
-  return { name: oplogName, open: () => Readable.from([Buffer.from(entry)], { objectMode: false }) };
+  return {
+    name: oplogName,
+    expectedBytes: entry.length,
+    open: () => Readable.from([Buffer.from(entry)], { objectMode: false }),
+  };
 }
