@@ -59,6 +59,16 @@ export const maxVoters = 7;
 /** With fewer, one more failure would stop writes while a physical backup has locked a member. */
 export const minVotersToLock = 5;
 
+/** Why this replica set can have no physical backup. */
+export function whyNoPhysicalBackup(version: string, members: number): string | undefined {
+  // A locked 4.4 can stop answering, so that Quorate cannot unlock it. 5.0 to 7.0 are untested.
+  if (partsOf(version).major < 8)
+    return `a physical backup needs MongoDB 8.0 or later, and this is ${version}`;
+  return members < minVotersToLock
+    ? `a physical backup locks a secondary, so it needs ${minVotersToLock} members, and there are ${members}`
+    : undefined;
+}
+
 /** MongoDB's ordering. A forced config has no term. */
 export const isNewer = (one: SetFact, other: SetFact): boolean =>
   one.term !== other.term && one.term >= 0 && other.term >= 0

@@ -8,7 +8,7 @@ import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
-import { minVotersToLock } from './facts.ts';
+import { whyNoPhysicalBackup } from './facts.ts';
 
 /** The MongoDB resource: a replica set. */
 
@@ -85,9 +85,9 @@ const fields = z.object({
 export const mongodbSpec = fields
   .superRefine(checkAccess('app', reserved))
   .superRefine(checkGrants((name) => name === 'app'))
-  .refine(({ backup, members }) => backup?.type !== 'physical' || members >= minVotersToLock, {
-    path: ['backup', 'type'],
-    error: `a physical backup locks a secondary, so it needs at least ${minVotersToLock} members`,
+  .superRefine(({ backup, version, members }, context) => {
+    const message = backup?.type === 'physical' && whyNoPhysicalBackup(version, members);
+    if (message) context.addIssue({ code: 'custom', path: ['backup', 'type'], message });
   });
 
 export type MongodbSpec = z.infer<typeof mongodbSpec>;

@@ -8,7 +8,7 @@ import type { BackupAccess, BackupFile, OpenBackup } from '../../../reconciler/b
 import { type Ask, lock, unlock } from '../client/backup-lock.ts';
 import { driver } from '../client/driver.ts';
 import { mongoError } from '../errors.ts';
-import { minVotersToLock, nameOf } from '../facts.ts';
+import { minVotersToLock, nameOf, whyNoPhysicalBackup } from '../facts.ts';
 import { clientPort } from '../ports.ts';
 import { collectionsOf, connectTo, logFileAt, oplogName, untilReached } from './dump.ts';
 import { dataFilesIn, tarOf } from './files.ts';
@@ -52,13 +52,15 @@ export async function copyVolume(host: string, folder: string, access: BackupAcc
       .catch(() => undefined)
       .then(() => client.close());
   try {
+    const { version } = await ask<{ version: string }>({ buildInfo: 1 });
+    const refusal = whyNoPhysicalBackup(version, (await statusOf(ask)).members.length);
+    if (refusal) throw new QuorateError('CONFIG_INVALID', `${refusal}: set type: logical`);
     const { primary, term } = await untilSpare(ask, host, access.signal);
     const lasting = await countLasting(() => collectionsOf(primary, access));
     await untilReached(client, await majorityTimeOf(primary, access));
     if (!(await lock(ask, holder))) throw mongoError('MONGODB_BUSY', `${nameOf(host)} is already locked`);
     const { ts } = (await statusOf(ask)).optimes.appliedOpTime;
     await refuseUnfinished(ask, ts);
-    const { version } = await ask<{ version: string }>({ buildInfo: 1 });
     const files = await dataFilesIn(folder);
 
     const stop = new AbortController();
@@ -114,11 +116,6 @@ async function untilSpare(
   for (const endMs = Date.now() + healthyWithinMs; ; await sleep(pollMs, undefined, { signal })) {
     const status = await statusOf(ask);
     const { myState, term, members, votingMembersCount: voters } = status;
-    if (members.length < minVotersToLock)
-      throw new QuorateError(
-        'CONFIG_INVALID',
-        `a physical backup locks a secondary, so it needs ${minVotersToLock} members, and there are ${members.length}: add members, or set type: logical`,
-      );
     if (myState === primaryState)
       throw new QuorateError('BACKUP_MEMBER_UNFIT', `${nameOf(host)} is the primary`);
     const primary = members.find(({ state }) => state === primaryState)?.name;
