@@ -65,7 +65,7 @@ export const commands: Record<string, Command> = {
   /** Replicates from `spec.source`. */
   source: sourceOf,
   /** Looks for the newest backup. */
-  find: async (signal) => findNewest(jobAs(findJob), await storeOf(jobAs(findJob)), signal),
+  find,
 };
 
 const whole: z.infer<typeof verified> = { isWhole: true };
@@ -102,6 +102,11 @@ async function settle(): Promise<undefined> {
 
 /** A member with another uid accesses the files through `fsGroup`. */
 const shareWithGroup = (): number => process.umask(0o002);
+
+async function find(signal: AbortSignal): Promise<object> {
+  const job = jobAs(findJob);
+  return findNewest(job, await storeOf(job), signal);
+}
 
 async function readCounts(signal: AbortSignal): Promise<z.infer<typeof dataRead>> {
   const job = jobAs(readJob);

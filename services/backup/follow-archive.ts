@@ -1,7 +1,7 @@
 import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
-import { logFolder, prefixOf, segmentsIn } from '../../libs/members/backup/archive-segments.ts';
+import { logFolder, segmentsIn, segmentsNear } from '../../libs/members/backup/archive-segments.ts';
 import type { LogBlock, LogPosition } from '../../libs/reconciler/backup.ts';
 import type { Store } from '../../libs/store/store.ts';
 import { readSegment } from './read-log.ts';
@@ -50,6 +50,6 @@ export async function* followArchive(archive: Archive, from: LogPosition): Async
     await sleep(pollMs, undefined, { signal });
     // An earlier release archives uncompressed, in another folder.
     const isNear = segments.at(-1)?.isCompressed !== undefined || segments.length === 0;
-    segments = await listed(isNear && idle < idlePolls - 1 ? prefixOf({ stretch, number: next }) : stretch);
+    segments = await listed(isNear && idle < idlePolls - 1 ? segmentsNear(stretch, next) : stretch);
   }
 }

@@ -27,17 +27,23 @@ export interface ArchiveSegment {
   isCompressed?: true;
 }
 
+/** How a segment's name begins. */
+const stemOf = ({
+  stretch,
+  number,
+  isCompressed,
+}: Pick<ArchiveSegment, 'stretch' | 'number' | 'isCompressed'>): string =>
+  `${stretch}/${isCompressed ? 'format-2/' : ''}${String(number).padStart(9, '0')}`;
+
 export function segmentName(segment: ArchiveSegment): string {
-  const { stretch, number, untilMs, file, offset, sizeBytes, sha256, isCompressed } = segment;
-  const name = [String(number).padStart(9, '0'), timeName(untilMs), file, offset, sizeBytes, sha256].join(
-    '_',
-  );
-  return isCompressed ? `${stretch}/format-2/${name}.zst` : `${stretch}/${name}`;
+  const { untilMs, file, offset, sizeBytes, sha256, isCompressed } = segment;
+  const name = [stemOf(segment), timeName(untilMs), file, offset, sizeBytes, sha256].join('_');
+  return isCompressed ? `${name}.zst` : name;
 }
 
-/** Lists this segment and its next neighbours, however long the stretch is. */
-export const prefixOf = ({ stretch, number }: Pick<ArchiveSegment, 'stretch' | 'number'>): string =>
-  `${stretch}/format-2/${String(number).padStart(9, '0').slice(0, -2)}*`;
+/** For `Store.list`: the hundred compressed segments around this number, however long the stretch is. */
+export const segmentsNear = (stretch: string, number: number): string =>
+  `${stemOf({ stretch, number, isCompressed: true }).slice(0, -2)}*`;
 
 const pattern = /^(.+?)\/(?:format-2\/)?(\d{9})_\d{8}T\d{6}_([^/]+)_(\d+)_(\d+)_([0-9a-f]{64})(\.zst)?$/;
 

@@ -80,13 +80,14 @@ export const observeArchiver = (
     return { pod: { ...fact, madeFor, ownerUid, ...inheritedVariablesOf(pod) }, said, image };
   });
 
-/** The image that this process runs, for pods of Quorate's own. */
+/** What `hasVariables` compares with the spec. */
 export function inheritedVariablesOf(pod: KubeObject): { env?: object[] } {
   const { containers } = pod['spec'] as { containers: { env?: { name: string }[] }[] };
   const env = containers.flatMap((each) => each.env ?? []).filter(isInheritedVariable);
   return env.length > 0 ? { env } : {};
 }
 
+/** The image that this process runs, for pods of Quorate's own. */
 export const ownImage = (): string => process.env['QUORATE_IMAGE'] ?? `quorate:${version}`;
 
 /** What the pod says, if it says anything. */

@@ -6,6 +6,7 @@ import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
 import { countLasting } from '../../../members/backup/counts.ts';
 import type { BackupAccess, BackupFile, OpenBackup } from '../../../reconciler/backup.ts';
 import { type Ask, lock, unlock } from '../client/backup-lock.ts';
+import { majorityNote } from '../client/client.ts';
 import { driver } from '../client/driver.ts';
 import { mongoError } from '../errors.ts';
 import { minVotersToLock, nameOf, whyNoPhysicalBackup } from '../facts.ts';
@@ -149,17 +150,14 @@ function assertUndisturbed(status: Status, term: number): void {
 /** Waits until a majority has all of the primary's writes. Returns their cluster time. */
 async function majorityTimeOf(primary: string, access: BackupAccess): Promise<unknown> {
   const client = connectTo(primary, access);
-  const writeConcern = { w: 'majority', wtimeout: 60_000 };
-  const note = { appendOplogNote: 1, data: { by: 'quorate' }, writeConcern };
-  return (await asking(client, primary)(note).finally(() => client.close()))['operationTime'];
+  return (await asking(client, primary)(majorityNote(60_000)).finally(() => client.close()))['operationTime'];
 }
 
 /** A restore starts outside the replica set, where neither of these can finish. */
 async function refuseUnfinished(ask: Ask, ts: Timestamp): Promise<void> {
-  const count = async (find: string, filter: object) =>
-    (await ask<{ cursor: { firstBatch: object[] } }>({ find, filter, limit: 1 }, 'local')).cursor.firstBatch
-      .length;
-  if (await count('oplog.rs', { ts, 'o.partialTxn': true }))
+  const partial = { find: 'oplog.rs', filter: { ts, 'o.partialTxn': true }, limit: 1 };
+  const { cursor } = await ask<{ cursor: { firstBatch: object[] } }>(partial, 'local');
+  if (cursor.firstBatch.length > 0)
     throw mongoError('MONGODB_BUSY', 'the member was locked in the middle of a large transaction');
   const builds = await ask<{ inprog: object[] }>({
     currentOp: 1,

@@ -52,6 +52,13 @@ export interface MongodbMember extends Connection<MemberFact>, UserAdmin {
 export const tlsOptions = (tls: TrustedName | undefined) =>
   tls ? { tls: true, ca: tls.authority, servername: tls.name } : {};
 
+/** A write without content. Once a majority has it, that majority has all earlier writes. */
+export const majorityNote = (wtimeout: number): Document => ({
+  appendOplogNote: 1,
+  data: { by: 'quorate' },
+  writeConcern: { w: 'majority', wtimeout },
+});
+
 export type Connect = (ip: string, options: MemberOptions) => MongodbMember;
 
 /**
@@ -255,9 +262,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
     },
 
     async confirm() {
-      const writeConcern = { w: 'majority', wtimeout: timeoutMs / 2 };
-      const note = { appendOplogNote: 1, data: { by: 'quorate' }, writeConcern };
-      return (await ask<{ operationTime: unknown }>(note)).operationTime;
+      return (await ask<{ operationTime: unknown }>(majorityNote(timeoutMs / 2))).operationTime;
     },
 
     async handOver() {
