@@ -18,7 +18,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: default-deny
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 spec:
   podSelector:
     matchLabels:
@@ -36,7 +36,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: services
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 spec:
   podSelector:
     matchLabels:
@@ -82,7 +82,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: standby
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 spec:
   podSelector:
     matchLabels:
@@ -108,7 +108,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: worker
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 spec:
   podSelector:
     matchLabels:
@@ -134,7 +134,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: nats
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 spec:
   podSelector:
     matchLabels:
@@ -151,6 +151,11 @@ spec:
               app.kubernetes.io/part-of: quorate-services
       ports:
         - port: 4222
+
+
+
+
+
 ---
 # Source: quorate/templates/standby.yaml
 apiVersion: v1
@@ -162,7 +167,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: standby
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 automountServiceAccountToken: false
 ---
 # Source: quorate/templates/worker.yaml
@@ -175,7 +180,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: worker
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 automountServiceAccountToken: false
 ---
 # Source: quorate/templates/nats.yaml
@@ -188,7 +193,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: nats
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 data:
   nats.conf: |
     port: 4222
@@ -211,12 +216,13 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: nats
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 spec:
   accessModes: [ReadWriteOnce]
   resources:
     requests:
       storage: 4Gi
+
 ---
 # Source: quorate/templates/crds/apps.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1196,6 +1202,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
+
 ---
 # Source: quorate/templates/crds/backups.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1498,6 +1505,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
+
 ---
 # Source: quorate/templates/crds/cassandras.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -2537,6 +2545,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
+
 ---
 # Source: quorate/templates/crds/etcdbackups.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -2787,6 +2796,7 @@ spec:
           type: date
           jsonPath: .status.lastSuccessDate
           description: Completion time of the last successful backup.
+
 ---
 # Source: quorate/templates/crds/etcdclusters.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -3821,6 +3831,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
+
 ---
 # Source: quorate/templates/crds/etcdrestores.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -4035,6 +4046,7 @@ spec:
           type: boolean
           jsonPath: .status.succeeded
           description: Whether the cluster is serving the restored data.
+
 ---
 # Source: quorate/templates/crds/kafkas.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -5331,6 +5343,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
+
 ---
 # Source: quorate/templates/crds/mongodbs.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -6407,6 +6420,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
+
 ---
 # Source: quorate/templates/crds/mysqlbackups.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -6625,6 +6639,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
+
 ---
 # Source: quorate/templates/crds/mysqlbackupschedules.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -6839,6 +6854,7 @@ spec:
           type: date
           jsonPath: .status.lastBackup
           description: Scheduled time of the last Backup created.
+
 ---
 # Source: quorate/templates/crds/mysqlclusters.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -8112,6 +8128,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
+
 ---
 # Source: quorate/templates/crds/mysqlrestores.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -8272,6 +8289,7 @@ spec:
           type: date
           jsonPath: .status.timeCompleted
           description: Completion time.
+
 ---
 # Source: quorate/templates/crds/nats.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -9266,6 +9284,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
+
 ---
 # Source: quorate/templates/crds/postgreses.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -10517,6 +10536,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
+
 ---
 # Source: quorate/templates/crds/presets.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -10680,6 +10700,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
+
 ---
 # Source: quorate/templates/crds/redises.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -11720,6 +11741,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
+
 ---
 # Source: quorate/templates/crds/restores.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -12027,6 +12049,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
+
 ---
 # Source: quorate/templates/crds/upgrades.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -12223,6 +12246,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
+
 ---
 # Source: quorate/templates/crds/zookeepers.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -13220,6 +13244,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
+
 ---
 # Source: quorate/templates/observer.yaml
 ---
@@ -13231,7 +13256,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: observer
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 rules:
   - apiGroups: [etcd.database.coreos.com]
     resources: [etcdclusters, etcdbackups, etcdrestores]
@@ -13264,7 +13289,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: view
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups: [etcd.database.coreos.com]
@@ -13286,7 +13311,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: edit
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
   - apiGroups: [etcd.database.coreos.com]
@@ -13317,12 +13342,13 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: admin
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups: [quorate.io]
     resources: [presets]
     verbs: [create, delete, deletecollection, patch, update]
+
 ---
 # Source: quorate/templates/watcher.yaml
 ---
@@ -13334,7 +13360,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: watcher
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 rules:
   - apiGroups: [etcd.database.coreos.com]
     resources: [etcdclusters, etcdbackups, etcdrestores]
@@ -13370,7 +13396,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: worker
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 rules:
   - apiGroups: [etcd.database.coreos.com]
     resources: [etcdclusters, etcdbackups, etcdrestores]
@@ -13468,7 +13494,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: observer
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -13480,6 +13506,7 @@ subjects:
   - kind: ServiceAccount
     name: quorate-standby
     namespace: quorate
+
 ---
 # Source: quorate/templates/watcher.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -13490,7 +13517,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: watcher
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -13502,6 +13529,7 @@ subjects:
   - kind: ServiceAccount
     name: quorate-standby
     namespace: quorate
+
 ---
 # Source: quorate/templates/worker.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -13512,7 +13540,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: worker
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -13524,6 +13552,7 @@ subjects:
   - kind: ServiceAccount
     name: quorate-standby
     namespace: quorate
+
 ---
 # Source: quorate/templates/standby.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -13535,7 +13564,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: leader
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
@@ -13556,7 +13585,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: leader
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -13579,7 +13608,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: nats
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 spec:
   # Keeps the server reachable while the operator container in its pod is not ready.
   publishNotReadyAddresses: true
@@ -13603,7 +13632,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: standby
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 spec:
   replicas: 1
   revisionHistoryLimit: 3
@@ -13618,7 +13647,7 @@ spec:
         app.kubernetes.io/name: quorate
         app.kubernetes.io/instance: quorate
         app.kubernetes.io/component: standby
-        app.kubernetes.io/version: "0.2.0"
+        app.kubernetes.io/version: "0.3.0"
         app.kubernetes.io/part-of: quorate-services
       annotations:
         kubectl.kubernetes.io/default-container: operator
@@ -13663,7 +13692,7 @@ spec:
                       values: [operator, nats, redis]
       containers:
         - name: operator
-          image: "quorate:0.2.0"
+          image: "quorate:0.3.0"
           imagePullPolicy: IfNotPresent
           command: [node, --max-semi-space-size=4, /app/services/operator/main.ts]
           env:
@@ -13697,7 +13726,7 @@ spec:
             - name: QUORATE_USAGE_MS
               value: "900000"
             - name: QUORATE_IMAGE
-              value: "quorate:0.2.0"
+              value: "quorate:0.3.0"
             - name: QUORATE_NAMESPACE
               value: "quorate"
             - name: QUORATE_CLUSTER_DOMAIN
@@ -13881,6 +13910,9 @@ spec:
           emptyDir: {}
         - name: redis-no-token
           emptyDir: {}
+
+
+
 ---
 # Source: quorate/templates/operator.yaml
 # A Deployment may start a new pod before the old one terminates, and two servers must never write to one PVC.
@@ -13893,7 +13925,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 spec:
   replicas: 1
   serviceName: quorate-operator
@@ -13910,7 +13942,7 @@ spec:
         app.kubernetes.io/name: quorate
         app.kubernetes.io/instance: quorate
         app.kubernetes.io/component: operator
-        app.kubernetes.io/version: "0.2.0"
+        app.kubernetes.io/version: "0.3.0"
         app.kubernetes.io/part-of: quorate-services
       annotations:
         kubectl.kubernetes.io/default-container: operator
@@ -13971,7 +14003,7 @@ spec:
               readOnly: true
       containers:
         - name: operator
-          image: "quorate:0.2.0"
+          image: "quorate:0.3.0"
           imagePullPolicy: IfNotPresent
           command: [node, --max-semi-space-size=4, /app/services/operator/main.ts]
           env:
@@ -14003,7 +14035,7 @@ spec:
             - name: QUORATE_USAGE_MS
               value: "900000"
             - name: QUORATE_IMAGE
-              value: "quorate:0.2.0"
+              value: "quorate:0.3.0"
             - name: QUORATE_NAMESPACE
               value: "quorate"
             - name: QUORATE_CLUSTER_DOMAIN
@@ -14188,6 +14220,7 @@ spec:
           emptyDir: {}
         - name: redis-no-token
           emptyDir: {}
+
 ---
 # Source: quorate/templates/standby.yaml
 apiVersion: coordination.k8s.io/v1
