@@ -151,11 +151,6 @@ spec:
               app.kubernetes.io/part-of: quorate-services
       ports:
         - port: 4222
-
-
-
-
-
 ---
 # Source: quorate/templates/standby.yaml
 apiVersion: v1
@@ -222,7 +217,6 @@ spec:
   resources:
     requests:
       storage: 4Gi
-
 ---
 # Source: quorate/templates/crds/apps.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1202,7 +1196,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
-
 ---
 # Source: quorate/templates/crds/backups.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1505,7 +1498,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
-
 ---
 # Source: quorate/templates/crds/cassandras.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -2545,7 +2537,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
-
 ---
 # Source: quorate/templates/crds/etcdbackups.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -2796,7 +2787,6 @@ spec:
           type: date
           jsonPath: .status.lastSuccessDate
           description: Completion time of the last successful backup.
-
 ---
 # Source: quorate/templates/crds/etcdclusters.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -3831,7 +3821,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
-
 ---
 # Source: quorate/templates/crds/etcdrestores.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -4046,7 +4035,6 @@ spec:
           type: boolean
           jsonPath: .status.succeeded
           description: Whether the cluster is serving the restored data.
-
 ---
 # Source: quorate/templates/crds/kafkas.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -5343,7 +5331,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
-
 ---
 # Source: quorate/templates/crds/mongodbs.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -6420,7 +6407,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
-
 ---
 # Source: quorate/templates/crds/mysqlbackups.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -6639,7 +6625,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
-
 ---
 # Source: quorate/templates/crds/mysqlbackupschedules.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -6854,7 +6839,6 @@ spec:
           type: date
           jsonPath: .status.lastBackup
           description: Scheduled time of the last Backup created.
-
 ---
 # Source: quorate/templates/crds/mysqlclusters.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -8128,7 +8112,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
-
 ---
 # Source: quorate/templates/crds/mysqlrestores.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -8289,7 +8272,6 @@ spec:
           type: date
           jsonPath: .status.timeCompleted
           description: Completion time.
-
 ---
 # Source: quorate/templates/crds/nats.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -9284,7 +9266,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
-
 ---
 # Source: quorate/templates/crds/postgreses.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -10536,7 +10517,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
-
 ---
 # Source: quorate/templates/crds/presets.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -10700,7 +10680,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
-
 ---
 # Source: quorate/templates/crds/redises.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -11741,7 +11720,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
-
 ---
 # Source: quorate/templates/crds/restores.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -12049,7 +12027,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
-
 ---
 # Source: quorate/templates/crds/upgrades.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -12246,7 +12223,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
-
 ---
 # Source: quorate/templates/crds/zookeepers.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -13244,7 +13220,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
-
 ---
 # Source: quorate/templates/observer.yaml
 ---
@@ -13348,7 +13323,6 @@ rules:
   - apiGroups: [quorate.io]
     resources: [presets]
     verbs: [create, delete, deletecollection, patch, update]
-
 ---
 # Source: quorate/templates/watcher.yaml
 ---
@@ -13506,7 +13480,6 @@ subjects:
   - kind: ServiceAccount
     name: quorate-standby
     namespace: quorate
-
 ---
 # Source: quorate/templates/watcher.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -13529,7 +13502,6 @@ subjects:
   - kind: ServiceAccount
     name: quorate-standby
     namespace: quorate
-
 ---
 # Source: quorate/templates/worker.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -13552,7 +13524,6 @@ subjects:
   - kind: ServiceAccount
     name: quorate-standby
     namespace: quorate
-
 ---
 # Source: quorate/templates/standby.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -13910,9 +13881,6 @@ spec:
           emptyDir: {}
         - name: redis-no-token
           emptyDir: {}
-
-
-
 ---
 # Source: quorate/templates/operator.yaml
 # A Deployment may start a new pod before the old one terminates, and two servers must never write to one PVC.
@@ -14220,7 +14188,6 @@ spec:
           emptyDir: {}
         - name: redis-no-token
           emptyDir: {}
-
 ---
 # Source: quorate/templates/standby.yaml
 apiVersion: coordination.k8s.io/v1

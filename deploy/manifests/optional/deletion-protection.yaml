@@ -73,4 +73,3 @@ metadata:
 spec:
   policyName: quorate-quorate-deletion-protection
   validationActions: [Deny]
-
