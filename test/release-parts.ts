@@ -5,9 +5,6 @@ import { nodeTest, type Part } from './parts.ts';
 
 const node = process.execPath;
 
-/** The folders with the scripts of the two real clusters. */
-const { KUBE_NODES = '../shared/nodes', KUBE_OLDEST = '../shared/kube' } = process.env;
-
 /** They take much CPU, and quicker tests cover what they decide. */
 export const slowIntegrationTests = ['examples', 'teams', 'write-an-engine'].map(
   (name) => `test/integration/${name}.test.ts`,
@@ -20,14 +17,14 @@ const upgradeBatches = ['kafka,mysql,zookeeper,mongodb,redis,postgres', 'cassand
 
 const nodeBatches = ['postgres,redis,etcd,nats,app', 'mysql,mongodb,zookeeper', 'kafka', 'cassandra'];
 
-const onFourNodes = ['test/kubernetes/four-nodes.sh', KUBE_NODES, '--chart-defaults'];
+const onFourNodes = ['test/kubernetes/four-nodes.sh', '--chart-defaults'];
 
 /** `npm run test:release`: all that the gate leaves out. Each part stands alone. */
 export const releaseParts: Part[] = [
   {
     name: 'lifecycles',
     about: "the whole lifecycle of each engine on four nodes; writes the README's table",
-    commands: [['test/kubernetes/four-nodes.sh', KUBE_NODES, '--chart-defaults', 'life']],
+    commands: [['test/kubernetes/four-nodes.sh', '--chart-defaults', 'life']],
     env: { UPDATE_README: 'yes' },
   },
   {
@@ -38,7 +35,6 @@ export const releaseParts: Part[] = [
         'env',
         `LIFE=${engines}`,
         'test/kubernetes/four-nodes.sh',
-        KUBE_NODES,
         '--from-release',
         commit,
       ]),
@@ -65,24 +61,22 @@ export const releaseParts: Part[] = [
   {
     name: 'versions',
     about: "the smoke test on today's versions of the databases",
-    commands: [['test/kubernetes/four-nodes.sh', KUBE_NODES, '--current']],
+    commands: [['test/kubernetes/four-nodes.sh', '--current']],
   },
   {
     name: 'monitoring',
     about: 'Prometheus scrapes every engine on four nodes, every query has data, and alerts fire in faults',
-    commands: [['test/kubernetes/four-nodes.sh', KUBE_NODES, '--monitoring']],
+    commands: [['test/kubernetes/four-nodes.sh', '--monitoring']],
   },
   {
     name: 'kubernetes',
     about: 'all other end-to-end tests on four nodes, and the audit of RBAC',
-    commands: [['test/kubernetes/four-nodes.sh', KUBE_NODES, '--except', 'life']],
+    commands: [['test/kubernetes/four-nodes.sh', '--except', 'life']],
   },
   {
     name: 'oldest',
     about: 'the smoke test, admission and the chart on Kubernetes 1.20',
-    commands: [
-      ['test/kubernetes/oldest.sh', KUBE_OLDEST, 'smoke', 'admission', 'example', 'installed', 'sizes'],
-    ],
+    commands: [['test/kubernetes/oldest.sh', 'smoke', 'admission', 'example', 'installed', 'sizes']],
   },
   {
     name: 'sandbox',

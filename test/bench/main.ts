@@ -29,7 +29,7 @@ import { measureSandbox } from './sandbox.ts';
  * and then the cost of an event. IDLE_SECONDS=60 CLUSTERS=10 SIZES=small measures less.
  *
  * `npm run bench -- failover` prints how long writes pause when a node loses power or is drained, on the four nodes of
- * KUBE_NODES. `npm run bench -- idle` prints the CPU of idle members there. LIFE names the engines.
+ * test/kubernetes. `npm run bench -- idle` prints the CPU of idle members there. LIFE names the engines.
  *
  * `npm run bench -- heap` summarizes the heap of an idle worker.
  *
@@ -59,9 +59,8 @@ function numbers(name: string, standard: string): number[] {
 }
 
 function onFourNodes(tests: string[], defaults: Record<string, string>): void {
-  const { KUBE_NODES = '../shared/nodes' } = environment;
   const env = { ...defaults, ...environment };
-  const options = [KUBE_NODES, '--chart-defaults', ...tests];
+  const options = ['--chart-defaults', ...tests];
   process.exitCode =
     spawnSync('test/kubernetes/four-nodes.sh', options, { env, stdio: 'inherit' }).status ?? 1;
 }

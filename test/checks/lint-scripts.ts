@@ -3,10 +3,14 @@ import { globSync, readFileSync } from 'node:fs';
 import { includeLine } from '../../libs/members/scripts/load.ts';
 import { installLinters } from '../support/install.ts';
 
-/** Runs shellcheck and ruff on the scripts that pods run. */
+/** Runs shellcheck and ruff on the scripts that pods run, and on those of the test clusters and CI. */
 
 const { shellcheck, ruff } = await installLinters();
 const [shell, python] = [globSync('libs/**/*.sh'), globSync('libs/**/*.py')];
+const [testShell, testPython] = [
+  globSync(['test/kubernetes/**/*.sh', '.ci/run']),
+  globSync('test/kubernetes/**/*.py'),
+];
 
 // An included file is checked as part of each script that includes it, where its variables are set and used.
 const included = shell.flatMap((path) =>
@@ -14,21 +18,17 @@ const included = shell.flatMap((path) =>
 );
 const whole = shell.filter((path) => !included.includes(path));
 
-const reconciles = (program: string, ...args: string[]): boolean =>
+const passes = (program: string, ...args: string[]): boolean =>
   spawnSync(program, args, { stdio: 'inherit' }).status === 0;
 
+const shellcheckFlags = ['--norc', '--external-sources', '--format=gcc'];
+const ruffFlags = ['check', '--isolated', '--no-cache', '--quiet', '--select=E4,E7,E9,F,B'];
+
 const results = [
-  reconciles(shellcheck, '--norc', '--external-sources', '--check-sourced', '--format=gcc', ...whole),
-  reconciles(
-    ruff,
-    'check',
-    '--isolated',
-    '--no-cache',
-    '--quiet',
-    '--target-version=py38',
-    '--select=E4,E7,E9,F,B',
-    ...python,
-  ),
+  passes(shellcheck, ...shellcheckFlags, '--check-sourced', ...whole),
+  passes(shellcheck, ...shellcheckFlags, '--source-path=SCRIPTDIR', ...testShell),
+  passes(ruff, ...ruffFlags, '--target-version=py38', ...python),
+  passes(ruff, ...ruffFlags, '--target-version=py310', ...testPython),
 ];
 if (results.includes(false)) process.exit(1);
-console.log(`${shell.length + python.length} scripts pass shellcheck and ruff`);
+console.log(`${[shell, python, testShell, testPython].flat().length} scripts pass shellcheck and ruff`);

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Runs end-to-end tests on Kubernetes 1.20, the oldest that Quorate supports, and stops it again:
-#   oldest.sh FOLDER [options of npm run e2e]
-# FOLDER has the cluster's scripts: build.sh, up.sh, down.sh and env.sh. It needs root. The first run compiles Kubernetes.
-kube=$(cd "$1" && pwd) || exit 2
-shift
+#   KUBE_OLDEST=FOLDER oldest.sh [options of npm run e2e]
+# FOLDER has the cluster's scripts: build.sh, up.sh, down.sh and env.sh. They are not in this repository. It needs root.
+# env.sh sets KUBECONFIG, KUBE_VERSION, KUBE_RUN (with containerd.sock), KUBE_CACHE and KUBE_BIN, which is $KUBE_CACHE/bin.
+kube=$(cd "${KUBE_OLDEST:?set it to the folder with the scripts of a Kubernetes 1.20}" && pwd) || exit 2
 "$kube/build.sh" || exit
 . "$(dirname "$0")/run.sh"
 

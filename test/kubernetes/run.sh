@@ -2,6 +2,7 @@
 # shellcheck shell=bash disable=SC2154
 set -euo pipefail
 cd "$(dirname "$0")/../.."
+# shellcheck source=test/kubernetes/nodes/env.sh
 . "$kube/env.sh"
 export KUBECONFIG PATH=$PWD/node_modules/.bin:$PATH
 
@@ -16,7 +17,7 @@ finish() {
   [ -z "$helper" ] || kill "$helper" 2>/dev/null || true
   "$kube/down.sh" >/dev/null 2>&1 || true
   rm -rf "$work"
-  echo "Kubernetes $KUBE_VERSION: $times"
+  [ -z "$times" ] || echo "Kubernetes $KUBE_VERSION: $times"
 }
 trap 'exit 130' INT TERM HUP
 trap finish EXIT

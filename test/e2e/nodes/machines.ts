@@ -18,26 +18,8 @@ function nodeScript(): string {
 
 const numberOf = (node: string): string => node.replace('node', '');
 
-const runScript = (verb: string, node: string, ...command: string[]): Promise<unknown> =>
-  promisify(execFile)(nodeScript(), [verb, numberOf(node), ...command]);
-
-const untilKubeletListens =
-  'for _ in $(seq 60); do : 2>/dev/null </dev/tcp/127.0.0.1/10248 && exit 0; sleep 0.5; done; exit 1';
-
-/** A kubelet exits if containerd is not initialized yet. These nodes have no systemd to restart it, so they boot again. */
-async function boot(node: string, attempts = 3): Promise<void> {
-  try {
-    await runScript('on', node);
-    await runScript('run', node, 'bash', '-c', untilKubeletListens);
-  } catch (error) {
-    if (attempts === 1) throw error;
-    await runScript('off', node);
-    await boot(node, attempts - 1);
-  }
-}
-
 export const machine = (verb: 'off' | 'on' | 'cut' | 'join', node: string): Promise<unknown> =>
-  verb === 'on' ? boot(node) : runScript(verb, node);
+  promisify(execFile)(nodeScript(), [verb, numberOf(node)]);
 
 export const nodeOf = ({ spec }: KubeObject): string => (spec as { nodeName?: string }).nodeName ?? '';
 

@@ -1,0 +1,121 @@
+#!/usr/bin/env bash
+# What can happen to node N:
+#   node.sh off N     it loses power: every process dies at once, nothing answers at its addresses, and its volumes lose what was not synced
+#   node.sh on N      it boots, with its disks as they were
+#   node.sh cut N     it loses its network, and runs on
+#   node.sh join N    its network is back
+#   node.sh split N M its pods and those of node M cannot reach each other; both reach everything else
+#   node.sh mend N M  they can again
+#   node.sh run N …   runs a command in its namespaces, as a client beside its pods would
+set -euo pipefail
+here=$(cd "$(dirname "$0")" && pwd)
+. "$here/env.sh"
+. "$here/preamble.sh"
+verb=${1:-} n=${2:-}
+[ -n "$n" ] || usage
+[ -d "$KUBE_RUN" ] || fail 'no cluster is running: start one with up.sh'
+name=node$n dir=$KUBE_RUN/node$n link=kn$n
+# A file from before a reboot may name somebody else's process, so the command line must match too.
+init() { pgrep -P "$(cat "$dir/pid")" -f "$dir/init.sh"; }
+volumes_of() { grep -ohP 'local-volume/\Kpvc-[0-9a-f-]+' "/proc/$(cat "$1")/mounts" 2>/dev/null | sort -u || true; }
+# The folders of the volumes that only this node has mounted.
+own_volumes() {
+  local others volume
+  others=$(for file in "$KUBE_RUN"/node*/pid; do [ "$file" = "$dir/pid" ] || volumes_of "$file"; done)
+  for volume in $(volumes_of "$dir/pid"); do
+    [[ $others = *$volume* ]] || awk -v folder="$KUBE_RUN/volumes/$volume" '$2 == folder && $3 == "xfs" {print $2; exit}' /proc/mounts
+  done
+}
+remount() {
+  umount -c -l "$1"
+  for _ in $(seq 300); do [ -n "$(losetup -j "$1.img")" ] || break; sleep 0.1; done
+  [ ! -f "$1.img" ] || mount -o loop "$1.img" "$1"
+}
+
+case $verb in
+split) "$0" run "$n" ip route replace blackhole "$NET.$3.0/24"; "$0" run "$3" ip route replace blackhole "$NET.$n.0/24" ;;
+mend) "$0" run "$n" ip route replace "$NET.$3.0/24" via "$NET.0.1$3"; "$0" run "$3" ip route replace "$NET.$n.0/24" via "$NET.0.1$n" ;;
+cut) ip link set "$link" nomaster ;;
+join) ip link set "$link" master $BRIDGE ;;
+run) shift 2; exec nsenter -t "$(init)" -m -n -p -u "$@" ;;
+off)
+  [ -f "$dir/pid" ] || exit 0
+  first=$(init || true) volumes=$(own_volumes)
+  # The link goes first: a machine without power sends no last packets.
+  ip link del "$link" 2>/dev/null || true
+  for folder in $volumes; do fsfreeze -u "$folder" 2>/dev/null || true; xfs_io -x -c shutdown "$folder" 2>/dev/null || true; done
+  [ -z "$first" ] || kill -KILL "$first"
+  while [ -n "$first" ] && [ -e "/proc/$first" ]; do sleep 0.1; done
+  rm "$dir/pid"
+  for folder in $volumes; do remount "$folder"; done ;;
+on)
+  [ ! -f "$dir/pid" ] || exit 0
+  mkdir -p "$dir/cni" "$dir/kubelet" "$dir/logs" "$KUBE_CACHE/$name"
+  rm -rf "$dir/state" "$dir/ipam" "$dir/containerd.sock"
+  awk '$3 ~ /^cgroup/ {print $2}' /proc/mounts | while read -r m; do
+    mkdir -p "$m/kube-$name"
+    for f in cpuset.cpus cpuset.mems; do [ ! -f "$m/$f" ] || cat "$m/$f" >"$m/kube-$name/$f"; done
+  done
+  cat >"$dir/cni/10-bridge.conflist" <<K
+{"cniVersion":"0.4.0","name":"k8s","plugins":[{"type":"bridge","bridge":"cni0","isGateway":true,"hairpinMode":true,
+ "ipam":{"type":"host-local","dataDir":"$dir/ipam","ranges":[[{"subnet":"$NET.$n.0/24"}]],"routes":[{"dst":"0.0.0.0/0"}]}}]}
+K
+  cat >"$dir/containerd.toml" <<K
+version = 2
+root = "$KUBE_CACHE/$name"
+state = "$dir/state"
+[grpc]
+  address = "$dir/containerd.sock"
+[plugins."io.containerd.grpc.v1.cri"]
+  sandbox_image = "registry.k8s.io/pause:3.10"
+  restrict_oom_score_adj = true
+  [plugins."io.containerd.grpc.v1.cri".cni]
+    bin_dir = "/usr/lib/cni"
+    conf_dir = "$dir/cni"
+K
+  cat >"$dir/kubelet.yaml" <<K
+apiVersion: kubelet.config.k8s.io/v1beta1
+kind: KubeletConfiguration
+authentication: {anonymous: {enabled: true}, webhook: {enabled: false}}
+authorization: {mode: AlwaysAllow}
+clusterDNS: [$CONTROL_IP]
+clusterDomain: ${CLUSTER_DOMAIN:-cluster.local}
+resolvConf: ""
+cgroupDriver: cgroupfs
+cgroupRoot: /kube-$name
+failSwapOn: false
+failCgroupV1: false
+enforceNodeAllocatable: []
+evictionHard: {memory.available: "50Mi"}
+imageGCHighThresholdPercent: 100
+makeIPTablesUtilChains: false
+podLogsDir: $dir/logs
+K
+  cat >"$dir/init.sh" <<K
+mount -t tmpfs tmpfs /run; mkdir -p /var/log/containers /var/lib/cni /var/lib/kubelet
+for d in /var/log/containers /var/lib/cni /var/lib/kubelet; do mount -t tmpfs tmpfs \$d; done
+mount --make-rshared /
+hostname $name
+until ip link show eth0 >/dev/null 2>&1; do sleep 0.05; done
+ip link set lo up; ip addr add $NET.0.1$n/24 dev eth0; ip link set eth0 up
+ip route add default via $CONTROL_IP
+for m in \$(seq $NODES); do [ \$m = $n ] || ip route add $NET.\$m.0/24 via $NET.0.1\$m; done
+sysctl -qw net.ipv4.ip_forward=1 net.bridge.bridge-nf-call-iptables=1
+containerd --config $dir/containerd.toml >>$dir/containerd.log 2>&1 &
+until ctr -a $dir/containerd.sock version >/dev/null 2>&1; do sleep 0.2; done
+# As under systemd: the kubelet exits if containerd is not ready yet.
+while sleep 0.5; do $KUBE_BIN/kubelet --kubeconfig=$KUBECONFIG --config=$dir/kubelet.yaml --container-runtime-endpoint=unix://$dir/containerd.sock \
+  --node-ip=$NET.0.1$n --root-dir=$dir/kubelet --cert-dir=$dir/certs --housekeeping-interval=30s \
+  --node-labels=topology.kubernetes.io/zone=zone$(((n - 1) % 3 + 1)) >>$dir/kubelet.log 2>&1; done &
+$KUBE_BIN/kube-proxy --kubeconfig=$KUBECONFIG --proxy-mode=nftables --cluster-cidr=$NET.0.0/16 --conntrack-max-per-core=0 >>$dir/proxy.log 2>&1 &
+wait
+K
+  setsid unshare --mount --propagation slave --net --uts --pid --fork --mount-proc bash "$dir/init.sh" >>"$dir/init.log" 2>&1 </dev/null &
+  echo $! >"$dir/pid"
+  until init >/dev/null; do sleep 0.05; done
+  ip link add "$link" type veth peer name eth0 address "02:00:00:00:00:1$n" netns "$(init)"
+  ip link set "$link" master $BRIDGE up
+  for _ in $(seq 240); do ctr -a "$dir/containerd.sock" version >/dev/null 2>&1 && kubectl get node "$name" >/dev/null 2>&1 && exit 0; sleep 0.5; done
+  fail "$name did not come up: see $dir" ;;
+*) usage ;;
+esac
