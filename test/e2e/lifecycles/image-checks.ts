@@ -6,6 +6,9 @@ import { onPrimary } from './mysql.ts';
 import { askServer } from './redis-keys.ts';
 import { addressesOf, type RunningCluster } from './running-cluster.ts';
 
+/** A module of the Redis image. */
+const moduleName = process.env['OFFICIAL_IMAGES'] === 'yes' ? /ReJSON/ : /standin/;
+
 /** Checks, by cluster name, that need an image like the official one: our start scripts replace its entrypoint. */
 export const imageChecks: Record<string, { title: string; run(cluster: RunningCluster): Promise<void> }> = {
   cassandra: {
@@ -71,7 +74,7 @@ export const imageChecks: Record<string, { title: string; run(cluster: RunningCl
     title: "it has the image's modules",
     async run({ pods }) {
       for (const endpoint of addressesOf(pods(), 6379))
-        assert.match(String(await askServer(endpoint, { timeoutMs: 5000 }, 'MODULE', 'LIST')), /standin/);
+        assert.match(String(await askServer(endpoint, { timeoutMs: 5000 }, 'MODULE', 'LIST')), moduleName);
     },
   },
 
