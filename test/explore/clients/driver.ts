@@ -1,0 +1,50 @@
+/** What the explorer asks of a database, through its usual driver. */
+
+/** The entries of the Secret `<name>-app`. */
+export type Binding = Record<string, string>;
+
+/** A writer goes through this many lanes. Together they reach every shard and partition. */
+export const lanes = 12;
+
+export interface Write {
+  /** Writes of one lane go to the same shard or partition. */
+  lane: number;
+  /** Letters, digits and `-`. Two writers may send the same key. */
+  key: string;
+  /** Letters, digits and `-`. No two writes have the same value. */
+  value: string;
+}
+
+export interface Receipt {
+  /** What only one value can ever hold: the key, or an offset in a log. */
+  slot: string;
+  /** The documented RPO allows a failover to lose it, e.g. because no replica answered Redis' WAIT. */
+  isVolatile?: true;
+}
+
+export interface Connection {
+  /** Creates the table, topic or stream, unless it exists. */
+  prepare(): Promise<void>;
+  /** Inserts, and never overwrites. `undefined` if the key is taken. */
+  write(write: Write): Promise<Receipt | undefined>;
+  /** Every slot with its value, by a read that sees all acknowledged writes. Empty if the table is gone. */
+  readAll(): Promise<Record<string, string>>;
+  close(): Promise<void>;
+}
+
+/** How a DBA reaches a cluster. */
+export interface Access {
+  binding: Binding;
+  /** From the Secret that holds the administrator's password, if there is one. */
+  adminPassword: string | undefined;
+  /** The DNS name of one member. */
+  member: string;
+}
+
+export interface Driver {
+  connect(binding: Binding): Promise<Connection>;
+  /** The settings that the member runs with, without those that name a member, a cluster, a role or a secret. */
+  settings(access: Access): Promise<Record<string, string>>;
+  /** What a DBA does by hand, by name. None deletes the explorer's data. */
+  byHand: Record<string, (access: Access) => Promise<void>>;
+}

@@ -1,0 +1,94 @@
+import { lookup } from 'node:dns/promises';
+import cassandra, { type Client } from 'cassandra-driver';
+import type { Binding, Driver } from '../driver.ts';
+import { asAdmin, atMember, loginOf, passwordByHand, verifyAs } from './support/login.ts';
+import { briefly, connector, longTimeoutMs, onClose, timeoutMs } from './support/scope.ts';
+import { settingsWithout } from './support/settings.ts';
+
+const { loadBalancing, retry } = cassandra.policies;
+const { consistencies, responseErrorCodes } = cassandra.types;
+const patiently = { readTimeout: longTimeoutMs };
+const omitted = [/^(cluster_name|initial_token|auto_bootstrap)$/, /^seed_provider/, /_address$/, /password/];
+
+async function open(binding: Binding): Promise<Client> {
+  const { host, port, auth, tls } = loginOf(binding);
+  // The driver's own resolver does not know the search list.
+  const contactPoints = [`${(await lookup(host, 4)).address}:${port}`];
+  const client = new cassandra.Client({
+    contactPoints,
+    protocolOptions: { port, maxVersion: 4 },
+    ...(auth && { credentials: auth }),
+    ...(tls && { sslOptions: { ...tls, ...verifyAs(host) } }),
+    policies: {
+      // A client that starts afresh after each error would try a dead peer again and again. The Service skips it.
+      loadBalancing: new loadBalancing.AllowListPolicy(new loadBalancing.RoundRobinPolicy(), contactPoints),
+      retry: new retry.FallthroughRetryPolicy(),
+    },
+    queryOptions: { consistency: consistencies.quorum, serialConsistency: consistencies.serial },
+    socketOptions: { connectTimeout: timeoutMs, readTimeout: timeoutMs },
+    pooling: { warmup: false },
+    isMetadataSyncEnabled: false,
+  });
+  onClose(() => client.shutdown());
+  await client.connect();
+  return client;
+}
+
+const isTableGone = (error: unknown) =>
+  error instanceof cassandra.errors.ResponseError &&
+  error.code === responseErrorCodes.invalid &&
+  /does not exist|unconfigured table/.test(error.message);
+
+export const driver: Driver = {
+  connect: connector(async (binding) => {
+    const client = await open(binding);
+    return {
+      async prepare() {
+        const replication = "{'class': 'NetworkTopologyStrategy', 'replication_factor': 3}";
+        await client.execute(
+          `CREATE KEYSPACE IF NOT EXISTS explore WITH replication = ${replication}`,
+          [],
+          patiently,
+        );
+        await client.execute(
+          'CREATE TABLE IF NOT EXISTS explore.entries (id text PRIMARY KEY, value text)',
+          [],
+          patiently,
+        );
+      },
+      async write({ key, value }) {
+        const insert = 'INSERT INTO explore.entries (id, value) VALUES (?, ?) IF NOT EXISTS';
+        return (await client.execute(insert, [key, value])).wasApplied() ? { slot: key } : undefined;
+      },
+      async readAll() {
+        try {
+          const entries: Record<string, string> = {};
+          const rows = await client.execute('SELECT id, value FROM explore.entries', [], patiently);
+          for await (const { id, value } of rows) entries[id] = value;
+          return entries;
+        } catch (error) {
+          if (isTableGone(error)) return {};
+          throw error;
+        }
+      },
+    };
+  }),
+  settings: (access) =>
+    briefly(async () => {
+      const client = await open({ ...atMember(access), ...asAdmin('quorate', access) });
+      const { rows } = await client.execute('SELECT name, value FROM system_views.settings');
+      return settingsWithout(
+        omitted,
+        rows.map(({ name, value }) => [name, value]),
+      );
+    }),
+  // The rest is nodetool's, and JMX cannot be reached from outside the pod.
+  byHand: {
+    'change-password': ({ binding }) =>
+      briefly(async () => {
+        await (await open(binding)).execute(
+          `ALTER ROLE ${binding['username']} WITH PASSWORD = '${passwordByHand}'`,
+        );
+      }),
+  },
+};

@@ -1,0 +1,88 @@
+import { type Document, MongoClient, type MongoClientOptions, MongoServerError } from 'mongodb';
+import type { Access, Binding, Driver } from '../driver.ts';
+import { asAdmin, loginOf, passwordByHand } from './support/login.ts';
+import { briefly, connector, ignore, longTimeoutMs, onClose, timeoutMs } from './support/scope.ts';
+import { dotted, settingsWithout } from './support/settings.ts';
+
+const duplicateKey = 11000;
+const omitted = [/^setParameter\.(ok$|operationTime|\$|saslHostName)/, /password/i];
+
+function open(binding: Binding, options: MongoClientOptions = {}): Promise<MongoClient> {
+  const client = new MongoClient(binding['uri'] ?? '', {
+    ...loginOf(binding).tls,
+    connectTimeoutMS: timeoutMs,
+    serverSelectionTimeoutMS: timeoutMs,
+    ...options,
+  });
+  client.on('error', ignore);
+  onClose(() => client.close());
+  return client.connect();
+}
+
+function openAsAdmin(access: Access, target: 'member' | 'primary'): Promise<MongoClient> {
+  const { host, port, tls } = loginOf(access.binding);
+  const uri = `mongodb://${target === 'member' ? access.member : host}:${port}`;
+  return open(
+    { ...access.binding, uri },
+    {
+      auth: asAdmin('__system', access),
+      authSource: 'local',
+      authMechanism: 'SCRAM-SHA-256',
+      tls: tls !== undefined,
+      directConnection: target === 'member',
+    },
+  );
+}
+
+const on = (target: 'member' | 'primary', database: string, command: Document) => (access: Access) =>
+  briefly(async () => {
+    await (await openAsAdmin(access, target)).db(database).command(command);
+  });
+
+export const driver: Driver = {
+  connect: connector(async (binding) => {
+    // The write concern is left to the URI, which promises `w: majority`.
+    const entries = (await open(binding)).db().collection<{ _id: string; value: string }>('explore');
+    return {
+      async prepare() {
+        // Unlike `create` before 7.0, this accepts a collection that exists.
+        await entries.createIndex({ _id: 1 });
+      },
+      async write({ key, value }) {
+        try {
+          await entries.insertOne({ _id: key, value });
+          return { slot: key };
+        } catch (error) {
+          if (error instanceof MongoServerError && error.code === duplicateKey) return undefined;
+          throw error;
+        }
+      },
+      async readAll() {
+        const cursor = entries.find(
+          {},
+          { readConcern: { level: 'linearizable' }, batchSize: 100_000, maxTimeMS: longTimeoutMs },
+        );
+        return Object.fromEntries((await cursor.toArray()).map(({ _id, value }) => [_id, value]));
+      },
+    };
+  }),
+  settings: (access) =>
+    briefly(async () => {
+      const admin = (await openAsAdmin(access, 'member')).db('admin');
+      const { parsed } = await admin.command({ getCmdLineOpts: 1 });
+      const setParameter = await admin.command({ getParameter: '*' });
+      const { slowms } = await admin.command({ profile: -1 });
+      return settingsWithout(omitted, [
+        ...dotted({ ...parsed, setParameter }),
+        ['operationProfiling.slowOpThresholdMs', slowms],
+      ]);
+    }),
+  byHand: {
+    'change-setting': on('member', 'admin', { profile: 0, slowms: 137 }),
+    'change-password': on('primary', 'app', { updateUser: 'app', pwd: passwordByHand }),
+    'kill-connections': on('member', 'admin', { killAllSessions: [{ user: 'app', db: 'app' }] }),
+    'step-down': on('primary', 'admin', { replSetStepDown: 20 }),
+    'read-only': on('member', 'admin', { fsync: 1, lock: true }),
+    compact: on('member', 'app', { compact: 'explore', force: true }),
+  },
+};

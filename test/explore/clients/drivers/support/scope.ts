@@ -1,0 +1,88 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { subscribe } from 'node:diagnostics_channel';
+import type { Socket } from 'node:net';
+import type { Binding, Connection, Driver } from '../../driver.ts';
+
+export const timeoutMs = 4000;
+export const longTimeoutMs = 55_000;
+const closeTimeoutMs = 500;
+
+export const ignore = (): void => undefined;
+
+/** Most drivers close by waiting for the server, which may be gone. So their sockets are tracked, and destroyed. */
+class Scope {
+  readonly sockets = new Set<Socket>();
+  readonly closers: (() => unknown)[] = [];
+  isClosed = false;
+
+  async run<T>(limitMs: number, work: () => Promise<T>): Promise<T> {
+    if (this.isClosed) throw new Error('the connection is closed');
+    return within(limitMs, current.run(this, work));
+  }
+
+  async close(): Promise<void> {
+    this.isClosed = true;
+    const closing = this.closers.splice(0).map(async (close) => current.run(this, close));
+    await within(closeTimeoutMs, Promise.allSettled(closing)).catch(ignore);
+    for (const socket of this.sockets) destroy(socket);
+  }
+}
+
+const current = new AsyncLocalStorage<Scope>();
+
+subscribe('net.client.socket', (message) => {
+  const { socket } = message as { socket: Socket };
+  const scope = current.getStore();
+  if (!scope) return;
+  scope.sockets.add(socket);
+  socket.once('close', () => scope.sockets.delete(socket));
+  if (scope.isClosed) setImmediate(destroy, socket);
+});
+
+/** With an error, because a driver that is still connecting listens for nothing else. */
+function destroy(socket: Socket): void {
+  socket.on('error', ignore).destroy(new Error('the connection is closed'));
+}
+
+function within<T>(limitMs: number, work: Promise<T>): Promise<T> {
+  const { promise, reject } = Promise.withResolvers<never>();
+  const timer = setTimeout(() => reject(new Error(`no answer within ${limitMs} ms`)), limitMs);
+  return Promise.race([work, promise]).finally(() => clearTimeout(timer));
+}
+
+/** Ties a client to the surrounding `connector` or `briefly`. Call it before the client connects. */
+export function onClose(close: () => unknown): void {
+  const scope = current.getStore();
+  if (!scope) throw new Error('a client needs connector() or briefly()');
+  scope.closers.push(close);
+  if (!scope.isClosed) return;
+  void scope.close();
+  throw new Error('the connection is closed');
+}
+
+/** Adds the timeouts and `close`. */
+export function connector(open: (binding: Binding) => Promise<Omit<Connection, 'close'>>): Driver['connect'] {
+  return async (binding) => {
+    const scope = new Scope();
+    // A little later than the driver's own timeout, whose error says more.
+    const limitMs = timeoutMs + 300;
+    try {
+      const opened = await scope.run(limitMs, () => open(binding));
+      return {
+        prepare: () => scope.run(longTimeoutMs, () => opened.prepare()),
+        write: (write) => scope.run(limitMs, () => opened.write(write)),
+        readAll: () => scope.run(longTimeoutMs, () => opened.readAll()),
+        close: () => scope.close(),
+      };
+    } catch (error) {
+      await scope.close();
+      throw error;
+    }
+  };
+}
+
+/** Closes whatever `work` has opened. */
+export function briefly<T>(work: () => Promise<T>): Promise<T> {
+  const scope = new Scope();
+  return scope.run(30_000, work).finally(() => scope.close());
+}
