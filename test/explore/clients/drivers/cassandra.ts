@@ -26,7 +26,8 @@ async function open(binding: Binding): Promise<Client> {
     },
     queryOptions: { consistency: consistencies.quorum, serialConsistency: consistencies.serial },
     socketOptions: { connectTimeout: timeoutMs, readTimeout: timeoutMs },
-    pooling: { warmup: false },
+    // The heartbeat timer would outlive a connection that fails in its handshake.
+    pooling: { warmup: false, heartBeatInterval: 0 },
     isMetadataSyncEnabled: false,
   });
   onClose(() => client.shutdown());

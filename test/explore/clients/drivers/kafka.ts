@@ -21,7 +21,7 @@ import { settingsWithout } from './support/settings.ts';
 const topic = 'explore';
 const partitions = 3;
 const omitted = [
-  /^(broker\.(id|rack)|node\.id|advertised\.listeners|super\.users)$/,
+  /^(broker\.(id|rack)|node\.id|(advertised\.)?listeners|super\.users)$/,
   /^controller\.quorum\.(voters|bootstrap\.servers)$/,
 ];
 

@@ -5,7 +5,7 @@ import { briefly, connector, ignore, longTimeoutMs, onClose, timeoutMs } from '.
 import { dotted, settingsWithout } from './support/settings.ts';
 
 const duplicateKey = 11000;
-const omitted = [/^setParameter\.(ok$|operationTime|\$|saslHostName)/, /password/i];
+const omitted = [/^setParameter\.(ok$|operationTime|\$|saslHostName)/, /^net\.bindIp$/, /password/i];
 
 function open(binding: Binding, options: MongoClientOptions = {}): Promise<MongoClient> {
   const client = new MongoClient(binding['uri'] ?? '', {

@@ -7,9 +7,10 @@ import { settingsWithout } from './support/settings.ts';
 type Query = (sql: string, values?: string[]) => Promise<RowDataPacket[]>;
 
 const omitted = [
-  /^(hostname|report_host|server_id|server_uuid|pid_file|general_log_file|slow_query_log_file)$/,
+  /^(hostname|report_host|admin_address|(mysqlx_)?bind_address)$/,
+  /^(server_id|server_uuid|pid_file|general_log_file|slow_query_log_file)$/,
   /^(gtid_(executed|owned|purged)|(super_)?read_only|relay_log(_basename|_index)?)$/,
-  /^group_replication_(group_name|group_seeds|local_address|view_change_uuid)$/,
+  /^group_replication_(group_name|group_seeds|local_address|ip_allowlist|clone_threshold|view_change_uuid)$/,
 ];
 
 async function open(binding: Binding): Promise<Query> {

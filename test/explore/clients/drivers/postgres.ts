@@ -5,7 +5,7 @@ import { briefly, connector, ignore, onClose, timeoutMs } from './support/scope.
 import { settingsWithout } from './support/settings.ts';
 
 const omitted = [
-  /^(cluster_name|primary_conninfo|primary_slot_name|synchronous_standby_names|synchronized_standby_slots)$/,
+  /^(cluster_name|listen_addresses|primary_conninfo|primary_slot_name|synchronous_standby_names|synchronized_standby_slots)$/,
   /^(in_hot_standby|transaction_read_only|restore_command)$/,
 ];
 

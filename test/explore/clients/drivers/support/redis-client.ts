@@ -5,7 +5,7 @@ import { briefly, onClose, timeoutMs } from './scope.ts';
 import { type Setting, settingsWithout } from './settings.ts';
 
 const omitted = [
-  /^(requirepass|masterauth|primaryauth|replicaof|slaveof)$/,
+  /^(bind|bind-source-addr|requirepass|masterauth|primaryauth|replicaof|slaveof)$/,
   /-announce-(ip|hostname|human-nodename)$/,
   /-pass$/,
 ];
