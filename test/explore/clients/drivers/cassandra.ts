@@ -52,19 +52,19 @@ export const driver: Driver = {
           patiently,
         );
         await client.execute(
-          'CREATE TABLE IF NOT EXISTS explore.entries (id text PRIMARY KEY, value text)',
+          'CREATE TABLE IF NOT EXISTS explore.writes (id text PRIMARY KEY, value text)',
           [],
           patiently,
         );
       },
       async write({ key, value }) {
-        const insert = 'INSERT INTO explore.entries (id, value) VALUES (?, ?) IF NOT EXISTS';
+        const insert = 'INSERT INTO explore.writes (id, value) VALUES (?, ?) IF NOT EXISTS';
         return (await client.execute(insert, [key, value])).wasApplied() ? { slot: key } : undefined;
       },
       async readAll() {
         try {
           const entries: Record<string, string> = {};
-          const rows = await client.execute('SELECT id, value FROM explore.entries', [], patiently);
+          const rows = await client.execute('SELECT id, value FROM explore.writes', [], patiently);
           for await (const { id, value } of rows) entries[id] = value;
           return entries;
         } catch (error) {

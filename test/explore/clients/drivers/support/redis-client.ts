@@ -8,6 +8,7 @@ const omitted = [
   /^(bind|bind-source-addr|requirepass|masterauth|primaryauth|replicaof|slaveof)$/,
   /-announce-(ip|hostname|human-nodename)$/,
   /-pass$/,
+  /^min-(replicas|slaves)-to-write$/,
 ];
 
 function optionsOf(binding: Binding) {
