@@ -65,7 +65,7 @@ test('what is cut off, changed or moved is noticed', async () => {
   await refuses(changed, 'BACKUP_DAMAGED');
 });
 
-test('what release 0.2.0 encrypted with its own implementation still opens', async () => {
+test('what was encrypted with the age implementation of 69c6756e still opens', async () => {
   const itsKey = 'AGE-SECRET-KEY-1JFQNLF7E92GCRN55YYN9DEHWYUH5TLNYNL4W63RF6JJZUCYJYYYQSXARKD';
   const stored =
     'YWdlLWVuY3J5cHRpb24ub3JnL3YxCi0+IFgyNTUxOSBia0RBZ1FIRWhvcXJpK2toTlhCRWUvb0h4Nmdsalp2ckNhK2RVN0lVT2pZCjl6VVUrYkdqSnd3N3pVRzRWTnpUZS9RQ0NoZ2FUYTBwVE9tK0NLYWsycjgKLS0tIExDSDU2RllCcVZHcTBibXBMckN4RTRObnduS3BSNGFTTDUyWGF0cUpWYzAKuVK1kQ0c923kDn2dfiA5vZso2LWEeuLcDOFB90DFwvVUPix/RVNV6Kjbv1AuzYf0';

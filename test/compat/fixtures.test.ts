@@ -1,9 +1,7 @@
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, test } from 'node:test';
-import { zstdDecompressSync } from 'node:zlib';
 import { engineOf } from '../../libs/engines/index.ts';
 import { engineNames } from '../../libs/engines/names.ts';
 import { plannerOf } from '../../libs/engines/planners.ts';
@@ -20,12 +18,13 @@ import { decodeRecording } from '../../libs/reconciler/recording.ts';
 import { replay } from '../../libs/reconciler/replay.ts';
 import { everything } from '../../libs/reconciler/scope.ts';
 import { folderStore } from '../../libs/store/folder.ts';
+import { cipherOf } from '../../services/backup/cipher.ts';
 import { readManifest } from '../../services/backup/manifests.ts';
 import { verifyBackup } from '../../services/backup/read.ts';
 import { readSegment } from '../../services/backup/read-log.ts';
 import { drain } from '../../services/backup/read-object.ts';
 import { freshFolder, quorate } from '../support/command.ts';
-import { type Fixture, fixturesOf, objectsOf } from './fixtures.ts';
+import { type Fixture, fixtureKey, fixturesOf, objectsOf, unpack } from './fixtures.ts';
 import { releases } from './releases.ts';
 
 const { signal } = new AbortController();
@@ -140,9 +139,8 @@ function adopted(fixture: Fixture, change: (resource: KubeObject, all: KubeObjec
 
 const conditionOf = ({ plan }: Decision, type: string) =>
   plan?.status?.conditions.find((each) => each.type === type);
-const named = (release: string, name: string) =>
-  fixturesOf('objects.json.gz').find((each) => each.release === release && each.name === name) ??
-  assert.fail(name);
+const named = (release: string, name: string, kind: Parameters<typeof fixturesOf>[0] = 'objects.json.gz') =>
+  fixturesOf(kind).find((each) => each.release === release && each.name === name) ?? assert.fail(name);
 
 describe('running clusters', () => {
   for (const fixture of fixturesOf('objects.json.gz'))
@@ -161,6 +159,11 @@ describe('running clusters', () => {
         );
       }
     });
+
+  test('a standby of 0.2.0 still follows its source', async () => {
+    const decision = await adopted(named('18538203', 'standby')).pass();
+    assert.equal(conditionOf(decision, 'Replicating')?.status, 'True');
+  });
 
   test('an edit that the first release was holding is still held', async () => {
     const decision = await adopted(named(first, 'guarded')).pass();
@@ -227,29 +230,49 @@ describe('running clusters', () => {
 });
 
 describe('backups', () => {
-  function unpacked(t: Parameters<typeof freshFolder>[0], { path }: Fixture) {
+  function unpacked(t: Parameters<typeof freshFolder>[0], fixture: Fixture) {
     const dir = freshFolder(t);
-    execFileSync('tar', ['-x', '-C', dir], { input: zstdDecompressSync(readFileSync(path)) });
+    unpack(fixture, dir);
     const folders = globSync('**/manifest.json', { cwd: dir }).map(dirname);
     return {
       dir,
       store: folderStore(dir),
-      folder: folders.sort().at(-1) ?? assert.fail('it has no manifest'),
+      folders,
+      folder: folders.sort()[0] ?? assert.fail('it has no manifest'),
     };
   }
 
   for (const fixture of fixturesOf('backup.tar.zst'))
     test(`${fixture.release} ${fixture.name}: its backup and its archive are read whole`, async (t) => {
-      const { store, folder } = unpacked(t, fixture);
-      const manifest = await readManifest(store, folder, signal);
-      const names = (await store.list(join(dirname(folder), 'log'), signal)).map(({ name }) => name);
+      const { store, folder: oldest, folders } = unpacked(t, fixture);
+      const format = fixture.release === later[0] ? 1 : 2;
+      const hasArchive = ['postgres', 'mysql', ...(format === 1 ? [] : ['mongodb'])].includes(fixture.name);
+      const isEncrypted = format === 2 && ['etcd', 'mongodb'].includes(fixture.name);
+      const place = { store, cipher: isEncrypted ? cipherOf({ key: fixtureKey }) : undefined, signal };
+      for (const folder of folders) {
+        const manifest = await readManifest(store, folder, signal);
+        assert.equal(manifest.format, format);
+        assert.ok(manifest.parts.length > 0);
+        const job = { to: {}, folder, isEncrypted };
+        await verifyBackup({ ...place, job });
+        if (isEncrypted) await assert.rejects(verifyBackup({ ...place, cipher: undefined, job }));
+      }
+      const names = (await store.list(join(dirname(oldest), 'log'), signal)).map(({ name }) => name);
       const pieces = segmentsIn(names);
-      assert.equal(segmentsSince(manifest, pieces).length > 0, ['postgres', 'mysql'].includes(fixture.name));
-      assert.ok(manifest.parts.length > 0);
-      const place = { store, cipher: undefined, signal };
-      await verifyBackup({ ...place, job: { to: {}, folder, isEncrypted: false } });
+      assert.equal(segmentsSince(await readManifest(store, oldest, signal), pieces).length > 0, hasArchive);
+      assert.equal(
+        names.some((name) => name.includes('/format-2/')),
+        hasArchive && format === 2,
+      );
       for (const piece of pieces) await drain(readSegment(place, piece));
     });
+
+  test('the chunks of 0.2.0 include patches, plain and encrypted', (t) => {
+    for (const name of ['postgres', 'etcd']) {
+      const { dir } = unpacked(t, named('18538203', name, 'backup.tar.zst'));
+      assert.notDeepEqual(globSync('**/*.chunks/*/*-*.zst*', { cwd: dir }), [], name);
+    }
+  });
 
   test('a manifest or an archive of a later format is refused', async (t) => {
     const { dir, store, folder } = unpacked(t, fixturesOf('backup.tar.zst')[0] ?? assert.fail());

@@ -9,12 +9,13 @@ import { anyProgram } from '../../libs/members/simulator/any-program.ts';
 import { simulatedNode } from '../../libs/members/simulator/node.ts';
 import { scenarioWith } from '../../libs/members/testing/scenario.ts';
 import { movedModules } from '../../libs/sdk/moved.ts';
+import { fixturesOf } from './fixtures.ts';
 import { promised } from './surface.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-outside-'));
 after(() => rmSync(folder, { recursive: true }));
 
-const released = readFileSync('test/compat/idler-0.2.0.txt', 'utf8');
+const released = readFileSync('test/compat/fixtures/69c6756e/idler.engine.txt', 'utf8');
 const documented =
   /^```js\n(.*?)^```$/ms.exec(readFileSync('docs/development/outside-engines.md', 'utf8'))?.[1] ?? '';
 
@@ -36,9 +37,10 @@ async function run(name: string, code: string): Promise<ReturnType<typeof scenar
   return scenario;
 }
 
-test('the example of release 0.2.0 runs as it was released', async () => {
-  assert.equal((await run('released', released)).pods().length, 2);
-});
+for (const { release, name, path } of fixturesOf('engine.txt'))
+  test(`${release} ${name}: the documented engine runs as it was released`, async () => {
+    assert.equal((await run(`${name}-${release}`, readFileSync(path, 'utf8'))).pods().length, 2);
+  });
 
 test('the loader resolves every promised import, and every moved module', async () => {
   const imports = promised()

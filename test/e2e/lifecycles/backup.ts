@@ -100,7 +100,7 @@ export async function restoresBackup(living: RunningCluster): Promise<void> {
 }
 
 /** Waits for a Backup or Restore with `kubectl wait`, because polling would take CPU from the databases. */
-async function untilComplete(
+export async function untilComplete(
   { seen: { stage }, until }: Pick<RunningCluster, 'seen' | 'until'>,
   kind: string,
   name: string,

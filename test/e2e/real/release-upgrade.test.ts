@@ -2,18 +2,26 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { mergePatch } from '../../../libs/kube/merge-patch.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
+import { fixtureKey } from '../../compat/fixtures.ts';
 import { saveFixtures } from '../../compat/save-fixtures.ts';
 import { realBenchOf } from '../bench/bench.ts';
 import { helmOf, releaseName } from '../bench/helm.ts';
 import { canaryEnvironment } from '../canary.ts';
 import { fromLaptop } from '../command-line.ts';
 import { chosenLifecycles, inGate } from '../lifecycles/all.ts';
-import { backUp, backupNames, type CompletedBackup, createBackupPvc } from '../lifecycles/backup.ts';
+import {
+  backUp,
+  backupNames,
+  type CompletedBackup,
+  createBackupPvc,
+  untilComplete,
+} from '../lifecycles/backup.ts';
 import { shareCpuEvenly } from '../lifecycles/cpu-share.ts';
 import { etcdLifecycle } from '../lifecycles/etcd.ts';
 import { type Lifecycle, phases } from '../lifecycles/lifecycle.ts';
-import { type RunningCluster, runningCluster } from '../lifecycles/running-cluster.ts';
+import { type RunningCluster, runningCluster, watchedCluster } from '../lifecycles/running-cluster.ts';
 import { namesOf } from '../look.ts';
+import { secretOf, sideOf } from '../postgres-source.ts';
 import { conditionOf, openStage } from '../stage.ts';
 import { assertUntouched, fingerprint } from '../untouched.ts';
 
@@ -26,18 +34,31 @@ await shareCpuEvenly(stage);
 
 /** It has only etcd, and no backups. */
 const isFirst = fromRelease === 'f25e926';
+/** Its members run as root. It has no chunks, no oplog archive and no standby. */
+const isSecond = fromRelease === '69c6756e';
+const isEarly = isFirst || isSecond;
+/** `yes` saves the release's fixtures before the upgrade. `only` then stops. */
+const { SAVE_FIXTURES } = process.env;
 const long = { timeout: 3_600_000 };
-const hasArchive = ({ engine }: Lifecycle) => ['postgres', 'mysql'].includes(engine);
+const hasArchive = ({ engine }: Lifecycle) =>
+  ['postgres', 'mysql', ...(isEarly ? [] : ['mongodb'])].includes(engine);
+const isEncrypted = ({ engine }: Lifecycle) => !isEarly && ['etcd', 'mongodb'].includes(engine);
+await stage.apply(secretOf('backup-key', { key: fixtureKey }));
 
 function forRelease(name: string, lifecycle: Lifecycle): Lifecycle {
   const backup = {
-    continuous: true,
-    schedule: '0 3 1 1 *',
+    ...(hasArchive(lifecycle) && { continuous: true, schedule: '0 3 1 1 *' }),
+    ...(isEncrypted(lifecycle) && { encryption: { secret: 'backup-key' } }),
     to: { claim: { name: backupNames(name).claim } },
   };
   // Without this, the MongoDB of 69c6756e does not start on Linux 6.19 and later.
   const env = [...canaryEnvironment, { name: 'GLIBC_TUNABLES', value: 'glibc.pthread.rseq=1' }];
-  const more = hasArchive(lifecycle) ? { backup } : lifecycle.engine === 'mongodb' ? { pod: { env } } : {};
+  const more =
+    hasArchive(lifecycle) || isEncrypted(lifecycle)
+      ? { backup }
+      : lifecycle.engine === 'mongodb'
+        ? { pod: { env } }
+        : {};
   return { ...lifecycle, spec: mergePatch(lifecycle.spec, more) as object };
 }
 
@@ -46,13 +67,18 @@ const clusters = chosenLifecycles(isFirst ? ['etcd'] : undefined).map(([name, li
 );
 const [first = assert.fail('no engine is chosen')] = clusters;
 const guarded = isFirst ? runningCluster(seen, 'guarded', inGate(etcdLifecycle)) : undefined;
-const all = [...clusters, ...(guarded ? [guarded] : [])];
+const source = isEarly ? undefined : clusters.find(({ name }) => name === 'postgres');
+const standby = source && watchedCluster(seen, 'standby', source.lifecycle);
+const [east, west] = [sideOf(seen, 'postgres'), sideOf(seen, 'standby')];
+const all = [...clusters, guarded, standby].filter((each) => each !== undefined);
 const backups = new Map<string, CompletedBackup>();
 const fingerprints = new Map<string, string[]>();
 
+let skip: string | false = false;
+
 /** The reporter holds back a suite until it has ended. */
 const step = (title: string, work: () => Promise<unknown>) =>
-  test(title, long, async (t) => {
+  test(title, { ...long, skip }, async (t) => {
     await work().catch((error) => {
       console.log(`FAILED ${t.fullName}: ${error.message}`);
       throw error;
@@ -68,12 +94,42 @@ const forEach = (title: string, concurrency: number, work: (cluster: RunningClus
 const isHeld = (cluster: RunningCluster) =>
   conditionOf(cluster.resource(), 'Blocked')?.reason === 'ApprovalRequired';
 
+/** A second backup stores patches to the chunks of the first. */
+async function backUpAgain(cluster: RunningCluster): Promise<void> {
+  const { name } = cluster;
+  await stage.apply({
+    apiVersion: 'quorate.io/v1alpha1',
+    kind: 'Backup',
+    metadata: { name: `${name}-second` },
+    spec: {
+      cluster: { kind: cluster.resource()?.kind, name },
+      to: { claim: { name: backupNames(name).claim } },
+    },
+  });
+  await untilComplete(cluster, 'Backup', `${name}-second`);
+}
+
+async function standbyReplicates(): Promise<void> {
+  await west.follows();
+  const key = await east.sql(`INSERT INTO kept VALUES (gen_random_uuid(), '') RETURNING key`);
+  await west.until('it has the row', () => west.sql(`SELECT key FROM kept WHERE key = '${key}'`));
+}
+
 forEach(`${fromRelease} creates a cluster and backs it up`, 3, async (cluster) => {
   if (hasArchive(cluster.lifecycle)) await createBackupPvc(cluster);
   await phases['it is created'](cluster);
   await cluster.servesAll();
   if (!isFirst) backups.set(cluster.name, await backUp(cluster, hasArchive(cluster.lifecycle)));
+  if (!isEarly && ['etcd', 'postgres'].includes(cluster.name)) await backUpAgain(cluster);
 });
+
+if (standby)
+  step(`${fromRelease} runs a standby`, async () => {
+    await stage.apply(secretOf('standby-password', await east.passwords()));
+    const own = { members: 2, backup: null, source: { host: east.host, standby: true } };
+    await standby.apply(mergePatch(standby.lifecycle.spec, own) as object);
+    await standbyReplicates();
+  });
 
 if (guarded)
   step(`${fromRelease} spends a member number, and holds a scale-in`, async () => {
@@ -91,10 +147,13 @@ if (guarded)
     }
   });
 
-if (process.env['SAVE_FIXTURES'])
+if (SAVE_FIXTURES)
   step('its fixtures are saved', async () => {
+    for (const cluster of clusters) await cluster.settles(cluster.lifecycle.members);
     for (const cluster of all) await saveFixtures(fromRelease, cluster);
   });
+
+if (SAVE_FIXTURES === 'only') skip = 'only the fixtures are wanted';
 
 step('helm upgrade', async () => {
   for (const cluster of clusters) await cluster.settles(cluster.lifecycle.members);
@@ -118,6 +177,13 @@ forEach('no member has restarted, and no write is lost', 3, async (cluster) => {
   await assertUntouched(stage, cluster.name, fingerprints.get(cluster.name) ?? []);
 });
 
+if (standby)
+  step('the standby still follows, and none of its members has restarted', async () => {
+    await standbyReplicates();
+    await assertUntouched(stage, standby.name, fingerprints.get(standby.name) ?? []);
+    await standby.remove();
+  });
+
 step('the history of the earlier release is read, with nothing but a kubeconfig', async () => {
   for (const { name, lifecycle } of clusters)
     assert.match(await fromLaptop(stage, 'events', `${lifecycle.engine}/${name}`), /✔ createPod/);
@@ -139,7 +205,7 @@ if (!isFirst)
   });
 
 if (!isFirst)
-  forEach('its members leave root with their next pods, and keep their data', 3, async (cluster) => {
+  forEach('its next pods do not run as root, and keep their data', 3, async (cluster) => {
     // An unknown image, or one without a shell to chown the volume, keeps its user unless the spec asks.
     const securityContext = { app: { runAsUser: 999, fsGroup: 999 }, etcd: { runAsNonRoot: true } }[
       cluster.name
