@@ -5,6 +5,7 @@ import { briefly, connector, longTimeoutMs, onClose, timeoutMs } from './support
 import { getText } from './support/settings.ts';
 
 const prefix = 'explore/';
+/** Only members with TLS listen on it. */
 const metricsPort = 2381;
 
 /** A retried transaction would find its own key taken. */
@@ -56,8 +57,9 @@ export const driver: Driver = {
       readAll: () => client.namespace(prefix).getAll().options(patiently()).strings(),
     };
   }),
-  async settings({ member }) {
-    const metrics = await briefly(() => getText(`http://${member}:${metricsPort}/metrics`));
+  async settings({ binding, member }) {
+    const { port, tls } = loginOf(binding);
+    const metrics = await briefly(() => getText(`http://${member}:${tls ? metricsPort : port}/metrics`));
     const quota = /^etcd_server_quota_backend_bytes (\S+)$/m.exec(metrics)?.[1];
     const version = /^etcd_server_version\{server_version="(.+?)"/m.exec(metrics)?.[1];
     if (!quota || !version) throw new Error(`${member} reports no quota or no version`);

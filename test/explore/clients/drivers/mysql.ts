@@ -20,6 +20,8 @@ async function open(binding: Binding): Promise<Query> {
     port,
     ...(auth && { user: auth.username, password: auth.password }),
     ...(tls && { ssl: { ...tls, verifyIdentity: true } }),
+    // caching_sha2_password needs it without TLS.
+    allowPublicKeyRetrieval: !tls,
     connectTimeout: timeoutMs,
   })
     .on('error', ignore)
