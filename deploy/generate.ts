@@ -27,6 +27,7 @@ import { decisionJsonSchema, decisionMarkdown } from './records/documents.ts';
 /**
  * `npm run generate` writes what follows from the code: the CRDs, the chart's values, the manifests and docs/reference.
  * With `--check` it writes nothing. It fails if a file is stale, or if a reason, step, label or error code is undocumented.
+ * `--without-helm` leaves out the manifests that Helm renders.
  */
 const repository = dirname(import.meta.dirname);
 const chart = 'deploy/helm/quorate';
@@ -104,8 +105,10 @@ generate('docs/reference/settings.md', settingsMarkdown());
 generate('docs/reference/crds.md', crdsMarkdown(definitions));
 generate('docs/reference/cli.md', cliMarkdown());
 generate('docs/reference/metrics.md', metricsMarkdown());
-generate('deploy/manifests/quorate.yaml', await manifests());
-generate('deploy/manifests/optional/deletion-protection.yaml', await deletionProtection());
+if (!process.argv.includes('--without-helm')) {
+  generate('deploy/manifests/quorate.yaml', await manifests());
+  generate('deploy/manifests/optional/deletion-protection.yaml', await deletionProtection());
+}
 generate('deploy/manifests/optional/argocd-cm.yaml', argoHealthChecks());
 
 const sources = readSources();
@@ -121,7 +124,12 @@ for (const [name, { text }] of Object.entries(references)) generate(`docs/refere
 async function render(...flags: string[]): Promise<string> {
   const { helm = '' } = await ensurePrograms(['helm'], console.error);
   const release = ['quorate', join(repository, chart), '--namespace', 'quorate'];
-  return execFileSync(helm, ['template', ...release, ...flags], { encoding: 'utf8', maxBuffer: 2 ** 26 });
+  const rendered = execFileSync(helm, ['template', ...release, ...flags], {
+    encoding: 'utf8',
+    maxBuffer: 2 ** 26,
+  });
+  // Helm 4 leaves blank lines at the end of a document, and Helm 3 does not.
+  return rendered.replaceAll(/\n+(?=---\n|$)/g, '\n');
 }
 
 /** A file of its own, because Kubernetes before 1.30 would refuse it. */

@@ -1,5 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { constants, setPriority } from 'node:os';
+import { dirname } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { styleText } from 'node:util';
 import { compileCache } from '../libs/service/cache.ts';
@@ -15,6 +17,8 @@ export interface Part {
   env?: Record<string, string>;
   /** CPU-bound: runs at the lowest priority alongside the later parts, while they wait. */
   isBackground?: true;
+  /** It runs on any system. Its PATH has only Node's folder, so that a new need shows on Linux too. */
+  needsOnlyNode?: true;
 }
 
 /** The command that runs these test files, so many at a time. */
@@ -47,16 +51,17 @@ async function runPart(part: Part, variables: Record<string, string>): Promise<R
   const { name, about, commands, isBackground } = part;
   // Tests bring their own Kubernetes.
   const { KUBECONFIG: _, ...own } = process.env;
-  const env = { NODE_COMPILE_CACHE: compileCache(), ...own, ...variables, ...part.env };
+  const programs = part.needsOnlyNode ? { PATH: dirname(process.execPath) } : variables;
+  const env = { NODE_COMPILE_CACHE: compileCache(), ...own, ...programs, ...part.env };
   const title = styleText('bold', `\n── ${name}: ${about}\n`);
   const startedMs = performance.now();
   // Output of the background is held back, so that it does not mix with that of the foreground.
   const output = isBackground ? 'pipe' : 'inherit';
   let [hasPassed, held] = [true, title];
   if (!isBackground) process.stdout.write(title);
-  for (const command of commands) {
-    const [program = '', ...args] = isBackground ? ['nice', '-n', '19', ...command] : command;
+  for (const [program = '', ...args] of commands) {
     const child = spawn(program, args, { stdio: ['ignore', output, output], env });
+    if (isBackground && child.pid) setPriority(child.pid, constants.priority.PRIORITY_LOW);
     const streams = [child.stdout, child.stderr].flatMap((stream) => (stream ? text(stream) : []));
     const [[status], ...printed] = await Promise.all([once(child, 'exit'), ...streams]);
     held += printed.join('');

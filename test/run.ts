@@ -9,8 +9,22 @@ import { installForTests } from './support/install.ts';
 
 const node = process.execPath;
 
+/** Unit tests that need a shell, Python, GNU tools, the Node for Linux, or loopback addresses besides 127.0.0.1. */
+const linuxTests = globSync([
+  'libs/engines/*/pod/*.test.ts',
+  'libs/engines/app/backup/restore.test.ts',
+  'libs/engines/cassandra/{backup/snapshot,client/client}.test.ts',
+  'libs/engines/redis/rules.test.ts',
+  'libs/members/scripts/container-limits.test.ts',
+  'services/backup/chunks/chunks.test.ts',
+  'services/cli/{shell/clients,toolchain/install}.test.ts',
+  'test/checks/rerun.test.ts',
+]);
+
 const filesOf = (...patterns: string[]): string[] =>
-  globSync(patterns).filter((file) => ![...simulationTests, ...slowIntegrationTests].includes(file));
+  globSync(patterns).filter(
+    (file) => ![...simulationTests, ...linuxTests, ...slowIntegrationTests].includes(file),
+  );
 
 const all: Part[] = [
   {
@@ -21,19 +35,20 @@ const all: Part[] = [
       ['node_modules/.bin/tsc', '-p', 'services/console/page'],
       ['node_modules/.bin/biome', 'check', '--error-on-warnings', '.'],
       [node, 'test/checks/run.ts'],
-      [node, 'test/checks/lint-scripts.ts'],
-      [node, 'deploy/generate.ts', '--check'],
+      [node, 'deploy/generate.ts', '--check', '--without-helm'],
     ],
+    needsOnlyNode: true,
   },
   {
     name: 'simulation',
     about: 'random histories of each engine',
     commands: [nodeTest(2, simulationTests, 1_800_000)],
     isBackground: true,
+    needsOnlyNode: true,
   },
   {
     name: 'unit',
-    about: 'plans, parsers and start scripts; the fixtures of earlier releases, and the public surface',
+    about: 'plans and parsers; the fixtures of earlier releases, and the public surface',
     commands: [
       nodeTest(
         2,
@@ -43,6 +58,16 @@ const all: Part[] = [
           'test/faults/input/every-kind.test.ts',
         ),
       ),
+    ],
+    needsOnlyNode: true,
+  },
+  {
+    name: 'linux',
+    about: 'shellcheck and ruff, the manifests that Helm renders, and the unit tests of scripts',
+    commands: [
+      [node, 'test/checks/lint-scripts.ts'],
+      [node, 'deploy/generate.ts', '--check'],
+      nodeTest(2, linuxTests),
     ],
   },
   {
@@ -77,7 +102,10 @@ const all: Part[] = [
 
 const parts = chooseParts(all);
 const others = all.filter((part) => !parts.includes(part)).map(({ name }) => name);
-await runParts(parts, await installForTests([etcd, app.servers]), [
+const variables = parts.every(({ needsOnlyNode }) => needsOnlyNode)
+  ? {}
+  : await installForTests([etcd, app.servers]);
+await runParts(parts, variables, [
   ...(others.length > 0 ? [`Not run: ${others.join(', ')}.`] : []),
   'Left to .ci/run: the smoke test of every engine on four nodes.',
   'Left to npm run test:release:',
