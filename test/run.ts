@@ -54,7 +54,7 @@ const all: Part[] = [
         2,
         filesOf(
           '{libs,services}/**/*.test.ts',
-          'test/{checks,compat,e2e/rbac,e2e/run,faults/run}/*.test.ts',
+          'test/{checks,compat,e2e/rbac,e2e/run,explore,explore/checks,faults/run}/*.test.ts',
           'test/faults/input/every-kind.test.ts',
         ),
       ),
@@ -107,7 +107,7 @@ const variables = parts.every(({ needsOnlyNode }) => needsOnlyNode)
   : await installForTests([etcd, app.servers]);
 await runParts(parts, variables, [
   ...(others.length > 0 ? [`Not run: ${others.join(', ')}.`] : []),
-  'Left to .ci/run: the smoke test of every engine on four nodes.',
+  'Left to .ci/run: the smoke test of every engine, and histories of the explorer, on four nodes.',
   'Left to npm run test:release:',
   ...releaseParts.map(({ name, about }) => `  ${name.padEnd(12)}${about}`),
 ]);

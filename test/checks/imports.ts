@@ -69,6 +69,9 @@ const mayImport: Record<string, string[]> = {
     'services/cli/toolchain',
     ...['watcher', 'worker', 'console'].map((name) => `services/${name}/settings.ts`),
   ],
+  // What judges Quorate shares no code with it.
+  'test/explore/checks': [],
+  'test/explore/clients': [],
   test: ['libs', 'services', 'deploy'],
 };
 

@@ -10,14 +10,14 @@ import { buildGoPrograms } from './go.ts';
 import { type Ctr, hasImage, importImage } from './import.ts';
 import { monitoringImages } from './monitoring.ts';
 import { importQuorate, importRelease } from './quorate.ts';
-import { bundledImages, currentRecipes, recipes } from './recipes.ts';
+import { bundledImages, currentRecipes, engineRecipes, recipes } from './recipes.ts';
 
 const usage = `node test/images/main.ts [--only SET] CTR…
 
 Builds Quorate's image, and the stand-ins for the official images that a node lacks, and imports them. Needs root.
   CTR         for each node, a shell command that runs ctr against its containerd
   --only SET  gate: the images of the smoke test. current: those of today's versions.
-              monitoring: those of the gate, and the exporters.
+              monitoring: those of the gate, and the exporters. explore: those of the gate, and the versions to upgrade between.
               The commit of a release: those of the gate, and that release's own`;
 
 interface Options {
@@ -51,6 +51,7 @@ function recipesOf(only: string | undefined): ImageRecipe[] {
   const gate = recipes.filter(({ isInGate }) => isInGate);
   const sets: Record<string, ImageRecipe[]> = {
     gate,
+    explore: [...engineRecipes, ...gate],
     monitoring: [...gate, ...monitoringImages],
     current: [...currentRecipes, ...bundledImages('.')],
   };

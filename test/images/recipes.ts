@@ -37,11 +37,22 @@ export const currentRecipes: ImageRecipe[] = [etcd, redis, postgres, mysql, mong
   ({ currentImages }) => currentImages,
 );
 
+/** Each database in the versions that tests upgrade between. */
+export const engineRecipes: ImageRecipe[] = [
+  etcd,
+  redis,
+  postgres,
+  mysql,
+  mongodb,
+  cassandra,
+  zookeeper,
+  kafka,
+  nats,
+].flatMap(({ images }) => images);
+
 /** Every image that the tests on a real Kubernetes run, except Quorate's own. App has none: its tests run that of Redis. */
 export const recipes: ImageRecipe[] = [
-  ...[etcd, redis, postgres, mysql, mongodb, cassandra, zookeeper, kafka, nats].flatMap(
-    ({ images }) => images,
-  ),
+  ...engineRecipes,
   ...currentRecipes,
   ...monitoringImages,
   // No package has the default itself.

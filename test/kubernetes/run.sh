@@ -34,20 +34,29 @@ P
 audit_flags="--audit-log-path=$work/audit.log --audit-log-maxsize=100000 --audit-policy-file=$work/audit.yaml"
 
 # The audit needs `size: replicated`, where each service has its own account.
-case ${1:-} in --gate | --chart-defaults | --current | --monitoring | --from-release) audit_flags='' ;; esac
+case ${1:-} in --gate | --explore | --chart-defaults | --current | --monitoring | --from-release) audit_flags='' ;; esac
 
 run_tests() {
-  local images=() options=("$@") status=0
+  local images=() options=("$@") explore=() status=0
   [ -z "$audit_flags" ] || options+=(--next-image docker.io/library/quorate:next --audit-log "$work/audit.log")
   case ${1:-} in
-  --gate) images=(--only gate) options=(--chart-defaults smoke locked-down tenants standby) ;;
+  --gate)
+    images=(--only gate) options=(--chart-defaults smoke locked-down tenants standby)
+    explore=(--running --parallel 2 test/explore/histories/gate/*.yaml) ;;
+  --explore) images=(--only explore) options=() explore=(--running "${@:2}") ;;
   --current) images=(--only current) options=(--chart-defaults versions) ;;
   --monitoring) images=(--only monitoring) options=(--chart-defaults monitoring) ;;
   --from-release) images=(--only "$2") options+=(release-upgrade) ;;
   esac
   node test/images/main.ts "${images[@]}" "${nodes[@]}"
   took 'images'
-  node test/e2e/main.ts "${options[@]}" || status=$?
-  took 'tests'
+  if [ ${#options[@]} -gt 0 ]; then
+    node test/e2e/main.ts "${options[@]}" || status=$?
+    took 'tests'
+  fi
+  if [ ${#explore[@]} -gt 0 ]; then
+    node test/explore/main.ts "${explore[@]}" || status=$?
+    took 'explorer'
+  fi
   return $status
 }

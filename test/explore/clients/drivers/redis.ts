@@ -34,7 +34,8 @@ export const driver: Driver = {
           return (await client.set(slot, value, 'NX')) ? { slot, isVolatile: true } : undefined;
         if (error) throw error;
         if (reply === null) return undefined;
-        return Number(wait?.[1]) >= 1 ? { slot } : { slot, isVolatile: true };
+        // A Redis Cluster may elect another replica than the one that answered.
+        return Number(wait?.[1]) >= 1 && !isCluster(binding) ? { slot } : { slot, isVolatile: true };
       },
       async readAll() {
         if (!isCluster(binding) && (await client.role())[0] !== 'master')

@@ -1,0 +1,131 @@
+import assert from 'node:assert/strict';
+import { generateKeyPairSync } from 'node:crypto';
+import { test } from 'node:test';
+import { commandsIn } from './advice.ts';
+import { judgeEquality, snapshotOf } from './equality.ts';
+import { createMonitor, type Moment } from './moments.ts';
+import { createSecretSearch } from './secrets.ts';
+import { judgeWrites } from './writes.ts';
+
+const saying = (type: string, message = '', observedGeneration = 1) => ({
+  kind: 'Postgres',
+  metadata: { name: 'db', generation: 1 },
+  status: { observedGeneration, conditions: [{ type, status: 'True', message }] },
+});
+
+const pod = (name: string, labels = {}, uid = name) => ({ kind: 'Pod', metadata: { name, uid, labels } });
+
+/** The second at which each rule is first broken, within two minutes. */
+function broken(at: (second: number) => Partial<Moment>) {
+  const [monitor, first] = [createMonitor(), {} as Record<string, number>];
+  const calm = {
+    ...{ resource: undefined, members: [], binding: {}, outage: undefined },
+    ...{ mustServe: true, settings: { wanted: {}, running: {} }, undisturbed: undefined },
+  };
+  for (let second = 0; second < 120; second++)
+    for (const { rule } of monitor.judge({ ...calm, atMs: second * 1000, ...at(second) }))
+      first[rule] ??= second;
+  return first;
+}
+
+const outage = { sinceMs: 0, error: 'timeout' };
+
+test('1: a lost write and a conflict are told apart, and the RPO excuses only what it names', () => {
+  const write = (slot: string, value: string) => ({ slot, value, atMs: 0 });
+  const writes = [write('a', '1'), write('b', '2'), write('b', '3')];
+  const rules = (...given: Parameters<typeof judgeWrites>) => judgeWrites(...given).map(({ rule }) => rule);
+  assert.deepEqual(rules(writes.slice(0, 2), { a: '1', b: '2', unacknowledged: '9' }), []);
+  assert.deepEqual(rules(writes, { b: '3' }), ['write-lost', 'writes-conflict']);
+  assert.deepEqual(
+    rules(writes, { b: '3' }, ({ slot }) => slot === 'a'),
+    ['writes-conflict'],
+  );
+});
+
+test('2: writes must resume within a minute, unless something excuses that', () => {
+  assert.deepEqual(
+    broken(() => ({ outage })),
+    { 'writes-stopped': 60 },
+  );
+  assert.deepEqual(
+    broken((second) => (second % 50 === 49 ? {} : { outage })),
+    {},
+  );
+  assert.deepEqual(
+    broken(() => ({ outage, mustServe: false })),
+    {},
+  );
+});
+
+test('3: Available is untrue after 30 s without a write, but may return just before the writes do', () => {
+  const resource = saying('Available');
+  assert.deepEqual(
+    broken(() => ({ outage, resource, mustServe: false })),
+    { 'available-untrue': 30 },
+  );
+  assert.deepEqual(
+    broken((second) => ({ ...(second < 50 && { outage }), ...(second > 42 && { resource }) })),
+    {},
+  );
+});
+
+test('3: SpecApplied is untrue if a server has another setting', () => {
+  const running = (work_mem: string, resource = saying('SpecApplied')) =>
+    broken(() => ({
+      resource,
+      members: [pod('db-1')],
+      settings: { wanted: { work_mem: '32MB' }, running: { 'db-1': { work_mem } } },
+    }));
+  assert.deepEqual(running('1MB'), { 'spec-applied-untrue': 70 });
+  assert.deepEqual(running('32MB'), {});
+  assert.deepEqual(running('1MB', saying('SpecApplied', '', 0)), {});
+});
+
+test('4: commands are cut out of their sentences, and need real names', () => {
+  const advice =
+    'review it with quorate plan, then run kubectl annotate a.quorate.io db x=1; or run "quorate replace db-1".';
+  assert.deepEqual(commandsIn(advice), ['kubectl annotate a.quorate.io db x=1', 'quorate replace db-1']);
+  assert.deepEqual(
+    broken(() => ({ resource: saying('Blocked', advice) })),
+    {},
+  );
+  assert.deepEqual(
+    broken(() => ({ resource: saying('Degraded', 'read kubectl logs POD.') })),
+    { 'advice-fails': 0 },
+  );
+});
+
+test('5: a replaced member makes no difference, but one label or setting does', () => {
+  const fresh = snapshotOf('db', [pod('db-1', { a: 'b' }), pod('db-2', { a: 'b' })], [{ x: '1' }]);
+  const differences = (labels: object, x: string) =>
+    judgeEquality(fresh, snapshotOf('db', [pod('db-2', { a: 'b' }), pod('db-3', labels)], [{ x }]))[0]
+      ?.evidence ?? '';
+  assert.equal(differences({ a: 'b' }, '1'), '');
+  assert.match(differences({}, '1'), /now: 1 × Pod db-N labels\.a=b/);
+  assert.match(differences({ a: 'b' }, '2'), /now: 1 × server x=2/);
+});
+
+test('6: a new pod or a switchover is a disruption while the window is closed', () => {
+  const after = (member: Moment['members'][number]) =>
+    broken(() => ({ undisturbed: [pod('db-1')], members: [member] }));
+  assert.deepEqual(after(pod('db-1', { team: 'shop' })), {});
+  assert.deepEqual(after(pod('db-1', {}, 'new')), { 'outside-window': 0 });
+  assert.deepEqual(after(pod('db-1', { 'quorate.io/role': 'primary' })), { 'outside-window': 0 });
+});
+
+test('6: a password is found however it is escaped, and a private key but not its public half', () => {
+  const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+  const pem = String(privateKey.export({ type: 'pkcs8', format: 'pem' }));
+  const { learn, search } = createSecretSearch('planted');
+  learn({
+    kind: 'Secret',
+    metadata: { name: 'own' },
+    data: { password: btoa("it's\\ 0123456789ab"), 'tls.key': btoa(pem) },
+  });
+  assert.match(
+    search('a log', "BY 'it''s\\\\ 0123456789ab'")[0]?.evidence ?? '',
+    /"password" of Secret own is in a log/,
+  );
+  assert.match(search('a log', JSON.stringify(pem))[0]?.evidence ?? '', /"tls.key"/);
+  assert.deepEqual(search('a log', String(publicKey.export({ type: 'spki', format: 'pem' }))), []);
+});

@@ -1,0 +1,24 @@
+/** What the explorer holds against Quorate, each with the number of its check in docs/development/explorer.md. */
+export const checkOf = {
+  'write-lost': 1,
+  'writes-conflict': 1,
+  'writes-stopped': 2,
+  'available-untrue': 3,
+  'spec-applied-untrue': 3,
+  'never-ready': 4,
+  'advice-fails': 4,
+  'revert-differs': 5,
+  'outside-window': 6,
+  'secret-shown': 6,
+} as const;
+
+export type Rule = keyof typeof checkOf;
+
+export interface Finding {
+  rule: Rule;
+  evidence: string;
+}
+
+/** The first few, and how many more there are. */
+export const some = (items: string[], most = 4): string =>
+  [...items.slice(0, most), ...(items.length > most ? [`${items.length - most} more`] : [])].join('; ');

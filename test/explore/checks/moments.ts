@@ -1,0 +1,120 @@
+import { withPlaceholder } from './advice.ts';
+import { type Finding, type Rule, some } from './finding.ts';
+import { conditionOf, flatten, isCurrent, isPrimary, isTrue, type Seen, serverOf } from './objects.ts';
+
+/** The checks that hold at every moment of a history. */
+
+export interface Moment {
+  atMs: number;
+  /** `undefined` while the API server or DNS is down: the status cannot be written, or says nothing about clients. */
+  resource: Seen | undefined;
+  members: Seen[];
+  binding: Record<string, string>;
+  /** Set while the client's writes fail. */
+  outage: { sinceMs: number; error: string } | undefined;
+  /** There was at most one fault, and nothing that is documented to stop writes. */
+  mustServe: boolean;
+  /** The settings that the spec asks for, and those that each member last reported. */
+  settings: { wanted: Record<string, string>; running: Record<string, Record<string, string>> };
+  /** The members when the window closed. Unset once something has happened that may disrupt them. */
+  undisturbed: Seen[] | undefined;
+}
+
+interface Invariant {
+  rule: Rule;
+  /** How long a violation may last. */
+  graceMs: number;
+  violation(moment: Moment): string | false | undefined;
+}
+
+const failing = ({ atMs, outage }: Moment): string | undefined =>
+  outage && `no write for ${Math.round((atMs - outage.sinceMs) / 1000)} s: ${outage.error}`;
+
+const invariants: Invariant[] = [
+  { rule: 'writes-stopped', graceMs: 60_000, violation: (moment) => moment.mustServe && failing(moment) },
+  {
+    // Together 30 s. The second half lets endpoints, DNS and the client follow a cluster that has just returned.
+    rule: 'available-untrue',
+    graceMs: 15_000,
+    violation: (moment) =>
+      moment.atMs - (moment.outage?.sinceMs ?? moment.atMs) >= 15_000 &&
+      isTrue(moment.resource, 'Available') &&
+      `Available says "${conditionOf(moment.resource, 'Available')?.message}", but ${failing(moment)}`,
+  },
+  {
+    // Drift may take a minute to be noticed, and the members are asked every few seconds.
+    rule: 'spec-applied-untrue',
+    graceMs: 70_000,
+    violation: (moment) =>
+      isCurrent(moment.resource) && isTrue(moment.resource, 'SpecApplied') && some(unapplied(moment)),
+  },
+  {
+    rule: 'advice-fails',
+    graceMs: 0,
+    violation: ({ resource }) =>
+      withPlaceholder((resource?.status?.conditions ?? []).map(({ message }) => message).join('\n')),
+  },
+  { rule: 'outside-window', graceMs: 0, violation: (moment) => some(disruptions(moment)) },
+];
+
+function unapplied({ resource, members, binding, settings }: Moment): string[] {
+  const { tls, password, pod } = (resource?.spec ?? {}) as Record<
+    string,
+    Record<string, unknown> | undefined
+  >;
+  const differing = (name: string, wanted: unknown, running: unknown): string[] => {
+    const has = new Map(flatten(running));
+    return flatten(wanted)
+      .filter(([key, value]) => has.get(key) !== value)
+      .map(([key, value]) => `${name} has ${key}=${has.get(key)}, not ${value}`);
+  };
+  return [
+    ...(tls && !binding['ca.crt'] ? ['clients connect without TLS'] : []),
+    ...(password && !binding['password'] ? ['clients connect without a password'] : []),
+    ...members.flatMap((member) => {
+      const { name, labels } = member.metadata;
+      const [running, resources] = [settings.running[name], serverOf(member)?.resources];
+      return [
+        ...differing(name, pod?.['labels'], labels),
+        ...(running ? differing(name, settings.wanted, running) : []),
+        ...(resources ? differing(name, pod?.['resources'], resources) : []),
+      ];
+    }),
+  ];
+}
+
+function disruptions({ undisturbed = [], members }: Moment): string[] {
+  return undisturbed.flatMap((before) => {
+    const { name, uid } = before.metadata;
+    const now = members.find(({ metadata }) => metadata.uid === uid);
+    if (!now || now.metadata.deletionTimestamp) return `${name} was deleted`;
+    if (serverOf(now)?.containerID !== serverOf(before)?.containerID) return `${name} was restarted`;
+    return isPrimary(now) && !isPrimary(before) ? `${name} became the primary` : [];
+  });
+}
+
+export interface Monitor {
+  /** The violations that have lasted too long. */
+  judge(moment: Moment): Finding[];
+  /** A violation has begun, and is still within its grace period. */
+  isUndecided(): boolean;
+}
+
+export function createMonitor(): Monitor {
+  const began = new Map<Rule, number>();
+  let isUndecided = false;
+  return {
+    judge(moment) {
+      const findings = invariants.flatMap(({ rule, graceMs, violation }) => {
+        const [evidence, sinceMs] = [violation(moment), began.get(rule) ?? moment.atMs];
+        if (evidence) began.set(rule, sinceMs);
+        else began.delete(rule);
+        return evidence && moment.atMs - sinceMs >= graceMs ? [{ rule, evidence }] : [];
+      });
+      const isOutageYoung = moment.outage !== undefined && moment.atMs - moment.outage.sinceMs < 30_000;
+      isUndecided = isOutageYoung || began.size > findings.length;
+      return findings;
+    },
+    isUndecided: () => isUndecided,
+  };
+}

@@ -1,0 +1,39 @@
+/** Command lines of `quorate`. The operation fills in the words in capitals, and gives the resource as standard input. */
+export const commandLines = {
+  changing: [
+    'switchover KEY MEMBER --yes --no-wait',
+    'restart KEY --yes --no-wait',
+    'stop KEY --yes --no-wait',
+    'start KEY --yes --no-wait',
+    'maintenance KEY --for 1m --yes --no-wait',
+    'replace MEMBER --yes',
+    // The cluster follows no source, so these must do no harm.
+    'promote KEY --yes --no-wait',
+    'demote KEY --yes --no-wait',
+  ],
+  reading: [
+    'status KEY',
+    'events KEY --verbose',
+    'why condition/Available KEY',
+    'why pod/MEMBER',
+    'usage',
+    'plan --file -',
+    'plan --delete KEY',
+    'recover KEY',
+    'shell KEY -- --version',
+    'logs KEY',
+    'report KEY --file -',
+    'replay KEY',
+  ],
+};
+
+const noCluster = 'It prints text, and reaches no cluster';
+
+/** The commands that have neither a line above nor an operation of their name. */
+export const excusedCommands: Record<string, string> = {
+  up: 'It starts another Quorate',
+  ui: 'It needs a browser. test/console has one',
+  new: noCluster,
+  crd: noCluster,
+  completion: noCluster,
+};

@@ -1,0 +1,149 @@
+import { isDeepStrictEqual } from 'node:util';
+import { createRandom, type Random } from '../../support/random.ts';
+import type { Fields } from '../checks/objects.ts';
+import type { Driver } from '../clients/driver.ts';
+import { type Engine, engineOf, merged } from '../engines.ts';
+import type { History } from '../history.ts';
+import { faults } from '../operations/faults.ts';
+import type { Reach } from '../operations/operation.ts';
+import type { Step } from '../step.ts';
+import { commandLines } from './commands.ts';
+import { editsOf } from './edits.ts';
+import { sidecar } from './values.ts';
+
+/** A history follows from its seed alone, and never from what the cluster did. */
+
+interface Drawing {
+  random: Random;
+  engine: Engine;
+  start: Fields;
+  byHand: string[];
+  reaches: Reach[];
+}
+
+/** A weight, and what is drawn with it. */
+type Choice<Item> = [number | false, Item];
+
+const choose = <Item>(random: Random, choices: Choice<Item>[]): Item =>
+  random.pick(choices.flatMap(([weight, item]) => Array<Item>(Number(weight)).fill(item)));
+
+const sometimes = (random: Random, oneIn: number, ...steps: Step[]): Step[] =>
+  random.below(oneIn) === 0 ? steps : [];
+
+const memberOf = (random: Random): NonNullable<Step['member']> =>
+  random.pick(['leader', 'leader', 'leader', 'leader', 'follower', 'other-follower'] as const);
+
+export async function drawHistory(name: string, seed: number, reaches: Reach[]): Promise<History> {
+  const [engine, random] = [engineOf(name), createRandom(seed, name)];
+  const { driver } = (await import(`../clients/drivers/${name}.ts`)) as { driver: Driver };
+  const start = drawStart(random, engine);
+  const drawing = { random, engine, start, reaches, byHand: Object.keys(driver.byHand) };
+  return { engine: name, start, steps: [1, 2, 3].flatMap(() => drawRound(drawing)) };
+}
+
+/** Some edits need another beginning than the example: TLS can only be enabled on a cluster that lacks it. */
+function drawStart(random: Random, { name, versions, schema }: Engine): Fields {
+  const variant = choose<Fields>(random, [
+    [4, {}],
+    [
+      2,
+      {
+        tls: { secret: 'own-tls' },
+        password: { secret: 'own-password' },
+        rootPasswordSecret: { name: 'own-password' },
+      },
+    ],
+    [2, { tls: null, password: null, users: null }],
+    [1, { pod: { sidecars: [sidecar] } }],
+    [1, versions.older],
+    // The other drivers ask for three replicas.
+    [!['kafka', 'cassandra', 'nats'].includes(name) && 1, { members: 1, size: 1, shards: 1, replicas: 0 }],
+  ]);
+  const all = { ...random.pick([{}, { shards: 1, replicas: 2 }]), ...variant };
+  return Object.fromEntries(Object.entries(all).filter(([field]) => schema.properties?.[field]));
+}
+
+/** Operations and faults overlap. Then the faults end, and the cluster must return to what it was. */
+function drawRound(drawing: Drawing): Step[] {
+  const { random } = drawing;
+  const window = sometimes(random, 4, { do: 'close-window' });
+  const approval = sometimes(random, 6, { do: 'require-approval' });
+  const groups = Array.from({ length: 2 + random.below(3) }, () => drawOperation(drawing));
+  // Mostly last, so that the operations are under way.
+  for (let count = random.pick([0, 1, 1, 1, 1, 1, 2]); count > 0; count--)
+    groups.splice(groups.length - random.pick([0, 0, 1, 2]), 0, drawFault(drawing));
+  const body = groups.flatMap((steps) => [
+    ...steps,
+    ...(approval.length > 0 && steps.some(({ spec }) => spec) ? sometimes(random, 2, { do: 'approve' }) : []),
+    ...sometimes(random, 2, { do: 'wait', seconds: random.pick([1, 3, 8, 15]) }),
+  ]);
+  const has = (name: string) => body.some((step) => step.do === name);
+  return [
+    ...window,
+    ...approval,
+    ...body,
+    { do: 'watch' },
+    ...sometimes(random, 4, { do: 'settle' }),
+    { do: 'compare' },
+    ...(has('backup') && !has('restore') ? [{ do: 'restore-copy' }] : []),
+  ];
+}
+
+function drawOperation(drawing: Drawing): Step[] {
+  const { random, engine, start, byHand } = drawing;
+  const command = (lines: string[]): Step => ({
+    do: 'quorate',
+    command: random.pick(lines),
+    member: memberOf(random),
+  });
+  const soon: Step = { do: 'wait', seconds: random.pick([0, 2, 10]) };
+  const hasOwnSecrets = Boolean(start['tls']);
+  const secrets = [
+    'password',
+    'password',
+    'app',
+    'tls',
+    'ca',
+    ...(hasOwnSecrets ? ['own-tls', 'own-password'] : []),
+  ];
+  return choose<() => Step[]>(random, [
+    [12, () => [drawEdit(drawing)]],
+    [3, () => [drawEdit(drawing), soon, { do: 'revert' }]],
+    [1, () => [{ do: 'revert' }]],
+    [1, () => [{ do: 'edit', spec: { paused: true } }, ...drawOperation(drawing), soon]],
+    [4, () => [command(commandLines.changing)]],
+    [2, () => [command(commandLines.reading)]],
+    [2, () => [{ do: 'backup' }, ...sometimes(random, 2, { do: 'restore' })]],
+    [byHand.length > 0 && 4, () => [{ do: 'by-hand', name: random.pick(byHand), member: memberOf(random) }]],
+    [3, () => [{ do: 'delete-secret', name: random.pick(secrets) }]],
+    [hasOwnSecrets && 4, () => [{ do: 'renew-secret', name: random.pick(['own-tls', 'own-password']) }]],
+    [hasOwnSecrets && 1, () => [{ do: 'damage-certificate' }]],
+    [hasOwnSecrets && 3, () => [{ do: 'expire-certificate' }]],
+    ['pod' in start && 6, () => [{ do: 'fail-sidecars' }]],
+    [('version' in start || 'image' in start) && 10, () => [{ do: 'upgrade', spec: engine.versions.newer }]],
+  ])();
+}
+
+/** People edit these most. Any other field has the weight 1. */
+const popular =
+  /^(config|members|size|image|users|tls(\.secret)?$|password|pod\.(resources|sidecars|volumes))/;
+
+function drawEdit({ random, engine, start }: Drawing): Step {
+  const base = merged(engine.spec, start);
+  const edits = editsOf(engine).filter(({ spec }) => !isDeepStrictEqual(merged(base, spec), base));
+  const { spec, isBad } = choose(
+    random,
+    edits.map((edit) => [popular.test(edit.field) ? 5 : 1, edit]),
+  );
+  return { do: random.below(10) === 0 ? 'apply' : 'edit', spec, ...(isBad && { bad: true }) };
+}
+
+function drawFault({ random, reaches }: Drawing): Step[] {
+  const possible = Object.entries(faults).filter(([, { reach }]) => !reach || reaches.includes(reach));
+  const [name, { names }] = choose(
+    random,
+    possible.map((entry) => [entry[1].weight, entry]),
+  );
+  const target = names ? { name: random.pick(names) } : { member: memberOf(random) };
+  return [{ do: name, ...target }, ...sometimes(random, 6, { do: 'wait', seconds: 8 }, { do: 'heal' })];
+}

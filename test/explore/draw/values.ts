@@ -1,0 +1,224 @@
+import { agentImage } from '../../e2e/bench/agent.ts';
+import type { Fields } from '../checks/objects.ts';
+import type { Engine } from '../engines.ts';
+
+/** Values for the fields whose schema does not tell what a user would write. run/surroundings.ts creates what they name. */
+
+export interface Values {
+  good?: unknown[];
+  /** Plausible, but the cluster may refuse them or fail to run with them. */
+  bad?: unknown[];
+}
+
+/** No node tries to leave the machine for it. */
+const missingImage = 'localhost:1/missing';
+
+const container = (name: string, script: string): Fields => ({
+  name,
+  image: agentImage,
+  command: ['sh', '-c', script],
+});
+
+/** The sidecar is ready unless this file exists. */
+export const unreadyFile = '/dev/shm/unready';
+
+export const sidecar: Fields = {
+  ...container('sidecar', 'trap exit TERM; sleep infinity & wait'),
+  readinessProbe: {
+    exec: { command: ['test', '!', '-e', unreadyFile] },
+    periodSeconds: 5,
+    timeoutSeconds: 5,
+  },
+};
+
+const missing: Values = { bad: ['missing'] };
+const duration: Values = { good: ['2h'], bad: ['soon'] };
+const password: Values = { good: ['own-password', 'other-password'], bad: ['missing'] };
+const pullSecrets: Values = { good: [[{ name: 'missing' }]] };
+const anyPod: Values = { good: [[{ podSelector: {} }]] };
+const hook: Values = { good: [['true']], bad: [['missing']] };
+const sized = (storage: string): Fields => ({ resources: { requests: { storage } } });
+const claim: Values = {
+  good: [sized('2Gi'), { storageClassName: 'network' }],
+  bad: [{ storageClassName: 'missing' }],
+};
+const resources: Values = {
+  good: [{ requests: { cpu: '20m' } }, { limits: { memory: '1536Mi' } }],
+  bad: [
+    { requests: { cpu: '500' } },
+    { requests: { memory: '2Gi' }, limits: { memory: '1Gi' } },
+    { limits: { memory: '8Mi' } },
+  ],
+};
+const onNodesWith = (key: string): Fields => ({
+  nodeAffinity: {
+    requiredDuringSchedulingIgnoredDuringExecution: {
+      nodeSelectorTerms: [{ matchExpressions: [{ key, operator: 'Exists' }] }],
+    },
+  },
+});
+
+/** MySQL has these at the top of its spec too. */
+const placement: Record<string, Values> = {
+  affinity: { good: [onNodesWith('kubernetes.io/os')], bad: [onNodesWith('missing')] },
+  nodeSelector: { good: [{ 'kubernetes.io/os': 'linux' }], bad: [{ disk: 'missing' }] },
+  tolerations: { good: [[{ key: 'databases', operator: 'Exists' }]] },
+  securityContext: { good: [{ supplementalGroups: [4000] }], bad: [{ runAsUser: 0, runAsNonRoot: true }] },
+};
+
+function podValues(pod: Record<string, unknown[] | undefined>): Record<string, Values> {
+  const variables = (own: unknown[] = []): Values => ({
+    good: [[...own, { name: 'TEAM', value: 'shop' }]],
+    bad: [[...own, { name: 'TEAM', valueFrom: { secretKeyRef: { name: 'missing', key: 'team' } } }]],
+  });
+  return {
+    ...placement,
+    resources,
+    env: variables(pod['env']),
+    etcdEnv: variables(pod['etcdEnv']),
+    // There may be more members than nodes.
+    antiAffinity: { bad: [true] },
+    containerSecurityContext: { good: [{ privileged: false }], bad: [{ runAsUser: 0, runAsNonRoot: true }] },
+    imagePullSecrets: pullSecrets,
+    initContainers: { good: [[container('warm-up', 'true')]], bad: [[container('warm-up', 'false')]] },
+    sidecars: {
+      good: [[sidecar]],
+      bad: [[container('sidecar', 'false')], [{ name: 'sidecar', image: `${missingImage}:1` }]],
+    },
+    volumes: {
+      good: [[{ name: 'extra', emptyDir: {} }]],
+      bad: [
+        [{ name: 'extra', configMap: { name: 'missing' } }],
+        [{ name: 'extra', secret: { secretName: 'missing' } }],
+      ],
+    },
+    volumeMounts: { bad: [[{ name: 'missing', mountPath: '/extra' }]] },
+    topologySpreadConstraints: { good: [[]] },
+    persistentVolumeClaimSpec: claim,
+    priorityClassName: missing,
+    runtimeClassName: missing,
+    schedulerName: missing,
+    serviceAccountName: { good: ['default'], ...missing },
+    ClusterDomain: { bad: ['cluster.local'] },
+    busyboxImage: { good: [missingImage] },
+  };
+}
+
+/** By the path of the field. `null` removes it. */
+export function valuesFor({ name, spec, config }: Engine): Record<string, Values> {
+  const ofPod = Object.entries(podValues(Object(spec['pod']))).map(([field, each]) => [`pod.${field}`, each]);
+  const count: Values = { good: [4], bad: [-1, '3'] };
+  const user = (secret: string) => [{ name: 'reports', secret, ...(name === 'redis' && { access: 'read' }) }];
+  return {
+    ...Object.fromEntries(ofPod),
+    ...placement,
+    members: count,
+    size: count,
+    shards: { bad: [4] },
+    replicas: { good: [1, 2] },
+    // A good one cannot be reverted: see the operation `upgrade`.
+    version: { bad: ['latest'] },
+    image: { bad: [name === 'app' ? `${missingImage}:1` : missingImage] },
+    repository: { bad: [missingImage] },
+    ...(name === 'mysql'
+      ? {
+          'config.name': {
+            good: config?.good.map((each) => each['name']),
+            bad: config?.bad.map((each) => each['name']),
+          },
+        }
+      : { config }),
+    password: { good: [{}, null] },
+    'password.secret': password,
+    'rootPasswordSecret.name': password,
+    users: { good: [user('other-password')], bad: [user('missing')] },
+    // Kafka's users need TLS.
+    tls: name === 'kafka' ? { good: [{}], bad: [null] } : { good: [{}, null] },
+    'tls.secret': { bad: ['missing', 'own-tls'] },
+    'tls.clientGracePeriod': { good: ['5s'] },
+    'tls.issuerRef.name': missing,
+    'sslSecret.name': missing,
+    'storage.size': { good: ['2Gi', '900Mi'], bad: ['1 GB'] },
+    'storage.class': { good: ['network'], ...missing },
+    'storage.max': { good: ['3Gi'] },
+    'storage.keepAfterDelete': duration,
+    'volumeClaimTemplate.spec': claim,
+    'backupVolumeClaimTemplate.spec': { good: [sized('1Gi')] },
+    'backup.schedule': { good: ['* * * * *'], bad: ['daily'] },
+    'backup.timeZone': { good: ['Europe/Berlin'], bad: ['Europe/Atlantis'] },
+    // MongoDB needs five members for it.
+    'backup.type': { good: ['logical'], bad: ['physical'] },
+    'backup.keep': { good: [1, '1d'] },
+    'backup.to.claim.name': missing,
+    'backup.to.claim.prefix': { good: ['nightly'] },
+    'maintenance.windows': { good: [[], [{ schedule: '* * * * *', duration: '1h' }]] },
+    'maintenance.timeZone': { good: ['Asia/Tokyo'], bad: ['Asia/Atlantis'] },
+    'monitoring.image': { bad: [`${missingImage}:1`] },
+    'monitoring.args': { bad: [['--missing']] },
+    'monitoring.resources': resources,
+    'monitoring.scrapers': anyPod,
+    networkPolicy: { good: [null] },
+    'networkPolicy.clients': anyPod,
+    'networkPolicy.ingress': { good: [[{ ports: [{ port: 9999 }] }]] },
+    // Nothing gives a LoadBalancer an address.
+    'externalAccess.type': { good: ['NodePort'], bad: ['LoadBalancer'] },
+    'externalAccess.host': { good: ['other.test'], bad: ['not a host'] },
+    'source.host': missing,
+    preset: missing,
+    replaceAfter: { good: ['1m', 'never'], bad: ['soon'] },
+    databases: { good: [[{ name: 'sales' }]], bad: [[{ name: 'sales', owner: 'missing' }]] },
+    extensions: { good: [['pgcrypto']], bad: [['missing']] },
+    initSql: { good: [['SELECT 1']], bad: [['SELEKT 1']] },
+    pgHba: { good: [['host all reports all reject']], bad: [['host all']] },
+    'pooler.image': { bad: [`${missingImage}:1`] },
+    'pooler.resources': resources,
+    'pooler.securityContext': placement['securityContext'],
+    imagePullSecret: pullSecrets,
+    'resources.server': resources,
+    'resources.agent': { good: [{}] },
+    featureCompatibilityVersion: { bad: ['4.0'] },
+    topics: { good: [[{ name: 'orders', partitions: 2 }]], bad: [[{ name: 'wide', copies: 9 }]] },
+    featuresAfter: duration,
+    moveRate: { good: ['10Mi'], bad: ['fast'] },
+    'controllers.members': { bad: [1] },
+    racks: { bad: [['a', 'b', 'c'].map((rack) => ({ name: rack }))] },
+    repairEvery: duration,
+    command: { bad: [['missing']] },
+    ready: { good: [{ periodSeconds: 2 }], bad: [{ tcpSocket: { port: 1 } }] },
+    role: hook,
+    leave: hook,
+    save: { bad: [['missing']] },
+    load: { bad: [['missing']] },
+  };
+}
+
+/** What must be set beside a field below this path. With `isBad`, the test machine lacks something for it. */
+export const companions: Record<string, { spec: Fields; isBad?: true }> = {
+  backup: { spec: { backup: { to: { claim: { name: 'backups' } }, schedule: '0 3 1 1 *' } } },
+  maintenance: { spec: { maintenance: { windows: [] } } },
+  externalAccess: { spec: { externalAccess: { type: 'NodePort', host: 'db.test' } } },
+  'pod.volumes': { spec: { pod: { volumeMounts: [{ name: 'extra', mountPath: '/extra' }] } } },
+  source: { spec: { source: { host: 'missing' } }, isBad: true },
+  monitoring: { spec: { monitoring: { image: `${missingImage}:1` } }, isBad: true },
+  pooler: { spec: { pooler: { image: `${missingImage}:1` } }, isBad: true },
+};
+
+const noStore = 'The test machine runs no object store for pods. test/e2e/stores.test.ts does';
+const noIssuer = 'The test machine has no cert-manager, so every issuer is a missing one';
+const atCreation =
+  'Separate controllers are chosen at creation, and double the JVMs. test/e2e/kafka.test.ts has them';
+
+/** Fields that are not drawn, with all below them. */
+export const excusedFields: Record<string, string> = {
+  'backup.to.s3': noStore,
+  'backup.to.azure': noStore,
+  'backup.to.gcs': noStore,
+  'source.archive': 'It needs a second cluster. test/e2e/real/postgres-archive.test.ts has one',
+  'tls.issuerRef.group': noIssuer,
+  'tls.issuerRef.kind': noIssuer,
+  'controllers.pod': atCreation,
+  'controllers.storage': atCreation,
+  hostNetwork: "Clusters that run side by side would compete for the nodes' ports",
+  'storage.path': "The App's command would write beside its volume, and lose data as it was told to",
+  'ports.client': "The App's command would listen on another port than its Service",
+};

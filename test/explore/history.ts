@@ -1,0 +1,45 @@
+import { readFileSync } from 'node:fs';
+import { Document, isMap, parse, type YAMLSeq } from 'yaml';
+import { z } from 'zod';
+import { checkOf, type Rule } from './checks/finding.ts';
+import { engineNames } from './engines.ts';
+import { operations } from './operations/index.ts';
+import { stepSchema } from './step.ts';
+
+const step = stepSchema.extend({ do: z.enum(Object.keys(operations)) }).superRefine((given, context) => {
+  const field = operations[given.do]?.requires;
+  if (field && given[field] === undefined) context.addIssue(`${given.do} needs "${field}"`);
+});
+
+const rule = z.enum(Object.keys(checkOf) as Rule[]);
+
+const historySchema = z.strictObject({
+  about: z.string().optional(),
+  engine: z.enum(engineNames),
+  /** Quorate has this fault. A replay fails if it is not found. */
+  knownFailure: rule.optional(),
+  /** The history itself breaks this rule, to test the check. */
+  sabotage: rule.optional(),
+  /** A merge patch of the secure example. */
+  start: z.record(z.string(), z.unknown()).optional(),
+  steps: z.array(step).min(1),
+});
+
+/** What is done to one cluster, from its creation on. */
+export type History = z.infer<typeof historySchema>;
+
+export function readHistory(path: string): History {
+  try {
+    return historySchema.parse(parse(readFileSync(path, 'utf8')));
+  } catch (error) {
+    throw new Error(`${path}: ${error instanceof z.ZodError ? z.prettifyError(error) : error}`);
+  }
+}
+
+/** A line for each step. */
+export function historyText(history: History): string {
+  const document = new Document(history, { aliasDuplicateObjects: false });
+  for (const node of [document.get('start'), ...(document.get('steps') as YAMLSeq).items])
+    if (isMap(node)) node.flow = true;
+  return document.toString({ lineWidth: 0 });
+}

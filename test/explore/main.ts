@@ -1,0 +1,112 @@
+import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { parse } from 'node:path';
+import { compileCache } from '../../libs/service/cache.ts';
+import { runProgram } from '../support/program.ts';
+import { drawHistory } from './draw/history.ts';
+import { type History, historyText } from './history.ts';
+import { operations } from './operations/index.ts';
+import type { Reach } from './operations/operation.ts';
+import { type Options, readOptions, usage } from './options.ts';
+import { hasPassed, type Result, reportOf, summaryOf } from './report.ts';
+import { type Playing, play } from './run/play.ts';
+import { openNodes, openSandbox } from './run/site.ts';
+import { shrink } from './shrink.ts';
+
+/** `npm run explore`. `usage` explains the options. */
+
+const stop = new AbortController();
+for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => stop.abort());
+
+type Play = (title: string, history: History, limits: Pick<Playing, 'endMs' | 'sought'>) => Promise<Result>;
+
+const needs = ({ steps }: History, reach: Reach): boolean =>
+  steps.some((step) => operations[step.do]?.reach === reach);
+
+/** Runs the jobs, so many at once. */
+async function runAll(jobs: IteratorObject<() => Promise<Result>>, atOnce: number): Promise<Result[]> {
+  const results: Result[] = [];
+  const work = async () => {
+    for (const job of jobs) {
+      if (stop.signal.aborted) return;
+      const result = await job();
+      results.push(result);
+      console.log(reportOf(result));
+    }
+  };
+  await Promise.all(Array.from({ length: atOnce }, work));
+  return results;
+}
+
+function explore({ engines, seed: first, minutes, parallel, where }: Options, run: Play): Promise<Result[]> {
+  const reaches: Reach[] = where === 'sandbox' ? [] : parallel > 1 ? ['volumes'] : ['volumes', 'nodes'];
+  const endMs = Date.now() + minutes * 60_000;
+  function* jobs() {
+    for (let seed = first; ; seed++)
+      for (const engine of engines) {
+        if (Date.now() > endMs) return;
+        yield async () => run(`${engine} seed ${seed}`, await drawHistory(engine, seed, reaches), { endMs });
+      }
+  }
+  return runAll(jobs(), parallel);
+}
+
+async function replay({ files, parallel, shrinks }: Options, run: Play): Promise<Result[]> {
+  const jobs = (isAlone: boolean) =>
+    files
+      .filter(({ history }) => needs(history, 'nodes') === isAlone)
+      .map(({ path, history }) => async () => {
+        const { dir, name } = parse(path);
+        const title = name === 'history' ? `${parse(dir).name} again` : name;
+        const result = await run(title, history, { sought: history.knownFailure ?? history.sabotage });
+        return shrinks ? cutDown(result, run) : result;
+      })
+      .values();
+  return [...(await runAll(jobs(false), parallel)), ...(await runAll(jobs(true), 1))];
+}
+
+async function cutDown(whole: Result, run: Play): Promise<Result> {
+  const { title, history, outcome, folder } = whole;
+  const sought = history.knownFailure ?? outcome.findings[0]?.rule;
+  if (!sought) return whole;
+  const steps = await shrink(outcome.steps, async (fewer) => {
+    if (stop.signal.aborted) return false;
+    const tried = await run(`${title} cut down`, { ...history, steps: fewer }, { sought });
+    console.log(summaryOf(tried));
+    return tried.outcome.findings.some(({ rule }) => rule === sought);
+  });
+  writeFileSync(`${folder}/shortest.yaml`, historyText({ ...history, knownFailure: sought, steps }));
+  console.log(`${steps.length} of ${history.steps.length} steps are left in ${folder}/shortest.yaml`);
+  return whole;
+}
+
+async function main(options: Options): Promise<boolean> {
+  const { where, files, engines } = options;
+  if (where === 'nodes') {
+    const args = ['--explore', ...process.argv.slice(2)];
+    return spawnSync('test/kubernetes/four-nodes.sh', args, { stdio: 'inherit' }).status === 0;
+  }
+  const unfit = files.find(({ history }) => needs(history, 'nodes') || needs(history, 'volumes'));
+  if (where === 'sandbox' && unfit) throw new Error(`${unfit.path} has a fault that needs the four nodes`);
+  process.env['NODE_COMPILE_CACHE'] ??= compileCache();
+  const site = await (where === 'sandbox' ? openSandbox(engines) : openNodes());
+  const run: Play = async (title, history, limits) => {
+    const folder = `.quorate/explore/${title.replace(/\W+/g, '-')}`;
+    console.log(`… ${title}: ${folder}/timeline.txt`);
+    const outcome = await play(history, { site, folder, signal: stop.signal, ...limits }).catch(
+      (error: unknown) => {
+        // The next history would find no usable Kubernetes either.
+        stop.abort();
+        return { findings: [], steps: [], timeline: [], error };
+      },
+    );
+    return { title, history, outcome, folder, flags: where === 'sandbox' ? '--sandbox ' : '' };
+  };
+  const results = await (files.length > 0 ? replay : explore)(options, run).finally(site.stop);
+  const failed = results.filter((result) => !hasPassed(result));
+  console.log(['', ...failed.map(summaryOf)].join('\n'));
+  console.log(`explorer: ${results.length - failed.length} passed, ${failed.length} failed`);
+  return failed.length === 0 && !stop.signal.aborted;
+}
+
+await runProgram(usage, () => readOptions(process.argv.slice(2)), main);

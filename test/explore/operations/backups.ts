@@ -1,0 +1,67 @@
+import { entriesOf, isTrue, type Seen } from '../checks/objects.ts';
+import { judgeWrites } from '../checks/writes.ts';
+import type { Run } from '../run/run.ts';
+import { copyName } from '../run/surroundings.ts';
+import type { Operation } from './operation.ts';
+
+/** The latest Backup, if it completes. Amid faults it may fail. */
+async function completeBackup(run: Run): Promise<Run['backups'][number] | undefined> {
+  const backup = run.backups.at(-1);
+  let seen: Seen | undefined;
+  const hasEnded = async () => {
+    seen = (await run.cluster.requests('Backup')).find(({ metadata }) => metadata.name === backup?.name);
+    return !seen || isTrue(seen, 'Complete') || isTrue(seen, 'Failed');
+  };
+  await run.until(hasEnded, 60_000);
+  if (isTrue(seen, 'Complete')) return backup;
+  run.timeline.add('result', 'there is no complete backup');
+  return undefined;
+}
+
+export const backups: Record<string, Operation> = {
+  backup: {
+    async run(run) {
+      const name = `backup-${run.backups.length + 1}`;
+      run.backups.push({ name, beganMs: Date.now() });
+      await run.command(`quorate backup ${run.cluster.key} --name ${name} --claim backups --no-wait`);
+    },
+  },
+  /** In place, while the history goes on. */
+  restore: {
+    async run(run) {
+      const { cluster, round } = run;
+      const backup = await completeBackup(run);
+      if (!backup) return;
+      round.mayStopWrites = true;
+      round.undisturbed = undefined;
+      round.mayLoseSince(backup.beganMs);
+      const flags = `--in-place --backup ${backup.name} --confirm ${cluster.name} --no-wait`;
+      await run.command(`quorate restore ${cluster.key} ${flags}`);
+    },
+  },
+  /** Into a new cluster, which must have every write from before the backup. */
+  'restore-copy': {
+    async run(run) {
+      const { cluster, application } = run;
+      const backup = await completeBackup(run);
+      if (!backup) return;
+      await cluster.restore(backup.name, copyName, run.spec.current());
+      const restored = async () =>
+        (await cluster.requests('Restore')).find(({ metadata }) => metadata.name === backup.name);
+      const read = async () =>
+        isTrue(await restored(), 'Complete') &&
+        application.readAll(entriesOf(cluster.secret(`${copyName}-app`)));
+      const stored = await run.until(read, 360_000);
+      if (!stored)
+        run.giveUp(
+          `the restored copy cannot be read: ${JSON.stringify((await restored())?.status?.conditions)}`,
+        );
+      else {
+        const before = application.acknowledged.filter(({ atMs }) => atMs < backup.beganMs);
+        run.timeline.add('result', `the copy must have ${before.length} writes`);
+        run.report(judgeWrites(before, stored));
+      }
+      await cluster.remove(copyName);
+    },
+  },
+};

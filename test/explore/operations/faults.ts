@@ -1,0 +1,160 @@
+import { rm, statfs } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { KubeObject } from '../../../libs/kube/object.ts';
+import { nodeOf, type Seen, serverOf } from '../checks/objects.ts';
+import { allNodes, execute, onNode, script } from '../run/nodes.ts';
+import type { Run } from '../run/run.ts';
+import type { Operation, Reach } from './operation.ts';
+
+/** A fault lasts until the step `heal`, `settle` or `compare`. */
+
+interface Fault extends Operation {
+  weight: number;
+  /** What it hits, if not a member. */
+  names?: string[];
+}
+
+/** Injects a fault, and adds what ends it to the round's remedies. */
+type Strike = (run: Run, pod: Seen) => Promise<unknown>;
+
+/** Linux writes dirty pages within this time. */
+const unsyncedMs = 60_000;
+
+const fault = (weight: number, reach: Reach | undefined, strike: Strike): Fault => ({
+  weight,
+  ...(reach && { reach }),
+  async run(run, { member }) {
+    const { cluster, round, timeline } = run;
+    const pod = cluster.member(member);
+    if (!pod || nodeOf(pod) === '' || round.nodesDown.has(nodeOf(pod)))
+      return timeline.add('result', 'no such member runs');
+    timeline.add('result', `it hits ${pod.metadata.name} on ${nodeOf(pod)}`);
+    const hit = reach === 'nodes' ? cluster.members.filter((each) => nodeOf(each) === nodeOf(pod)).length : 1;
+    round.addFaults(1);
+    const remedies = round.remedies.length;
+    await strike(run, pod);
+    // No database serves while half of its members are kept down.
+    if (round.remedies.length > remedies && hit * 2 >= Math.min(cluster.members.length, run.size))
+      round.mayStopWrites = true;
+  },
+});
+
+/** The RPO is stated for the loss of one member among several. */
+function dropsUnsynced({ cluster, round, size }: Run): void {
+  if (cluster.engine.syncsLater && (round.faults > 1 || size === 1))
+    round.mayLoseSince(Date.now() - unsyncedMs);
+}
+
+const kubectl = ({ cluster }: Run, ...args: string[]): Promise<string> => cluster.place.kubectl.run(...args);
+
+/** The container may have just ended. */
+function signal(run: Run, pod: Seen, name: NodeJS.Signals): Promise<unknown> {
+  const server = { ...pod, status: { containerStatuses: [serverOf(pod)] } } as unknown as KubeObject;
+  return run.attempt(run.cluster.place.node.signal([server], name));
+}
+
+/** The PVC may have just been deleted, or the volume be broken already. */
+const disk = (run: Run, verb: string, { metadata }: Seen): Promise<string | undefined> =>
+  run.attempt(script('disk.sh', verb, `${run.cluster.namespace}/${metadata.name}`));
+
+async function powerOff(run: Run, ...nodes: string[]): Promise<void> {
+  dropsUnsynced(run);
+  for (const node of nodes) run.round.nodesDown.add(node);
+  run.round.remedies.push(() => Promise.all(nodes.map((node) => onNode('on', node))));
+  await Promise.all(nodes.map((node) => onNode('off', node)));
+}
+
+/** A member's data is gone. That is a loss only if it may have had the last copy. */
+function destroys({ cluster, round, size }: Run): void {
+  if (size === 1 || cluster.engine.name === 'app' || ++round.volumesLost > 1) round.mayLoseSince(0);
+  if (size === 1) round.mayStopWrites = true;
+}
+
+export const faults: Record<string, Fault> = {
+  'delete-pod': fault(4, undefined, (run, { metadata }) =>
+    kubectl(run, 'delete', 'pod', metadata.name, '--wait=false', '--ignore-not-found'),
+  ),
+  'delete-all-pods': fault(1, undefined, (run) => {
+    const names = run.cluster.members.map(({ metadata }) => metadata.name);
+    run.round.addFaults(names.length - 1);
+    return kubectl(run, 'delete', 'pod', ...names, '--wait=false', '--ignore-not-found');
+  }),
+  'delete-pvc': fault(1, undefined, (run, { metadata }) => {
+    destroys(run);
+    return kubectl(run, 'delete', 'pvc,pod', metadata.name, '--wait=false', '--ignore-not-found');
+  }),
+  kill: fault(1, undefined, (run, pod) => signal(run, pod, 'SIGKILL')),
+  freeze: fault(1, undefined, (run, pod) => {
+    run.round.remedies.push(() => signal(run, pod, 'SIGCONT'));
+    return signal(run, pod, 'SIGSTOP');
+  }),
+  'hang-disk': fault(3, 'volumes', (run, pod) => {
+    run.round.remedies.push(() => disk(run, 'thaw', pod));
+    return disk(run, 'hang', pod);
+  }),
+  'fill-disk': fault(1, 'volumes', async (run, pod) => {
+    // After another fault the volume may hang, and this process with it.
+    const folder = run.round.faults === 1 && (await disk(run, 'path', pod));
+    if (!folder) return;
+    const [file, { bavail, bsize }] = [join(folder, 'ballast'), await statfs(folder)];
+    run.round.remedies.push(() => run.attempt(rm(file, { force: true })));
+    await run.attempt(execute('fallocate', '--length', String(bavail * bsize - 65536), file));
+  }),
+  // Only a reboot mounts the volume again.
+  'fail-disk': fault(3, 'nodes', (run, pod) => {
+    dropsUnsynced(run);
+    run.round.remedies.push(() => onNode('off', nodeOf(pod)).then(() => onNode('on', nodeOf(pod))));
+    return disk(run, 'fail', pod);
+  }),
+  'power-off': fault(3, 'nodes', (run, pod) => powerOff(run, nodeOf(pod))),
+  'power-off-all': fault(1, 'nodes', (run) => {
+    run.round.addFaults(allNodes.length - 1);
+    run.round.isStatusStale = true;
+    return powerOff(run, ...allNodes);
+  }),
+  'delete-node': fault(1, 'nodes', async (run, pod) => {
+    destroys(run);
+    await powerOff(run, nodeOf(pod));
+    await kubectl(run, 'delete', 'node', nodeOf(pod));
+  }),
+  drain: fault(1, 'nodes', (run, pod) => {
+    run.round.remedies.push(() => kubectl(run, 'uncordon', nodeOf(pod)));
+    const flags = [
+      `--pod-selector=quorate.io/cluster=${run.cluster.name}`,
+      '--delete-emptydir-data',
+      '--timeout=20s',
+    ];
+    return run.attempt(kubectl(run, 'drain', nodeOf(pod), ...flags));
+  }),
+  partition: fault(2, 'nodes', async (run, pod) => {
+    const node = nodeOf(pod);
+    run.round.nodesDown.add(node);
+    run.round.remedies.push(await run.application.writeOn(node), () => onNode('join', node));
+    await onNode('cut', node);
+  }),
+  /** The member's node cannot reach those of the other members. Clients reach all. */
+  'partial-partition': fault(2, 'nodes', async (run, pod) => {
+    const others = new Set(run.cluster.members.map(nodeOf)).difference(run.round.nodesDown);
+    for (const other of others.difference(new Set(['', nodeOf(pod)]))) {
+      run.round.remedies.push(() => onNode('mend', nodeOf(pod), other));
+      await onNode('split', nodeOf(pod), other);
+    }
+  }),
+  'hang-control-plane': {
+    weight: 2,
+    reach: 'nodes',
+    requires: 'name',
+    names: ['apiserver', 'dns', 'scheduler', 'controller-manager'],
+    async run(run, { name = '', seconds = 30 }) {
+      const { round } = run;
+      const thaw = () => script('control.sh', 'thaw', name);
+      round.addFaults(1);
+      round.remedies.push(thaw);
+      // Without them a client finds no Service, or a Service no pod.
+      if (name === 'dns' || name === 'controller-manager') round.isStatusStale = round.mayStopWrites = true;
+      await script('control.sh', 'hang', name);
+      // No other step can run without the API server.
+      if (name === 'apiserver') await run.sleep(seconds * 1000).then(thaw);
+    },
+  },
+};

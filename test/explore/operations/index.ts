@@ -1,0 +1,17 @@
+import { backups } from './backups.ts';
+import { commands } from './commands.ts';
+import { edits } from './edits.ts';
+import { faults } from './faults.ts';
+import type { Operation } from './operation.ts';
+import { secrets } from './secrets.ts';
+import { waits } from './waits.ts';
+
+/** What a step can do, by its name. */
+export const operations: Record<string, Operation> = {
+  ...edits,
+  ...commands,
+  ...backups,
+  ...secrets,
+  ...faults,
+  ...waits,
+};

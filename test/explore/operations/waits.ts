@@ -1,0 +1,41 @@
+import { judgeEquality } from '../checks/equality.ts';
+import type { Finding } from '../checks/finding.ts';
+import { settle } from '../run/settle.ts';
+import type { Operation } from './operation.ts';
+
+export const waits: Record<string, Operation> = {
+  wait: { requires: 'seconds', run: (run, { seconds = 0 }) => run.sleep(seconds * 1000) },
+  /** Leaves everything as it is, until each check has passed or failed. */
+  watch: {
+    async run(run, { seconds = 15 }) {
+      await run.sleep(seconds * 1000);
+      await run.until(() => !run.monitor.isUndecided(), 120_000);
+    },
+  },
+  heal: { run: ({ round }) => round.heal() },
+  /** Ends the faults and the bad edits. The cluster must become Ready, with all writes. */
+  settle: {
+    run: (run) =>
+      settle(
+        run,
+        ({ isBad, patch }) => isBad || ['paused', 'stopped', 'maintenance'].some((field) => field in patch),
+      ),
+  },
+  /** The same with every edit reverted. The cluster must then equal what it was when it was new. */
+  compare: {
+    async run(run) {
+      if (!(await settle(run, () => true))) return;
+      await run.cluster.annotate('quorate.io/approval', null);
+      let findings: Finding[] | undefined;
+      const isEqual = async () => {
+        const snapshot = await run.snapshot();
+        run.fresh ??= snapshot;
+        findings = judgeEquality(run.fresh, snapshot);
+        return findings.length === 0;
+      };
+      await run.until(isEqual, 70_000, 5000);
+      if (findings) run.report(findings);
+      else run.giveUp('it is Ready, but a member does not tell its settings');
+    },
+  },
+};

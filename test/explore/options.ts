@@ -1,0 +1,60 @@
+import { randomInt } from 'node:crypto';
+import { parseArgs } from 'node:util';
+import { engineNames, engineOf } from './engines.ts';
+import { type History, readHistory } from './history.ts';
+
+export const usage = `npm run explore -- [options] [FILE…]
+
+Runs random histories on real servers, or replays the histories in these files. See docs/development/explorer.md.
+It starts the four nodes and stops them again, which needs root.
+  --engine NAMES    separated by commas (default: all in turn): ${engineNames.join(', ')}
+  --minutes N       no round begins after this time (default: 20)
+  --seed N          of each engine's first history. The next ones have N + 1 and so on (default: random)
+  --parallel N      so many histories at once. Those with node faults are not drawn, and are replayed alone
+  --shrink          cuts each FILE down to the steps that its failure needs
+  --running         uses the four nodes that are up, and leaves them up
+  --sandbox         uses the sandbox, which has no faults of nodes or disks`;
+
+export interface Options {
+  engines: string[];
+  minutes: number;
+  seed: number;
+  parallel: number;
+  files: { path: string; history: History }[];
+  shrinks: boolean;
+  where: 'nodes' | 'running' | 'sandbox';
+}
+
+/** Throws on a usage error. */
+export function readOptions(args: string[]): Options {
+  const { values, positionals } = parseArgs({
+    args,
+    allowPositionals: true,
+    options: {
+      engine: { type: 'string', default: engineNames.join() },
+      minutes: { type: 'string', default: '20' },
+      seed: { type: 'string', default: String(randomInt(1_000_000)) },
+      parallel: { type: 'string', default: '1' },
+      shrink: { type: 'boolean', default: false },
+      running: { type: 'boolean' },
+      sandbox: { type: 'boolean' },
+    },
+  });
+  const whole = (name: 'minutes' | 'seed' | 'parallel', least: number): number => {
+    if (/^\d{1,9}$/.test(values[name]) && Number(values[name]) >= least) return Number(values[name]);
+    throw new Error(`--${name} must be a whole number of at least ${least}`);
+  };
+  const files = positionals.map((path) => ({ path, history: readHistory(path) }));
+  if (values.shrink && files.length === 0) throw new Error('--shrink needs a file');
+  if (values.running && values.sandbox) throw new Error('choose --running or --sandbox');
+  const engines = files.length > 0 ? files.map(({ history }) => history.engine) : values.engine.split(',');
+  return {
+    engines: engines.map((name) => engineOf(name).name),
+    minutes: whole('minutes', 1),
+    seed: whole('seed', 0),
+    parallel: whole('parallel', 1),
+    files,
+    shrinks: values.shrink,
+    where: values.sandbox ? 'sandbox' : values.running ? 'running' : 'nodes',
+  };
+}

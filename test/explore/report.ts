@@ -1,0 +1,51 @@
+import { inspect } from 'node:util';
+import { checkOf } from './checks/finding.ts';
+import type { History } from './history.ts';
+import type { Outcome } from './run/play.ts';
+
+export interface Result {
+  /** With the seed, or the file. */
+  title: string;
+  history: History;
+  outcome: Outcome;
+  folder: string;
+  /** The flags with which it runs again in the same kind of place. */
+  flags: string;
+}
+
+/** A marked history passes if its failure is found. No mark covers a lost write unless it names that. */
+export function hasPassed({
+  history,
+  outcome: { findings, error },
+}: Pick<Result, 'history' | 'outcome'>): boolean {
+  const expected = history.knownFailure ?? history.sabotage;
+  if (error !== undefined) return false;
+  if (!expected) return findings.length === 0;
+  const others = findings.filter(({ rule }) => rule !== expected);
+  return others.length < findings.length && others.every(({ rule }) => checkOf[rule] !== 1);
+}
+
+export function summaryOf(result: Result): string {
+  const { title, history, outcome } = result;
+  const [passed, expected] = [hasPassed(result), history.knownFailure ?? history.sabotage];
+  const isMissed = expected && !outcome.findings.some(({ rule }) => rule === expected);
+  return [
+    `${passed ? '✔' : '✖'} ${title}: ${outcome.steps.length} steps${passed && expected ? ', fails as marked' : ''}`,
+    ...outcome.findings.map(({ rule, evidence }) => `    check ${checkOf[rule]}, ${rule}: ${evidence}`),
+    ...(isMissed ? [`    ${expected} was not found. If the fault is mended, remove the mark`] : []),
+    ...(outcome.error ? [`    the explorer failed: ${inspect(outcome.error)}`] : []),
+  ].join('\n');
+}
+
+export function reportOf(result: Result): string {
+  const { title, outcome, folder, flags } = result;
+  if (hasPassed(result)) return summaryOf(result);
+  return [
+    `\n── ${title}`,
+    ...outcome.timeline,
+    summaryOf(result),
+    `  Rerun:     npm run explore -- ${flags}${folder}/history.yaml`,
+    `  Cut down:  npm run explore -- ${flags}--shrink ${folder}/history.yaml`,
+    `  Decisions: npx quorate events --from ${folder}/recording.quorate\n`,
+  ].join('\n');
+}

@@ -1,0 +1,24 @@
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+
+/** The scripts of test/kubernetes/nodes. */
+
+export const allNodes = ['node1', 'node2', 'node3', 'node4'];
+
+const pathOf = (name: string): string => join(import.meta.dirname, '../../kubernetes/nodes', name);
+const numberOf = (node: string): string => node.replace('node', '');
+
+export const execute = async (program: string, ...args: string[]): Promise<string> =>
+  (await promisify(execFile)(program, args)).stdout.trim();
+
+export const script = (name: string, ...args: string[]): Promise<string> => execute(pathOf(name), ...args);
+
+export const onNode = (verb: string, ...nodes: string[]): Promise<string> =>
+  script('node.sh', verb, ...nodes.map(numberOf));
+
+/** Runs the command that follows it in the namespaces of a node. */
+export const launcherOn = (node: string): string[] => [pathOf('node.sh'), 'run', numberOf(node)];
+
+export const variableOf = (name: string): Promise<string> =>
+  execute('bash', '-c', `. "$0" && echo "$${name}"`, pathOf('env.sh'));

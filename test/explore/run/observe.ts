@@ -1,0 +1,100 @@
+import { resourceTypes } from '../../../libs/kube/object.ts';
+import type { Moment } from '../checks/moments.ts';
+import { conditionOf, flatten, isPrimary, isTrue, nodeOf, type Seen } from '../checks/objects.ts';
+import type { Cluster } from './cluster.ts';
+import type { Run } from './run.ts';
+
+/** The conditions in the timeline, each with its status on a healthy cluster. */
+const shown = { Available: 'True', Ready: 'True', SpecApplied: 'True', Degraded: 'False', Blocked: 'False' };
+
+function describe(pod: Seen): string {
+  const state = pod.metadata.deletionTimestamp ? 'terminating' : !isTrue(pod, 'Ready') && 'unready';
+  return [pod.metadata.name, nodeOf(pod), isPrimary(pod) && 'primary', state].filter(Boolean).join(' ');
+}
+
+function wantedSettings({ engine, resource }: Cluster): Record<string, string> {
+  const config = Object(resource?.spec?.['config']);
+  const all = flatten(engine.configMaps?.[config.name] ?? config);
+  return Object.fromEntries(all.filter(([key]) => engine.reported?.includes(key)));
+}
+
+function record({ cluster: { resource, members }, timeline }: Run): void {
+  timeline.track('pods', 'pods', members.map(describe).join(', ') || 'none');
+  for (const [type, healthy] of Object.entries(shown)) {
+    const { status, reason, message } = conditionOf(resource, type) ?? {};
+    if (status === healthy) timeline.track('status', type, `${type}=${status}`);
+    else if (status)
+      timeline.track('status', type, `${status} ${reason}`, `${type}=${status} ${reason}: ${message}`);
+  }
+}
+
+/** Shows every second of a run to the checks. It ends only by an error, such as that of the run's signal. */
+export function observe(run: Run): Promise<unknown> {
+  const { cluster, application, secrets } = run;
+  let running: Moment['settings']['running'] = {};
+
+  async function askMembers(): Promise<never> {
+    for (; ; await run.sleep(10_000)) {
+      const asked = cluster.members
+        .filter((pod) => cluster.engine.reported && isTrue(pod, 'Ready'))
+        .map((pod) =>
+          application.settingsOf(pod).then(
+            (settings) => [[pod.metadata.name, settings] as const],
+            () => [],
+          ),
+        );
+      running = Object.fromEntries((await Promise.all(asked)).flat());
+    }
+  }
+
+  async function judge(): Promise<never> {
+    for (; ; await run.sleep(1000)) {
+      const isRead = await run.attempt(cluster.refresh().then(() => true));
+      await application.refresh();
+      record(run);
+      const { faults, mayStopWrites, isStatusStale, undisturbed } = run.round;
+      for (const secret of cluster.secrets) secrets.learn(secret);
+      run.report(secrets.search('the status', JSON.stringify(cluster.resource?.status ?? {})));
+      const moment: Moment = {
+        atMs: Date.now(),
+        resource: isRead && !isStatusStale ? cluster.resource : undefined,
+        members: cluster.members,
+        binding: application.binding,
+        outage: application.outage,
+        mustServe: faults <= 1 && !mayStopWrites,
+        settings: { wanted: wantedSettings(cluster), running },
+        undisturbed,
+      };
+      run.report(run.monitor.judge(moment));
+    }
+  }
+
+  return Promise.all([askMembers(), judge()]);
+}
+
+/** Searches Events, the status of requests, and the logs of Quorate and of the cluster's pods. Returns the latter. */
+export async function searchForSecrets(run: Run): Promise<string> {
+  const { cluster } = run;
+  const { bench, kubectl, operator } = cluster.place;
+  const logs = (...args: string[]) =>
+    kubectl.run('logs', '--all-containers', '--prefix', '--ignore-errors', '--tail=-1', ...args);
+  const ofQuorate = () =>
+    bench.kubernetes === 'real'
+      ? logs('--since=30m', '--namespace', bench.operatorNamespace, '-l', 'app.kubernetes.io/name=quorate')
+      : Promise.all(
+          (['watcher', 'worker', 'observer'] as const).map(async (each) => [...(await operator.logs(each))]),
+        );
+  const statuses = async (kind: 'Backup' | 'Restore') =>
+    (await cluster.requests(kind)).map(({ status }) => status);
+  const ofPods = (await run.attempt(logs('-l', 'app.kubernetes.io/managed-by=quorate'))) ?? '';
+  const texts = {
+    "a pod's log": ofPods,
+    "Quorate's log": await run.attempt<unknown>(ofQuorate()),
+    'an Event': await cluster.list(resourceTypes.event),
+    'the status of a Backup': await statuses('Backup'),
+    'the status of a Restore': await statuses('Restore'),
+  };
+  for (const [place, text] of Object.entries(texts))
+    run.report(run.secrets.search(place, JSON.stringify(text ?? '')));
+  return ofPods;
+}

@@ -1,0 +1,120 @@
+import { randomBytes } from 'node:crypto';
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { startPlace } from '../../e2e/bench/start.ts';
+import type { Finding, Rule } from '../checks/finding.ts';
+import { engineOf, merged } from '../engines.ts';
+import { type History, historyText } from '../history.ts';
+import { operations } from '../operations/index.ts';
+import type { Step } from '../step.ts';
+import { Application } from './application.ts';
+import { Cluster } from './cluster.ts';
+import { observe, searchForSecrets } from './observe.ts';
+import { Run } from './run.ts';
+import { becomesReady } from './settle.ts';
+import type { Site } from './site.ts';
+import { createSurroundings } from './surroundings.ts';
+import { Timeline } from './timeline.ts';
+
+export interface Playing {
+  site: Site;
+  /** For the timeline and the history, and after a failure for the recording and the logs. */
+  folder: string;
+  signal: AbortSignal;
+  /** No round begins after this time. */
+  endMs?: number;
+  /** It ends as soon as this is found. */
+  sought?: Rule | undefined;
+}
+
+export interface Outcome {
+  findings: Finding[];
+  /** The steps that ran. */
+  steps: Step[];
+  timeline: string[];
+  /** The explorer itself could not go on. */
+  error?: unknown;
+}
+
+async function create(run: Run): Promise<boolean> {
+  const { cluster, application } = run;
+  await cluster.place.kubectl.feed('create', cluster.manifest(run.spec.current()));
+  if (!(await becomesReady(run))) return false;
+  run.size = cluster.members.length;
+  run.fresh = await run.until(() => application.prepare().then(() => run.snapshot()), 90_000);
+  if (!run.fresh) return run.giveUp('it is Ready, but its binding Secret does not work');
+  await application.startWriting();
+  const writes = await run.until(() => application.acknowledged.length >= 10, 90_000);
+  return writes ?? run.giveUp('it is Ready, but takes no writes');
+}
+
+/** After a finding the round is finished, because the other checks have yet to speak. */
+async function perform(
+  run: Run,
+  steps: Step[],
+  done: Step[],
+  { endMs = Infinity, sought }: Playing,
+): Promise<void> {
+  if (!(await create(run))) return;
+  for (const step of steps) {
+    const isAfterRound = done.at(-1)?.do === 'compare';
+    if (isAfterRound && (Date.now() > endMs || (run.findings.length > 0 && !sought))) return;
+    if (run.findings.some(({ rule }) => rule === 'never-ready')) return;
+    run.signal.throwIfAborted();
+    const { do: name, ...given } = step;
+    run.timeline.add('step', `${name} ${Object.keys(given).length > 0 ? JSON.stringify(given) : ''}`);
+    done.push(step);
+    run.round.steps += 1;
+    await operations[name]?.run(run, step);
+  }
+}
+
+/** Runs a history on a new cluster, in a namespace of its own. */
+export async function play(history: History, playing: Playing): Promise<Outcome> {
+  const { site, folder, sought } = playing;
+  const engine = engineOf(history.engine);
+  const save = (file: string, text: string) => writeFileSync(join(folder, file), text);
+  mkdirSync(folder, { recursive: true });
+  save('timeline.txt', '');
+  const timeline = new Timeline((line) => appendFileSync(join(folder, 'timeline.txt'), `${line}\n`));
+
+  await using cleanup = new AsyncDisposableStack();
+  const place = await startPlace(site.bench, `explore-${engine.name}-${randomBytes(2).toString('hex')}`);
+  cleanup.defer(place.end);
+  const cluster = cleanup.adopt(new Cluster(engine, place), ({ kube }) => kube.close());
+  const application = cleanup.adopt(new Application(cluster, timeline, site.dns), (each) => each.stop());
+  const stop = new AbortController();
+  const signal = AbortSignal.any([playing.signal, stop.signal]);
+  const onFinding = ({ rule }: Finding) => rule === sought && stop.abort();
+  const surroundings = await createSurroundings(cluster);
+  const run = new Run(
+    { cluster, application, surroundings, timeline, signal, onFinding },
+    merged(engine.spec, history.start),
+  );
+  cleanup.defer(async () => {
+    await run.attempt(cluster.patch({ spec: { deletionProtection: null } }));
+    await run.attempt(cluster.remove(cluster.name));
+  });
+
+  const outcome: Outcome = { findings: run.findings, steps: [], timeline: timeline.lines };
+  const end = (error?: unknown) => {
+    if (error && !signal.aborted) outcome.error = error;
+    stop.abort();
+  };
+  await Promise.all([
+    observe(run).catch(end),
+    perform(run, history.steps, outcome.steps, playing).then(end, end),
+  ]);
+  application.stop();
+  await run.round.heal();
+  save(
+    'history.yaml',
+    historyText({ ...history, steps: outcome.steps.length > 0 ? outcome.steps : history.steps }),
+  );
+  const logs = await searchForSecrets(run);
+  if (run.findings.length > 0 || outcome.error) {
+    save('pods.log', logs);
+    await run.command(`quorate events ${cluster.key} --export ${join(folder, 'recording.quorate')}`);
+  }
+  return outcome;
+}

@@ -1,0 +1,42 @@
+import type { Seen } from '../checks/objects.ts';
+import type { Acknowledged } from '../checks/writes.ts';
+
+/** What was done to a cluster since it was last Ready, and what the checks must therefore allow. */
+export class Round {
+  steps = 0;
+  faults = 0;
+  volumesLost = 0;
+  mayStopWrites = false;
+  /** Quorate cannot run, or clients cannot reach even a healthy cluster. */
+  isStatusStale = false;
+  /** See `Moment.undisturbed`. */
+  undisturbed: Seen[] | undefined;
+  readonly nodesDown = new Set<string>();
+  /** Each ends a fault. */
+  readonly remedies: (() => unknown)[] = [];
+  #lossSinceMs = Number.POSITIVE_INFINITY;
+
+  addFaults(count: number): void {
+    this.faults += count;
+    this.undisturbed = undefined;
+  }
+
+  mayLoseSince(atMs: number): void {
+    this.#lossSinceMs = Math.min(this.#lossSinceMs, atMs);
+  }
+
+  mayLose({ atMs, isVolatile }: Acknowledged): boolean {
+    return atMs >= this.#lossSinceMs || (isVolatile === true && this.faults > 0);
+  }
+
+  /** Runs every remedy, the last one first, even if one of them fails. */
+  async heal(): Promise<void> {
+    const remedy = this.remedies.pop();
+    if (!remedy) return this.nodesDown.clear();
+    try {
+      await remedy();
+    } finally {
+      await this.heal();
+    }
+  }
+}

@@ -1,0 +1,134 @@
+import { execFile } from 'node:child_process';
+import { loadavg } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { messageOf } from '../../../libs/errors/catalogue.ts';
+import { canary } from '../../e2e/canary.ts';
+import { type Snapshot, snapshotOf } from '../checks/equality.ts';
+import type { Finding } from '../checks/finding.ts';
+import { createMonitor } from '../checks/moments.ts';
+import type { Fields } from '../checks/objects.ts';
+import { createSecretSearch } from '../checks/secrets.ts';
+import type { Application } from './application.ts';
+import type { Cluster } from './cluster.ts';
+import { Round } from './round.ts';
+import { Spec } from './spec.ts';
+import type { Surroundings } from './surroundings.ts';
+import type { Timeline } from './timeline.ts';
+
+type Parts = Pick<Run, 'cluster' | 'application' | 'surroundings' | 'timeline' | 'signal' | 'onFinding'>;
+
+interface CommandOptions {
+  input?: object | undefined;
+  limitMs?: number;
+  /** In a shell whose default namespace is not the cluster's. */
+  isPasted?: true;
+}
+
+/** The state of one history while it runs, and what its operations have in common. */
+export class Run {
+  declare readonly cluster: Cluster;
+  declare readonly application: Application;
+  declare readonly surroundings: Surroundings;
+  declare readonly timeline: Timeline;
+  declare readonly signal: AbortSignal;
+  declare readonly onFinding: (finding: Finding) => void;
+  readonly spec: Spec;
+  readonly monitor = createMonitor();
+  readonly secrets = createSecretSearch(canary);
+  /** The first of each rule. */
+  readonly findings: Finding[] = [];
+  readonly backups: { name: string; beganMs: number }[] = [];
+  round = new Round();
+  /** The cluster when it was new, and how many members it had. */
+  fresh: Snapshot | undefined;
+  size = 0;
+
+  constructor(parts: Parts, spec: Fields) {
+    Object.assign(this, parts);
+    this.spec = new Spec(spec, (patch) => parts.cluster.patch({ spec: patch }));
+  }
+
+  report(findings: Finding[]): void {
+    for (const finding of findings) {
+      if (this.findings.some(({ rule }) => rule === finding.rule)) continue;
+      this.findings.push(finding);
+      this.timeline.add(
+        'FOUND',
+        `${finding.rule}, at a load of ${loadavg()[0]?.toFixed(1)}: ${finding.evidence}`,
+      );
+      this.onFinding(finding);
+    }
+  }
+
+  giveUp(evidence: string): false {
+    this.report([{ rule: 'never-ready', evidence }]);
+    return false;
+  }
+
+  sleep(durationMs: number): Promise<void> {
+    return sleep(durationMs, undefined, { signal: this.signal });
+  }
+
+  /** For what may fail amid faults. The timeline has the error. */
+  attempt<Result>(work: Promise<Result>): Promise<Result | undefined> {
+    return work.catch((error: unknown) => {
+      this.timeline.track('result', 'error', messageOf(error));
+      return undefined;
+    });
+  }
+
+  /** The first truthy answer, or `undefined` after the limit. An error is no answer. */
+  async until<Answer>(
+    ask: () => Answer | Promise<Answer>,
+    limitMs: number,
+    everyMs = 1000,
+  ): Promise<Answer | undefined> {
+    for (const endMs = Date.now() + limitMs; Date.now() < endMs; await this.sleep(everyMs)) {
+      const answer = await this.attempt((async () => ask())());
+      if (answer) return answer;
+    }
+    return undefined;
+  }
+
+  /** Runs a line that begins with `kubectl` or `quorate`, without a shell. */
+  async command(
+    line: string,
+    { input, limitMs = 60_000, isPasted }: CommandOptions = {},
+  ): Promise<{ isDone: boolean; output: string }> {
+    const { bench, kubectl } = this.cluster.place;
+    const [name, ...words] = line.split(/ +/);
+    const [program = '', ...args] =
+      name === 'kubectl'
+        ? [process.env['KUBECTL'] ?? name, ...words]
+        : [process.execPath, 'services/cli/main.ts', ...words];
+    const env = {
+      ...process.env,
+      KUBECONFIG: isPasted ? bench.kubeconfig : kubectl.kubeconfigPath,
+      NATS_URL: bench.kubernetes === 'sandbox' ? bench.natsUrl : undefined,
+    };
+    const result = await new Promise<{ isDone: boolean; output: string }>((resolve) => {
+      const { stdin } = execFile(
+        program,
+        args,
+        { env, timeout: limitMs, maxBuffer: 1 << 28 },
+        (error, stdout, stderr) => resolve({ isDone: error === null, output: stdout + stderr }),
+      );
+      // A command need not read its input.
+      stdin?.on('error', () => undefined).end(input && JSON.stringify(input));
+    });
+    this.timeline.add(
+      'result',
+      `${line}: ${result.isDone ? 'done' : `failed: ${result.output.slice(-300)}`}`,
+    );
+    // These show what they were asked for, such as the user's own manifest.
+    if (name === 'quorate' && !input)
+      this.report(this.secrets.search(`the output of ${line}`, result.output));
+    return result;
+  }
+
+  async snapshot(): Promise<Snapshot> {
+    const { cluster, application } = this;
+    const settings = await Promise.all(cluster.members.map((member) => application.settingsOf(member)));
+    return snapshotOf(cluster.name, await cluster.objects(), settings);
+  }
+}

@@ -1,0 +1,123 @@
+import { messageOf } from '../../../libs/errors/catalogue.ts';
+import { commandsIn } from '../checks/advice.ts';
+import { conditionOf, isCurrent, isTrue } from '../checks/objects.ts';
+import { judgeWrites } from '../checks/writes.ts';
+import { searchForSecrets } from './observe.ts';
+import { Round } from './round.ts';
+import type { Run } from './run.ts';
+import type { AppliedEdit } from './spec.ts';
+
+/** The end of a round: checks 4 and 1. */
+
+/** A cluster is stuck after so long without a state that it has not had before. TLS waits two minutes for clients. */
+const stuckMs = 180_000;
+/** A cluster that keeps making new members has new states for ever. */
+const endlessMs = 900_000;
+/** A person waits so long for `Blocked` to pass by itself. */
+const hesitationMs = 45_000;
+const steadyMs = 4000;
+
+/** What keeps the cluster from being Ready, if anything. In Oracle's API, `Ready` alone says too little. */
+async function whatIsPending({ cluster }: Run): Promise<string | undefined> {
+  const requests = [...(await cluster.requests('Backup')), ...(await cluster.requests('Restore'))];
+  const { resource, members } = cluster;
+  if (!isCurrent(resource)) return 'its status is not about the present spec';
+  const wrong = [
+    ...['Blocked', 'Reconciling'].filter((type) => isTrue(resource, type)),
+    ...['Ready', 'SpecApplied'].filter((type) => !isTrue(resource, type)),
+  ].map((type) => conditionOf(resource, type))[0];
+  if (wrong) return `${wrong.type}=${wrong.status} ${wrong.reason}: ${wrong.message}`;
+  const late =
+    members.find((pod) => !isTrue(pod, 'Ready') || pod.metadata.deletionTimestamp) ??
+    requests.find((request) => !isTrue(request, 'Complete') && !isTrue(request, 'Failed'));
+  return late && `${late.kind} ${late.metadata.name} is not ready: ${conditionOf(late, 'Ready')?.message}`;
+}
+
+/** Pastes the commands of the first way out that has any, and the first one that `quorate recover` offers. */
+async function paste(run: Run, text: string): Promise<void> {
+  const ways = text.split(/; or\b/).map(commandsIn);
+  for (const command of ways.find((commands) => commands.length > 0) ?? []) {
+    if (!command.includes('approved-plan')) run.round.mayStopWrites = true;
+    if (/accept-loss|recover .*--with|label pod/.test(command)) run.round.mayLoseSince(0);
+    const { isDone, output } = await run.command(command, { isPasted: true });
+    if (!isDone) run.report([{ rule: 'advice-fails', evidence: `${command}: ${output.slice(-300)}` }]);
+    const option =
+      !command.includes('--with') && commandsIn(output).find((each) => / recover .*--with/.test(each));
+    if (option)
+      return paste(
+        run,
+        `${option.replace(/ --claim \S+/, '')} --claim backups --confirm ${run.cluster.name}`,
+      );
+  }
+}
+
+/** Waits until the cluster is Ready, and follows the advice of `Blocked`. */
+export async function becomesReady(run: Run): Promise<boolean> {
+  const { cluster } = run;
+  const [states, followed, beganMs] = [new Set<string>(), new Set<string>(), Date.now()];
+  let [progressMs, pendingMs] = [beganMs, beganMs];
+  for (; ; await run.sleep(1000)) {
+    const pending = await whatIsPending(run).catch(messageOf);
+    const nowMs = Date.now();
+    if (pending === undefined) {
+      if (nowMs - pendingMs >= steadyMs) return true;
+      continue;
+    }
+    pendingMs = nowMs;
+    const pods = cluster.members.map((pod) => `${pod.metadata.uid} ${isTrue(pod, 'Ready')}`);
+    const state = `${pending.split(':')[0]} ${pods}`;
+    if (!states.has(state)) progressMs = nowMs;
+    states.add(state);
+    if (nowMs - progressMs > stuckMs || nowMs - beganMs > endlessMs) return run.giveUp(pending);
+    const { action } = cluster.resource?.status?.blocked ?? {};
+    if (action === undefined || followed.has(action) || !isCurrent(cluster.resource)) continue;
+    if (!action.includes('approved-plan') && nowMs - progressMs < hesitationMs) continue;
+    // Edits that are good alone may be refused together, or on this cluster.
+    if (commandsIn(action).length === 0 && run.spec.edits.length > 0) await run.spec.revert(() => true);
+    else {
+      followed.add(action);
+      await paste(run, action);
+    }
+  }
+}
+
+async function hasAllWrites(run: Run, limitMs: number): Promise<boolean> {
+  const { application, round } = run;
+  const promised = [...application.acknowledged];
+  const stored = await run.until(() => application.readAll(), limitMs);
+  if (!stored) return false;
+  run.report(judgeWrites(promised, stored, (write) => round.mayLose(write)));
+  const kept = promised.filter(({ slot, value }) => stored[slot] === value);
+  run.timeline.add('result', `${kept.length} of ${promised.length} acknowledged writes are there`);
+  // What has survived a round is no longer among the last writes, which a failover may lose.
+  application.acknowledged = [
+    ...kept.map(({ isVolatile: _, ...write }) => write),
+    ...application.acknowledged.slice(promised.length),
+  ];
+  return true;
+}
+
+/** Returns whether the cluster is Ready, and serves. */
+export async function settle(run: Run, isReverted: (edit: AppliedEdit) => boolean): Promise<boolean> {
+  const { cluster, application } = run;
+  await searchForSecrets(run);
+  run.round.undisturbed = undefined;
+  await run.round.heal();
+  await run.spec.revert(isReverted).catch((error: unknown) => {
+    run.report([{ rule: 'revert-differs', evidence: `the revert is refused: ${messageOf(error)}` }]);
+  });
+  // What the commands `stop` and `maintenance` have left.
+  if (cluster.resource?.spec?.['stopped']) await cluster.patch({ spec: { stopped: null } });
+  await cluster.annotate('quorate.io/maintenance-until', null);
+  // Only a Quorate that runs again sees this edit.
+  if (run.round.isStatusStale) await run.until(() => !application.outage, stuckMs);
+  if (!(await becomesReady(run))) return hasAllWrites(run, 1).then(() => false);
+  const readyMs = Date.now();
+  // After an accepted loss the table may be gone.
+  const serves = async () =>
+    application.lastWriteMs > readyMs || (application.outage && application.prepare());
+  if (!(await run.until(serves, 70_000))) return run.giveUp(`it is Ready, but: ${application.outage?.error}`);
+  if (!(await hasAllWrites(run, 90_000))) return run.giveUp('it is Ready, but its data cannot be read');
+  run.round = new Round();
+  return true;
+}

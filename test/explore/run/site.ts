@@ -1,0 +1,48 @@
+import { existsSync } from 'node:fs';
+import { engineOf } from '../../../libs/engines/index.ts';
+import type { Bench } from '../../e2e/bench/bench.ts';
+import { createHelm, releaseName } from '../../e2e/bench/helm.ts';
+import { createKubectl } from '../../e2e/bench/kubectl.ts';
+import { startSandbox } from '../../e2e/bench/sandbox.ts';
+import { chartArguments, install, operatorNamespace } from '../../e2e/run/install.ts';
+import { readOptions } from '../../e2e/run/options.ts';
+import { untilServed } from '../../e2e/stage.ts';
+import { installForTests, installFromDebian } from '../../support/install.ts';
+import { variableOf } from './nodes.ts';
+
+/** A Kubernetes with Quorate on it. */
+export interface Site {
+  bench: Bench;
+  /** The address of its DNS server. The sandbox has hosts files instead. */
+  dns?: string;
+  stop(): Promise<void>;
+}
+
+export async function openSandbox(engines: string[]): Promise<Site> {
+  // Sidecars and the App run the image of Redis.
+  const names = new Set([...engines.filter((name) => name !== 'app'), 'redis']);
+  const servers = [...names].flatMap((name) => engineOf(name)?.example?.servers ?? []);
+  Object.assign(process.env, await installForTests([]));
+  const sandbox = await startSandbox(servers);
+  await untilServed({
+    kubectl: createKubectl(process.env['KUBECTL'] ?? 'kubectl', sandbox.bench.kubeconfig),
+  });
+  return sandbox;
+}
+
+/** The four nodes, which must be up. It never uses KUBECONFIG, which may name a Kubernetes that matters. */
+export async function openNodes(): Promise<Site> {
+  const kubeconfig = await variableOf('KUBECONFIG');
+  if (!existsSync(kubeconfig)) throw new Error('the four nodes are not up: leave out --running');
+  process.env['PATH'] = await variableOf('PATH');
+  await installFromDebian('bwrap', 'bubblewrap');
+  const [kubectl, helm] = [createKubectl('kubectl', kubeconfig), createHelm('helm', kubeconfig)];
+  const options = readOptions(['--chart-defaults'], {});
+  if (!(await helm('list', '--short', '--namespace', operatorNamespace)).includes(releaseName))
+    await install(kubectl, helm, chartArguments(options), true);
+  return {
+    bench: { kubernetes: 'real', kubeconfig, operatorNamespace, image: options.image, nextImage: undefined },
+    dns: await variableOf('CONTROL_IP'),
+    stop: async () => undefined,
+  };
+}

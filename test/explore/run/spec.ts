@@ -1,0 +1,59 @@
+import { isDeepStrictEqual } from 'node:util';
+import { isFields } from '../../../libs/kube/merge-patch.ts';
+import type { Fields } from '../checks/objects.ts';
+import { merged } from '../engines.ts';
+
+export interface AppliedEdit {
+  patch: Fields;
+  isBad: boolean;
+}
+
+/** The merge patch that leads from one spec to another. */
+export function patchBetween(from: Fields, to: Fields): Fields {
+  const changed = Object.keys({ ...from, ...to }).filter(
+    (field) => !isDeepStrictEqual(from[field], to[field]),
+  );
+  return Object.fromEntries(
+    changed.map((field) => {
+      const [old, next] = [from[field], to[field]];
+      return [field, isFields(old) && isFields(next) ? patchBetween(old, next) : (next ?? null)];
+    }),
+  );
+}
+
+/** The spec as its owner wants it: the first one, and the edits since. If the API server refuses a change, it stays as it was. */
+export class Spec {
+  edits: AppliedEdit[] = [];
+  #base: Fields;
+  readonly #send: (patch: Fields) => Promise<unknown>;
+
+  constructor(base: Fields, send: (patch: Fields) => Promise<unknown>) {
+    this.#base = base;
+    this.#send = send;
+  }
+
+  current(base = this.#base, edits = this.edits): Fields {
+    return merged(base, ...edits.map(({ patch }) => patch));
+  }
+
+  add(patch: Fields, isBad: boolean): Promise<void> {
+    return this.#become(this.#base, [...this.edits, { patch, isBad }]);
+  }
+
+  revert(isReverted: (edit: AppliedEdit) => boolean): Promise<void> {
+    return this.#become(
+      this.#base,
+      this.edits.filter((edit) => !isReverted(edit)),
+    );
+  }
+
+  /** An edit that no revert takes back. */
+  keep(patch: Fields): Promise<void> {
+    return this.#become(merged(this.#base, patch), this.edits);
+  }
+
+  async #become(base: Fields, edits: AppliedEdit[]): Promise<void> {
+    await this.#send(patchBetween(this.current(), this.current(base, edits)));
+    [this.#base, this.edits] = [base, edits];
+  }
+}
