@@ -16,7 +16,7 @@ import { membersUser } from '../pod/start.ts';
 import { channel } from '../source/settings.ts';
 import { createConnection } from './driver.ts';
 import { allowWrites, keepReadOnly, staysReadOnly } from './read-only.ts';
-import { codeOf, openSession, sessionWith } from './session.ts';
+import { codeOf, openSession, safeMessageOf, sessionWith } from './session.ts';
 import { setVariables } from './set-variables.ts';
 import { managedDatabases, managedUsers, userAdmin } from './users.ts';
 import { volumeOf } from './volume.ts';
@@ -182,7 +182,7 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
     } catch (error) {
       signal.throwIfAborted();
       const { errno } = error as { errno?: number };
-      throw mysqlError(codeOf(errno), `${host}: ${messageOf(error)}`, { errno });
+      throw mysqlError(codeOf(errno), `${host}: ${safeMessageOf(error, sql)}`, { errno });
     }
   }
 

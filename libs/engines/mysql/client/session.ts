@@ -1,10 +1,12 @@
 import type { ConnectionOptions, Connection as Session } from 'mysql2/promise';
+import { messageOf } from '../../../errors/catalogue.ts';
 import { adminPort, clientPort, membersUser } from '../pod/start.ts';
 import { createConnection } from './driver.ts';
 
 /** Connections and error classification. */
 
 const tooManyConnections = 1040;
+const syntaxError = 1064;
 
 /** Maps a MySQL error number. Network errors have none, or a negative one. */
 export function codeOf(number = 0) {
@@ -40,9 +42,27 @@ export const sessionWith = ({
 });
 
 /** The administrative port has no limit on connections. Pods of earlier releases lack it. */
-export const openSession = (options: ConnectionOptions): Promise<Session> =>
+const connect = (options: ConnectionOptions): Promise<Session> =>
   createConnection(options).catch((error: { errno?: number }) =>
     error.errno === tooManyConnections
       ? createConnection({ ...options, port: adminPort }).catch(() => Promise.reject(error))
       : Promise.reject(error),
   );
+
+/** The driver escapes values with backslashes. Under the user's `sql_mode`, a value could end its own string. */
+export async function openSession(options: ConnectionOptions): Promise<Session> {
+  const session = await connect(options);
+  try {
+    await session.query({ sql: "SET SESSION sql_mode = ''", timeout: options.connectTimeout ?? 0 });
+    return session;
+  } catch (error) {
+    session.destroy();
+    throw error;
+  }
+}
+
+/** A syntax error quotes its statement, and with it any password there. `sql` has placeholders instead. */
+export const safeMessageOf = (error: unknown, sql: string): string =>
+  (error as { errno?: number }).errno === syntaxError && /IDENTIFIED BY|PASSWORD/.test(sql)
+    ? `syntax error in ${sql}`
+    : messageOf(error);

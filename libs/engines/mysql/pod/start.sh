@@ -79,7 +79,7 @@ owned given.cnf
 if [ ! -e db ]; then
   rm -rf new
   cat >init.sql <<SQL
-SET SQL_LOG_BIN = 0;
+SET SQL_LOG_BIN = 0, sql_mode = '';
 RENAME USER root@localhost TO root@'%';
 CREATE USER quorate@'%';
 GRANT ALL ON *.* TO quorate@'%' WITH GRANT OPTION;
@@ -104,7 +104,7 @@ other=${NEXT_PASSWORD-}${PREVIOUS_PASSWORD-}
 [ -n "$other" ] || [ "$PASSWORD" = "$(printf %s "$PASSWORD")" ] || other=$(printf %s "$PASSWORD")
 . libs/engines/mysql/pod/account.sh
 cat >passwords.sql <<SQL
-SET SQL_LOG_BIN = 0;
+SET SQL_LOG_BIN = 0, sql_mode = '';
 ALTER USER IF EXISTS root@'%' IDENTIFIED BY '$(quoted "$PASSWORD")';
 ALTER USER IF EXISTS root@'%' DISCARD OLD PASSWORD;
 $([ -z "$other" ] || printf %s "ALTER USER IF EXISTS root@'%' IDENTIFIED BY '$(quoted "$other")' RETAIN CURRENT PASSWORD;")
