@@ -222,7 +222,7 @@ test('a replica that may lack writes is promoted only on request', async () => {
   servers.signal(replica.name, 'SIGCONT');
   await passUntil(({ blocked }) => blocked !== undefined);
   const { blocked, steps } = await pass();
-  assert.match(blocked?.action ?? '', /kubectl -n \S+ label pod NAME quorate.io\/role=primary/);
+  assert.match(blocked?.action ?? '', /kubectl -n \S+ label pod \S+-\d quorate.io\/role=primary/);
   assert.deepEqual(steps, []);
   const pod = kube.kept(resourceTypes.pod).find(({ metadata }) => metadata.name === replica.name);
   Object.assign(pod?.metadata.labels ?? {}, { [labels.role]: 'primary' });

@@ -51,10 +51,10 @@ export function ensurePassword(world: World): Step[] {
   return [{ step: 'keepPassword', subject: name, why, args }];
 }
 
-const lost = ({ cluster, template }: World): Blocked => ({
+const lost = ({ cluster, template }: World, [holder]: string[]): Blocked => ({
   rule: "Quorate needs the members' current password to manage them",
   evidence: `Secret ${passwordSecretName(cluster.name)} is gone, and the members still require its password`,
-  action: `recreate it with the previous password in the key "password"${template.password?.members ? ', and the members\' password in "members"' : ''}. A running member has the values: kubectl exec POD -- printenv`,
+  action: `recreate it with the previous password in the key "password"${template.password?.members ? ', and the members\' password in "members"' : ''}. A running member has the values: kubectl exec ${holder} -- printenv`,
 });
 
 /** A Secret with this name already exists. */
@@ -94,7 +94,12 @@ export const passwordMissing: Situation = {
     const isNeeded = world.template.password?.members !== 'only';
     if (holders.length > 0 && isNeeded)
       // Restoring the Secret triggers no event.
-      return { message: 'the password is lost', about: holders, blocked: lost(world), requeueAfterMs: 5000 };
+      return {
+        message: 'the password is lost',
+        about: holders,
+        blocked: lost(world, holders),
+        requeueAfterMs: 5000,
+      };
     if (!world.template.password) return undefined;
     const why = 'the password of clients and members';
     return { message: `creating ${why}`, steps: [stepOf(world, 'createPassword', why)], requeueAfterMs: 500 };

@@ -1,6 +1,14 @@
+import { labels } from '../../kube/object.ts';
+
 /** Gives each `kubectl` command in a text its namespace, so that it can be pasted. Commands on nodes have none. Pure. */
 export const inNamespace = (text: string, namespace: string): string =>
   text.replace(
     /\bkubectl (?!uncordon|delete node|(?:[^;]* )?(?:-n|--namespace) )/g,
     `kubectl -n ${namespace} `,
   );
+
+/** A command for each member that the user can give this role. Pure. */
+export const roleCommands = (candidates: { name: string }[], role: string): string =>
+  candidates
+    .map(({ name }) => `kubectl label pod ${name} ${labels.role}=${role} --overwrite`)
+    .join('; or ') || 'none responds yet';

@@ -21,6 +21,7 @@ export interface Cause {
   object: string;
   /** The problem, phrased to follow the object names. */
   problem: string;
+  /** `POD` becomes the name of the first object with this problem. */
   action: string;
   sinceMs: number;
 }
@@ -90,13 +91,15 @@ function conditionOf(world: World, causes: Cause[]): Condition {
     return { type: 'Degraded', status: 'False', reason: 'NoHindrance', message };
   }
   // One sentence for all objects with the same problem.
-  const same = new Map<string, string[]>();
-  for (const { object, problem, action } of causes) {
-    const text = `${problem}. What you can do: ${inNamespace(action, cluster.namespace)}.`;
-    same.set(text, [...(same.get(text) ?? []), object]);
-  }
-  const message = [...same].map(([report, objects]) => `${objects.join(', ')}: ${report}`).join(' ');
+  const same = Map.groupBy(causes, ({ problem, action }) => `${problem}\n${action}`);
+  const message = [...same.values()].map((group) => sentenceOf(group, cluster.namespace)).join(' ');
   return { type: 'Degraded', status: 'True', reason: first.reason, message };
+}
+
+function sentenceOf(causes: Cause[], namespace: string): string {
+  const { object = '', problem, action = '' } = causes[0] ?? {};
+  const advice = inNamespace(action.replace(/\bPOD\b/g, object), namespace);
+  return `${causes.map((each) => each.object).join(', ')}: ${problem}. What you can do: ${advice}.`;
 }
 
 function causesOf(world: World): Cause[] {

@@ -1,6 +1,7 @@
 import { labels } from '../../../kube/object.ts';
 import { correctingDown, memberNumber, type Situation, takeRole } from '../../../members/index.ts';
 import { votersRecordedBy } from '../../../members/situations/state.ts';
+import { roleCommands } from '../../../members/status/advice.ts';
 import { createMember, deletePod, recordNumber } from '../../../members/steps/plan.ts';
 import { highestNumber } from '../../../members/world.ts';
 import { maxVoters } from '../facts.ts';
@@ -41,7 +42,7 @@ export const majorityLost: Situation<World> = {
       const steps = [goOnAlone(world, member, why), ...takeRole(world, chosen)];
       return { message: why, steps, requeueAfterMs: 500 };
     }
-    const goOn = `to continue with the data of one member: kubectl label pod NAME ${labels.role}=${chosen}`;
+    const goOn = `to continue with the data of one member: ${roleCommands(left.filter(isReachable), chosen)}`;
     return {
       message: evidence,
       about: voters,

@@ -2,6 +2,7 @@ import { labels } from '../../../kube/object.ts';
 import { lastContact } from '../../../members/auth/refusals.ts';
 import { type Decided, giveRole, type Situation, takeRole } from '../../../members/index.ts';
 import { whyLeaving } from '../../../members/nodes/state.ts';
+import { roleCommands } from '../../../members/status/advice.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import { isAhead, type Position } from '../facts.ts';
 import { roles } from '../rules.ts';
@@ -188,7 +189,7 @@ function chosenManually(world: World, evidence: string): Decided {
   const blocked: Blocked = {
     rule: 'promoting a server that may lack acknowledged writes requires manual confirmation',
     evidence,
-    action: `compare the data of the members (${namesOf(servers)}), then choose one: kubectl label pod NAME ${labels.role}=${roles.primary} --overwrite`,
+    action: `compare the data of the members (${namesOf(servers)}), then choose one: ${roleCommands(servers.filter(isResponding), roles.primary)}`,
   };
   return { message: evidence, blocked, requeueAfterMs: 5000 };
 }

@@ -27,7 +27,7 @@ test("the user can choose a primary if the old primary's node never returns from
     else scenario.node.kill(process.name);
   }
   const { blocked } = await scenario.live(20);
-  assert.match(blocked?.action ?? '', /kubectl -n default label pod NAME quorate.io\/role=primary/);
+  assert.match(blocked?.action ?? '', /kubectl -n default label pod example-2 quorate.io\/role=primary/);
   const chosen = scenario.podNamed('example-2');
   assert.ok(chosen);
   chosen.metadata.labels = { ...chosen.metadata.labels, [labels.role]: 'primary' };

@@ -2,6 +2,7 @@ import { labels } from '../../../../kube/object.ts';
 import { lastContact } from '../../../../members/auth/refusals.ts';
 import { type Decided, giveRole, recordState, type Situation, takeRole } from '../../../../members/index.ts';
 import { ensureServices } from '../../../../members/objects/ensure.ts';
+import { roleCommands } from '../../../../members/status/advice.ts';
 import type { Blocked } from '../../../../reconciler/blocked.ts';
 import { canReturn, type Node, namesOf } from '../../topology.ts';
 import { lead, leaderAt, primaryRole, recordPrimary, turnAway } from '../steps/plan.ts';
@@ -192,7 +193,7 @@ function chosenManually(world: World, evidence: string): Decided {
   const blocked: Blocked = {
     rule: 'a server that may lack acknowledged writes is never promoted automatically',
     evidence,
-    action: `check the data on each server (${namesOf(ring.nodes)}) and choose a primary: kubectl label pod NAME ${labels.role}=${primaryRole}; or restore a backup`,
+    action: `check the data on each server (${namesOf(ring.nodes)}) and choose a primary: ${roleCommands(ring.nodes.filter(isServer), primaryRole)}; or restore a backup`,
   };
   return { message: evidence, blocked, requeueAfterMs: 5000 };
 }
