@@ -63,6 +63,7 @@ for (const name of allSimulated)
       const { reason, message = '' } = conditionOf(await frozenReconcile(cluster), 'Degraded') ?? {};
       assert.equal(reason, 'PodNotStarting');
       assert.match(message, /FailedAttachVolume: Multi-Attach error.*kubectl -n default describe pod/);
+      assert.ok(message.endsWith(`describe pod ${pod.metadata.name}.`), message);
       containerIs({ running: { startedAt: since } });
       assert.equal(conditionOf(await frozenReconcile(cluster), 'Degraded')?.reason, 'MemberNotReady');
     });
@@ -93,7 +94,7 @@ test('a planned PostgreSQL switchover is not reported as PrimaryLost', async () 
 });
 
 test('unknown fields of MySQL are named', async () => {
-  const plan = await simulated('mysql', { tsl: {}, memebrs: 5 }).settle();
+  const plan = await simulated('mysql', { tsl: {}, memebrs: 5, networkPolicy: {} }).settle();
   assert.match(conditionOf(plan, 'SpecUnderstood')?.message ?? '', /spec\.memebrs, spec\.tsl$/);
 });
 

@@ -3,7 +3,7 @@ import { isFollowing } from '../../members/source/state.ts';
 import { lowestVersion } from '../../members/spec/versions.ts';
 import { condition, statusFor } from '../../members/status/status.ts';
 import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
-import { mysqlSpec } from './resource.ts';
+import { mysqlResource } from './resource.ts';
 import { isFenced } from './situations/source.ts';
 import type { World } from './topology.ts';
 
@@ -39,7 +39,7 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
 /** The CRD preserves unknown fields, as Oracle's did. */
 function understood({ spec }: World): Condition[] {
   const unknown = Object.keys(spec)
-    .filter((field) => !(field in mysqlSpec.shape))
+    .filter((field) => !(field in mysqlResource.spec.shape))
     .sort();
   if (unknown.length === 0) return [];
   const message = `unknown fields are ignored: ${unknown.map((field) => `spec.${field}`).join(', ')}`.slice(
