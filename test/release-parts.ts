@@ -59,6 +59,19 @@ export const releaseParts: Part[] = [
     ],
   },
   {
+    name: 'histories',
+    about: "the explorer's kept histories on four nodes; the known failures must still fail",
+    commands: [
+      [
+        node,
+        'test/explore/main.ts',
+        '--parallel',
+        '2',
+        ...globSync('test/explore/histories/{release,known}/*.yaml'),
+      ],
+    ],
+  },
+  {
     name: 'versions',
     about: "the smoke test on today's versions of the databases",
     commands: [['test/kubernetes/four-nodes.sh', '--current']],

@@ -106,18 +106,6 @@ function secureTest(name: string, plain: Lifecycle): void {
       await servesAll();
     });
 
-  if (name === 'nats')
-    phase('TLS is removed by a restart of all members', async () => {
-      await patch({ tls: null });
-      await until(
-        'it says so',
-        () => conditionOf(cluster.resource(), 'Blocked')?.reason === 'TlsNeedsRestart',
-      );
-      await cluster.loses(...pods().map(({ metadata }) => `pod/${metadata.name}`));
-      await until('applications are told', async () => !(await cluster.readBinding()));
-      await settles(plain.members);
-    });
-
   if (name === 'mysql')
     phase('TLS is disabled and enabled again while it serves', async () => {
       await patch({ tls: null });

@@ -23,9 +23,9 @@ function read(text: string) {
 
 test('a seed gives one history, which its file keeps', async () => {
   for (const engine of engineNames) {
-    const history = await drawHistory(engine, 7, ['volumes', 'nodes']);
-    assert.deepEqual(read(historyText(history)), await drawHistory(engine, 7, ['volumes', 'nodes']));
-    assert.notDeepEqual(await drawHistory(engine, 8, ['volumes', 'nodes']), history);
+    const history = await drawHistory(engine, 7, ['pod', 'nodes']);
+    assert.deepEqual(read(historyText(history)), await drawHistory(engine, 7, ['pod', 'nodes']));
+    assert.notDeepEqual(await drawHistory(engine, 8, ['pod', 'nodes']), history);
   }
 });
 

@@ -39,7 +39,7 @@ async function runAll(jobs: IteratorObject<() => Promise<Result>>, atOnce: numbe
 }
 
 function explore({ engines, seed: first, minutes, parallel, where }: Options, run: Play): Promise<Result[]> {
-  const reaches: Reach[] = where === 'sandbox' ? [] : parallel > 1 ? ['volumes'] : ['volumes', 'nodes'];
+  const reaches: Reach[] = where === 'sandbox' ? [] : parallel > 1 ? ['pod'] : ['pod', 'nodes'];
   const endMs = Date.now() + minutes * 60_000;
   function* jobs() {
     for (let seed = first; ; seed++)
@@ -86,7 +86,7 @@ async function main(options: Options): Promise<boolean> {
     const args = ['--explore', ...process.argv.slice(2)];
     return spawnSync('test/kubernetes/four-nodes.sh', args, { stdio: 'inherit' }).status === 0;
   }
-  const unfit = files.find(({ history }) => needs(history, 'nodes') || needs(history, 'volumes'));
+  const unfit = files.find(({ history }) => needs(history, 'nodes') || needs(history, 'pod'));
   if (where === 'sandbox' && unfit) throw new Error(`${unfit.path} has a fault that needs the four nodes`);
   process.env['NODE_COMPILE_CACHE'] ??= compileCache();
   const site = await (where === 'sandbox' ? openSandbox(engines) : openNodes());

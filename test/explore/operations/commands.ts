@@ -41,7 +41,7 @@ export const commands: Record<string, Operation> = {
             run.attempt(place.kubectl.run('exec', metadata.name, '-c', 'sidecar', '--', ...command)),
           ),
         );
-      // The Services drop unready pods.
+      // Most Services drop unready pods.
       run.round.mayStopWrites = true;
       run.round.remedies.push(() => inAll('rm', '-f', unreadyFile));
       await inAll('touch', unreadyFile);

@@ -47,11 +47,16 @@ function dropsUnsynced({ cluster, round, size }: Run): void {
 
 const kubectl = ({ cluster }: Run, ...args: string[]): Promise<string> => cluster.place.kubectl.run(...args);
 
+const deletePod = (run: Run, { metadata }: Seen): Promise<string> =>
+  kubectl(run, 'delete', 'pod', metadata.name, '--wait=false', '--ignore-not-found');
+
+/** The node's agent aims at a pod's first container status. */
+const withOnlyServer = (pod: Seen): KubeObject =>
+  ({ ...pod, status: { containerStatuses: [serverOf(pod)] } }) as unknown as KubeObject;
+
 /** The container may have just ended. */
-function signal(run: Run, pod: Seen, name: NodeJS.Signals): Promise<unknown> {
-  const server = { ...pod, status: { containerStatuses: [serverOf(pod)] } } as unknown as KubeObject;
-  return run.attempt(run.cluster.place.node.signal([server], name));
-}
+const signal = (run: Run, pod: Seen, name: NodeJS.Signals): Promise<unknown> =>
+  run.attempt(run.cluster.place.node.signal([withOnlyServer(pod)], name));
 
 /** The PVC may have just been deleted, or the volume be broken already. */
 const disk = (run: Run, verb: string, { metadata }: Seen): Promise<string | undefined> =>
@@ -71,9 +76,7 @@ function destroys({ cluster, round, size }: Run): void {
 }
 
 export const faults: Record<string, Fault> = {
-  'delete-pod': fault(4, undefined, (run, { metadata }) =>
-    kubectl(run, 'delete', 'pod', metadata.name, '--wait=false', '--ignore-not-found'),
-  ),
+  'delete-pod': fault(4, undefined, deletePod),
   'delete-all-pods': fault(1, undefined, (run) => {
     const names = run.cluster.members.map(({ metadata }) => metadata.name);
     run.round.addFaults(names.length - 1);
@@ -88,11 +91,17 @@ export const faults: Record<string, Fault> = {
     run.round.remedies.push(() => signal(run, pod, 'SIGCONT'));
     return signal(run, pod, 'SIGSTOP');
   }),
-  'hang-disk': fault(3, 'volumes', (run, pod) => {
+  /** A firewall around the pod. Its kubelet still reports to Kubernetes. */
+  'isolate-pod': fault(1, 'pod', async (run, pod) => {
+    const reconnect = await run.attempt(run.cluster.place.node.cutOff(withOnlyServer(pod)));
+    // If the container has restarted, the agent cannot find the pod's firewall again.
+    if (reconnect) run.round.remedies.push(() => reconnect().catch(() => deletePod(run, pod)));
+  }),
+  'hang-disk': fault(3, 'pod', (run, pod) => {
     run.round.remedies.push(() => disk(run, 'thaw', pod));
     return disk(run, 'hang', pod);
   }),
-  'fill-disk': fault(1, 'volumes', async (run, pod) => {
+  'fill-disk': fault(1, 'pod', async (run, pod) => {
     // After another fault the volume may hang, and this process with it.
     const folder = run.round.faults === 1 && (await disk(run, 'path', pod));
     if (!folder) return;

@@ -1,8 +1,8 @@
 import type { Run } from '../run/run.ts';
 import type { Step } from '../step.ts';
 
-/** `volumes` needs the four nodes. `nodes` needs them for itself, because every cluster on them is hit. */
-export type Reach = 'volumes' | 'nodes';
+/** `pod` needs the four nodes, and hits one member. `nodes` needs them for itself, because every cluster on them is hit. */
+export type Reach = 'pod' | 'nodes';
 
 export interface Operation {
   reach?: Reach;

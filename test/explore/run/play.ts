@@ -98,7 +98,7 @@ export async function play(history: History, playing: Playing): Promise<Outcome>
 
   const outcome: Outcome = { findings: run.findings, steps: [], timeline: timeline.lines };
   const end = (error?: unknown) => {
-    if (error && !signal.aborted) outcome.error = error;
+    if (error && !stop.signal.aborted) outcome.error = playing.signal.aborted ? 'interrupted' : error;
     stop.abort();
   };
   await Promise.all([

@@ -120,7 +120,7 @@ export class Run {
       'result',
       `${line}: ${result.isDone ? 'done' : `failed: ${result.output.slice(-300)}`}`,
     );
-    // These show what they were asked for, such as the user's own manifest.
+    // kubectl prints what it was asked for, and a preview may quote the user's own manifest.
     if (name === 'quorate' && !input)
       this.report(this.secrets.search(`the output of ${line}`, result.output));
     return result;

@@ -97,6 +97,13 @@ async function hasAllWrites(run: Run, limitMs: number): Promise<boolean> {
   return true;
 }
 
+/** A status from before a blackout still says Ready. Only a Quorate that runs again reports on a new generation. */
+async function outdateStatus({ spec }: Run): Promise<void> {
+  const patch = { deletionProtection: !spec.current()['deletionProtection'] };
+  await spec.add(patch, false);
+  await spec.revert((edit) => edit.patch === patch);
+}
+
 /** Returns whether the cluster is Ready, and serves. */
 export async function settle(run: Run, isReverted: (edit: AppliedEdit) => boolean): Promise<boolean> {
   const { cluster, application } = run;
@@ -109,8 +116,7 @@ export async function settle(run: Run, isReverted: (edit: AppliedEdit) => boolea
   // What the commands `stop` and `maintenance` have left.
   if (cluster.resource?.spec?.['stopped']) await cluster.patch({ spec: { stopped: null } });
   await cluster.annotate('quorate.io/maintenance-until', null);
-  // Only a Quorate that runs again sees this edit.
-  if (run.round.isStatusStale) await run.until(() => !application.outage, stuckMs);
+  if (run.round.isStatusStale) await outdateStatus(run);
   if (!(await becomesReady(run))) return hasAllWrites(run, 1).then(() => false);
   const readyMs = Date.now();
   // After an accepted loss the table may be gone.

@@ -49,7 +49,7 @@ const connect = (options: ConnectionOptions): Promise<Session> =>
       : Promise.reject(error),
   );
 
-/** The driver escapes values with backslashes. Under the user's `sql_mode`, a value could end its own string. */
+/** Under NO_BACKSLASH_ESCAPES the driver turns a value with a backslash into an expression, which IDENTIFIED BY refuses. */
 export async function openSession(options: ConnectionOptions): Promise<Session> {
   const session = await connect(options);
   try {
