@@ -13,6 +13,7 @@ import type { Blocked, Plan, Step } from './contract.ts';
 import type { Planner } from './decide.ts';
 import type { Approval } from './decision.ts';
 import { digest } from './digest.ts';
+import { reconcilerStep } from './step.ts';
 
 /**
  * With `quorate.io/approval: required`, an edit of the spec waits until its plan is approved by its hash. Meanwhile the cluster is
@@ -98,15 +99,15 @@ function isInPlace({ reason, steps, blocked, status }: Plan): boolean {
 }
 
 /** The step's arguments are the annotations to write. It consumes the approval. */
-const accept = (spec: string | null, why: string): Step => ({
-  step: 'acceptSpec',
-  why,
-  args: {
-    [approvalAnnotations.acceptedSpec]: spec,
-    ...(spec !== null && { [approvalAnnotations.approvedPlan]: null }),
-    [formatAnnotation]: String(stateFormat),
-  },
-});
+const accept = (spec: string | null, why: string): Step =>
+  reconcilerStep('acceptSpec', {
+    why,
+    args: {
+      [approvalAnnotations.acceptedSpec]: spec,
+      ...(spec !== null && { [approvalAnnotations.approvedPlan]: null }),
+      [formatAnnotation]: String(stateFormat),
+    },
+  });
 
 /** Names fields and never their values, which may be secret. */
 function whyHeld(planner: Planner, resource: KubeObject, hash: string): Blocked {

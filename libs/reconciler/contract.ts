@@ -167,9 +167,9 @@ export interface TouchedObject {
   uid: string;
 }
 
-// Each step knows the type of its own arguments; the table holds them all, so the parameter is contravariant.
-// biome-ignore lint/suspicious/noExplicitAny: `never` would make the table uncallable, `unknown` unfillable.
-export type StepAction = (args: any, context: ActContext) => Promise<StepOutcome>;
+// Quorate's own actions name their arguments, see step.ts.
+// biome-ignore lint/suspicious/noExplicitAny: `never` would make `Engine.steps` uncallable, `unknown` unfillable.
+export type StepAction<Args = any> = (args: Args, context: ActContext) => Promise<StepOutcome>;
 
 export interface Step {
   /** A name in the engine's table of steps. */

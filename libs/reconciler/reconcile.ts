@@ -15,7 +15,7 @@ import {
 import { act, checkHeld, describeFailure } from './act.ts';
 import { inForce, type Ruling, requiresApproval, rule } from './approval.ts';
 import { type Elsewhere, elsewhere, mainChannel } from './channel.ts';
-import type { Engine, Plan, StepAction } from './contract.ts';
+import type { Engine, Plan } from './contract.ts';
 import { decide } from './decide.ts';
 import { type Approval, type Decision, decisionFormat } from './decision.ts';
 import { healthOf } from './health.ts';
@@ -25,6 +25,7 @@ import { patchAsRead } from './patch.ts';
 import { leftAlone, notOurs, type Scope } from './scope.ts';
 import { redact } from './secrets.ts';
 import { exceededLimit } from './spec-limits.ts';
+import type { Annotate } from './step.ts';
 
 export interface ReconcileOptions {
   engine: Engine;
@@ -182,7 +183,7 @@ const isNothingNew = (decision: Decision, { status = {} }: KubeObject): boolean 
 
 /** Writes annotations on the resource, unless it has changed since it was read. */
 const annotate =
-  (type: ResourceType, { metadata: { uid = '', resourceVersion } }: KubeObject): StepAction =>
+  (type: ResourceType, { metadata: { uid = '', resourceVersion } }: KubeObject): Annotate =>
   (annotations, context) =>
     patchAsRead(type, { metadata: { uid, resourceVersion, annotations } }, context);
 

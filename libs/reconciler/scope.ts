@@ -2,6 +2,7 @@ import type { ResourceDefinition } from '../kube/definition.ts';
 import type { KubeObject } from '../kube/object.ts';
 import type { Elsewhere } from './channel.ts';
 import type { Plan } from './contract.ts';
+import { reconcilerStep } from './step.ts';
 
 /** Which clusters an installation manages, if several share a Kubernetes cluster. */
 export interface Scope {
@@ -39,6 +40,6 @@ export function leftAlone(
 export const notOurs = (why: string, handOver?: Elsewhere['handOver']): Plan => ({
   reason: 'NotOurs',
   message: why,
-  steps: handOver ? [{ step: 'handOver', why, args: handOver }] : [],
+  steps: handOver ? [reconcilerStep('handOver', { why, args: handOver })] : [],
   status: undefined,
 });

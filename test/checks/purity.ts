@@ -16,11 +16,11 @@ const entries = [
 const pure = [
   /^libs\/(errors|compat)\//,
   /^libs\/reconciler\/(?!reconcile|act|testing)/,
-  /^libs\/members\/(?!runtime\.ts|(facts|backup)\/observe\.ts|facts\/poll\.ts|steps\/(?!plan\.ts|deletions\.ts)|client\/|testing\/)/,
+  /^libs\/members\/(?!runtime\.ts|(facts|backup)\/observe\.ts|facts\/poll\.ts|steps\/(?!plan\.ts|builder\.ts|deletions\.ts)|client\/|testing\/)/,
   /^libs\/controllers\/[^/]+\/(?!(observe|engine|steps)\.ts)/,
   /^libs\/store\/destination\.ts$/,
   /^libs\/engines\/(planners|names|versions)\.ts$/,
-  /^libs\/engines\/[^/]+\/(?!index\.ts|observe\.ts|steps\/(?!plan\.ts)|steps\.ts|client\/|testing\/)/,
+  /^libs\/engines\/[^/]+\/(?!index\.ts|observe\.ts|steps\/(?!plan\.ts|builder\.ts)|steps\.ts|client\/|testing\/)/,
   /^libs\/kube\/(object|definition|key|merge-patch)\.ts$/,
   /^services\/cli\/replay\/(results|lines)\.ts$|^libs\/inspect\/text\/paint\.ts$/,
 ];

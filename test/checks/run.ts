@@ -4,12 +4,18 @@ import { nameFindings } from './names.ts';
 import { placeFindings } from './places.ts';
 import { purityFindings } from './purity.ts';
 import { readShipped, readSources } from './sources.ts';
+import { stepFindings } from './steps.ts';
 
 /** The rules of the project that no linter knows. Prints each finding and fails if there is one. */
 const files = readSources();
-const findings = [cycleFindings, importFindings, nameFindings, placeFindings, purityFindings].flatMap(
-  (find) => find(files),
-);
+const findings = [
+  cycleFindings,
+  importFindings,
+  nameFindings,
+  placeFindings,
+  purityFindings,
+  stepFindings,
+].flatMap((find) => find(files));
 findings.push(...nameFindings(readShipped()));
 for (const finding of findings) console.error(finding);
 if (findings.length > 0) process.exit(1);

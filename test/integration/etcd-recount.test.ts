@@ -38,7 +38,8 @@ test('members of a full etcd can be made to recount the space freed by compactio
   assert.ok(dbSizeInUseBytes > quotaBytes / 2, 'etcd has not counted it by itself');
 
   const id = alarms[0]?.memberId;
-  const step = () => recount(connectEtcd)({ id, endpoints }, { signal: t.signal } as ActContext);
+  const step = () =>
+    recount(connectEtcd)({ id: id ?? assert.fail(), endpoints }, { signal: t.signal } as ActContext);
   await until('all have counted', async () => {
     assert.equal((await step()).outcome, 'done');
     const report = await Promise.all(clients.map((client) => client.status()));

@@ -3,6 +3,7 @@ import { type BackupSpec, backupResource } from '../../members/backup/backup-res
 import type { BackupFacts } from '../../members/backup/facts.ts';
 import { deleteObject } from '../../members/steps/objects.ts';
 import type { Engine } from '../../reconciler/contract.ts';
+import type { ActionTable } from '../../reconciler/step.ts';
 import { observeBackup } from './observe.ts';
 import { planner } from './planner.ts';
 import { annotateCluster, forgetBackups, stepsOn } from './steps.ts';
@@ -17,10 +18,15 @@ export const backupEngine = (databases: readonly Engine[]): Engine<BackupSpec, B
   observe: observeBackup(databases.filter(({ copying }) => copying !== undefined)),
   // No event reports the progress of its pod or the members' state. A finished backup no longer changes.
   look: { answers: ({ resource }) => (resource?.notes?.ended ? {} : undefined), ask: async () => null },
-  steps: {
+  steps: backupSteps(databases),
+});
+
+const backupSteps = (databases: readonly Engine[]) =>
+  ({
     ...stepsOn(backupResource),
     deletePod: deleteObject,
     tellCluster: annotateCluster(databases),
     forgetBackups,
-  },
-});
+  }) satisfies ActionTable;
+
+export type BackupActions = ReturnType<typeof backupSteps>;

@@ -10,6 +10,10 @@ import { isoSeconds, timeName } from '../../members/backup/time-name.ts';
 import type { CreateObject } from '../../members/steps/objects.ts';
 import type { RecordState } from '../../members/steps/state.ts';
 import { type Condition, labelsOf, type Plan, type Step } from '../../reconciler/contract.ts';
+import { stepBuilder } from '../../reconciler/step.ts';
+import type { BackupActions } from './engine.ts';
+
+const backupStep = stepBuilder<BackupActions>();
 
 export const engineName = 'backup';
 
@@ -152,12 +156,11 @@ function begin(spec: BackupSpec, facts: BackupFacts, nowMs: number, asking: Aski
     steps: [
       note(resource, notes, `${why} is recorded before it starts`),
       ...deletePods(stuck, 'it never started, and its attempt is over'),
-      {
-        step: 'createPod',
+      backupStep('createPod', {
         subject: pod.metadata.name,
         why: `pod ${pod.metadata.name}: runs the ${why}`,
         args,
-      },
+      }),
     ],
   };
 }
@@ -274,17 +277,18 @@ function closing(facts: BackupFacts, notes: StoredBackup, why: string): Plan {
     const { kind, name: subject, uid } = cluster;
     const last = { name, at, isComplete: complete !== undefined, message: end.message };
     const args: AnnotateCluster = { kind, name: subject, uid, of: 'backup', last };
-    steps.push({
-      step: 'tellCluster',
-      subject,
-      why: `${kind} ${subject}: recording the result of the backup`,
-      args,
-    });
+    steps.push(
+      backupStep('tellCluster', {
+        subject,
+        why: `${kind} ${subject}: recording the result of the backup`,
+        args,
+      }),
+    );
   }
   if (folders.length > 0) {
     const args: ForgetBackups = { folders };
     const forgotten = `deleting the Backup resources of ${folders.length} expired backup(s)`;
-    steps.push({ step: 'forgetBackups', why: forgotten, args });
+    steps.push(backupStep('forgetBackups', { why: forgotten, args }));
   }
   return { ...end, steps: [...steps, note(resource, notes, why)], requeueAfterMs: 100 };
 }
@@ -350,5 +354,5 @@ function note(
   why: string,
 ): Step {
   const args: RecordState<StoredBackup> = { uid, resourceVersion, notes };
-  return { step: 'recordNotes', why, args };
+  return backupStep('recordNotes', { why, args });
 }

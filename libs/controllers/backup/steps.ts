@@ -7,15 +7,13 @@ import { stateAnnotation } from '../../members/state.ts';
 import { type CreateObject, createObject } from '../../members/steps/objects.ts';
 import { recordState } from '../../members/steps/state.ts';
 import type { ActContext, Engine, StepAction, StepOutcome } from '../../reconciler/contract.ts';
+import type { ActionTable } from '../../reconciler/step.ts';
 import type { AnnotateCluster, ForgetBackups } from './plan.ts';
 
 /** Records a backup's or drill's result on the cluster's resource, if that still exists. */
 export const annotateCluster =
-  (databases: readonly Engine[]): StepAction =>
-  async (
-    { kind, name, uid, of, last }: AnnotateCluster,
-    { kube, key, signal }: ActContext,
-  ): Promise<StepOutcome> => {
+  (databases: readonly Engine[]): StepAction<AnnotateCluster> =>
+  async ({ kind, name, uid, of, last }, { kube, key, signal }: ActContext): Promise<StepOutcome> => {
     const database = databases.find(({ resource }) => resource.kind === kind);
     if (!database) throw new Error(`there is no kind ${kind}`);
     const type = resourceTypeOf(database.resource);
@@ -44,8 +42,8 @@ export async function forgetBackups(
 
 /** Records a rejection, e.g. by a quota. Otherwise the next plan would only see a missing pod. */
 const createAttempt =
-  (definition: ResourceDefinition): StepAction =>
-  async (args: CreateObject, context: ActContext): Promise<StepOutcome> => {
+  (definition: ResourceDefinition): StepAction<CreateObject> =>
+  async (args, context: ActContext): Promise<StepOutcome> => {
     try {
       return await createObject(args, context);
     } catch (error) {
@@ -70,7 +68,8 @@ const createAttempt =
   };
 
 /** The steps that persist the state of a backup resource of this kind. */
-export const stepsOn = (definition: ResourceDefinition): Record<string, StepAction> => ({
-  recordNotes: recordState(definition),
-  createPod: createAttempt(definition),
-});
+export const stepsOn = (definition: ResourceDefinition) =>
+  ({
+    recordNotes: recordState(definition),
+    createPod: createAttempt(definition),
+  }) satisfies ActionTable;

@@ -1,9 +1,11 @@
 import { resourceTypeOf } from '../../kube/definition.ts';
-import type { ActContext, Engine } from '../../reconciler/contract.ts';
+import type { ActContext, Engine, StepAction } from '../../reconciler/contract.ts';
 import { patchAsRead } from '../../reconciler/patch.ts';
 import { observePreset, readPreset } from './observe.ts';
 import { afterPreset, type PresetFacts, planner, presetIn, type TakePreset } from './plan.ts';
 import type { PresetSpec } from './resource.ts';
+
+export type PresetActions = { takePreset: StepAction<TakePreset> };
 
 /** Wraps an engine so that its clusters apply the Preset that they name. Other clusters are unaffected. */
 export function withPresets(database: Engine): Engine {
@@ -21,7 +23,7 @@ export function withPresets(database: Engine): Engine {
     ...(look && {
       look: { ...look, answers: (facts) => (presetIn(facts) ? undefined : look.answers(facts)) },
     }),
-    steps: { ...database.steps, takePreset },
+    steps: { ...database.steps, takePreset } satisfies PresetActions,
   };
 }
 

@@ -2,6 +2,8 @@ import { z } from 'zod';
 import { mergePatch } from '../../kube/merge-patch.ts';
 import type { Answer, Plan } from '../../reconciler/contract.ts';
 import type { Planner } from '../../reconciler/decide.ts';
+import { stepBuilder } from '../../reconciler/step.ts';
+import type { PresetActions } from './engine.ts';
 import { beyond, leavesOf, onlyAt, valueAt } from './fields.ts';
 import { limits, type PresetSpec, presetResource } from './resource.ts';
 
@@ -9,6 +11,8 @@ import { limits, type PresetSpec, presetResource } from './resource.ts';
  * A Preset is applied once: its values go into the spec, and its limits into an annotation. Later changes to the
  * Preset do not affect the cluster. Pure.
  */
+
+const presetStep = stepBuilder<PresetActions>();
 
 export const takenAnnotation = 'quorate.io/preset';
 
@@ -118,7 +122,7 @@ function take(schema: z.ZodType, spec: unknown, fact: PresetFact): Plan {
   const args: TakePreset = { metadata: { uid, resourceVersion, annotations }, spec: together(filled) };
   const fields = filled.map(([path]) => `spec.${path.join('.')}`);
   const why = `${text} sets ${[...fields, 'its limits'].join(', ')}`;
-  const steps = [{ step: 'takePreset', why, args }];
+  const steps = [presetStep('takePreset', { why, args })];
   return { reason: presetReasons.taking, message: why, steps, status: undefined };
 }
 

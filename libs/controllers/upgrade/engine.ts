@@ -1,13 +1,15 @@
 import { resourceTypeOf } from '../../kube/definition.ts';
 import type { KubeObject } from '../../kube/object.ts';
 import { stateAnnotation } from '../../members/state.ts';
-import { recordState } from '../../members/steps/state.ts';
-import type { ActContext, Engine, StepOutcome } from '../../reconciler/contract.ts';
+import { type RecordState, recordState } from '../../members/steps/state.ts';
+import type { ActContext, Engine, StepAction, StepOutcome } from '../../reconciler/contract.ts';
 import { patchAsRead } from '../../reconciler/patch.ts';
 import { editTo, isPinned, upgradeAnnotation, versionAndBuild } from './clusters.ts';
 import { observeUpgrade } from './observe.ts';
 import { planner, type SetVersion, type UpgradeFacts } from './plan.ts';
 import { type UpgradeSpec, upgradeResource, upgradeType } from './resource.ts';
+
+export type UpgradeActions = { recordNotes: StepAction<RecordState>; setVersion: StepAction<SetVersion> };
 
 /** An Upgrade has its own reconciles. They only set the version in the clusters' specs. */
 export function upgradeEngine(databases: readonly Engine[]): Engine<UpgradeSpec, UpgradeFacts> {
@@ -36,7 +38,7 @@ export function upgradeEngine(databases: readonly Engine[]): Engine<UpgradeSpec,
     ...planner,
     owned: [],
     observe: (context) => observeUpgrade(databases, context),
-    steps: { recordNotes: recordState(upgradeResource), setVersion },
+    steps: { recordNotes: recordState(upgradeResource), setVersion } satisfies UpgradeActions,
   };
 }
 

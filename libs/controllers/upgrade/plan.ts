@@ -3,13 +3,17 @@ import { durationMs } from '../../members/spec/duration.ts';
 import type { RecordState } from '../../members/steps/state.ts';
 import type { Blocked, Plan, Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
+import { stepBuilder } from '../../reconciler/step.ts';
 import { type ClusterFact, isBehind, overreach } from './clusters.ts';
+import type { UpgradeActions } from './engine.ts';
 import { type UpgradeSpec, type UpgradeState, upgradeResource, waveEnds } from './resource.ts';
 
 /**
  * An Upgrade edits each cluster's version as a user would, and the clusters' reconciles do the rest. It persists its
  * state on its resource before acting on it. Pure.
  */
+
+const upgradeStep = stepBuilder<UpgradeActions>();
 
 export const upgradeState = z.object({
   /** A digest of what it began with. */
@@ -166,7 +170,7 @@ function goOn(world: World, notes: State): Decided {
     const steps = next.map(({ name: cluster, version: from }): Step => {
       const args: SetVersion = { kind: spec.kind, cluster, from, to: spec.to };
       const why = `${cluster}: from ${from} to ${spec.to}, in wave ${notes.wave + 1}`;
-      return { step: 'setVersion', subject: cluster, why, args };
+      return upgradeStep('setVersion', { subject: cluster, why, args });
     });
     const message = `${some(next.map(({ name }) => name))}: to ${spec.to}`;
     return { state: 'Running', reason: 'Upgrading', message, steps, requeueAfterMs: 1000 };
@@ -257,7 +261,7 @@ const refused = (reason: string, blocked: Blocked): Decided => ({
 
 function note({ resource }: World, notes: State, reason: string, message: string): Decided {
   const args: RecordState<State> = { uid: resource.uid, resourceVersion: resource.resourceVersion, notes };
-  return { state: 'Running', reason, message, steps: [{ step: 'recordNotes', why: message, args }] };
+  return { state: 'Running', reason, message, steps: [upgradeStep('recordNotes', { why: message, args })] };
 }
 
 const end = (world: World, notes: State, state: 'Stopped' | 'Complete', message: string): Decided =>

@@ -39,6 +39,7 @@ import {
 } from './situations/membership.ts';
 import { featuresBetween, featuresChanged, rolling, versionRefused } from './situations/rolling-update.ts';
 import { statusOf } from './status.ts';
+import type { MongodbActions } from './steps/builder.ts';
 import { endpointOf, releaseBackupLock } from './steps/plan.ts';
 import { withTls } from './tls.ts';
 import { isReachable, namesIn, see, type World } from './topology.ts';
@@ -85,7 +86,7 @@ const lockAbandoned: Situation<World> = {
   },
 };
 
-const usersChanged = usersUpdated<World>(({ primary }) => {
+const usersChanged = usersUpdated<World, MongodbActions>(({ primary }) => {
   const { access } = primary?.report ?? {};
   return primary && access && { name: primary.name, access, place: endpointOf(primary) };
 });

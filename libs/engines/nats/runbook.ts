@@ -35,6 +35,7 @@ import { whyIrreplaceable } from './nodes.ts';
 import type { NatsSpec } from './resource.ts';
 import { type NatsMemberStatus, natsRules } from './rules.ts';
 import { tlsNeedsRestart, withEarlierPods, withTls } from './security.ts';
+import { natsStep } from './steps/builder.ts';
 import { storeLimitOutgrown } from './store-limit.ts';
 import { unheard } from './unheard-members.ts';
 
@@ -79,10 +80,11 @@ const voterGone: Situation = {
     )
       return { message: 'waiting for all members to respond to the meta leader', requeueAfterMs: 500 };
     const gone = peers.find((peer) => !pods.some(({ name }) => name === peer.name));
-    if (!gone) return undefined;
+    const ip = pods[0]?.ip;
+    if (!gone || !ip) return undefined;
     const why = `${gone.name}: its data is lost; removing it from the meta group`;
-    const args = { ip: pods[0]?.ip, id: gone.id };
-    return { message: why, steps: [{ step: 'removePeer', why, args }], requeueAfterMs: 500 };
+    const args = { ip, id: gone.id };
+    return { message: why, steps: [natsStep('removePeer', { why, args })], requeueAfterMs: 500 };
   },
 };
 
@@ -93,19 +95,18 @@ const leaving: Situation = {
     const { pods, template, cluster } = world;
     const numberOf = (name: string) => memberNumber(cluster.name, name) ?? 0;
     const last = pods.toSorted((a, b) => numberOf(b.name) - numberOf(a.name))[0];
-    if (!last || pods.length <= template.members) return undefined;
+    if (!last?.ip || pods.length <= template.members) return undefined;
     const { name, ip } = last;
     const why = `${name}: ${pods.length} members, ${template.members} desired`;
     const claim = pvcOf(world, numberOf(name));
     return {
       message: why,
       steps: [
-        {
-          step: 'moveStreams',
+        natsStep('moveStreams', {
           subject: name,
           why: `${name}: moving its streams to other members`,
           args: { ip, name },
-        },
+        }),
         { ...deletePod(last, why), disruptive: true },
         ...(claim ? [deletePvc(claim, why)] : []),
       ],

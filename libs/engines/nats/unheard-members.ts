@@ -5,6 +5,7 @@ import { wantedNames } from '../../members/world.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { NatsSpec } from './resource.ts';
 import type { NatsMemberStatus } from './rules.ts';
+import { natsStep } from './steps/builder.ts';
 
 /**
  * NATS 2.10.23 and later 2.10 releases occasionally start in a state where they receive Raft messages but never send
@@ -62,12 +63,11 @@ export const unheard: Situation<World<NatsSpec, Answer<NatsMemberStatus>>> = {
     return {
       message: why,
       steps: [
-        {
-          step: 'awaitVoice',
+        natsStep('awaitVoice', {
           subject: pod.name,
           why: `${pod.name}: waiting for it to respond to its peers`,
-          args: { name, ips },
-        },
+          args: { name: pod.name, ips },
+        }),
         { ...deletePod(pod, why), disruptive: true },
       ],
       requeueAfterMs: 500,

@@ -58,6 +58,7 @@ import {
 } from './situations/upgrade.ts';
 import { sourceLines } from './source/mode.ts';
 import { statusOf } from './status.ts';
+import type { PostgresActions } from './steps/builder.ts';
 import { processOf } from './steps/plan.ts';
 import { withTls } from './tls.ts';
 import { isRunningPrimary, serversOf, streamingReplicas, type World } from './topology.ts';
@@ -111,7 +112,7 @@ const promoting = [switchingOver, failingOver].map((first) =>
   meanwhile<World>(first, returning, settingsReloaded, correctingDown),
 );
 
-const usersChanged = usersUpdated<World>(({ primary }) =>
+const usersChanged = usersUpdated<World, PostgresActions>(({ primary }) =>
   isRunningPrimary(primary) && !primary.report.standby
     ? { name: primary.name, access: primary.report.access, place: processOf(primary) }
     : undefined,

@@ -4,6 +4,7 @@ import { metadata } from '../objects/owned.ts';
 import type { Rules, Template } from '../rules.ts';
 import type { Cause } from '../status/degraded.ts';
 import type { ApplyBinding } from '../steps/binding.ts';
+import { sharedStep } from '../steps/builder.ts';
 import { publishedFiles } from '../tls/certificates.ts';
 import type { World } from '../world.ts';
 import { type Address, addressFor, type BindingFact, bindingEntries, readBindingNamed } from './binding.ts';
@@ -92,7 +93,7 @@ export function userBindingSteps(
       authority: publishedFiles(pods, template.tls?.clients?.own, template) ?? null,
     };
     const why = `Secret ${name}: holds the connection details of user ${user.name}`;
-    return [{ step: 'applyBinding', subject: name, why, args, independent: true }];
+    return [sharedStep('applyBinding', { subject: name, why, args, independent: true })];
   });
 }
 

@@ -1,5 +1,6 @@
 import type { Step } from '../../reconciler/contract.ts';
 import { metadata } from '../objects/owned.ts';
+import { sharedStep } from '../steps/builder.ts';
 import type { CreateMetricsPassword } from '../steps/password.ts';
 import type { World } from '../world.ts';
 import { metricsUserOf } from './source.ts';
@@ -10,5 +11,5 @@ export function ensureMetricsPassword({ rules, cluster, template, facts }: World
   if (!user || !facts.users?.ok || facts.users.value[user.name] !== null) return [];
   const args: CreateMetricsPassword = { metadata: metadata(rules, cluster, user.secret) };
   const why = `Secret ${user.secret}: holds the password of the metrics exporter`;
-  return [{ step: 'createMetricsPassword', subject: user.secret, why, args, independent: true }];
+  return [sharedStep('createMetricsPassword', { subject: user.secret, why, args, independent: true })];
 }

@@ -1,6 +1,7 @@
 import type { Answer, Step } from '../../reconciler/contract.ts';
 import type { NodeFact } from '../facts/facts.ts';
 import { zoneAnnotation } from '../objects/pod.ts';
+import { sharedStep } from '../steps/builder.ts';
 import type { SetZone } from '../steps/objects.ts';
 import type { World } from '../world.ts';
 
@@ -22,7 +23,7 @@ export const annotateZones = ({ pods, facts }: World): Step[] =>
     if (!awaitsZone || deleting || zone === undefined) return [];
     const args: SetZone = { name, uid, annotations: { [zoneAnnotation]: zone } };
     const why = `pod ${name}: setting its zone to ${zone}`;
-    return [{ step: 'setZone', subject: name, why, args, independent: true }];
+    return [sharedStep('setZone', { subject: name, why, args, independent: true })];
   });
 
 function zoneOf(node: Answer<NodeFact | null> | undefined): string | undefined {

@@ -7,6 +7,7 @@ import { kindName } from '../names.ts';
 import { ensurePassword } from '../situations/password.ts';
 import { whyLoginPending } from '../status/open.ts';
 import type { ApplyBinding } from '../steps/binding.ts';
+import { sharedStep } from '../steps/builder.ts';
 import { deletions } from '../steps/deletions.ts';
 import type { ApplyObject, MarkBootstrapped, SetLabels } from '../steps/objects.ts';
 import { followSpec } from '../storage/growth.ts';
@@ -34,7 +35,7 @@ export function ensureLabels({ rules, cluster, pods, claims, services, budgets }
       .map(({ name, uid, group }): Step => {
         const args: SetLabels = { type, name, uid, labels: ownLabels(rules, cluster, name, group) };
         const why = `${kindName(type)} ${name}: restoring the labels that Quorate selects it by`;
-        return { step: 'setLabels', subject: name, why, args };
+        return sharedStep('setLabels', { subject: name, why, args });
       });
   return [
     ...changed('pod', pods),
@@ -50,12 +51,11 @@ const markBootstrapped = ({ pods }: World): Step[] =>
     .filter(({ mayBegin, ready, deleting }) => mayBegin && ready && !deleting)
     .map(({ name, uid }): Step => {
       const args: MarkBootstrapped = { name, uid };
-      return {
-        step: 'noteBegun',
+      return sharedStep('noteBegun', {
         subject: name,
         why: `pod ${name}: marking its member as bootstrapped`,
         args,
-      };
+      });
     });
 
 /** Ensures the Services and the connection Secret. `formed`: whether clients may connect. */
@@ -81,7 +81,7 @@ export function ensureServices(world: World, formed: boolean): Step[] {
     const isCounted = (present?.lastNumber ?? -1) >= (lastNumberOn(service) ?? -1);
     if (!needsUpdate(present, serviceShape(service)) && (isCounted || present?.deleting)) return [];
     const args: ApplyObject = { type: 'service', object: service };
-    return [{ step: 'applyService', subject: name, why: `Service ${name}: ${purpose}`, args }];
+    return [sharedStep('applyService', { subject: name, why: `Service ${name}: ${purpose}`, args })];
   });
   return [...steps, ...ensureExternalServices(world, formed), ...ensureBinding(world)];
 }
@@ -103,7 +103,7 @@ function ensureExternalServices(world: World, formed: boolean): Step[] {
     const { name } = object.metadata;
     const args: ApplyObject = { type: 'service', object };
     const why = `Service ${name}: routes clients from outside the Kubernetes cluster`;
-    return { step: 'applyService', subject: name, why, args };
+    return sharedStep('applyService', { subject: name, why, args });
   });
   return [...steps, ...deleteExternalServices(world)].map((step) => ({ ...step, independent: true }));
 }
@@ -139,7 +139,7 @@ function ensureBinding(world: World): Step[] {
     ...(template.tls && { nowMs }),
   };
   const why = `Secret ${name}: holds the connection details for applications`;
-  return [{ step: 'applyBinding', subject: name, why, args, independent: true }];
+  return [sharedStep('applyBinding', { subject: name, why, args, independent: true })];
 }
 
 /**
@@ -168,7 +168,7 @@ function ensurePdb(world: World, least: number, group?: string, exempt?: string[
   const args: ApplyObject = { type: 'budget', object: budget };
   return [
     ...deletions({ type: 'budget', objects: others }, 'it has another kind of limit, and is recreated'),
-    { step: 'applyBudget', subject: name, why, args },
+    sharedStep('applyBudget', { subject: name, why, args }),
   ];
 }
 

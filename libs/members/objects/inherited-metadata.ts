@@ -1,5 +1,6 @@
 import type { Step } from '../../reconciler/contract.ts';
 import { sortedJson } from '../../reconciler/digest.ts';
+import { sharedStep } from '../steps/builder.ts';
 import type { InheritMetadata } from '../steps/inherit-metadata.ts';
 import type { World } from '../world.ts';
 
@@ -10,5 +11,5 @@ export function ensureInheritedMetadata({ shared, resource }: World): Step[] {
   if (sortedJson(wanted) === sortedJson(before)) return [];
   const args: InheritMetadata = { uid: resource.uid, wanted, before };
   const why = "applying spec.inheritedMetadata to the cluster's objects";
-  return [{ step: 'inheritMetadata', why, args, independent: true }];
+  return [sharedStep('inheritMetadata', { why, args, independent: true })];
 }

@@ -3,6 +3,7 @@ import type { Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
 import { metricsPortOf } from '../monitoring/source.ts';
 import type { SharedSpec } from '../spec/cluster-fields.ts';
+import { sharedStep } from '../steps/builder.ts';
 import type { ApplyNetworkPolicy, DeleteNetworkPolicy } from '../steps/network-policy.ts';
 import type { World } from '../world.ts';
 import { isAsAsked, madeForAnnotation } from './made-with.ts';
@@ -69,7 +70,11 @@ export function ensureNetworkPolicy(world: World): Step[] {
   if (!shared?.networkPolicy) {
     const args: DeleteNetworkPolicy = { uid };
     return [
-      { ...step, step: 'deleteNetworkPolicy', why: `NetworkPolicy ${name}: is no longer in the spec`, args },
+      sharedStep('deleteNetworkPolicy', {
+        ...step,
+        why: `NetworkPolicy ${name}: is no longer in the spec`,
+        args,
+      }),
     ];
   }
   const object = networkPolicy(world, shared.networkPolicy);
@@ -80,5 +85,5 @@ export function ensureNetworkPolicy(world: World): Step[] {
   if (isCurrent) return [];
   const args: ApplyNetworkPolicy = { uid, object };
   const why = `NetworkPolicy ${name}: restricts the peer and admin ports to the members and Quorate`;
-  return [{ ...step, step: 'applyNetworkPolicy', why, args }];
+  return [sharedStep('applyNetworkPolicy', { ...step, why, args })];
 }

@@ -1,6 +1,7 @@
 import { labels } from '../../kube/object.ts';
 import type { Step } from '../../reconciler/contract.ts';
 import type { PodFact } from '../facts/facts.ts';
+import { sharedStep } from '../steps/builder.ts';
 import type { SetLabels } from '../steps/objects.ts';
 import type { World } from '../world.ts';
 
@@ -17,5 +18,5 @@ export const giveRole = (role: string, pod: PodFact): Step[] =>
 
 function setRole({ name, uid }: PodFact, role: string | null, why: string): Step {
   const args: SetLabels = { type: 'pod', name, uid, labels: { [labels.role]: role } };
-  return { step: 'setLabels', subject: name, why: `pod ${name}: ${why}`, args };
+  return sharedStep('setLabels', { subject: name, why: `pod ${name}: ${why}`, args });
 }

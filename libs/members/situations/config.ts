@@ -1,5 +1,6 @@
 import type { Step } from '../../reconciler/contract.ts';
 import type { PodFact } from '../facts/facts.ts';
+import { sharedStep } from '../steps/builder.ts';
 import type { ApplyConfig } from '../steps/config.ts';
 import type { Situation, World } from '../world.ts';
 
@@ -45,7 +46,7 @@ export const configReloaded: Situation = {
       const args: ApplyConfig = { name, uid, ip, text: config.text };
       const how = ip === null ? 'for its next start' : 'without a restart';
       const why = isConfigOnly ? 'gets the updated cluster state' : `gets ${config.path} ${how}`;
-      return { step: 'takeConfig', subject: name, why: `pod ${name}: ${why}`, args };
+      return sharedStep('takeConfig', { subject: name, why: `pod ${name}: ${why}`, args });
     });
     const what = isConfigOnly ? "the cluster state in the members' configuration" : config.path;
     return { message: `${what} has changed: applying it to ${pods.length} members`, steps };

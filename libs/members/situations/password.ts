@@ -3,6 +3,7 @@ import { labels } from '../../kube/object.ts';
 import type { Blocked, Step } from '../../reconciler/contract.ts';
 import { passwordLine, passwordSecretName } from '../auth/password.ts';
 import { metadata, ownerReference } from '../objects/owned.ts';
+import { sharedStep } from '../steps/builder.ts';
 import type { KeepPassword, SetPassword } from '../steps/password.ts';
 import { withState } from '../storage/pvc-retention.ts';
 import type { Decided, Situation, World } from '../world.ts';
@@ -13,7 +14,7 @@ const factOf = ({ facts }: World) => (facts.password?.ok ? facts.password.value 
 
 function stepOf(
   { rules, cluster, template }: World,
-  step: string,
+  step: 'createPassword' | 'changePassword',
   why: string,
   more: Partial<SetPassword> = {},
 ): Step {
@@ -24,7 +25,7 @@ function stepOf(
     ...(template.password?.members === true && { hasMembers: true }),
     ...more,
   };
-  return { step, subject: name, why: `Secret ${name}: ${why}`, args };
+  return sharedStep(step, { subject: name, why: `Secret ${name}: ${why}`, args });
 }
 
 /** The password is retained as long as the PVCs, unless those are about to be deleted. */
@@ -48,7 +49,7 @@ export function ensurePassword(world: World): Step[] {
     ],
   };
   const why = `Secret ${name}: retained as long as the PVCs, whose data needs this password`;
-  return [{ step: 'keepPassword', subject: name, why, args }];
+  return [sharedStep('keepPassword', { subject: name, why, args })];
 }
 
 const lost = ({ cluster, template }: World, [holder]: string[]): Blocked => ({

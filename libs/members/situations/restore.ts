@@ -9,6 +9,7 @@ import { servesIn } from '../facts/serving.ts';
 import { type ClusterName, memberHost } from '../names.ts';
 import { ownerReference } from '../objects/owned.ts';
 import { isOpen } from '../state.ts';
+import { sharedStep } from '../steps/builder.ts';
 import type { CreateObject } from '../steps/objects.ts';
 import { recordState } from '../steps/plan.ts';
 import { certificateFiles, clientFiles } from '../tls/certificates.ts';
@@ -125,5 +126,5 @@ function createLoader(world: World, origin: Origin, receivers: number[], why: st
     },
   });
   const args: CreateObject = { type: 'pod', object };
-  return { step: 'createPod', subject: name, why, args };
+  return sharedStep('createPod', { subject: name, why, args });
 }

@@ -8,8 +8,10 @@ import { templateOf } from '../objects/member-template.ts';
 import { amountOf } from '../spec/quantity.ts';
 import { isSameRelease } from '../spec/versions.ts';
 import { differingFields } from '../status/spec-applied.ts';
+import { type Evidence, sharedStep } from '../steps/builder.ts';
 import { deletePod, restartAs } from '../steps/plan.ts';
 import type { ResizePod } from '../steps/resize.ts';
+import type { SharedActions } from '../steps/table.ts';
 import { isCertificateUrgent } from '../tls/certificates.ts';
 import { pvcOfPod, type World } from '../world.ts';
 import { canReloadConfig, hasExited } from './config.ts';
@@ -125,12 +127,12 @@ export function lossBy(world: World, pod: PodFact, { by, because }: PodUpdate): 
  * Except for a resize, the step takes the member down briefly, and a recreated pod keeps its data only on a PVC. The
  * engine decides whether that is safe. For `evidence`, see `deletePod`.
  */
-export function updatePod(
+export function updatePod<Actions extends Record<'setImage' | 'deletePod', unknown> = SharedActions>(
   world: World,
   pod: PodFact,
   { by, version }: PodUpdate,
   why: string,
-  evidence: object = {},
+  evidence: NoInfer<Evidence<Actions, 'setImage' | 'deletePod'>> = {},
 ): Step {
   const { name, uid } = pod;
   if (by === 'image') return { ...restartAs(world, pod, version, why, evidence), disruptive: true };
@@ -146,5 +148,5 @@ export function updatePod(
     },
     ...evidence,
   };
-  return { step: 'resizePod', subject: name, why, args };
+  return sharedStep('resizePod', { subject: name, why, args });
 }

@@ -1,11 +1,13 @@
-import { type AccessFact, accessChange } from '../auth/users.ts';
+import type { ArgsOf } from '../../reconciler/step.ts';
+import { type AccessChange, type AccessFact, accessChange } from '../auth/users.ts';
+import { type ExpectedActions, sharedStep } from '../steps/builder.ts';
 import type { Decided, Situation, World } from '../world.ts';
 
 /** The primary, the users last applied to it, and how a step connects to it. */
-interface Leader {
+interface Leader<Action> {
   name: string;
   access: AccessFact;
-  place: object;
+  place: Omit<ArgsOf<Action>, keyof AccessChange>;
 }
 
 /** Of many users, a reconcile reads only some Secrets. */
@@ -20,8 +22,11 @@ function unread({ template, facts }: World, present: AccessFact): Decided | unde
 }
 
 /** Users and databases are changed on the primary, and reach the other members by replication. */
-export const usersUpdated = <Where extends World>(
-  leaderOf: (world: Where) => Leader | undefined,
+export const usersUpdated = <
+  Where extends World,
+  Actions extends { changeAccess: unknown } = ExpectedActions,
+>(
+  leaderOf: (world: Where) => Leader<Actions['changeAccess']> | undefined,
 ): Situation<Where> => ({
   reason: 'UsersChanged',
   decide(world) {
@@ -29,7 +34,11 @@ export const usersUpdated = <Where extends World>(
     const change = leader && accessChange(world, leader.access);
     if (!change) return leader && unread(world, leader.access);
     const { why, ...args } = change;
-    const step = { step: 'changeAccess', subject: leader.name, why, args: { ...leader.place, ...args } };
+    const step = sharedStep('changeAccess', {
+      subject: leader.name,
+      why,
+      args: { ...leader.place, ...args },
+    });
     return { message: why, steps: [step] };
   },
 });

@@ -12,6 +12,7 @@ import { madeForAnnotation, pvcSizeOf } from '../objects/made-with.ts';
 import { ownerReference } from '../objects/owned.ts';
 import { amountOf } from '../spec/quantity.ts';
 import { hasBootstrapped } from '../state.ts';
+import { sharedStep } from '../steps/builder.ts';
 import type { CreateObject, DeleteObject, SetZone } from '../steps/objects.ts';
 import { certificateFiles, clientFiles } from '../tls/certificates.ts';
 import { memberNumbers, type World } from '../world.ts';
@@ -113,13 +114,15 @@ export function sourceSteps(world: World): Step[] {
   const own = { subject, independent: true } as const;
   if (!pod) {
     const args: CreateObject | undefined = wanted && { type: 'pod', object: wanted };
-    return args ? [{ ...own, step: 'createPod', why: `pod ${subject}: connects to spec.source`, args }] : [];
+    return args
+      ? [sharedStep('createPod', { ...own, why: `pod ${subject}: connects to spec.source`, args })]
+      : [];
   }
   if (pod.ownerUid !== world.cluster.uid) return [];
   if (pod.isOnLostNode) {
     // Its kubelet may never confirm the deletion, and no promotion can finish without the pod.
     const args: DeleteObject = { type: 'pod', name: subject, uid: pod.uid, force: true };
-    return [{ ...own, step: 'deletePod', why: `pod ${subject}: its node is unreachable`, args }];
+    return [sharedStep('deletePod', { ...own, why: `pod ${subject}: its node is unreachable`, args })];
   }
   if (pod.deleting) return [];
   if (!isCurrent(wanted, pod) || !hasVariables(inheritedIn(world), pod.env))
@@ -127,7 +130,9 @@ export function sourceSteps(world: World): Step[] {
   const order = wanted?.metadata.annotations?.[orderAnnotation] ?? '';
   if (pod.order === order) return [];
   const args: SetZone = { name: subject, uid: pod.uid, annotations: { [orderAnnotation]: order } };
-  return [{ ...own, step: 'annotatePod', why: `pod ${subject}: passing on the phase and the primary`, args }];
+  return [
+    sharedStep('annotatePod', { ...own, why: `pod ${subject}: passing on the phase and the primary`, args }),
+  ];
 }
 
 /** The pod's report on the current phase. Until there is one, `trouble` or `activity` says why. */

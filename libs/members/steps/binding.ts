@@ -40,8 +40,8 @@ function annotationFor(before: Entries, after: Entries): string | undefined {
 
 /** Ensures the connection Secret, and adopts that of an earlier cluster with this name. */
 export const applyBinding =
-  (rules: Rules): StepAction =>
-  async (args: ApplyBinding, context: ActContext): Promise<StepOutcome> => {
+  (rules: Rules): StepAction<ApplyBinding> =>
+  async (args, context: ActContext): Promise<StepOutcome> => {
     const { metadata, address, passwordVersion, passwordFrom, authority: files, nowMs } = args;
     const { key, kube, signal } = context;
     const read = (name: string) => kube.get(resourceTypes.secret, key.namespace, name, signal);

@@ -77,8 +77,8 @@ export interface ChangeIssuer {
  * adopt it.
  */
 export const changeIssuer =
-  (definition: ResourceDefinition): StepAction =>
-  async (args: ChangeIssuer, context: ActContext): Promise<StepOutcome> => {
+  (definition: ResourceDefinition): StepAction<ChangeIssuer> =>
+  async (args, context: ActContext): Promise<StepOutcome> => {
     const { certificate, before, resource, issuer } = args;
     const { kube, key, signal } = context;
     // cert-manager can make its Certificate the Secret's controller, and there can be only one.

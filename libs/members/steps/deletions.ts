@@ -1,6 +1,7 @@
 import type { Step } from '../../reconciler/contract.ts';
 import type { OwnedFact } from '../facts/facts.ts';
 import { kindName } from '../names.ts';
+import { sharedStep } from './builder.ts';
 import type { DeleteObject } from './objects.ts';
 
 export interface Tier {
@@ -22,5 +23,5 @@ export const deletions = ({ type, objects }: Tier, why: string): Step[] =>
     .map((object): Step => {
       const { name, uid } = object;
       const args: DeleteObject = { type, name, uid };
-      return { step: stepNames[type], subject: name, why: `${kindName(type)} ${name}: ${why}`, args };
+      return sharedStep(stepNames[type], { subject: name, why: `${kindName(type)} ${name}: ${why}`, args });
     });

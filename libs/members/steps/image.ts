@@ -28,9 +28,9 @@ interface Pod extends KubeObject {
  * Changes a pod's image in place. The kubelet restarts the container, and the pod keeps its uid, IP and volumes. The
  * current container ID is recorded, to tell when the restart has happened.
  */
-export function setImage(rules: Rules): StepAction {
+export function setImage(rules: Rules): StepAction<SetImage> {
   const isMember = ({ name }: { name: string }): boolean => name === rules.name;
-  return async (args: SetImage, { key, kube, signal }: ActContext): Promise<StepOutcome> => {
+  return async (args, { key, kube, signal }: ActContext): Promise<StepOutcome> => {
     const { name, uid, resourceVersion: seen, version, image } = args;
     const pod = (await kube.get(resourceTypes.pod, key.namespace, name, signal)) as Pod | undefined;
     if (pod?.metadata.uid !== uid || pod.metadata.deletionTimestamp !== undefined) {

@@ -60,8 +60,8 @@ function changes(
 }
 
 export const inheritMetadata =
-  ({ resource }: Rules): StepAction =>
-  async ({ uid, wanted, before }: InheritMetadata, context: ActContext) => {
+  ({ resource }: Rules): StepAction<InheritMetadata> =>
+  async ({ uid, wanted, before }, context: ActContext) => {
     const { key, kube, signal } = context;
     for (const [type, { metadata }] of await objectsOf(uid, context)) {
       const labels = changes(metadata.labels, before.labels, wanted.labels);

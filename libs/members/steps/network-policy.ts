@@ -49,16 +49,16 @@ async function mark(
 }
 
 export const applyNetworkPolicy =
-  (rules: Rules): StepAction =>
-  async ({ uid, object }: ApplyNetworkPolicy, context: ActContext) => {
+  (rules: Rules): StepAction<ApplyNetworkPolicy> =>
+  async ({ uid, object }, context: ActContext) => {
     if (context.resource?.metadata.annotations?.[policyAnnotation] === undefined)
       await mark(rules, uid, 'true', context);
     return applyObject({ type: 'networkPolicy', object }, context);
   };
 
 export const deleteNetworkPolicy =
-  (rules: Rules): StepAction =>
-  async ({ uid }: DeleteNetworkPolicy, context: ActContext) => {
+  (rules: Rules): StepAction<DeleteNetworkPolicy> =>
+  async ({ uid }, context: ActContext) => {
     const { key, kube, signal } = context;
     const policy = await kube.get(resourceTypes.networkPolicy, key.namespace, key.name, signal);
     const own = policy && controllerOf(policy)?.uid === uid ? policy.metadata.uid : undefined;

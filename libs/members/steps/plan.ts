@@ -11,9 +11,11 @@ import { type StoredState, seedNumbers } from '../state.ts';
 import { taken, withState } from '../storage/pvc-retention.ts';
 import { newPvcOf } from '../storage/size.ts';
 import { pvcOf, type World } from '../world.ts';
+import { type Evidence, sharedStep } from './builder.ts';
 import type { SetImage } from './image.ts';
 import type { CreateObject, DeleteObject } from './objects.ts';
 import type { RecordState } from './state.ts';
+import type { SharedActions } from './table.ts';
 
 /** Builders for plan steps. Each step carries its reason and the data for its precondition. Pure. */
 
@@ -34,7 +36,7 @@ export function recordState<Stored extends StoredState>(
     ...(annotations && { annotations }),
     ...(beginsNonRoot(world) && { annotations: { ...annotations, [nonRootAnnotation]: 'true' } }),
   };
-  return { step: 'recordNotes', why, args };
+  return sharedStep('recordNotes', { why, args });
 }
 
 /** The first state is being recorded, and root has written to none of the PVCs that the cluster may adopt. */
@@ -67,7 +69,7 @@ export function createPvc(world: World, number: number): Step[] {
     claim.metadata.annotations = { ...claim.metadata.annotations, [originAnnotation]: sortedJson(origin) };
   const args: CreateObject = { type: 'claim', object: claim };
   const why = `PVC ${claim.metadata.name}: holds the member's data`;
-  return [{ step: 'createClaim', subject: claim.metadata.name, why, args }];
+  return [sharedStep('createClaim', { subject: claim.metadata.name, why, args })];
 }
 
 /** Creates a member's pod, and its PVC if the cluster uses them. */
@@ -90,7 +92,7 @@ export function createMember(world: World, number: number, start: unknown, why: 
     ranAsRoot,
   });
   const args: CreateObject = { type: 'pod', object };
-  return [...claim, { step: 'createPod', subject: name, why: `pod ${name}: ${why}`, args }];
+  return [...claim, sharedStep('createPod', { subject: name, why: `pod ${name}: ${why}`, args })];
 }
 
 /** Until a restored cluster has formed, each new member starts from its share of the backup. */
@@ -99,15 +101,23 @@ function prefixOf({ resource: { origin }, notes, rules }: World, number: number)
   return { origin, share: { index: seedNumbers(notes).indexOf(number), of: notes.seeds } };
 }
 
-/** Deletes exactly this pod. An engine's step can recheck `evidence` before deleting. */
-export function deletePod({ name, uid }: PodFact, why: string, evidence: object = {}): Step {
+/** Deletes exactly this pod. To pass `evidence`, name the engine's `Actions`, whose step rechecks it. */
+export function deletePod<Actions extends Record<'deletePod', unknown> = SharedActions>(
+  { name, uid }: PodFact,
+  why: string,
+  evidence: NoInfer<Evidence<Actions, 'deletePod'>> = {},
+): Step {
   const args: DeleteObject = { type: 'pod', name, uid, ...evidence };
-  return { step: 'deletePod', subject: name, why, args };
+  return sharedStep('deletePod', { subject: name, why, args });
 }
 
-export function deletePvc({ name, uid }: PvcFact, why: string, evidence: object = {}): Step {
+export function deletePvc<Actions extends Record<'deleteClaim', unknown> = SharedActions>(
+  { name, uid }: PvcFact,
+  why: string,
+  evidence: NoInfer<Evidence<Actions, 'deleteClaim'>> = {},
+): Step {
   const args: DeleteObject = { type: 'claim', name, uid, ...evidence };
-  return { step: 'deleteClaim', subject: name, why, args };
+  return sharedStep('deleteClaim', { subject: name, why, args });
 }
 
 /** Deletes an unused object, e.g. an unscheduled pod, unless it has changed since it was observed. */
@@ -115,7 +125,7 @@ export function deleteUnused(type: 'pod' | 'claim', fact: PodFact | PvcFact, why
   const { name, uid, resourceVersion } = fact;
   const args: DeleteObject = { type, name, uid, resourceVersion };
   const step = type === 'pod' ? 'deletePod' : 'deleteClaim';
-  return { step, subject: name, why: `${kindName(type)} ${name}: ${why}`, args };
+  return sharedStep(step, { subject: name, why: `${kindName(type)} ${name}: ${why}`, args });
 }
 
 /** Changes the image of a pod that is not in use, unless the pod has changed since it was observed. */
@@ -123,17 +133,17 @@ export function setImage({ template }: World, pod: PodFact, version: string, why
   const { name, uid, resourceVersion } = pod;
   const image = template.imageOf(version);
   const args: SetImage = { name, uid, resourceVersion, image, version };
-  return { step: 'setImage', subject: name, why: `pod ${name}: image ${image}: ${why}`, args };
+  return sharedStep('setImage', { subject: name, why: `pod ${name}: image ${image}: ${why}`, args });
 }
 
 /** Changes the version of a member in place, which restarts its process. `evidence` as in `deletePod`. */
-export function restartAs(
+export function restartAs<Actions extends Record<'setImage', unknown> = SharedActions>(
   { template }: World,
   { name, uid }: PodFact,
   version: string,
   why: string,
-  evidence: object = {},
+  evidence: NoInfer<Evidence<Actions, 'setImage'>> = {},
 ): Step {
   const args: SetImage = { name, uid, image: template.imageOf(version), version, ...evidence };
-  return { step: 'setImage', subject: name, why, args };
+  return sharedStep('setImage', { subject: name, why, args });
 }

@@ -5,8 +5,8 @@ import type { CreateRequest } from '../backup/schedule.ts';
 
 /** Creates a resource named after its due time, so that a request is never duplicated. */
 export const createRequest =
-  (types: ResourceType[]): StepAction =>
-  async ({ object }: CreateRequest, { kube, signal }: ActContext): Promise<StepOutcome> => {
+  (types: ResourceType[]): StepAction<CreateRequest> =>
+  async ({ object }, { kube, signal }: ActContext): Promise<StepOutcome> => {
     const type = types.find((each) => each.kind === object.kind);
     if (!type) throw new Error(`there is no kind ${object.kind}`);
     try {

@@ -30,7 +30,7 @@ async function resized(canResize: boolean) {
   };
   const key = { engine: rules.name, namespace: 'default', name: 'a' };
   const context: ActContext = { key, kube, signal: new AbortController().signal };
-  const args = { name: 'a-1', uid: metadata.uid, resources, notes: state };
+  const args = { name: 'a-1', uid: metadata.uid ?? assert.fail(), resources, notes: state };
   const { outcome } = await resizePod(rules)(args, context);
   const [pod] = memory.kept(resourceTypes.pod);
   assert.ok(pod, 'the pod is deleted');

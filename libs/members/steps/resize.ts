@@ -18,8 +18,8 @@ export interface ResizePod {
  * Resizes a pod in place (Kubernetes 1.33+). A refusal is recorded on the pod, because recreating it is a separate
  * decision.
  */
-export function resizePod(rules: Rules): StepAction {
-  return async (args: ResizePod, context: ActContext): Promise<StepOutcome> => {
+export function resizePod(rules: Rules): StepAction<ResizePod> {
+  return async (args, context: ActContext): Promise<StepOutcome> => {
     const { name, uid, resources, notes } = args;
     const { key, kube, signal } = context;
     const pod = await kube.get(resourceTypes.pod, key.namespace, name, signal);

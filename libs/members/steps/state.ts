@@ -30,9 +30,9 @@ const withoutStatus = ({ status: _status, spec: _spec, metadata, ...rest }: Kube
  * Writes the state to the resource, unless that changed since it was read, and then to the PVCs. The actions that it
  * permits must wait for all these writes.
  */
-export function recordState(resource: ResourceDefinition): StepAction {
+export function recordState(resource: ResourceDefinition): StepAction<RecordState> {
   const type = resourceTypeOf(resource);
-  return async (args: RecordState, context: ActContext): Promise<StepOutcome> => {
+  return async (args, context: ActContext): Promise<StepOutcome> => {
     const { key, kube, signal } = context;
     const { namespace, name } = key;
     const { uid, resourceVersion, notes, claims = [] } = args;

@@ -1,4 +1,4 @@
-import type { StepAction } from '../../reconciler/contract.ts';
+import type { ActionTable } from '../../reconciler/step.ts';
 import { backupType } from '../backup/backup-resource.ts';
 import { restoreType } from '../backup/restore-resource.ts';
 import type { Rules } from '../rules.ts';
@@ -23,37 +23,40 @@ import { resizePod } from './resize.ts';
 import { recordState } from './state.ts';
 
 /** The steps on Kubernetes objects. An engine adds its own, and can wrap one of these in a precondition. */
-export const sharedSteps = (rules: Rules): Record<string, StepAction> => ({
-  recordNotes: recordState(rules.resource),
-  applyService: applyObject,
-  applyBudget: applyObject,
-  applyNetworkPolicy: applyNetworkPolicy(rules),
-  deleteNetworkPolicy: deleteNetworkPolicy(rules),
-  inheritMetadata: inheritMetadata(rules),
-  createRequest: createRequest([backupType, restoreType]),
-  applyBinding: applyBinding(rules),
-  createPod: createObject,
-  createClaim: createObject,
-  createPassword,
-  createMetricsPassword,
-  changePassword,
-  keepPassword,
-  issueCertificate,
-  copyCertificate,
-  changeIssuer: changeIssuer(rules.resource),
-  applyCertificate: applyObject,
-  setLabels,
-  setZone: annotatePod,
-  annotatePod,
-  noteBegun: markBootstrapped,
-  growClaim: growPvc,
-  noteStorage,
-  takeClaim: takePvc,
-  keepClaim: keepPvc,
-  setImage: setImage(rules),
-  resizePod: resizePod(rules),
-  deletePod: deleteObject,
-  deleteClaim: deleteObject,
-  deleteService: deleteObject,
-  deleteBudget: deleteObject,
-});
+export const sharedSteps = (rules: Rules) =>
+  ({
+    recordNotes: recordState(rules.resource),
+    applyService: applyObject,
+    applyBudget: applyObject,
+    applyNetworkPolicy: applyNetworkPolicy(rules),
+    deleteNetworkPolicy: deleteNetworkPolicy(rules),
+    inheritMetadata: inheritMetadata(rules),
+    createRequest: createRequest([backupType, restoreType]),
+    applyBinding: applyBinding(rules),
+    createPod: createObject,
+    createClaim: createObject,
+    createPassword,
+    createMetricsPassword,
+    changePassword,
+    keepPassword,
+    issueCertificate,
+    copyCertificate,
+    changeIssuer: changeIssuer(rules.resource),
+    applyCertificate: applyObject,
+    setLabels,
+    setZone: annotatePod,
+    annotatePod,
+    noteBegun: markBootstrapped,
+    growClaim: growPvc,
+    noteStorage,
+    takeClaim: takePvc,
+    keepClaim: keepPvc,
+    setImage: setImage(rules),
+    resizePod: resizePod(rules),
+    deletePod: deleteObject,
+    deleteClaim: deleteObject,
+    deleteService: deleteObject,
+    deleteBudget: deleteObject,
+  }) satisfies ActionTable;
+
+export type SharedActions = ReturnType<typeof sharedSteps>;

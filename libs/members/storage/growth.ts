@@ -4,6 +4,7 @@ import type { PvcFact } from '../facts/facts.ts';
 import { pvcSizeOf } from '../objects/made-with.ts';
 import { templateOf } from '../objects/member-template.ts';
 import { amountOf, isSameAmount, quantityOf } from '../spec/quantity.ts';
+import { sharedStep } from '../steps/builder.ts';
 import type { GrowPvc } from '../steps/objects.ts';
 import type { NoteStorage } from '../steps/pvcs.ts';
 import type { World } from '../world.ts';
@@ -60,13 +61,13 @@ function hasFailedToWrite(world: World, { name, grownAtMs }: PvcFact): boolean {
   return (hindrance?.lacksRoom === true && hindrance.runsSinceMs === null) || lacksRoom(world, name);
 }
 
-const grow = (args: GrowPvc, how: string): Step => ({
-  step: 'growClaim',
-  subject: args.name,
-  why: `PVC ${args.name}: expanding ${how}`,
-  args,
-  independent: true,
-});
+const grow = (args: GrowPvc, how: string): Step =>
+  sharedStep('growClaim', {
+    subject: args.name,
+    why: `PVC ${args.name}: expanding ${how}`,
+    args,
+    independent: true,
+  });
 
 /** Records the spec that the PVC satisfies, so that a later edit can be told from an old difference. */
 function noted(world: World, claim: PvcFact): Step[] {
@@ -76,5 +77,5 @@ function noted(world: World, claim: PvcFact): Step[] {
     return [];
   const args: NoteStorage = { name, uid, asked };
   const why = `PVC ${name}: recording the size and class in the spec`;
-  return [{ step: 'noteStorage', subject: name, why, args, independent: true }];
+  return [sharedStep('noteStorage', { subject: name, why, args, independent: true })];
 }

@@ -1,6 +1,7 @@
 import type { Step } from '../../reconciler/contract.ts';
 import type { Facts, PvcFact } from '../facts/facts.ts';
 import { keepUntilText } from '../objects/pvc.ts';
+import { sharedStep } from '../steps/builder.ts';
 import { deletePvc } from '../steps/plan.ts';
 import type { KeepPvc } from '../steps/pvcs.ts';
 
@@ -14,13 +15,13 @@ export function keepPvc({ name, uid }: PvcFact, untilMs: number | null, why: str
   const until = untilMs === null ? 'forever' : keepUntilText(untilMs);
   const args: KeepPvc = { name, uid, until, ...(isUnowned && { isUnowned }) };
   const stays = untilMs === null ? 'retained until you delete it' : `retained until ${until}`;
-  return { step: 'keepClaim', subject: name, why: `PVC ${name}: ${stays}: ${why}`, args };
+  return sharedStep('keepClaim', { subject: name, why: `PVC ${name}: ${stays}: ${why}`, args });
 }
 
 /** Detaches the PVC and retains it indefinitely. */
 export function orphanPvc({ name, uid }: PvcFact, why: string): Step {
   const args: KeepPvc = { name, uid, until: null, isUnowned: true };
-  return { step: 'keepClaim', subject: name, why: `PVC ${name}: ${why}`, args };
+  return sharedStep('keepClaim', { subject: name, why: `PVC ${name}: ${why}`, args });
 }
 
 /** Detached PVCs with a retention time, e.g. those that a restore replaced. */

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
 import { labels, resourceTypes } from '../../kube/object.ts';
+import type { StepAction } from '../../reconciler/contract.ts';
 import { pvcFact, resourceFact } from '../facts/objects.ts';
 import { memberPvc } from '../objects/pvc.ts';
 import { sharedSteps } from '../steps/table.ts';
@@ -22,8 +23,9 @@ function claimed() {
   kube.put(resourceTypes.claim, claim);
   const seen = () => kube.kept(resourceTypes.claim).map((each) => pvcFact(rules, each));
   const facts = () => ({ claims: { ok: true as const, value: seen() } });
+  const actions: Record<string, StepAction> = sharedSteps(rules);
   const act = async (steps: { step: string; args: unknown }[]) => {
-    for (const { step, args } of steps) await sharedSteps(rules)[step]?.(args, { key, kube, signal });
+    for (const { step, args } of steps) await actions[step]?.(args, { key, kube, signal });
   };
   return { kube, seen, facts, act };
 }

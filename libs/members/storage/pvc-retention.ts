@@ -9,6 +9,7 @@ import { afterDelete, defaultKeep, foundAnnotation, retentionAnnotations } from 
 import { durationMs } from '../spec/duration.ts';
 import type { StoredState } from '../state.ts';
 import { isOpen } from '../state.ts';
+import { sharedStep } from '../steps/builder.ts';
 import type { TakePvc } from '../steps/pvcs.ts';
 import type { World } from '../world.ts';
 
@@ -73,7 +74,7 @@ export function takePvc(
     ...seen,
     annotations: { ...annotations, ...(found !== undefined && { [foundAnnotation]: found }) },
   };
-  return { step: 'takeClaim', subject: claim.name, why: `PVC ${claim.name}: ${why}`, args };
+  return sharedStep('takeClaim', { subject: claim.name, why: `PVC ${claim.name}: ${why}`, args });
 }
 
 /** Repairs missing or wrong PVC annotations. This must precede any step that relies on them. */

@@ -1,4 +1,5 @@
 import type { Decided, PodFact } from '../../../members/index.ts';
+import { cassandraStep } from '../steps/builder.ts';
 import type { Command } from '../steps/index.ts';
 
 /**
@@ -9,5 +10,5 @@ export function command(pod: PodFact, words: string, why: string): Decided {
   const waits = { message: why, about: [name], requeueAfterMs: 5000 };
   if (pod.command === words) return waits;
   const args: Command = { name, uid, command: words };
-  return { ...waits, steps: [{ step: 'command', subject: name, why, args }] };
+  return { ...waits, steps: [cassandraStep('command', { subject: name, why, args })] };
 }

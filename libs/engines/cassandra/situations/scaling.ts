@@ -7,6 +7,7 @@ import { highestNumber, pvcOfPod } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import type { Start } from '../rules.ts';
 import type { State } from '../state.ts';
+import type { CassandraActions } from '../steps/builder.ts';
 import type { Left } from '../steps/index.ts';
 import { hasData, isRackOverfull, numberIn, numbersIn, sentSoFar, type World } from '../topology.ts';
 import { cleanupDue } from './cleanups.ts';
@@ -134,7 +135,7 @@ export const left: Situation<World> = {
       return {
         message: why,
         steps: [
-          { ...deletePod(pod, why, args), disruptive: true },
+          { ...deletePod<CassandraActions>(pod, why, args), disruptive: true },
           recordState(world, rest, `${why}; updating the stored state`),
         ],
         requeueAfterMs: 500,
@@ -150,7 +151,9 @@ export const left: Situation<World> = {
 function dismiss(world: World, pod: PodFact, why: string, evidence: Left): Step[] {
   const claim = pvcOfPod(world, pod);
   return [
-    ...(pod.deleting ? [] : [{ ...deletePod(pod, why, evidence), disruptive: true as const }]),
-    ...(claim && !claim.deleting ? [deletePvc(claim, why, evidence)] : []),
+    ...(pod.deleting
+      ? []
+      : [{ ...deletePod<CassandraActions>(pod, why, evidence), disruptive: true as const }]),
+    ...(claim && !claim.deleting ? [deletePvc<CassandraActions>(claim, why, evidence)] : []),
   ];
 }

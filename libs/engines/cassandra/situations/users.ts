@@ -2,6 +2,7 @@ import type { Situation } from '../../../members/index.ts';
 import { usersUpdated } from '../../../members/situations/users.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { app } from '../resource.ts';
+import { type CassandraActions, cassandraStep } from '../steps/builder.ts';
 import type { Endpoint, SetPassword } from '../steps/index.ts';
 import type { Member, World } from '../topology.ts';
 
@@ -10,7 +11,7 @@ const versionIn = ({ facts: { password } }: World) => (password?.ok ? password.v
 function setPassword({ name, ip }: Member, version: string): Step {
   const args: SetPassword = { ip, version };
   const why = `setting the current password for user "${app}"`;
-  return { step: 'setPassword', subject: name, why, args };
+  return cassandraStep('setPassword', { subject: name, why, args });
 }
 
 /** Runs before the first member gets clients or peers. */
@@ -22,7 +23,7 @@ export const securingSuperuser: Situation<World> = {
     if (!open || version === undefined) return undefined;
     const why = `${open.name}: disabling the default superuser`;
     const args: Endpoint = { ip: open.ip };
-    const guard: Step = { step: 'guard', subject: open.name, why, args };
+    const guard: Step = cassandraStep('guard', { subject: open.name, why, args });
     return { message: why, steps: [guard, setPassword(open, version)], requeueAfterMs: 200 };
   },
 };
@@ -38,7 +39,7 @@ export const passwordSet: Situation<World> = {
   },
 };
 
-export const usersChanged = usersUpdated<World>(({ ring: { members } }) => {
+export const usersChanged = usersUpdated<World, CassandraActions>(({ ring: { members } }) => {
   const [first] = members;
   if (!first) return undefined;
   const { [app]: _, ...users } = first.report.users ?? {};

@@ -7,6 +7,7 @@ import { patchSeen } from '../../../members/steps/objects.ts';
 import { sharedSteps } from '../../../members/steps/table.ts';
 import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
+import type { ActionTable } from '../../../reconciler/step.ts';
 import type { CassandraMember, Connect } from '../client/client.ts';
 import { app } from '../resource.ts';
 import { cassandraRules } from '../rules.ts';
@@ -37,21 +38,22 @@ const done: StepOutcome = { outcome: 'done' };
 
 const timeoutMs = 10_000;
 
-export function cassandraSteps(connect: Connect): Record<string, StepAction> {
+export function cassandraSteps(connect: Connect) {
   const at = ({ ip }: Endpoint, { signal }: ActContext): CassandraMember =>
     connect(ip, AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]));
   const passwordsOf = ({ key, kube, signal }: ActContext) =>
     kube.get(resourceTypes.secret, key.namespace, passwordSecretName(key.name), signal);
 
   const ofLeft =
-    (action: StepAction | undefined): StepAction =>
-    async ({ left, ...args }: Left, context: ActContext) => {
+    <Args>(action: StepAction<Args>): StepAction<Args & Left> =>
+    async (args, context) => {
+      const { left } = args;
       for (const ip of left?.others ?? []) {
         const { peers } = await at({ ip }, context).look();
         if (left && left.id in peers !== (left.stays === true))
           return moved(left.stays ? 'the member has left the ring' : 'the member is still in the ring');
       }
-      return action?.(args, context) ?? moved('there is no such step');
+      return action(args, context);
     };
 
   const { deletePod, deleteClaim } = sharedSteps(cassandraRules);
@@ -83,5 +85,5 @@ export function cassandraSteps(connect: Connect): Record<string, StepAction> {
 
     command: ({ name, uid, command }: Command, context) =>
       patchSeen('pod', name, { metadata: { uid, annotations: { [commandAnnotation]: command } } }, context),
-  };
+  } satisfies ActionTable;
 }

@@ -5,13 +5,17 @@ import type { BackupJob } from '../../../members/backup/job.ts';
 import type { StoredBackup } from '../../../members/backup/state.ts';
 import type { Plan, ResourceDefinition } from '../../../reconciler/contract.ts';
 import { observedStatus } from '../../../reconciler/status.ts';
+import { stepBuilder } from '../../../reconciler/step.ts';
 import { coreosApi } from '../resource.ts';
 import { checkDestination, destinationOf, storageType, stores } from './destination.ts';
+import type { letGo } from './index.ts';
 
 /**
  * The EtcdBackup kind of the archived CoreOS etcd-operator, implemented with `Backup` against plain endpoints. It
  * stores a raw etcd snapshot under the name that operator would use.
  */
+
+const backupStep = stepBuilder<{ letGo: typeof letGo }>();
 
 const seconds = (description: string) => z.number().int().min(0).default(0).describe(description);
 
@@ -132,7 +136,7 @@ function plan(spec: EtcdBackupSpec | undefined, facts: EtcdBackupFacts, nowMs: n
       finalizers: finalizers.filter((each) => each !== oldFinalizer),
     };
     const why = `removing the archived operator's finalizer ${oldFinalizer} from the deleted resource`;
-    const steps = finalizers.includes(oldFinalizer) ? [{ step: 'letGo', why, args }] : [];
+    const steps = finalizers.includes(oldFinalizer) ? [backupStep('letGo', { why, args })] : [];
     return { reason: 'Deleted', message: 'the resource is being deleted', steps, status: undefined };
   }
   const { notes } = resource;

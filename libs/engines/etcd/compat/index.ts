@@ -77,7 +77,7 @@ function finalizersOf(resource: KubeObject | undefined): string[] | null {
   return deletionTimestamp === undefined ? null : finalizers;
 }
 
-const letGo = (metadata: RemoveFinalizer, context: ActContext) =>
+export const letGo = (metadata: RemoveFinalizer, context: ActContext) =>
   patchAsRead(resourceTypeOf(etcdBackupResource), { metadata }, context);
 
 /** The archived operator never revisits a resource whose status has a result. */

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { plan as planRestore, type RestoreFacts } from '../../../controllers/restore/plan.ts';
 import type { RestoreSpec } from '../../../members/backup/restore-resource.ts';
+import { sharedStep } from '../../../members/steps/builder.ts';
 import type { RecordState } from '../../../members/steps/state.ts';
 import type { Plan, ResourceDefinition } from '../../../reconciler/contract.ts';
 import { observedStatus } from '../../../reconciler/status.ts';
@@ -76,7 +77,7 @@ function plan(spec: EtcdRestoreSpec | undefined, facts: EtcdRestoreFacts, nowMs:
     return {
       reason: 'Beginning',
       message: why,
-      steps: [{ step: 'recordNotes', why, args }],
+      steps: [sharedStep('recordNotes', { why, args })],
       status: undefined,
     };
   }

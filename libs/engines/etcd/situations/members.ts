@@ -4,6 +4,7 @@ import type { Blocked } from '../../../reconciler/contract.ts';
 import { losesPvc, maxVoters } from '../pending-updates.ts';
 import type { Start } from '../pod/start.ts';
 import { health, mayPromote, mayRemove } from '../quorum.ts';
+import type { EtcdActions } from '../steps/builder.ts';
 import { moveLeader, promoteMember, removeMember, unlisted } from '../steps/plan.ts';
 import { hasData, type Member, type Membership } from '../topology.ts';
 import type { QuorateWorld, Situation } from '../world.ts';
@@ -160,9 +161,11 @@ const notListed: MemberSituation = {
     return {
       message: `${[...going, ...claims].map((fact) => fact.name).join(', ')}: ${why}`,
       steps: [
-        ...going.map((pod) => deletePod(pod, `pod ${pod.name}: ${why}`, unlisted(pod.name, membership))),
+        ...going.map((pod) =>
+          deletePod<EtcdActions>(pod, `pod ${pod.name}: ${why}`, unlisted(pod.name, membership)),
+        ),
         ...claims.map((claim) =>
-          deletePvc(claim, `PVC ${claim.name}: ${why}`, unlisted(claim.name, membership)),
+          deletePvc<EtcdActions>(claim, `PVC ${claim.name}: ${why}`, unlisted(claim.name, membership)),
         ),
       ],
       requeueAfterMs: 300,

@@ -3,6 +3,7 @@ import { passwordMissing, passwordReplaced } from '../../../members/situations/p
 import { hasBootstrapped } from '../../../members/state.ts';
 import type { State } from '../state.ts';
 import type { SetAuthentication } from '../steps/authentication.ts';
+import { etcdStep } from '../steps/builder.ts';
 import type { Situation, World } from '../world.ts';
 
 /** `spec.password`. Users are part of etcd's data, so every change is made online, at one member. */
@@ -26,7 +27,7 @@ const authenticationChanging: Situation = {
       message: why,
       steps: [
         ...(args
-          ? [{ step: 'setAuthentication', why, args: { ...args, endpoints: membership.endpoints } }]
+          ? [etcdStep('setAuthentication', { why, args: { ...args, endpoints: membership.endpoints } })]
           : []),
         recordState(world, state, why),
       ],

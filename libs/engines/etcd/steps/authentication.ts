@@ -11,8 +11,8 @@ export interface SetAuthentication {
 }
 
 export const setAuthentication =
-  (connect: Connect): StepAction =>
-  async ({ version, endpoints }: SetAuthentication, { key, kube, signal }): Promise<StepOutcome> => {
+  (connect: Connect): StepAction<SetAuthentication> =>
+  async ({ version, endpoints }, { key, kube, signal }): Promise<StepOutcome> => {
     const secret = await kube.get(resourceTypes.secret, key.namespace, passwordSecretName(key.name), signal);
     if (version !== null && versionOf(secret) !== version)
       return { outcome: 'moved', detail: 'the password has changed meanwhile' };

@@ -32,8 +32,8 @@ const timeoutMs = 5000;
 const megabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6)} MB`;
 
 export const defragment =
-  (connect: Connect): StepAction =>
-  async ({ id, endpoint, others }: Defragment, { signal }): Promise<StepOutcome> => {
+  (connect: Connect): StepAction<Defragment> =>
+  async ({ id, endpoint, others }, { signal }): Promise<StepOutcome> => {
     const endpoints = others.flatMap((other) => other.endpoint ?? []);
     const able = await quorateOf(connect, endpoints, signal);
     if (able.length < others.length) {
@@ -69,8 +69,8 @@ export const defragment =
 
 /** If the database is still full, the next write raises the alarm again. */
 export const disarm =
-  (connect: Connect): StepAction =>
-  async ({ members, endpoints }: Disarm, { signal }): Promise<StepOutcome> => {
+  (connect: Connect): StepAction<Disarm> =>
+  async ({ members, endpoints }, { signal }): Promise<StepOutcome> => {
     const outcome = await firstQuorate(connect, endpoints, signal, async (client): Promise<StepOutcome> => {
       for (const id of members) await client.setNoSpace(id, false);
       return { outcome: 'done' };
@@ -80,8 +80,8 @@ export const disarm =
 
 /** Disarms an alarm and raises it again: two writes that a full etcd accepts, with no net effect. */
 export const recount =
-  (connect: Connect): StepAction =>
-  async ({ id, endpoints }: Recount, { signal }): Promise<StepOutcome> => {
+  (connect: Connect): StepAction<Recount> =>
+  async ({ id, endpoints }, { signal }): Promise<StepOutcome> => {
     const outcome = await firstQuorate(connect, endpoints, signal, async (client): Promise<StepOutcome> => {
       const { alarms } = await client.status();
       if (!alarms.some(({ kind, memberId }) => kind === 'NOSPACE' && memberId === id))

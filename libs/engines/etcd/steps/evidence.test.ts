@@ -8,7 +8,7 @@ import { withEvidence } from './evidence.ts';
 /** Runs a step with this evidence while no member responds. Returns its outcome and the arguments that it got. */
 async function tryStep(evidence: object): Promise<{ outcome: string; given: unknown[] }> {
   const given: unknown[] = [];
-  const step = withEvidence(connectEtcd, async (args): Promise<StepOutcome> => {
+  const step = withEvidence(connectEtcd, async (args: { name: string }): Promise<StepOutcome> => {
     given.push(args);
     return { outcome: 'done' };
   });

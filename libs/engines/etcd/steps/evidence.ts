@@ -23,13 +23,13 @@ type Evidence = { voter?: Voter } & Partial<Unlisted>;
 
 /** Runs the step only if its evidence still holds. */
 export const withEvidence =
-  (connect: Connect, action: StepAction): StepAction =>
-  async (args: Evidence, context) => {
-    const { voter, unlisted, ...rest } = args;
+  <Args>(connect: Connect, action: StepAction<Args>): StepAction<Args & Evidence> =>
+  async (args, context) => {
+    const { voter, unlisted } = args;
     const obstacle =
       (voter && (await whyNotRestarted(connect, voter, context.signal))) ??
       (unlisted && (await whyNotUnlisted(connect, unlisted, context.signal)));
-    return obstacle === undefined ? action(rest, context) : { outcome: 'moved', detail: obstacle };
+    return obstacle === undefined ? action(args, context) : { outcome: 'moved', detail: obstacle };
   };
 
 /** Why the voter cannot be restarted now, according to the other members. */

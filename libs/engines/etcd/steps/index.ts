@@ -1,5 +1,5 @@
 import { sharedSteps } from '../../../members/steps/table.ts';
-import type { StepAction } from '../../../reconciler/contract.ts';
+import type { ActionTable } from '../../../reconciler/step.ts';
 import type { Connect } from '../client/client.ts';
 import { etcdRules } from '../rules.ts';
 import { setAuthentication } from './authentication.ts';
@@ -7,15 +7,13 @@ import { defragment, disarm, recount } from './database.ts';
 import { withEvidence } from './evidence.ts';
 import { addMember, moveLeader, promoteMember, removeMember, updateMember } from './membership.ts';
 
-export function etcdSteps(connect: Connect): Record<string, StepAction> {
+export function etcdSteps(connect: Connect) {
   const shared = sharedSteps(etcdRules);
   return {
     ...shared,
-    ...Object.fromEntries(
-      Object.entries(shared)
-        .filter(([name]) => ['setImage', 'deletePod', 'deleteClaim'].includes(name))
-        .map(([name, action]) => [name, withEvidence(connect, action)]),
-    ),
+    setImage: withEvidence(connect, shared.setImage),
+    deletePod: withEvidence(connect, shared.deletePod),
+    deleteClaim: withEvidence(connect, shared.deleteClaim),
     addMember: addMember(connect),
     promoteMember: promoteMember(connect),
     removeMember: removeMember(connect),
@@ -25,5 +23,5 @@ export function etcdSteps(connect: Connect): Record<string, StepAction> {
     disarm: disarm(connect),
     recount: recount(connect),
     setAuthentication: setAuthentication(connect),
-  };
+  } satisfies ActionTable;
 }

@@ -80,8 +80,8 @@ const reachesQuorum = (client: EtcdClient): Promise<boolean> =>
 export const noQuorum: StepOutcome = { outcome: 'moved', detail: 'quorum was lost' };
 
 export const addMember =
-  (connect: Connect): StepAction =>
-  async (args: AddMember, { signal }): Promise<StepOutcome> => {
+  (connect: Connect): StepAction<AddMember> =>
+  async (args, { signal }): Promise<StepOutcome> => {
     const outcome = await firstQuorate(
       connect,
       args.endpoints,
@@ -119,8 +119,8 @@ export const idsOf = (members: { id: string }[]): string =>
 const isJoining = (member: EtcdMember): boolean => member.isLearner || member.clientUrls.length === 0;
 
 export const promoteMember =
-  (connect: Connect): StepAction =>
-  async (args: PromoteMember, { signal }): Promise<StepOutcome> => {
+  (connect: Connect): StepAction<PromoteMember> =>
+  async (args, { signal }): Promise<StepOutcome> => {
     const outcome = await firstQuorate(
       connect,
       args.endpoints,
@@ -143,8 +143,8 @@ export const promoteMember =
   };
 
 export const updateMember =
-  (connect: Connect): StepAction =>
-  async ({ id, peerUrl, endpoints }: UpdateMember, { signal }): Promise<StepOutcome> => {
+  (connect: Connect): StepAction<UpdateMember> =>
+  async ({ id, peerUrl, endpoints }, { signal }): Promise<StepOutcome> => {
     const outcome = await firstQuorate(connect, endpoints, signal, async (client): Promise<StepOutcome> => {
       const member = (await client.members()).find((listed) => listed.id === id);
       if (!member) return { outcome: 'moved', detail: 'no longer a member' };
@@ -157,8 +157,8 @@ export const updateMember =
   };
 
 export const removeMember =
-  (connect: Connect): StepAction =>
-  async (args: RemoveMember, { signal }): Promise<StepOutcome> => {
+  (connect: Connect): StepAction<RemoveMember> =>
+  async (args, { signal }): Promise<StepOutcome> => {
     const endpoints = args.others.flatMap((other) => other.endpoint ?? []);
     const able = await quorateOf(connect, endpoints, signal);
     if (!args.isLearner && able.length < quorumOf(args.others.length)) {
@@ -211,8 +211,8 @@ export async function quorateOf(
 }
 
 export const moveLeader =
-  (connect: Connect): StepAction =>
-  async (args: MoveLeader, { signal }): Promise<StepOutcome> => {
+  (connect: Connect): StepAction<MoveLeader> =>
+  async (args, { signal }): Promise<StepOutcome> => {
     const client = connect(args.endpoint, { timeoutMs, signal });
     try {
       const status = await client.status();

@@ -4,6 +4,7 @@ import type { Step } from '../../../reconciler/contract.ts';
 import type { OutdatedMember } from '../pending-updates.ts';
 import { endpointOf, type Member, type Membership, type PodMember, quorumOf } from '../topology.ts';
 import type { QuorateWorld } from '../world.ts';
+import { type EtcdActions, etcdStep } from './builder.ts';
 import type { Defragment, Disarm, Recount } from './database.ts';
 import type { Unlisted, Voter } from './evidence.ts';
 import type { AddMember, MoveLeader, PromoteMember, RemoveMember, UpdateMember } from './membership.ts';
@@ -24,26 +25,26 @@ export function addMember(
 ): Step {
   const members = membership.members.map((member) => member.id);
   const args: AddMember = { name, peerUrl, learner, members, endpoints: membership.endpoints };
-  return { step: 'addMember', subject: name, why, args, disruptive: true };
+  return etcdStep('addMember', { subject: name, why, args, disruptive: true });
 }
 
 export function promoteMember(membership: Membership, member: Member, why: string): Step {
   const args: PromoteMember = { id: member.id, name: member.name, endpoints: membership.endpoints };
-  return { step: 'promoteMember', subject: member.name, why, args, disruptive: true };
+  return etcdStep('promoteMember', { subject: member.name, why, args, disruptive: true });
 }
 
 /** Changes a member's peer URL. */
 export function updateMember(membership: Membership, member: Member, url: string, why: string): Step {
   const { id, name } = member;
   const args: UpdateMember = { id, name, peerUrl: url, endpoints: membership.endpoints };
-  return { step: 'updateMember', subject: name, why, args };
+  return etcdStep('updateMember', { subject: name, why, args });
 }
 
 /** The step rechecks that the other members keep quorum. */
 export function removeMember(membership: Membership, member: Member, why: string): Step {
   const { id, name, isLearner } = member;
   const args: RemoveMember = { id, name, isLearner, others: othersOf(membership, member) };
-  return { step: 'removeMember', subject: name, why, args, disruptive: true };
+  return etcdStep('removeMember', { subject: name, why, args, disruptive: true });
 }
 
 const othersOf = ({ voters }: Membership, member: Member): Voter['others'] =>
@@ -62,32 +63,32 @@ function voterOf(membership: Membership, member: Member): Voter {
 export function restartAs(world: QuorateWorld, member: PodMember, version: string, why: string): Step {
   if (member.isLearner) return restartPodAs(world, member.pod, version, why);
   const voter = voterOf(world.membership, member);
-  return { ...restartPodAs(world, member.pod, version, why, { voter }), disruptive: true };
+  return { ...restartPodAs<EtcdActions>(world, member.pod, version, why, { voter }), disruptive: true };
 }
 
 /** Updates a member to the current spec, while the others keep quorum. */
 export function updateMemberPod(world: QuorateWorld, { member, update }: OutdatedMember, why: string): Step {
   const isAway = update.by !== 'resources';
   const evidence = isAway ? { voter: voterOf(world.membership, member) } : {};
-  return updatePod(world, member.pod, update, why, evidence);
+  return updatePod<EtcdActions>(world, member.pod, update, why, evidence);
 }
 
 export function defragment(membership: Membership, member: Member, why: string): Step {
   const { id, name } = member;
   const args: Defragment = { id, endpoint: endpointOf(member) ?? '', others: othersOf(membership, member) };
-  return { step: 'defragment', subject: name, why, args, disruptive: true };
+  return etcdStep('defragment', { subject: name, why, args, disruptive: true });
 }
 
 /** Disarms the NOSPACE alarms of these member IDs. */
 export function disarm({ endpoints }: Membership, members: string[], why: string): Step {
   const args: Disarm = { members, endpoints };
-  return { step: 'disarm', why, args };
+  return etcdStep('disarm', { why, args });
 }
 
 /** Forces a write on all members by toggling this member's alarm. */
 export function recount({ endpoints }: Membership, id: string, why: string): Step {
   const args: Recount = { id, endpoints };
-  return { step: 'recount', why, args };
+  return etcdStep('recount', { why, args });
 }
 
 export function moveLeader(leader: Member, target: Member, why: string): Step {
@@ -97,5 +98,5 @@ export function moveLeader(leader: Member, target: Member, why: string): Step {
     targetId: target.id,
     targetName: target.name,
   };
-  return { step: 'moveLeader', subject: target.name, why, args, disruptive: true };
+  return etcdStep('moveLeader', { subject: target.name, why, args, disruptive: true });
 }

@@ -2,6 +2,7 @@ import type { Decided, Situation } from '../../../members/index.ts';
 import { amountOf } from '../../../members/spec/quantity.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { replicasElsewhere } from '../reassignment.ts';
+import { kafkaStep } from '../steps/builder.ts';
 import type { Limit, MovePartitions } from '../steps/index.ts';
 import { type AdminEndpoints, brokersIn, type Overview, type World } from '../topology.ts';
 
@@ -25,7 +26,7 @@ export const unlessPaused = ({ reason, decide }: Situation<World>): Situation<Wo
 
 function movePartitions(world: World, { place }: Overview, members: number[], why: string): Step {
   const args: MovePartitions = { ...place, members, bytesPerSecond: rateIn(world) };
-  return { step: 'movePartitions', why, args };
+  return kafkaStep('movePartitions', { why, args });
 }
 
 /** Moves all replicas to these members. Returns `undefined` when done. */
@@ -102,7 +103,11 @@ export const movesCancelled: Situation<World> = {
     if (!overview || rateIn(world) > 0 || overview.rate === null || overview.partitions.moving === 0)
       return undefined;
     const why = `spec.moveRate is 0: cancelling the reassignment of ${overview.partitions.moving} partitions`;
-    return { message: why, steps: [{ step: 'cancelMoves', why, args: overview.place }], requeueAfterMs: 200 };
+    return {
+      message: why,
+      steps: [kafkaStep('cancelMoves', { why, args: overview.place })],
+      requeueAfterMs: 200,
+    };
   },
 };
 
@@ -128,7 +133,7 @@ export const rateChanged: Situation<World> = {
       return undefined;
     const why = `setting the reassignment throttle to ${spec.moveRate} per second`;
     const args: Limit = { ...overview.place, bytesPerSecond: rateIn(world) };
-    return { message: why, steps: [{ step: 'limit', why, args }], requeueAfterMs: 200 };
+    return { message: why, steps: [kafkaStep('limit', { why, args })], requeueAfterMs: 200 };
   },
 };
 
@@ -139,6 +144,6 @@ export const throttleEnded: Situation<World> = {
     if (!overview || overview.rate === null || overview.partitions.moving > 0) return undefined;
     const why = 'reassignment has finished: removing the replication throttle';
     const args: AdminEndpoints = overview.place;
-    return { message: why, steps: [{ step: 'endThrottle', why, args }], requeueAfterMs: 200 };
+    return { message: why, steps: [kafkaStep('endThrottle', { why, args })], requeueAfterMs: 200 };
   },
 };

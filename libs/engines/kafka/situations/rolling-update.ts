@@ -2,11 +2,13 @@ import type { PvcFact } from '../../../members/facts/facts.ts';
 import { recordState, rollingUpdate, type Situation } from '../../../members/index.ts';
 import { durationMs } from '../../../members/spec/duration.ts';
 import { minorOf } from '../../../members/spec/versions.ts';
+import type { Evidence } from '../../../members/steps/builder.ts';
 import { highestNumber } from '../../../members/world.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import { minIsrOf } from '../config.ts';
 import { lacksMetadataVersion, metadataVersion, whyNeeded } from '../facts.ts';
-import type { RaiseFeatures, SetLeastInSync, Spared } from '../steps/index.ts';
+import { type KafkaActions, kafkaStep } from '../steps/builder.ts';
+import type { RaiseFeatures, SetLeastInSync } from '../steps/index.ts';
 import { numberIn, numbersIn, type World } from '../topology.ts';
 import { whyWrongSubject } from './users.ts';
 
@@ -35,7 +37,9 @@ export const rolling: Situation<World> = {
         about: [restart.subject],
         requeueAfterMs: 1000,
       };
-    const evidence: Spared = { spared: { ...overview.place, number, forGood: false } };
+    const evidence: Evidence<KafkaActions, 'setImage' | 'deletePod'> = {
+      spared: { ...overview.place, number, forGood: false },
+    };
     const withEvidence = { ...restart, args: { ...(restart.args as object), ...evidence } };
     return { ...decided, steps: steps.map((step) => (step === restart ? withEvidence : step)) };
   },
@@ -86,7 +90,7 @@ export const minInSyncSet: Situation<World> = {
     if (!overview || overview.leastInSync === null || overview.leastInSync === copies) return undefined;
     const why = `changing min.insync.replicas from ${overview.leastInSync} to ${copies}`;
     const args: SetLeastInSync = { ...overview.place, copies };
-    return { message: why, steps: [{ step: 'setLeastInSync', why, args }], requeueAfterMs: 200 };
+    return { message: why, steps: [kafkaStep('setLeastInSync', { why, args })], requeueAfterMs: 200 };
   },
 };
 
@@ -112,7 +116,7 @@ export const featuresRaised: Situation<World> = {
       (number) => !present.includes(number),
     );
     const args: RaiseFeatures = { ...overview.place, gone };
-    return { message: why, steps: [{ step: 'raiseFeatures', why, args }], requeueAfterMs: 500 };
+    return { message: why, steps: [kafkaStep('raiseFeatures', { why, args })], requeueAfterMs: 500 };
   },
 };
 
@@ -125,7 +129,7 @@ export const metadataVersionMissing: Situation<World> = {
     if (!overview || !lacksMetadataVersion(overview)) return undefined;
     const why = `setting the missing ${metadataVersion}: newer Kafka versions cannot read the metadata log without it`;
     const args: RaiseFeatures = { ...overview.place, gone: [] };
-    return { message: why, steps: [{ step: 'raiseFeatures', why, args }], requeueAfterMs: 500 };
+    return { message: why, steps: [kafkaStep('raiseFeatures', { why, args })], requeueAfterMs: 500 };
   },
 };
 

@@ -6,6 +6,7 @@ import { highestNumber } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import type { Voter } from '../client/client.ts';
 import { groups } from '../resource.ts';
+import { type KafkaActions, kafkaStep } from '../steps/builder.ts';
 import type { ChangeVoter, Spared } from '../steps/index.ts';
 import { listenersOf } from '../tls.ts';
 import {
@@ -41,7 +42,7 @@ export function changeVoter(
   const { tls } = world.pods.find((pod) => pod.name === name) ?? {};
   const listeners = listenersOf(tls, memberHost(world.cluster, number));
   const args: ChangeVoter = { ...place, voter: { number, directory }, listeners };
-  return { step, subject: name, why, args };
+  return kafkaStep(step, { subject: name, why, args });
 }
 
 /** All later decisions need the active controller's view. */
@@ -193,7 +194,7 @@ function dismiss(world: World, { place }: Overview, pod: PodFact, why: string): 
   const evidence: Spared = { spared: { ...place, number, forGood: true } };
   const claim = pvcOf(world, number);
   return [
-    { ...deletePod(pod, why, evidence), disruptive: true },
-    ...(isKept(claim) && claim ? [deletePvc(claim, why, evidence)] : []),
+    { ...deletePod<KafkaActions>(pod, why, evidence), disruptive: true },
+    ...(isKept(claim) && claim ? [deletePvc<KafkaActions>(claim, why, evidence)] : []),
   ];
 }

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type Decided, recordState, type Situation } from '../../../members/index.ts';
+import { kafkaStep } from '../steps/builder.ts';
 import type { ChangeTopics } from '../steps/index.ts';
 import { topicsChange } from '../topics.ts';
 import type { World } from '../topology.ts';
@@ -32,7 +33,7 @@ function settingsRemembered(world: World): Decided | undefined {
   const args: ChangeTopics = { ...overview.place, created: [], grown: {}, configs: Object.fromEntries(left) };
   const next = Object.keys(wanted).length > 0 ? { ...rest, topicSettings: wanted } : rest;
   const steps = [
-    ...(left.length > 0 ? [{ step: 'changeTopics', why, args }] : []),
+    ...(left.length > 0 ? [kafkaStep('changeTopics', { why, args })] : []),
     recordState(world, next, why),
   ];
   return { message: why, steps, requeueAfterMs: 100 };
@@ -53,7 +54,7 @@ export const topicsChanged: Situation<World> = {
     if (remembered) return remembered;
     const { why, ...reported } = change;
     const args: ChangeTopics = { ...overview.place, ...reported };
-    return { message: why, steps: [{ step: 'changeTopics', why, args }], requeueAfterMs: 5000 };
+    return { message: why, steps: [kafkaStep('changeTopics', { why, args })], requeueAfterMs: 5000 };
   },
 };
 

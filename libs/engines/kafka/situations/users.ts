@@ -3,6 +3,7 @@ import { usersUpdated } from '../../../members/situations/users.ts';
 import { hasBootstrapped } from '../../../members/state.ts';
 import { certificateIn, ownCertificate } from '../../../members/tls/certificates.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
+import { type KafkaActions, kafkaStep } from '../steps/builder.ts';
 import type { ChangeRights, SetPassword } from '../steps/index.ts';
 import type { World } from '../topology.ts';
 import { aclChange, app, certificateUser } from '../users.ts';
@@ -40,11 +41,11 @@ export const passwordSet: Situation<World> = {
     if (!overview || !report || version === undefined || report.app === version) return undefined;
     const why = `setting the current password for user "${app}"`;
     const args: SetPassword = { ...overview.place, version };
-    return { message: why, steps: [{ step: 'setPassword', why, args }], requeueAfterMs: 200 };
+    return { message: why, steps: [kafkaStep('setPassword', { why, args })], requeueAfterMs: 200 };
   },
 };
 
-export const usersChanged = usersUpdated<World>((world) => {
+export const usersChanged = usersUpdated<World, KafkaActions>((world) => {
   const report = usersIn(world);
   return report && world.overview && { name: 'users', access: report.access, place: world.overview.place };
 });
@@ -69,6 +70,6 @@ export const aclsChanged: Situation<World> = {
     const names = [...change.given, ...change.taken].map((right) => right.replace(/ .*/, ''));
     const why = `updating the ACLs of ${[...new Set(names)].sort().join(', ')} to match the spec`;
     const args: ChangeRights = { ...overview.place, ...change };
-    return { message: why, steps: [{ step: 'changeRights', why, args }], requeueAfterMs: 200 };
+    return { message: why, steps: [kafkaStep('changeRights', { why, args })], requeueAfterMs: 200 };
   },
 };

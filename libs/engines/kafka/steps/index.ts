@@ -4,6 +4,7 @@ import { takeConfig } from '../../../members/steps/config.ts';
 import { sharedSteps } from '../../../members/steps/table.ts';
 import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
+import type { ActionTable } from '../../../reconciler/step.ts';
 import type { Connect, KafkaMember, Voter } from '../client/client.ts';
 import { isCurrent, type OverviewFact, whyNeeded } from '../facts.ts';
 import { nextMoves } from '../reassignment.ts';
@@ -58,10 +59,7 @@ const moved = (detail: string): StepOutcome => ({ outcome: 'moved', detail });
 /** For a whole step. */
 const timeoutMs = 15_000;
 
-export function kafkaSteps(
-  connect: Connect,
-  passwordsOf: (ip: string) => Passwords | undefined,
-): Record<string, StepAction> {
+export function kafkaSteps(connect: Connect, passwordsOf: (ip: string) => Passwords | undefined) {
   async function asLeader(
     place: AdminEndpoints,
     { signal }: Pick<ActContext, 'signal'>,
@@ -83,9 +81,10 @@ export function kafkaSteps(
   }
 
   const ofSpared =
-    (action: StepAction | undefined): StepAction =>
-    async ({ spared, ...args }: Spared, context) => {
-      const run = () => action?.(args, context) ?? Promise.resolve(moved('there is no such step'));
+    <Args>(action: StepAction<Args>): StepAction<Args & Spared> =>
+    async (args, context) => {
+      const { spared } = args;
+      const run = () => action(args, context);
       if (!spared) return run();
       const { number, forGood } = spared;
       return asLeader(spared, context, async ({ broker }, overview) => {
@@ -98,9 +97,9 @@ export function kafkaSteps(
   return {
     /** Config changes take effect only at the next start. */
     takeConfig: takeConfig(async () => undefined),
-    ...Object.fromEntries(
-      ['setImage', 'deletePod', 'deleteClaim'].map((name) => [name, ofSpared(shared[name])]),
-    ),
+    setImage: ofSpared(shared.setImage),
+    deletePod: ofSpared(shared.deletePod),
+    deleteClaim: ofSpared(shared.deleteClaim),
 
     addVoter: ({ voter, listeners, ...place }: ChangeVoter, context) =>
       asLeader(place, context, async ({ leader }, { voters }) => {
@@ -187,7 +186,7 @@ export function kafkaSteps(
         await broker.raiseFeatures(gone);
         return done;
       }),
-  };
+  } satisfies ActionTable;
 }
 
 async function whyKept(

@@ -2,7 +2,8 @@ import type { Passwords } from '../../../members/auth/password.ts';
 import type { AccessChange } from '../../../members/auth/users.ts';
 import { takeConfig } from '../../../members/steps/config.ts';
 import { changeAccess } from '../../../members/steps/users.ts';
-import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
+import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
+import type { ActionTable } from '../../../reconciler/step.ts';
 import type { Connect, MongodbMember, SetMember } from '../client/client.ts';
 import { isMongoError } from '../errors.ts';
 import { maxVoters, nameOf } from '../facts.ts';
@@ -66,10 +67,7 @@ const isAt =
 
 const votesLeft = (members: SetMember[]): boolean => members.filter(({ votes }) => votes).length < maxVoters;
 
-export function mongodbSteps(
-  connect: Connect,
-  passwordsOf: (ip: string) => Passwords | undefined,
-): Record<string, StepAction> {
+export function mongodbSteps(connect: Connect, passwordsOf: (ip: string) => Passwords | undefined) {
   /** Leaves transient errors to the next reconcile. */
   async function at(
     { ip }: Endpoint,
@@ -225,5 +223,5 @@ export function mongodbSteps(
       at(args, context, (primary) =>
         changeAccess(primary, args, passwordsOf(args.ip)?.members ?? '', context),
       ),
-  };
+  } satisfies ActionTable;
 }

@@ -3,6 +3,7 @@ import { deletePod, deletePvc } from '../../../members/steps/plan.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { clientPort } from '../ports.ts';
 import type { Member, ReachableMember, World } from '../topology.ts';
+import { mongodbStep } from './builder.ts';
 import type {
   Endpoint,
   GiveVote,
@@ -24,19 +25,19 @@ export const hostOf = ({ cluster }: World, number: number): string =>
 
 export function initiate(world: World, member: ReachableMember, why: string): Step {
   const args: Named = { ...endpointOf(member), host: hostOf(world, member.number) };
-  return { step: 'initiate', subject: member.name, why, args };
+  return mongodbStep('initiate', { subject: member.name, why, args });
 }
 
 export function join(world: World, primary: ReachableMember, member: ReachableMember, why: string): Step {
   const { name, number } = member;
   const args: Join = { ...endpointOf(primary), host: hostOf(world, number), id: number };
-  return { step: 'join', subject: name, why, args };
+  return mongodbStep('join', { subject: name, why, args });
 }
 
 export function leave(world: World, primary: ReachableMember, name: string, why: string): Step {
   const host = hostOf(world, memberNumber(world.cluster.name, name) ?? 0);
   const args: Named = { ...endpointOf(primary), host };
-  return { step: 'leave', subject: name, why, args };
+  return mongodbStep('leave', { subject: name, why, args });
 }
 
 export function giveVote(world: World, primary: ReachableMember, member: ReachableMember, why: string): Step {
@@ -46,20 +47,16 @@ export function giveVote(world: World, primary: ReachableMember, member: Reachab
     host: hostOf(world, number),
     memberIp: endpointOf(member).ip,
   };
-  return { step: 'giveVote', subject: name, why, args };
+  return mongodbStep('giveVote', { subject: name, why, args });
 }
 
 export function goOnAlone(world: World, member: ReachableMember, why: string): Step {
   const args: Named = { ...endpointOf(member), host: hostOf(world, member.number) };
-  return { step: 'goOnAlone', subject: member.name, why, args };
+  return mongodbStep('goOnAlone', { subject: member.name, why, args });
 }
 
-export const handOver = (primary: ReachableMember, why: string): Step => ({
-  step: 'handOver',
-  subject: primary.name,
-  why,
-  args: endpointOf(primary),
-});
+export const handOver = (primary: ReachableMember, why: string): Step =>
+  mongodbStep('handOver', { subject: primary.name, why, args: endpointOf(primary) });
 
 export function handOverTo(primary: ReachableMember, target: Member, members: Member[], why: string): Step {
   const ipsOf = (some: Member[]): string[] => some.flatMap(({ pod, report }) => (report && pod?.ip) || []);
@@ -69,19 +66,15 @@ export function handOverTo(primary: ReachableMember, target: Member, members: Me
     target: ipsOf([target])[0] ?? '',
     others: ipsOf(others),
   };
-  return { step: 'handOverTo', subject: primary.name, why, args };
+  return mongodbStep('handOverTo', { subject: primary.name, why, args });
 }
 
-export const releaseBackupLock = (member: ReachableMember, why: string): Step => ({
-  step: 'releaseBackupLock',
-  subject: member.name,
-  why,
-  args: endpointOf(member),
-});
+export const releaseBackupLock = (member: ReachableMember, why: string): Step =>
+  mongodbStep('releaseBackupLock', { subject: member.name, why, args: endpointOf(member) });
 
 export function stepUp(before: string | null, members: ReachableMember[], why: string): Step {
   const args: StepUp = { before, ips: members.map((member) => endpointOf(member).ip) };
-  return { step: 'stepUp', why, args };
+  return mongodbStep('stepUp', { why, args });
 }
 
 /** Once removed from the replica set, a member has no data that is needed. */
@@ -96,7 +89,7 @@ export function remove(world: World, primary: ReachableMember, member: Member, w
 
 export function setFeatures(primary: ReachableMember, version: string, why: string): Step {
   const args: SetFeatures = { ...endpointOf(primary), version };
-  return { step: 'setFeatures', why, args };
+  return mongodbStep('setFeatures', { why, args });
 }
 
 /** Sets the application user's password if it is outdated. */
@@ -104,5 +97,5 @@ export function setPassword({ facts }: World, primary: ReachableMember): Step[] 
   const version = facts.password?.ok ? facts.password.value?.version : undefined;
   if (version === undefined || primary.report.password === version) return [];
   const args: SetPassword = { ...endpointOf(primary), version };
-  return [{ step: 'setPassword', why: 'setting the current password for user "app"', args }];
+  return [mongodbStep('setPassword', { why: 'setting the current password for user "app"', args })];
 }

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { type CreateRequest, cronOf, dueTimesMs, requestFor } from '../../../members/backup/schedule.ts';
 import { schedule } from '../../../members/backup/spec.ts';
 import { isoSeconds } from '../../../members/backup/time-name.ts';
+import { sharedStep } from '../../../members/steps/builder.ts';
 import type { RecordState } from '../../../members/steps/state.ts';
 import type { Answer, Plan, ResourceDefinition } from '../../../reconciler/contract.ts';
 import { observedStatus } from '../../../reconciler/status.ts';
@@ -100,8 +101,8 @@ function plan(spec: ScheduleSpec | undefined, facts: ScheduleFacts, nowMs: numbe
     message: why,
     status,
     steps: [
-      { step: 'createRequest', subject, why, args: { object } satisfies CreateRequest },
-      { step: 'recordNotes', why: `${why}: recording that it was requested`, args: noted },
+      sharedStep('createRequest', { subject, why, args: { object } satisfies CreateRequest }),
+      sharedStep('recordNotes', { why: `${why}: recording that it was requested`, args: noted }),
     ],
   };
 }

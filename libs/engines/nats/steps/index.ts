@@ -1,37 +1,39 @@
 import { answer, type Connect } from '../../../members/runtime.ts';
-import type { ActContext, Answer, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
+import type { ActContext, Answer, StepOutcome } from '../../../reconciler/contract.ts';
+import type { ActionTable } from '../../../reconciler/step.ts';
 import type { Member } from '../client/client.ts';
 import type { NatsMemberStatus } from '../rules.ts';
 import { unheardIn } from '../unheard-members.ts';
 
-export const natsSteps = (connect: Connect<Member>): Record<string, StepAction> => ({
-  async removePeer({ ip, id }: { ip: string; id: string }, { signal }: ActContext): Promise<StepOutcome> {
-    await connect(ip, signal).removePeer(id);
-    return { outcome: 'done' };
-  },
-  async moveStreams(
-    { ip, name }: { ip: string; name: string },
-    { signal }: ActContext,
-  ): Promise<StepOutcome> {
-    const streams = await connect(ip, signal).moveStreams(name);
-    if (streams.length === 0) return { outcome: 'nothing', detail: 'it has no streams' };
-    return { outcome: 'moved', detail: `still moving ${streams.join(', ')} to other members` };
-  },
-  async awaitVoice(
-    { name, ips }: { name: string; ips: Record<string, string> },
-    { signal }: ActContext,
-  ): Promise<StepOutcome> {
-    for (let beats = 0; beats < 10; beats++) {
-      const soon = AbortSignal.any([signal, AbortSignal.timeout(1500)]);
-      const looks = Object.entries(ips).map(
-        async ([member, ip]): Promise<[string, Answer<NatsMemberStatus>]> => {
-          return [member, await answer(() => connect(ip, soon).look())];
-        },
-      );
-      if (!unheardIn(Object.fromEntries(await Promise.all(looks)), Date.now()).includes(name))
-        return { outcome: 'moved', detail: 'the member now responds to its peers' };
-      await connect(ips[name] ?? '', signal).heartbeat();
-    }
-    return { outcome: 'done' };
-  },
-});
+export const natsSteps = (connect: Connect<Member>) =>
+  ({
+    async removePeer({ ip, id }: { ip: string; id: string }, { signal }: ActContext): Promise<StepOutcome> {
+      await connect(ip, signal).removePeer(id);
+      return { outcome: 'done' };
+    },
+    async moveStreams(
+      { ip, name }: { ip: string; name: string },
+      { signal }: ActContext,
+    ): Promise<StepOutcome> {
+      const streams = await connect(ip, signal).moveStreams(name);
+      if (streams.length === 0) return { outcome: 'nothing', detail: 'it has no streams' };
+      return { outcome: 'moved', detail: `still moving ${streams.join(', ')} to other members` };
+    },
+    async awaitVoice(
+      { name, ips }: { name: string; ips: Record<string, string> },
+      { signal }: ActContext,
+    ): Promise<StepOutcome> {
+      for (let beats = 0; beats < 10; beats++) {
+        const soon = AbortSignal.any([signal, AbortSignal.timeout(1500)]);
+        const looks = Object.entries(ips).map(
+          async ([member, ip]): Promise<[string, Answer<NatsMemberStatus>]> => {
+            return [member, await answer(() => connect(ip, soon).look())];
+          },
+        );
+        if (!unheardIn(Object.fromEntries(await Promise.all(looks)), Date.now()).includes(name))
+          return { outcome: 'moved', detail: 'the member now responds to its peers' };
+        await connect(ips[name] ?? '', signal).heartbeat();
+      }
+      return { outcome: 'done' };
+    },
+  }) satisfies ActionTable;

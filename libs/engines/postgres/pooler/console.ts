@@ -1,7 +1,8 @@
 import { resourceTypes } from '../../../kube/object.ts';
 import { entriesOf, passwordSecretName } from '../../../members/auth/password.ts';
 import { clientServiceName } from '../../../members/names.ts';
-import type { ObserveContext, StepAction } from '../../../reconciler/contract.ts';
+import type { ObserveContext } from '../../../reconciler/contract.ts';
+import type { ActionTable } from '../../../reconciler/step.ts';
 import { ownRole } from '../account.ts';
 import { tlsOptions } from '../client/connection.ts';
 import { driver } from '../client/driver.ts';
@@ -73,7 +74,7 @@ export interface RoutePooler extends PoolerAddress {
   target: number;
 }
 
-export const poolerSteps: Record<string, StepAction> = {
+export const poolerSteps = {
   /** Never fails: the switchover must not wait for a pooler, nor for a long transaction. */
   async pausePoolers({ poolers }: PausePoolers, context) {
     const pause = async (command: Command) => {
@@ -95,4 +96,4 @@ export const poolerSteps: Record<string, StepAction> = {
       await command(useFile(target, true));
       return { outcome: 'done' };
     }),
-};
+} satisfies ActionTable;

@@ -2,10 +2,12 @@ import { isStopped } from '../../../members/commands/stop.ts';
 import type { Situation } from '../../../members/index.ts';
 import { serviceShape } from '../../../members/objects/services.ts';
 import type { Cause } from '../../../members/status/degraded.ts';
+import { sharedStep } from '../../../members/steps/builder.ts';
 import type { ApplyObject, CreateObject, DeleteObject } from '../../../members/steps/objects.ts';
 import { byName } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import type { PostgresFacts } from '../facts.ts';
+import { postgresStep } from '../steps/builder.ts';
 import { isRunningPrimary, type World } from '../topology.ts';
 import type { PausePoolers, RoutePooler } from './console.ts';
 import { lastTarget, poolerMadeFor, poolerName, poolerPod, poolerService } from './objects.ts';
@@ -30,7 +32,9 @@ export function pausePoolers(world: World): Step[] {
   const poolers = answering(world).map(({ ip, tlsSecret }) => ({ ip, tlsSecret }));
   const args: PausePoolers = { poolers };
   const why = 'PgBouncer: holding new transactions during the switchover';
-  return poolers.length > 0 ? [{ step: pauseStep, subject: poolerName(world.cluster.name), why, args }] : [];
+  return poolers.length > 0
+    ? [postgresStep(pauseStep, { subject: poolerName(world.cluster.name), why, args })]
+    : [];
 }
 
 /** By the member's name, because the Service may lead to the old primary for some seconds more. */
@@ -42,12 +46,11 @@ function routeSteps(world: World): Step[] {
     .filter((pod) => pod.target !== target)
     .map(({ name, ip, tlsSecret }) => {
       const args: RoutePooler = { ip, tlsSecret, target };
-      return {
-        step: 'routePooler',
+      return postgresStep('routePooler', {
         subject: name,
         why: `pod ${name}: routing clients to ${primary.name}`,
         args,
-      };
+      });
     });
 }
 
@@ -57,8 +60,9 @@ function deletion(
   because: string,
 ): Step {
   const args: DeleteObject = { type, name, uid };
-  const [step, kind] = type === 'pod' ? ['deletePod', 'pod'] : ['deleteService', 'Service'];
-  return { step, subject: name, why: `${kind} ${name}: ${because}`, args };
+  const [step, kind] =
+    type === 'pod' ? (['deletePod', 'pod'] as const) : (['deleteService', 'Service'] as const);
+  return sharedStep(step, { subject: name, why: `${kind} ${name}: ${because}`, args });
 }
 
 /** New pods come first, under free names, so a pod that is stuck on a lost node delays nothing. */
@@ -81,7 +85,11 @@ function objectSteps(world: World): Step[] {
   if (service?.shape !== serviceShape(object)) {
     const args: ApplyObject = { type: 'service', object };
     return [
-      { step: 'applyService', subject: name, why: `Service ${name}: routes clients to PgBouncer`, args },
+      sharedStep('applyService', {
+        subject: name,
+        why: `Service ${name}: routes clients to PgBouncer`,
+        args,
+      }),
     ];
   }
   const madeFor = poolerMadeFor(world, asked);
@@ -97,7 +105,7 @@ function objectSteps(world: World): Step[] {
   ).filter((each) => !pods.some((pod) => pod.name === each));
   const created = free.slice(0, asked.replicas - kept.length).map((each): Step => {
     const args: CreateObject = { type: 'pod', object: poolerPod(world, asked, each) };
-    return { step: 'createPod', subject: each, why: `pod ${each}: runs PgBouncer`, args };
+    return sharedStep('createPod', { subject: each, why: `pod ${each}: runs PgBouncer`, args });
   });
   return [...created, ...surplus.map((pod) => deletion('pod', pod, 'it is no longer needed'))];
 }

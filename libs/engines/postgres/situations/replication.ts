@@ -4,6 +4,7 @@ import type { Situation } from '../../../members/index.ts';
 import { updatePod } from '../../../members/situations/rolling-update.ts';
 import { ownRole } from '../account.ts';
 import { fencingStandbys, type ServerFact } from '../facts.ts';
+import { postgresStep } from '../steps/builder.ts';
 import {
   follow,
   processOf,
@@ -26,7 +27,7 @@ export const deposed: Situation<World> = {
     if (!server || !isRunningPrimary(primary)) return undefined;
     if (server.report.standby) {
       const why = `${server.name}: no longer streams from the source, because ${primary.name} is primary`;
-      const step = { step: 'leaveSource', subject: server.name, why, args: processOf(server) };
+      const step = postgresStep('leaveSource', { subject: server.name, why, args: processOf(server) });
       return { message: why, steps: [step], requeueAfterMs: 100 };
     }
     const why = `${server.name}: rewinding the former primary to rejoin as a replica of ${primary.name}`;
@@ -49,12 +50,9 @@ export const accountMissing: Situation<World> = {
     );
     if (lacking.length === 0) return undefined;
     const why = `${namesOf(lacking)}: allowing the role ${ownRole} to log in and replicate`;
-    const steps = lacking.map((server) => ({
-      step: 'restoreAccount',
-      subject: server.name,
-      why,
-      args: processOf(server),
-    }));
+    const steps = lacking.map((server) =>
+      postgresStep('restoreAccount', { subject: server.name, why, args: processOf(server) }),
+    );
     return { message: why, steps, requeueAfterMs: 100 };
   },
 };

@@ -3,6 +3,7 @@ import type { Cause } from '../../../members/status/degraded.ts';
 import { digest } from '../../../reconciler/digest.ts';
 import type { Setup } from '../setup.ts';
 import { followsSource } from '../source/mode.ts';
+import { postgresStep } from '../steps/builder.ts';
 import { processOf } from '../steps/plan.ts';
 import { isRunningPrimary, type World } from '../topology.ts';
 
@@ -31,12 +32,11 @@ export const settingUp: Situation<World> = {
     const { setup } = unfinished(world).find(({ error }) => error === undefined) ?? {};
     if (!setup || !isRunningPrimary(primary)) return undefined;
     const why = `database ${setup.database}: applying its extensions and init SQL`;
-    const step = {
-      step: 'setUpDatabase',
+    const step = postgresStep('setUpDatabase', {
       subject: primary.name,
       why,
       args: { ...processOf(primary), setup },
-    };
+    });
     return { message: why, steps: [step], requeueAfterMs: 100 };
   },
 };

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Decided } from '../../../members/index.ts';
 import type { Condition, Step } from '../../../reconciler/contract.ts';
 import { memberSlotName, noSlotSync, type SlotSync } from '../slots.ts';
+import { postgresStep } from '../steps/builder.ts';
 import { processOf } from '../steps/plan.ts';
 import {
   isResponding,
@@ -18,12 +19,11 @@ import {
 
 const syncOf = ({ report }: Responding): SlotSync => report.slotSync ?? noSlotSync;
 
-const stepOn = (server: Responding, step: string, why: string, args: object): Step => ({
-  step,
+const on = <Args>(server: Responding, why: string, args: Args) => ({
   subject: server.name,
   why: `${server.name}: ${why}`,
   args: { ...processOf(server), ...args },
-  independent: true,
+  independent: true as const,
 });
 
 /** Added to any other decision, because a replica whose slot is gone cannot stream. */
@@ -44,7 +44,7 @@ function slotSteps(world: World): Step[] {
   const isKept = isDeepStrictEqual(physical, names) && isDeepStrictEqual(awaited, names);
   const ofPrimary = `ensuring physical slots for the ${names.length} replicas that sync its logical slots`;
   return [
-    ...(isKept ? [] : [stepOn(primary, 'keepMemberSlots', ofPrimary, { names })]),
+    ...(isKept ? [] : [postgresStep('keepMemberSlots', on(primary, ofPrimary, { names }))]),
     ...world.replicas
       .filter(isResponding)
       .filter(({ report }) => !report.isPrimary)
@@ -57,11 +57,11 @@ function replicaSteps(replica: Responding, isSyncing: boolean): Step[] {
   const slot = isSyncing ? memberSlotName(replica.number) : '';
   if (streamsFrom !== slot) {
     const why = isSyncing ? 'syncing logical slots from the primary' : 'streaming without a slot';
-    return [stepOn(replica, 'streamFrom', why, { slot })];
+    return [postgresStep('streamFrom', on(replica, why, { slot }))];
   }
   const names = [...own, ...physical];
   return names.length > 0
-    ? [stepOn(replica, 'dropSlots', `dropping the stale slots ${names.join(', ')}`, { names })]
+    ? [postgresStep('dropSlots', on(replica, `dropping the stale slots ${names.join(', ')}`, { names }))]
     : [];
 }
 

@@ -1,11 +1,13 @@
 import { recordState, type Situation } from '../../../members/index.ts';
 import { reportOf } from '../../../members/source/pod.ts';
 import type { Cause } from '../../../members/status/degraded.ts';
+import { sharedStep } from '../../../members/steps/builder.ts';
 import type { ApplyConfig } from '../../../members/steps/config.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { standbyLine } from '../pod/files.ts';
 import { parsePosition } from '../source/history.ts';
 import { isStandby, sourceLines } from '../source/mode.ts';
+import { postgresStep } from '../steps/builder.ts';
 import { processOf } from '../steps/plan.ts';
 import type { FinishReplay, PromoteStandby } from '../steps/standby.ts';
 import { isRunningPrimary, type World } from '../topology.ts';
@@ -32,7 +34,7 @@ export const demotingUnreachable: Situation<World> = {
       )
       .map(({ name, uid, config }): Step => {
         const args: ApplyConfig = { name, uid, ip: null, text: `${config ?? ''}${standbyLine}\n` };
-        return { step: 'takeConfig', subject: name, why: `pod ${name}: ${why}`, args };
+        return sharedStep('takeConfig', { subject: name, why: `pod ${name}: ${why}`, args });
       });
     if (steps.length === 0) return undefined;
     return { message: `${steps.length} unreachable members ${why}`, steps, requeueAfterMs: 100 };
@@ -58,7 +60,7 @@ export const demoting: Situation<World> = {
     if (!isStandby(world) || notes?.source?.phase === 'Detaching') return undefined;
     if (!isRunningPrimary(primary) || primary.report.standby) return undefined;
     const why = `${primary.name}: restarting in recovery, because the cluster is a standby`;
-    const step: Step = { step: 'demote', subject: primary.name, why, args: processOf(primary) };
+    const step: Step = postgresStep('demote', { subject: primary.name, why, args: processOf(primary) });
     return { message: why, steps: [step], requeueAfterMs: 100 };
   },
 };
@@ -84,9 +86,9 @@ export const promotingStandby: Situation<World> = {
     };
     const promotion: PromoteStandby = { ...processOf(primary), timeline };
     const steps: Step[] = [
-      { step: 'finishReplay', subject: primary.name, why, args: replay },
+      postgresStep('finishReplay', { subject: primary.name, why, args: replay }),
       recordState(world, { ...notes, leader: { ...notes.leader, timeline } }, why),
-      { step: 'promoteStandby', subject: primary.name, why, args: promotion },
+      postgresStep('promoteStandby', { subject: primary.name, why, args: promotion }),
     ];
     return { message: why, steps, requeueAfterMs: 100 };
   },

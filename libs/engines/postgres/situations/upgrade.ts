@@ -17,6 +17,7 @@ import { formedLine } from '../pod/files.ts';
 import { logicalLine, upgradeLine } from '../pod/major-upgrade.ts';
 import { roles } from '../rules.ts';
 import { followsSource } from '../source/mode.ts';
+import { postgresStep } from '../steps/builder.ts';
 import type { FinalSync } from '../steps/index.ts';
 import { leaderAt, processOf } from '../steps/plan.ts';
 import { isResponding, isRunningPrimary, type World } from '../topology.ts';
@@ -71,7 +72,7 @@ export const unsubscribing: Situation<World> = {
     if (primary.report.uncopied > 0)
       return { message: `${primary.name} is primary, but has not copied all tables`, requeueAfterMs: 1000 };
     const why = `${primary.name} is primary; dropping the upgrade subscription`;
-    const step = { step: 'release', subject: primary.name, why, args: processOf(primary) };
+    const step = postgresStep('release', { subject: primary.name, why, args: processOf(primary) });
     return { message: why, steps: [step], requeueAfterMs: 50 };
   },
 };
@@ -117,11 +118,11 @@ export const upgradeSwitchover: Situation<World> = {
     return {
       message: why,
       steps: [
-        { step: 'bringRest', subject: successor.name, why, args, disruptive: true },
+        postgresStep('bringRest', { subject: successor.name, why, args, disruptive: true }),
         recordState(world, after, why),
         // Until the switchover is recorded, the target finds the old primary through this label.
         ...takeRole(world, roles.primary),
-        { step: 'release', subject: successor.name, why, args: processOf(successor) },
+        postgresStep('release', { subject: successor.name, why, args: processOf(successor) }),
         ...giveRole(roles.primary, successor.pod),
       ],
       requeueAfterMs: 50,
@@ -185,7 +186,7 @@ export const upgradeTargetOutdated: Situation<World> = {
       ...(pod || claim || !isRunningPrimary(primary)
         ? []
         : [
-            { step: 'forgetSuccessor', subject: primary.name, why, args: processOf(primary) },
+            postgresStep('forgetSuccessor', { subject: primary.name, why, args: processOf(primary) }),
             recordState(world, withoutTarget(world), why),
           ]),
     ];
@@ -289,7 +290,7 @@ export const upgrading: Situation<World> = {
     return {
       message: why,
       steps: [
-        { step: 'awaitPassedOn', subject: primary.name, why, args: processOf(primary) },
+        postgresStep('awaitPassedOn', { subject: primary.name, why, args: processOf(primary) }),
         recordState(world, taking, why),
       ],
       requeueAfterMs: 50,

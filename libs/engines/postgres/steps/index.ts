@@ -3,7 +3,8 @@ import type { Passwords } from '../../../members/auth/password.ts';
 import type { AccessChange } from '../../../members/auth/users.ts';
 import { takeConfig } from '../../../members/steps/config.ts';
 import { changeAccess } from '../../../members/steps/users.ts';
-import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
+import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
+import type { ActionTable } from '../../../reconciler/step.ts';
 import type { Connect, PostgresServer } from '../client/client.ts';
 import { setupLimitMs } from '../client/setup.ts';
 import { fencingStandbys, locationOf, type Position, type ServerFact, type SyncStandbys } from '../facts.ts';
@@ -59,10 +60,7 @@ const timeoutMs = 5000;
 /** Timeout for comparing the schemas of all databases. Writes are blocked meanwhile. */
 const comparingMs = 60_000;
 
-export function postgresSteps(
-  connect: Connect,
-  passwordsOf: (ip: string) => Passwords | undefined,
-): Record<string, StepAction> {
+export function postgresSteps(connect: Connect, passwordsOf: (ip: string) => Passwords | undefined) {
   /** Runs only if the server has not restarted since it was observed. */
   async function atSeen(
     { ip, id }: Process,
@@ -210,5 +208,5 @@ export function postgresSteps(
         await server.restart();
         return done;
       }),
-  };
+  } satisfies ActionTable;
 }

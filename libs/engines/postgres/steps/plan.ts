@@ -11,6 +11,7 @@ import {
   streamingReplicas,
   type World,
 } from '../topology.ts';
+import { postgresStep } from './builder.ts';
 import type { Follow, Process, Promote, Resync, SetSyncStandbys } from './index.ts';
 import type { Designate } from './standby.ts';
 
@@ -46,12 +47,8 @@ export const syncStandbysOf = ({ followers, copies = 0 }: Leader): SyncStandbys 
 export const requiredAcks = (members: number, names: string[]): number =>
   Math.min(Math.max(1, Math.floor(members / 2)), names.length);
 
-export const detach = (server: Responding, why: string): Step => ({
-  step: 'turnAway',
-  subject: server.name,
-  why,
-  args: processOf(server),
-});
+export const detach = (server: Responding, why: string): Step =>
+  postgresStep('turnAway', { subject: server.name, why, args: processOf(server) });
 
 /** Starts a switchover, which `takingOver` completes. The highest LSN wins, so the candidate is detached last. */
 export function startSwitchover(
@@ -85,12 +82,12 @@ export function follow(world: World, server: Responding, primary: Responding): S
     primary: { ...processOf(primary), host },
     isSecured: replicationRequiresTls(world),
   };
-  return { step: 'follow', subject: server.name, why, args };
+  return postgresStep('follow', { subject: server.name, why, args });
 }
 
 export function resync(server: Responding, primary: Responding, isRestarted: boolean, why: string): Step {
   const args: Resync = { ...processOf(server), primary: processOf(primary), isRestarted };
-  return { step: 'beginAnew', subject: server.name, why, args };
+  return postgresStep('beginAnew', { subject: server.name, why, args });
 }
 
 export function promote(
@@ -101,7 +98,7 @@ export function promote(
   why: string,
 ): Step {
   const args: Promote = { ...processOf(server), position, timeline, confirming };
-  return { step: 'lead', subject: server.name, why, args };
+  return postgresStep('lead', { subject: server.name, why, args });
 }
 
 /** The standby's form of a promotion. */
@@ -112,7 +109,7 @@ export function designate(
   why: string,
 ): Step {
   const args: Designate = { ...processOf(server), position, confirming };
-  return { step: 'designate', subject: server.name, why, args };
+  return postgresStep('designate', { subject: server.name, why, args });
 }
 
 /** Whether a failover based on `noted` finds every write acknowledged under this setting. */
@@ -141,7 +138,7 @@ export function setSyncStandbys(world: World, primary: Responding, names: string
     );
   };
   const args: SetSyncStandbys = { ...processOf(primary), confirming: wanted, seen: present };
-  const confirm: Step = { step: 'confirm', subject: primary.name, why, args };
+  const confirm: Step = postgresStep('confirm', { subject: primary.name, why, args });
   if (covers(noted, present) && covers(noted, wanted)) return [confirm, ...note(wanted)];
   const count = Math.min(noted.count, present.count, wanted.count);
   return [
@@ -168,10 +165,5 @@ export function without(world: World, server: Server): Step[] {
   return steps.slice(0, steps.findIndex(({ step }) => step === 'confirm') + 1);
 }
 
-export const restart = (server: Responding, why: string): Step => ({
-  step: 'restart',
-  subject: server.name,
-  why,
-  disruptive: true,
-  args: processOf(server),
-});
+export const restart = (server: Responding, why: string): Step =>
+  postgresStep('restart', { subject: server.name, why, disruptive: true, args: processOf(server) });

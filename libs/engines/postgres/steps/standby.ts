@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
+import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
+import type { ActionTable } from '../../../reconciler/step.ts';
 import type { WalLocation } from '../backup/wal-files.ts';
 import type { Connect, PostgresServer } from '../client/client.ts';
 import type { Position, ServerFact, SyncStandbys } from '../facts.ts';
@@ -35,51 +36,52 @@ const doneIf = (isDone: boolean, detail: string): StepOutcome =>
 const restartAttempts = 50;
 const restartPollMs = 100;
 
-export const standbySteps = (connect: Connect, atSeen: AtSeen): Record<string, StepAction> => ({
-  designate: ({ position, confirming, ...args }: Designate, context) =>
-    atSeen(args, context, async (server, { isPrimary }) =>
-      isPrimary
-        ? { outcome: 'nothing', detail: 'already primary' }
-        : doneIf(
-            await server.designate(position, confirming),
-            'the replica has reattached, or its LSN has changed',
-          ),
-    ),
-
-  leaveSource: (args: Process, context) =>
-    atSeen(args, context, async (server, { standby }) => {
-      if (standby) await server.leaveSource();
-      return doneIf(standby !== undefined, 'the server is no designated primary');
-    }),
-
-  demote: (args: Process, context) =>
-    atSeen(args, context, async (server, { isPrimary, standby }) => {
-      if (!isPrimary || standby) return { outcome: 'nothing', detail: 'it takes no writes' };
-      await server.demote();
-      const { signal } = context;
-      const restarted = connect(args.ip, { timeoutMs: restartPollMs * 5, signal });
-      for (let attempt = 0; attempt < restartAttempts; attempt++) {
-        if ((await restarted.look().catch(() => undefined))?.standby) break;
-        await sleep(restartPollMs, undefined, { signal });
-      }
-      return { outcome: 'done' };
-    }),
-
-  finishReplay: ({ position, ...args }: FinishReplay, context) =>
-    atSeen(args, context, async (server, { standby, confirming }) =>
-      doneIf(
-        standby !== undefined && (await server.finishReplay(position, confirming)),
-        "the server or its synchronous standbys do not have all of the source's WAL yet",
+export const standbySteps = (connect: Connect, atSeen: AtSeen) =>
+  ({
+    designate: ({ position, confirming, ...args }: Designate, context) =>
+      atSeen(args, context, async (server, { isPrimary }) =>
+        isPrimary
+          ? { outcome: 'nothing', detail: 'already primary' }
+          : doneIf(
+              await server.designate(position, confirming),
+              'the replica has reattached, or its LSN has changed',
+            ),
       ),
-    ),
 
-  promoteStandby: ({ timeline, ...args }: PromoteStandby, context) =>
-    atSeen(args, context, async (server, { standby }) =>
-      doneIf(
-        standby !== undefined &&
-          standby.timeline < timeline &&
-          (await server.promoteStandby(standby.timeline, timeline)),
-        'the promotion has not finished, or the timeline has changed',
+    leaveSource: (args: Process, context) =>
+      atSeen(args, context, async (server, { standby }) => {
+        if (standby) await server.leaveSource();
+        return doneIf(standby !== undefined, 'the server is no designated primary');
+      }),
+
+    demote: (args: Process, context) =>
+      atSeen(args, context, async (server, { isPrimary, standby }) => {
+        if (!isPrimary || standby) return { outcome: 'nothing', detail: 'it takes no writes' };
+        await server.demote();
+        const { signal } = context;
+        const restarted = connect(args.ip, { timeoutMs: restartPollMs * 5, signal });
+        for (let attempt = 0; attempt < restartAttempts; attempt++) {
+          if ((await restarted.look().catch(() => undefined))?.standby) break;
+          await sleep(restartPollMs, undefined, { signal });
+        }
+        return { outcome: 'done' };
+      }),
+
+    finishReplay: ({ position, ...args }: FinishReplay, context) =>
+      atSeen(args, context, async (server, { standby, confirming }) =>
+        doneIf(
+          standby !== undefined && (await server.finishReplay(position, confirming)),
+          "the server or its synchronous standbys do not have all of the source's WAL yet",
+        ),
       ),
-    ),
-});
+
+    promoteStandby: ({ timeline, ...args }: PromoteStandby, context) =>
+      atSeen(args, context, async (server, { standby }) =>
+        doneIf(
+          standby !== undefined &&
+            standby.timeline < timeline &&
+            (await server.promoteStandby(standby.timeline, timeline)),
+          'the promotion has not finished, or the timeline has changed',
+        ),
+      ),
+  }) satisfies ActionTable;

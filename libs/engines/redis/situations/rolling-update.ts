@@ -10,6 +10,7 @@ import {
 import { compareMinors, isSameVersion, minorOf } from '../../../members/spec/versions.ts';
 import { deleteUnused, setImage } from '../../../members/steps/plan.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
+import type { RedisActions } from '../steps/builder.ts';
 import { handOver, spared } from '../steps/plan.ts';
 import { isReachable, type Node, namesOf, type RedisSituation, type Shard, type World } from '../topology.ts';
 /** Rolling updates for version and spec changes. */
@@ -113,7 +114,7 @@ export const stranded: RedisSituation = {
     const why = `node ${node.name}: already disconnected from its primary; updating it now, because ${update.because}`;
     return {
       message: why,
-      steps: [updatePod(world, node.pod, update, why, spared(ring, node))],
+      steps: [updatePod<RedisActions>(world, node.pod, update, why, spared(ring, node))],
       requeueAfterMs: 500,
     };
   },
@@ -145,7 +146,11 @@ export const rolling: RedisSituation = {
     if (held) return held;
     const why = `node ${node.name}: updating, because ${update.because}`;
     const evidence = replicas.length > 0 ? spared(ring, node) : {};
-    return { message: why, steps: [updatePod(world, node.pod, update, why, evidence)], requeueAfterMs: 500 };
+    return {
+      message: why,
+      steps: [updatePod<RedisActions>(world, node.pod, update, why, evidence)],
+      requeueAfterMs: 500,
+    };
   },
 };
 

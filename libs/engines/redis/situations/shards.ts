@@ -4,6 +4,7 @@ import { compareMinors } from '../../../members/spec/versions.ts';
 import { createMember, deletePod, deletePvc, recordNumber } from '../../../members/steps/plan.ts';
 import { highestNumber } from '../../../members/world.ts';
 import { countOf, hasSlot, shortId, slotCount } from '../facts.ts';
+import type { RedisActions } from '../steps/builder.ts';
 import { follow, forget, lastOf, moveSlots, spared } from '../steps/plan.ts';
 import {
   canReturn,
@@ -212,7 +213,13 @@ export const leaving: RedisSituation = {
       steps: [
         forget(ring, node, why, spared(ring, node)),
         ...(pod && !pod.deleting
-          ? [deletePod(pod, `pod ${node.name}: its node was removed from the cluster`, spared(ring, node))]
+          ? [
+              deletePod<RedisActions>(
+                pod,
+                `pod ${node.name}: its node was removed from the cluster`,
+                spared(ring, node),
+              ),
+            ]
           : []),
         ...(claim && !claim.deleting
           ? [deletePvc(claim, `PVC ${node.name}: its node was permanently removed`)]

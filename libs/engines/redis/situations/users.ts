@@ -1,22 +1,22 @@
 import { accessChange } from '../../../members/auth/users.ts';
 import type { Step } from '../../../reconciler/contract.ts';
+import { redisStep } from '../steps/builder.ts';
 import type { World } from '../topology.ts';
 
 /** Redis does not replicate ACLs, so each member gets them. A new member must have them before it is promoted. */
 export const userSteps = (world: World): Step[] =>
   world.pods.flatMap(({ name, ip, deleting }): Step[] => {
     const answer = world.facts.members[name];
-    if (!answer?.ok || deleting) return [];
+    if (!ip || !answer?.ok || deleting) return [];
     const change = accessChange(world, { users: answer.value.users ?? {}, databases: {} });
     if (!change) return [];
     const { why, ...args } = change;
     return [
-      {
-        step: 'changeAccess',
+      redisStep('changeAccess', {
         subject: name,
         why: `${name}: ${why}`,
         args: { ip, ...args },
         independent: true,
-      },
+      }),
     ];
   });

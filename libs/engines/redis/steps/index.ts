@@ -7,6 +7,7 @@ import { takeConfig } from '../../../members/steps/config.ts';
 import { sharedSteps } from '../../../members/steps/table.ts';
 import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
+import type { ActionTable } from '../../../reconciler/step.ts';
 import { ownUser } from '../account.ts';
 import type { Connect, RedisNode } from '../client/client.ts';
 import { settingsOf, startOnly } from '../config.ts';
@@ -90,7 +91,7 @@ export function redisSteps(
   connect: Connect,
   now: () => number,
   passwordsOf: (ip: string) => Passwords | undefined,
-): Record<string, StepAction> {
+) {
   async function at<Result>(
     ip: string,
     { signal }: ActContext,
@@ -105,11 +106,11 @@ export function redisSteps(
   }
 
   const withEvidence =
-    (action: StepAction): StepAction =>
-    async (args: Partial<Spared>, context) => {
-      const { spared, ...rest } = args;
+    <Args>(action: StepAction<Args>): StepAction<Args & Partial<Spared>> =>
+    async (args, context) => {
+      const { spared } = args;
       const obstacle = spared && (await whyNotSpared(spared, context));
-      return obstacle === undefined ? action(rest, context) : { outcome: 'moved', detail: obstacle };
+      return obstacle === undefined ? action(args, context) : { outcome: 'moved', detail: obstacle };
     };
 
   /** Why the member cannot be stopped now. */
@@ -141,9 +142,9 @@ export function redisSteps(
   return {
     ...shared,
     ...primarySteps(at),
-    setImage: withEvidence(shared['setImage'] as StepAction),
-    resizePod: withEvidence(shared['resizePod'] as StepAction),
-    deletePod: withEvidence(shared['deletePod'] as StepAction),
+    setImage: withEvidence(shared.setImage),
+    resizePod: withEvidence(shared.resizePod),
+    deletePod: withEvidence(shared.deletePod),
 
     takeConfig: takeConfig(async (ip, text, signal) => {
       const node = connect(ip, { timeoutMs, signal });
@@ -313,7 +314,7 @@ export function redisSteps(
         for (const node of [source, target, ...bystanders]) node.close();
       }
     },
-  };
+  } satisfies ActionTable;
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { Step } from '../../../reconciler/contract.ts';
 import { hasSlot, type Range, slotCount } from '../facts.ts';
 import { isReachable, type Node, type ReachableNode, type Ring } from '../topology.ts';
+import { redisStep } from './builder.ts';
 import type {
   AssignSlots,
   ClaimSlots,
@@ -20,7 +21,7 @@ const endOf = ({ id, pod }: ReachableNode) => ({ id, ip: pod.ip ?? '' });
 export function meet({ anchor, apart }: Ring, why: string): Step[] {
   if (!anchor?.pod.ip) return [];
   const args: Meet = { at: endOf(anchor), others: apart.filter(({ pod }) => pod.ip !== null).map(endOf) };
-  return [{ step: 'meet', subject: anchor.name, why, args }];
+  return [redisStep('meet', { subject: anchor.name, why, args })];
 }
 
 /** Spreads all slots evenly over these nodes. */
@@ -46,29 +47,29 @@ export function assignSlots(primaries: ReachableNode[], shares: Range[][], why: 
       slots: shares[index] ?? [],
     })),
   };
-  return { step: 'assignSlots', why, args };
+  return redisStep('assignSlots', { why, args });
 }
 
 /** Reassigns the slots of a permanently lost shard. */
 export function inherit(candidate: ReachableNode, lost: Node, why: string): Step {
   const args: Inherit = { ip: candidate.pod.ip ?? '', id: candidate.id, of: lost.id };
-  return { step: 'inherit', subject: candidate.name, why, args, disruptive: true };
+  return redisStep('inherit', { subject: candidate.name, why, args, disruptive: true });
 }
 
 /** Assigns the slots that no node claims. */
 export function claimSlots({ nodes, free }: Ring, why: string): Step {
   const args: ClaimSlots = { slots: free, nodes: nodes.filter(isReachable).map(endOf) };
-  return { step: 'claimSlots', why: `${why}: assigning each to the primary that has its keys`, args };
+  return redisStep('claimSlots', { why: `${why}: assigning each to the primary that has its keys`, args });
 }
 
 export function follow(node: ReachableNode, primary: Node, why: string): Step {
   const args: Follow = { ip: node.pod.ip ?? '', id: node.id, of: primary.id };
-  return { step: 'follow', subject: node.name, why, args, disruptive: true };
+  return redisStep('follow', { subject: node.name, why, args, disruptive: true });
 }
 
 export function handOver(candidate: ReachableNode, why: string): Step {
   const args: HandOver = { ip: candidate.pod.ip ?? '', id: candidate.id };
-  return { step: 'handOver', subject: candidate.name, why, args, disruptive: true };
+  return redisStep('handOver', { subject: candidate.name, why, args, disruptive: true });
 }
 
 export function forget(
@@ -79,7 +80,7 @@ export function forget(
 ): Step {
   const ips = nodes.filter((node) => node.id !== id && isReachable(node)).flatMap(({ pod }) => pod?.ip ?? []);
   const args: Forget & Partial<Spared> = { id, ips, ...evidence };
-  return { step: 'forget', subject: name, why, args, disruptive: true };
+  return redisStep('forget', { subject: name, why, args, disruptive: true });
 }
 
 export function moveSlots(
@@ -94,7 +95,7 @@ export function moveSlots(
     .filter((node) => node.id !== from.id && !(to.length === 1 && node.id === to[0]?.id))
     .flatMap(({ pod }) => pod?.ip ?? []);
   const args: MoveSlots = { from: endOf(from), to: to.map(endOf), slots, others };
-  return { step: 'moveSlots', subject: from.name, why, args, disruptive: true };
+  return redisStep('moveSlots', { subject: from.name, why, args, disruptive: true });
 }
 
 /** Precondition for stopping a member: it owns no slots, and all primaries report all slots as served. */

@@ -5,6 +5,7 @@ import { createMember, deletePod, deletePvc, recordNumber } from '../../../membe
 import { highestNumber } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { nextNumber, voterLine } from '../ids.ts';
+import { type ZookeeperActions, zookeeperStep } from '../steps/builder.ts';
 import type { NonVoterCheck, Reconfigure } from '../steps/index.ts';
 import { byNumber, numberIn, type Voting, type World } from '../topology.ts';
 
@@ -40,7 +41,7 @@ function reconfigure(
           ),
         ]
       : []),
-    { step: 'reconfigure', why, args },
+    zookeeperStep('reconfigure', { why, args }),
   ];
 }
 
@@ -50,8 +51,8 @@ function dismiss(world: World, pod: PodFact, { ips }: Voting, why: string): Step
   const evidence: NonVoterCheck = { voteless: { name, ips } };
   const claim = pvcOf(world, numberIn(world, name));
   return [
-    { ...deletePod(pod, why, evidence), disruptive: true },
-    ...(isKept(claim) && claim ? [deletePvc(claim, why, evidence)] : []),
+    { ...deletePod<ZookeeperActions>(pod, why, evidence), disruptive: true },
+    ...(isKept(claim) && claim ? [deletePvc<ZookeeperActions>(claim, why, evidence)] : []),
   ];
 }
 

@@ -1,5 +1,6 @@
 import { recordState, type Situation } from '../../../members/index.ts';
 import type { State } from '../state.ts';
+import { zookeeperStep } from '../steps/builder.ts';
 import type { ProtectRoot } from '../steps/index.ts';
 import type { World } from '../topology.ts';
 
@@ -20,6 +21,9 @@ export const rootUnprotected: Situation<World> = {
     const { protectsRoot: _, ...rest } = notes;
     const args: ProtectRoot = { ip, isProtected: isAsked };
     const changed: State = isAsked ? { ...rest, protectsRoot: true } : rest;
-    return { message: why, steps: [{ step: 'protectRoot', why, args }, recordState(world, changed, why)] };
+    return {
+      message: why,
+      steps: [zookeeperStep('protectRoot', { why, args }), recordState(world, changed, why)],
+    };
   },
 };

@@ -1,6 +1,7 @@
 import { takeConfig } from '../../../members/steps/config.ts';
 import { sharedSteps } from '../../../members/steps/table.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
+import type { ActionTable } from '../../../reconciler/step.ts';
 import type { ZookeeperServer } from '../client/client.ts';
 import { zookeeperRules } from '../rules.ts';
 
@@ -29,20 +30,21 @@ const timeoutMs = 10_000;
 
 const moved = (detail: string): StepOutcome => ({ outcome: 'moved', detail });
 
-export function zookeeperSteps(connect: Connect): Record<string, StepAction> {
+export function zookeeperSteps(connect: Connect) {
   const shared = sharedSteps(zookeeperRules);
   const ofVoteless =
-    (action: StepAction | undefined): StepAction =>
-    async ({ voteless, ...args }: NonVoterCheck, context) => {
+    <Args>(action: StepAction<Args>): StepAction<Args & NonVoterCheck> =>
+    async (args, context) => {
+      const { voteless } = args;
       const obstacle = voteless && (await whyNotVoteless(connect, voteless, context));
       if (obstacle !== undefined) return moved(obstacle);
-      return action?.(args, context) ?? moved('there is no such step');
+      return action(args, context);
     };
   return {
     /** Config changes take effect only at the next start. */
     takeConfig: takeConfig(async () => undefined),
-    deletePod: ofVoteless(shared['deletePod']),
-    deleteClaim: ofVoteless(shared['deleteClaim']),
+    deletePod: ofVoteless(shared.deletePod),
+    deleteClaim: ofVoteless(shared.deleteClaim),
     async protectRoot({ ip, isProtected }: ProtectRoot, { signal }) {
       await connect(ip, AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)])).protectRoot(isProtected);
       return { outcome: 'done' };
@@ -52,7 +54,7 @@ export function zookeeperSteps(connect: Connect): Record<string, StepAction> {
       const obstacle = await connect(ip, soon).reconfigure(members, configuration);
       return obstacle === undefined ? { outcome: 'done' } : moved(obstacle);
     },
-  };
+  } satisfies ActionTable;
 }
 
 async function whyNotVoteless(

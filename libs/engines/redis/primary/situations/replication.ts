@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { isTerminating } from '../../../../members/facts/facts.ts';
 import type { Situation } from '../../../../members/index.ts';
 import { deletePod, deletePvc } from '../../../../members/steps/plan.ts';
+import type { RedisActions } from '../../steps/builder.ts';
 import { spared } from '../../steps/plan.ts';
 import { minNeeded, type Node, wantedNodes } from '../../topology.ts';
 import { allowUnreplicatedWrites, aloneAs, copyPrimary, needCopies, recordPrimary } from '../steps/plan.ts';
@@ -108,7 +109,7 @@ export const leaving: Situation<World> = {
       steps: [
         ...without(world, node, notes?.leader),
         ...(pod && !pod.deleting
-          ? [{ ...deletePod(pod, why, spared(ring, node)), disruptive: true as const }]
+          ? [{ ...deletePod<RedisActions>(pod, why, spared(ring, node)), disruptive: true as const }]
           : []),
         ...(claim && !claim.deleting ? [deletePvc(claim, why)] : []),
       ],

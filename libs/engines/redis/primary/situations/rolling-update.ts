@@ -1,6 +1,7 @@
 import type { Situation } from '../../../../members/index.ts';
 import { updatePod } from '../../../../members/situations/rolling-update.ts';
 import { heldBack, updateIn } from '../../situations/rolling-update.ts';
+import type { RedisActions } from '../../steps/builder.ts';
 import { spared } from '../../steps/plan.ts';
 import { letLead } from '../steps/plan.ts';
 import { connectedReplicas, isActivePrimary, type World } from '../topology.ts';
@@ -25,7 +26,10 @@ export const rolling: Situation<World> = {
     if (held) return held;
     const why = `${node.name}: updating, because ${update.because}`;
     const evidence = node === primary ? {} : spared(ring, node);
-    const steps = [...without(world, node, leader), updatePod(world, node.pod, update, why, evidence)];
+    const steps = [
+      ...without(world, node, leader),
+      updatePod<RedisActions>(world, node.pod, update, why, evidence),
+    ];
     return { message: why, steps, requeueAfterMs: 500 };
   },
 };

@@ -1,4 +1,5 @@
-import type { ActContext, StepAction, StepOutcome } from '../../../../reconciler/contract.ts';
+import type { ActContext, StepOutcome } from '../../../../reconciler/contract.ts';
+import type { ActionTable } from '../../../../reconciler/step.ts';
 import type { RedisNode } from '../../client/client.ts';
 import { isRedisError } from '../../errors.ts';
 import type { NodeFact } from '../../facts.ts';
@@ -39,7 +40,7 @@ type At = <Result>(
 const moved = (detail: string): StepOutcome => ({ outcome: 'moved', detail });
 const done: StepOutcome = { outcome: 'done' };
 
-export function primarySteps(at: At): Record<string, StepAction> {
+export function primarySteps(at: At) {
   /** Runs only if the server still has the observed run ID. */
   const atSeen = (
     { ip, id }: Process,
@@ -102,5 +103,5 @@ export function primarySteps(at: At): Record<string, StepAction> {
         const { of: after } = await node.look();
         return after === null ? moved('the replica did not catch up in time') : done;
       }),
-  };
+  } satisfies ActionTable;
 }

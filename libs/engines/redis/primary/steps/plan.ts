@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { giveRole, recordState, takeRole } from '../../../../members/index.ts';
 import type { Step } from '../../../../reconciler/contract.ts';
+import { redisStep } from '../../steps/builder.ts';
 import type { Node } from '../../topology.ts';
 import { connectedReplicas, type Leader, type Server, type World } from '../topology.ts';
 import type { CopyPrimary, Lead, LetLead, NeedCopies, Process } from './index.ts';
@@ -33,28 +34,24 @@ export function lead(world: World, node: Server, why: string): Step[] {
   return [
     ...takeRole(world, primaryRole, [node.pod]),
     ...recordPrimary(world, leaderAt(node), why),
-    { step: 'lead', subject: node.name, why, args },
+    redisStep('lead', { subject: node.name, why, args }),
     ...(world.notes?.formed ? giveRole(primaryRole, node.pod) : []),
   ];
 }
 
-export const turnAway = (node: Server, why: string): Step => ({
-  step: 'turnAway',
-  subject: node.name,
-  why,
-  args: processOf(node),
-});
+export const turnAway = (node: Server, why: string): Step =>
+  redisStep('turnAway', { subject: node.name, why, args: processOf(node) });
 
 export function copyPrimary(node: Server, primary: Server, why: string): Step {
   const args: CopyPrimary = { ...processOf(node), from: processOf(primary) };
-  return { step: 'copyPrimary', subject: node.name, why, args, disruptive: true };
+  return redisStep('copyPrimary', { subject: node.name, why, args, disruptive: true });
 }
 
 /** Requires a replica for writes, then enables failover. */
 export function needCopies(world: World, primary: Server, leader: Leader, why: string): Step[] {
   const args: NeedCopies = { ...processOf(primary), copies: connectedReplicas(world).map(processOf) };
   return [
-    { step: 'needCopies', subject: primary.name, why, args },
+    redisStep('needCopies', { subject: primary.name, why, args }),
     ...recordPrimary(world, { ...aloneAs(leader), history: primary.report.copy.history }, why),
   ];
 }
@@ -65,7 +62,7 @@ export function allowUnreplicatedWrites(world: World, primary: Server, leader: L
   return [
     ...recordPrimary(world, aloneAs(leader), why),
     ...(primary.report.copy.needsCopies || leader.history !== undefined
-      ? [{ step: 'needCopies', subject: primary.name, why, args }]
+      ? [redisStep('needCopies', { subject: primary.name, why, args })]
       : []),
   ];
 }
@@ -82,6 +79,6 @@ export function letLead(
   return [
     ...takeRole(world, primaryRole),
     ...recordPrimary(world, { ...aloneAs(leader), heir: candidate.name }, why),
-    { step: 'letLead', subject: candidate.name, why, args, disruptive: true },
+    redisStep('letLead', { subject: candidate.name, why, args, disruptive: true }),
   ];
 }

@@ -1,0 +1,6 @@
+import { stepBuilder } from '../../../reconciler/step.ts';
+import type { zookeeperSteps } from './index.ts';
+
+export type ZookeeperActions = ReturnType<typeof zookeeperSteps>;
+
+export const zookeeperStep = stepBuilder<ZookeeperActions>();

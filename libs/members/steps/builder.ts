@@ -1,0 +1,18 @@
+import type { StepAction } from '../../reconciler/contract.ts';
+import { type ArgsOf, stepBuilder } from '../../reconciler/step.ts';
+import type { AccessChange } from '../auth/users.ts';
+import type { ApplyConfig } from './config.ts';
+import type { SharedActions } from './table.ts';
+
+/** Shared situations plan these, and an engine that lists such a situation implements them. */
+export interface ExpectedActions {
+  takeConfig: StepAction<ApplyConfig>;
+  changeAccess: StepAction<AccessChange>;
+}
+
+export const sharedStep = stepBuilder<SharedActions & ExpectedActions>();
+
+/** The preconditions that each of the named actions rechecks: its arguments, without those that name the target. */
+export type Evidence<Actions, Name extends keyof Actions> = Partial<
+  Omit<{ [Each in Name]: ArgsOf<Actions[Each]> }[Name], 'type' | 'name' | 'uid' | 'image' | 'version'>
+>;
