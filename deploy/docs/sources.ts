@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 
-/** Reasons, labels and error codes have no list at run time, so the reference finds them in the source. */
+/** Labels and error codes have no list at run time, so the reference finds them in the source. */
 
 export interface Source {
   path: string;

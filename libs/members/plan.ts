@@ -1,4 +1,4 @@
-import type { Blocked, ClusterStatus, Plan } from '../reconciler/contract.ts';
+import type { Blocked, ClusterStatus, Plan, Reason } from '../reconciler/contract.ts';
 import { userBindingSteps } from './auth/user-bindings.ts';
 import { archiverSteps } from './backup/archiving.ts';
 import { finderSteps, initialData } from './backup/initial-data.ts';
@@ -46,7 +46,7 @@ export interface Operation<
   /** The first situation that applies decides. The last must always apply. */
   runbook: Situation<Where>[];
   /** The default reports which members are available. */
-  status?(world: Where, reason: string, decided: Decided): ClusterStatus;
+  status?(world: Where, reason: Reason, decided: Decided): ClusterStatus;
   /** Problems that the database itself reports, most significant first. */
   causes?(world: Where): Cause[];
   /** By default, the cluster survives while `Rules.needed` members are available. */
@@ -226,7 +226,7 @@ function unreadable(unread: { code?: string; error: string }[]): Plan {
   };
 }
 
-function complete(reason: string, decided: Decided, status: Plan['status']): Plan {
+function complete(reason: Reason, decided: Decided, status: Plan['status']): Plan {
   const { message, about, steps = [], requeueAfterMs, blocked } = decided;
   return {
     reason,

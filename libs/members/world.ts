@@ -1,4 +1,4 @@
-import type { Answer, Blocked, Step } from '../reconciler/contract.ts';
+import type { Answer, Blocked, Reason, Step } from '../reconciler/contract.ts';
 import { passwordLine } from './auth/password.ts';
 import {
   type Facts,
@@ -61,11 +61,11 @@ export interface Decided {
 }
 
 /** A decision with the reason of its situation. */
-export type Choice = [reason: string, decided: Decided];
+export type Choice = [reason: Reason, decided: Decided];
 
 /** One runbook rule. It returns `undefined` if it does not apply. */
 export interface Situation<Where = World> {
-  reason: string;
+  reason: Reason;
   decide(world: Where): Decided | undefined;
 }
 

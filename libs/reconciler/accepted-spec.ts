@@ -1,5 +1,6 @@
 import { formatAnnotation, stateFormat } from '../compat/format.ts';
 import type { KubeObject } from '../kube/object.ts';
+import type { Reason } from './contract.ts';
 import { type Planner, problemsOf } from './decide.ts';
 import type { Approval } from './decision.ts';
 import { sortedJson } from './digest.ts';
@@ -38,7 +39,7 @@ export function withAcceptedSpec(planner: Planner, resource: KubeObject): KubeOb
 
 /** The record of a refused edit, while the accepted spec is reconciled instead. */
 export const refusedEdit = (
-  reason: string,
+  reason: Reason,
   evidence: string,
   action = 'correct the named fields',
 ): Approval => ({

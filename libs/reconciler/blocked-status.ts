@@ -1,9 +1,9 @@
 import { catalogue, type ErrorCode } from '../errors/catalogue.ts';
-import type { Blocked } from './contract.ts';
+import type { Blocked, Reason } from './contract.ts';
 import { type Decision, failsPersistently } from './decision.ts';
 
 /** Whether a cluster is blocked, and the reason. */
-export type BlockedState = { reason: string; blocked: Blocked } | 'free';
+export type BlockedState = { reason: Reason; blocked: Blocked } | 'free';
 
 type Failure = NonNullable<Decision['error']>;
 
@@ -19,8 +19,10 @@ export function blockedStateOf(decision: Decision): BlockedState | undefined {
   const { plan, approval, error } = decision;
   const refused = error && refusalOf(error);
   if (refused) return refused;
-  if (plan?.blocked) return { reason: plan.reason, blocked: plan.blocked };
-  if (approval?.blocked) return { reason: approval.reason ?? approvalRequired, blocked: approval.blocked };
+  // A record may have any reason, e.g. from an outside engine.
+  if (plan?.blocked) return { reason: plan.reason as Reason, blocked: plan.blocked };
+  if (approval?.blocked)
+    return { reason: (approval.reason as Reason | undefined) ?? approvalRequired, blocked: approval.blocked };
   if (error && failsPersistently(decision)) {
     const rule = 'a failed step is retried at least twice a minute';
     return { reason: failing, blocked: { rule, evidence: error.message, action: actionFor(error) } };
@@ -29,7 +31,7 @@ export function blockedStateOf(decision: Decision): BlockedState | undefined {
 }
 
 /** What rejected a write, by error code. */
-const refusals: Partial<Record<ErrorCode, { reason: string; rule: string }>> = {
+const refusals: Partial<Record<ErrorCode, { reason: Reason; rule: string }>> = {
   KUBE_QUOTA_EXCEEDED: {
     reason: 'QuotaExceeded',
     rule: "objects must fit the namespace's ResourceQuota",

@@ -186,17 +186,27 @@ export interface Step {
   independent?: true;
 }
 
+/**
+ * Empty in the package, so an engine from outside may use any string. Quorate's own type check fills it from the lists
+ * of reasons, see test/checks/reason-types.ts.
+ */
+// biome-ignore lint/suspicious/noEmptyInterface: only an interface can be augmented.
+export interface ListedNames {}
+
+export type Reason = ListedNames extends { reason: infer Name } ? Name : string;
+export type ConditionType = ListedNames extends { conditionType: infer Name } ? Name : string;
+
 /** A Kubernetes condition without its times, which the observer keeps. */
 export interface Condition {
-  type: string;
+  type: ConditionType;
   status: 'True' | 'False' | 'Unknown';
-  reason: string;
+  reason: Reason;
   message: string;
 }
 
 export interface Plan {
   /** The matched situation, e.g. `QuorumLost`. */
-  reason: string;
+  reason: Reason;
   /** The situation as one sentence, with names and numbers. */
   message: string;
   /** Affected members and objects, in addition to the steps' subjects. Causes are traced by these names. */

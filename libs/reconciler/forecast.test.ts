@@ -13,7 +13,13 @@ function engine(
   plan: (facts: Facts) => Partial<Plan>,
 ): Pick<Engine<null, Facts>, 'plan' | 'margin' | 'simulate'> {
   return {
-    plan: (_spec, facts) => ({ reason: 'R', message: 'm', steps: [], status: undefined, ...plan(facts) }),
+    plan: (_spec, facts) => ({
+      reason: 'Waiting',
+      message: 'm',
+      steps: [],
+      status: undefined,
+      ...plan(facts),
+    }),
     margin: ({ serving }) => ({ serving, of: 3, needed: 2, away: [] }),
     simulate({ facts, nowMs }) {
       const world = { ...facts, nowMs };

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Condition, Plan } from './contract.ts';
+import type { Condition, ConditionType, Plan, Reason } from './contract.ts';
 import type { Decision } from './decision.ts';
 import { nextStatus, shareOf, statusPatch, type WrittenStatus } from './next-status.ts';
 
@@ -109,7 +109,12 @@ test('a changed status is a transition', () => {
 });
 
 test('conditions of others stay where they are, in their order', () => {
-  const theirs = { ...available('True'), type: 'Theirs', lastTransitionTime: early, lastUpdateTime: early };
+  const theirs = {
+    ...available('True'),
+    type: 'Theirs' as ConditionType,
+    lastTransitionTime: early,
+    lastUpdateTime: early,
+  };
   const next = written(statusAfter({ conditions: [theirs] }, running, late));
   assert.deepEqual(next.conditions?.[0], theirs);
   assert.deepEqual(
@@ -130,19 +135,19 @@ test('a blocked plan says rule, evidence and what to do, and leaves the rest of 
 });
 
 test('blocked since: as long as it is for the same reason, whatever the evidence', () => {
-  const blocked = (reason: string, evidence: string) =>
+  const blocked = (reason: Reason, evidence: string) =>
     decided({ reason, status: undefined, blocked: { rule: 'r', evidence, action: 'a' } });
   const later = '2026-01-01T00:09:00Z';
   const since = (status: WrittenStatus | undefined) => written(status).blocked?.since;
-  const first = written(statusAfter({}, blocked('One', 'e'), early));
-  const second = written(statusAfter(first, blocked('One', 'more'), late));
+  const first = written(statusAfter({}, blocked('QuorumLost', 'e'), early));
+  const second = written(statusAfter(first, blocked('QuorumLost', 'more'), late));
   assert.deepEqual([since(first), since(second)], [early, early]);
-  const third = statusAfter(second, blocked('Other', 'e'), later);
+  const third = statusAfter(second, blocked('AllLost', 'e'), later);
   assert.equal(since(third), later);
   assert.equal(conditionOf(third, 'Blocked')?.lastTransitionTime, early);
   // An API server that does not know the field has dropped it.
   const { blocked: _, ...pruned } = first;
-  assert.equal(since(statusAfter(pruned, blocked('One', 'e'), late)), early);
+  assert.equal(since(statusAfter(pruned, blocked('QuorumLost', 'e'), late)), early);
 });
 
 test('a plan that is not blocked any more turns the condition back', () => {
@@ -256,7 +261,7 @@ test('combining decisions gives the same status as writing each in order', () =>
 });
 
 test('the conditions of optional fields leave with them, and any other stays', () => {
-  const both = ['Stopped', 'BackedUp'].map((type) => ({ ...available('True'), type }));
+  const both = (['Stopped', 'BackedUp'] as const).map((type) => ({ ...available('True'), type }));
   const before = written(nextStatus({}, [decided({ status: { conditions: both } })], early));
   const after = nextStatus(before, [decided({ status: { conditions: [available('True')] } })], late);
   assert.deepEqual(

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type BlockedStatus, blockedText } from './blocked.ts';
 import { approvalRequired, type BlockedState, blockedStateOf, failing } from './blocked-status.ts';
-import type { Condition } from './contract.ts';
+import type { Condition, Reason } from './contract.ts';
 import type { Decision } from './decision.ts';
 import { type Failovers, nextFailovers } from './failovers.ts';
 import { readinessOf } from './readiness.ts';
@@ -58,7 +58,10 @@ export function nextStatus(
     ? blockedNow(standing, current, nowIso)
     : { condition: undefined, blocked: before };
   const asked = [
-    ...(wanted?.conditions ?? []).map((each) => ({ condition: withHeldEdit(each, planned), by: planned })),
+    ...(wanted?.conditions ?? []).map((each) => ({
+      condition: withHeldEdit(each as Condition, planned),
+      by: planned,
+    })),
     ...(condition ? [{ condition, by: judged }] : []),
   ];
   const isOver = ({ type }: Condition): boolean =>
@@ -90,7 +93,7 @@ export function nextStatus(
 function withHeldEdit(condition: Condition, planned: Decision | undefined): Condition {
   const { blocked: held, reason = approvalRequired } = planned?.approval ?? {};
   if (condition.type !== 'SpecApplied' || held === undefined) return condition;
-  return { type: condition.type, status: 'False', reason, message: held.evidence };
+  return { type: condition.type, status: 'False', reason: reason as Reason, message: held.evidence };
 }
 
 function written(
@@ -133,14 +136,14 @@ function blockedNow(
  * An error's text can vary between attempts. Writing each one would change the status and trigger a reconcile,
  * defeating the backoff.
  */
-function isJustReported({ conditions }: WrittenStatus, reason: string, nowIso: string): boolean {
+function isJustReported({ conditions }: WrittenStatus, reason: Reason, nowIso: string): boolean {
   const present = conditions?.find(({ type }) => type === 'Blocked');
   if (reason !== failing || present?.status !== 'True' || present.reason !== reason) return false;
   return Date.parse(nowIso) - Date.parse(present.lastUpdateTime) < tellAgainMs;
 }
 
 /** When the cluster became blocked for this reason. An earlier reason does not count. */
-function blockedSince({ conditions, blocked }: WrittenStatus, reason: string): string | undefined {
+function blockedSince({ conditions, blocked }: WrittenStatus, reason: Reason): string | undefined {
   const present = conditions?.find(({ type }) => type === 'Blocked');
   if (present?.status !== 'True' || present.reason !== reason) return undefined;
   // An older CRD drops the field. A changing timestamp would then cause endless writes.

@@ -1,11 +1,11 @@
-import type { Condition } from './contract.ts';
+import type { Condition, ConditionType, Reason } from './contract.ts';
 
 /**
  * The conditions Ready, Reconciling and Stalled, by which kstatus, Flux and `kubectl wait` judge any resource. They
  * summarize its other conditions. Pure.
  */
 
-type Sign = [type: string, status: Condition['status']];
+type Sign = [type: ConditionType, status: Condition['status']];
 
 /** A person must act. */
 const stalled: Sign[] = [
@@ -34,7 +34,12 @@ export function readinessOf(conditions: readonly Condition[], hasFailed: boolean
   const failure = first(stalled) ?? (hasFailed ? first(inProgress) : undefined);
   // kstatus reads Reconciling before Stalled, and would wait for a blocked resource until its timeout.
   const work = failure || first([['Stopped', 'True']]) ? undefined : first(inProgress);
-  const from = (type: string, cause: Condition | undefined, reason: string, message: string): Condition =>
+  const from = (
+    type: ConditionType,
+    cause: Condition | undefined,
+    reason: Reason,
+    message: string,
+  ): Condition =>
     cause
       ? { type, status: 'True', reason: cause.reason, message: cause.message }
       : { type, status: 'False', reason, message };

@@ -47,7 +47,7 @@ function counterEngine(change: Partial<Engine<Spec, { pods: string[] }>> = {}): 
       const wanted = Array.from({ length: spec.count }, (_, index) => `p${index + 1}`);
       const missing = wanted.filter((name) => !pods.includes(name));
       return {
-        reason: missing.length === 0 ? 'Healthy' : 'Missing',
+        reason: missing.length === 0 ? 'Healthy' : 'PodsMissing',
         message: `${missing.length} missing`,
         steps: missing.map((name) => ({ step: 'make', why: `${name} is missing`, args: { name } })),
         status: { conditions: [] },
@@ -150,7 +150,7 @@ test('the recorded facts are the very ones that were planned with, so the record
     observe: async () => ({ pods: [], dropped: undefined, at: new Date(0) }) as never,
     plan(_, facts) {
       planned = facts;
-      return { reason: 'Seen', message: '', steps: [], status: undefined };
+      return { reason: 'Healthy', message: '', steps: [], status: undefined };
     },
   });
   const decision = await reconcile(kubeWith({ count: 1 }), engine);
@@ -290,7 +290,7 @@ test('a secret reaches the plan, the steps and Kubernetes, but never the record'
     resource: { ...definition, spec: z.looseObject({ count: z.number() }) },
     observe: async () => ({ pods: [], env: spec.someEnv }) as never,
     plan: (given, facts) => ({
-      reason: 'Missing',
+      reason: 'PodsMissing',
       message: '',
       status: undefined,
       steps: [

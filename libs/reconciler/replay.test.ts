@@ -31,7 +31,7 @@ const planner: Planner = {
       (name) => !pods.includes(name),
     );
     return {
-      reason: missing.length > 0 ? 'Missing' : 'Healthy',
+      reason: missing.length > 0 ? 'PodsMissing' : 'Healthy',
       message: `${missing.length} missing at ${nowMs}`,
       steps: missing.map((name) => ({
         step: 'make',
@@ -39,7 +39,10 @@ const planner: Planner = {
         why: 'it is missing',
         args: { name, note: undefined },
       })),
-      status: { conditions: [{ type: 'Available', status: 'True', reason: 'R', message: 'M' }], size: count },
+      status: {
+        conditions: [{ type: 'Available', status: 'True', reason: 'Serving', message: 'M' }],
+        size: count,
+      },
     };
   },
 };
@@ -80,7 +83,7 @@ test('a record replays as it was: planned, refused, deleting, gone', () => {
     recorded({ resource: undefined }),
   ];
   const reasons = records.map((record) => record.plan?.reason);
-  assert.deepEqual(reasons, ['Missing', 'InvalidSpec', 'Deleted', 'Deleted']);
+  assert.deepEqual(reasons, ['PodsMissing', 'InvalidSpec', 'Deleted', 'Deleted']);
   for (const record of records) assert.deepEqual(replay(planner, record), { outcome: 'equal' });
 });
 assert.deepEqual(replay(planner, { ...recorded(), spec: null, facts: null, cut: true }), {
@@ -95,13 +98,13 @@ test('an engine that decides differently is shown by what differs, and by nothin
       const [condition] = plan.status?.conditions ?? [];
       if (!condition) return plan;
       const status = { conditions: [{ ...condition, status: 'False' as const }], size: 2 };
-      return { ...plan, reason: 'Short', steps: [...plan.steps].reverse().slice(0, 1), status };
+      return { ...plan, reason: 'Growing', steps: [...plan.steps].reverse().slice(0, 1), status };
     },
   };
   assert.deepEqual(replay(changed, recorded({ specGiven: { count: 3 } })), {
     outcome: 'different',
     differences: [
-      { part: 'situation', recorded: 'Missing', replayed: 'Short' },
+      { part: 'situation', recorded: 'PodsMissing', replayed: 'Growing' },
       { part: 'steps', recorded: 'make p1, make p2', replayed: 'make p2' },
       { part: 'status.conditions.Available.status', recorded: 'True', replayed: 'False' },
       { part: 'status.size', recorded: '3', replayed: '2' },
@@ -121,7 +124,7 @@ test('an engine that decides differently is shown by what differs, and by nothin
 test('a later version may add to the status, and the same version may not', () => {
   const plan: Planner['plan'] = (...given) => {
     const { status, ...rest } = planner.plan(...given);
-    const added = { type: 'New', status: 'True' as const, reason: 'R', message: 'M' };
+    const added = { type: 'Ready', status: 'True', reason: 'Serving', message: 'M' } as const;
     return { ...rest, status: status && { ...status, conditions: [...status.conditions, added] } };
   };
   assert.equal(replay({ ...planner, plan, version: 3 }, recorded()).outcome, 'equal');
@@ -141,7 +144,7 @@ test('a plan that failed fails again, one that fails now is a difference, and wi
   const broken = replay(planner, { ...recorded(), spec: { count: 9 } });
   assert.ok(broken.outcome === 'different');
   assert.deepEqual(broken.differences, [
-    { part: 'situation', recorded: 'Missing', replayed: 'no plan: 9 are too many' },
+    { part: 'situation', recorded: 'PodsMissing', replayed: 'no plan: 9 are too many' },
   ]);
   const lost = { ...error, code: 'TASK_LOST' };
   assert.deepEqual(replay(planner, { ...unplanned, error: lost }), { outcome: 'undecided' });

@@ -2,6 +2,8 @@ import { globSync, readFileSync } from 'node:fs';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { values } from '../../deploy/chart/values.ts';
+import { listedReasons, usersOf } from '../../deploy/docs/conditions.ts';
+import { readDescriptions, readSources } from '../../deploy/docs/sources.ts';
 import { engines } from '../../libs/engines/index.ts';
 import { crdOf } from '../../libs/kube/crd.ts';
 import { decisionSchema } from '../../libs/reconciler/decision.ts';
@@ -25,6 +27,7 @@ export async function surface(): Promise<string[]> {
       .map(({ name }) => `metric ${name}`),
     ...Object.keys({ ...questions, ...streams }).map((name) => `route /api/${name}`),
     ...spelledOut(),
+    ...reasons().map((name) => `reason ${name}`),
     ...(await documentedImports()),
     ...Object.entries(await jsonOutputs()).flatMap(([command, output]) =>
       pathsOf(output).map((path) => `json ${command} ${path}`),
@@ -109,15 +112,25 @@ function flagLines(command: Command): string[] {
   return [name, ...flags];
 }
 
+/** Of plans, conditions and Events, and the types of conditions. */
+function reasons(): string[] {
+  const { transitions } = readDescriptions<{ transitions: object }>('events.yaml');
+  // 0.2.0 also listed phases and words of Kubernetes as reasons.
+  const earlier = promised().flatMap((line) =>
+    line.startsWith('reason ') ? line.slice('reason '.length) : [],
+  );
+  const sources = readSources();
+  return [...listedReasons, ...Object.keys(transitions), ...earlier].filter(
+    (name) => usersOf(name, sources).length > 0,
+  );
+}
+
 /** Items with no run-time list are found by patterns in the source. */
 const spellings: Record<string, RegExp> = {
   key: /'(quorate\.io\/[a-z-]+|etcd\.version)'/g,
   metric: /['`](quorate_[a-z_]*[a-z])['`]/g,
   variable: /\b((?:QUORATE|NATS|REDIS)_[A-Z_]+)(?::(?! entry| JSON)|'\])/g,
   error: /^ +([A-Z_]+): entry\(/gm,
-  // Of plans, conditions and Events, and the types of conditions.
-  reason:
-    /(?:\b(?:reason|type|otherwise|failing|approvalRequired|taking|refused)\b[^'\n]{0,40}|\[|\bcondition\(\s*| [?:] )'([A-Z][a-z]+(?:[A-Z][a-z]*)*)'/g,
 };
 
 const notPublic = /\.test\.ts$|\/(testing|sandbox|simulator|page)\/|simulator\.ts$/;
@@ -126,11 +139,9 @@ function spelledOut(): string[] {
   const files = globSync('{libs,services}/**/*.ts').filter((path) => !notPublic.test(path));
   return files.flatMap((path) => {
     const text = readFileSync(path, 'utf8');
-    const isOfStatus =
-      /^(libs\/(reconciler|members|controllers|engines)|services\/observer)\/(?!\w+\/metrics\.ts)/.test(path);
-    return Object.entries(spellings)
-      .filter(([what]) => what !== 'reason' || isOfStatus)
-      .flatMap(([what, pattern]) => [...text.matchAll(pattern)].map(([, name]) => `${what} ${name}`));
+    return Object.entries(spellings).flatMap(([what, pattern]) =>
+      [...text.matchAll(pattern)].map(([, name]) => `${what} ${name}`),
+    );
   });
 }
 

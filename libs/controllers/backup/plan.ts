@@ -9,7 +9,14 @@ import type { StoredBackup } from '../../members/backup/state.ts';
 import { isoSeconds, timeName } from '../../members/backup/time-name.ts';
 import type { CreateObject } from '../../members/steps/objects.ts';
 import type { RecordState } from '../../members/steps/state.ts';
-import { type Condition, labelsOf, type Plan, type Step } from '../../reconciler/contract.ts';
+import {
+  type Condition,
+  type ConditionType,
+  labelsOf,
+  type Plan,
+  type Reason,
+  type Step,
+} from '../../reconciler/contract.ts';
 import { stepBuilder } from '../../reconciler/step.ts';
 import type { BackupActions } from './engine.ts';
 
@@ -328,7 +335,7 @@ function outcome({ ended: end, folder }: StoredBackup): Omit<Plan, 'steps'> {
   };
 }
 
-const condition = (type: string, holds: boolean, reason: string, message: string): Condition => ({
+const condition = (type: ConditionType, holds: boolean, reason: Reason, message: string): Condition => ({
   type,
   status: holds ? 'True' : 'False',
   reason,
@@ -336,7 +343,7 @@ const condition = (type: string, holds: boolean, reason: string, message: string
 });
 
 const waiting = (
-  reason: string,
+  reason: Reason,
   message: string,
   requeueAfterMs?: number,
   state: BackupState = 'Waiting',

@@ -55,7 +55,7 @@ export interface TakePreset {
   spec: unknown;
 }
 
-export const presetReasons = { taking: 'TakingPreset', refused: 'PresetRefused' };
+export const presetReasons = { taking: 'TakingPreset', refused: 'PresetRefused' } as const;
 
 /** Preset changes trigger no event for a cluster, so a waiting cluster polls. */
 const readAgainMs = 10_000;

@@ -5,7 +5,7 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
 import type { KubeObject } from '../../kube/object.ts';
 import { ownKind } from '../../members/spec/resource.ts';
-import type { Condition, Engine } from '../../reconciler/contract.ts';
+import type { Condition, Engine, Reason } from '../../reconciler/contract.ts';
 import { runReconcile } from '../../reconciler/reconcile.ts';
 import { replay } from '../../reconciler/replay.ts';
 import { everything } from '../../reconciler/scope.ts';
@@ -24,7 +24,8 @@ const resource = ownKind({ kind: 'Toy', plural: 'toys', description: '', spec })
 const type = resourceTypeOf(resource);
 const apiVersion = 'quorate.io/v1alpha1';
 const minuteMs = 60_000;
-const holding = (type: string): Condition => ({ type, status: 'True', reason: type, message: 'so it is' });
+const holding = (type: string): Condition =>
+  ({ type, status: 'True', reason: type, message: 'so it is' }) as Condition;
 
 /** Ten clusters `c0` to `c9` on version 1, whose status the test writes. Every reconcile is also replayed. */
 function upgradeOf(asked: object = {}) {
@@ -39,7 +40,7 @@ function upgradeOf(asked: object = {}) {
     steps: {},
     observe: async ({ key }) => ({ isDown: down.has(key.name) }),
     plan: (given, { isDown, isHalfway }) => ({
-      reason: 'Any',
+      reason: 'Any' as Reason,
       message: '',
       steps: [],
       status: { currentVersion: given?.version, conditions: isDown ? [] : [holding('Available')] },

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { durationMs } from '../../members/spec/duration.ts';
 import type { RecordState } from '../../members/steps/state.ts';
-import type { Blocked, Plan, Step } from '../../reconciler/contract.ts';
+import type { Blocked, Plan, Reason, Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
 import { stepBuilder } from '../../reconciler/step.ts';
 import { type ClusterFact, isBehind, overreach } from './clusters.ts';
@@ -251,7 +251,7 @@ const ask = (clusters: ClusterFact[]): Decided => ({
   about: clusters.map(({ name }) => name),
 });
 
-const refused = (reason: string, blocked: Blocked): Decided => ({
+const refused = (reason: Reason, blocked: Blocked): Decided => ({
   state: 'Waiting',
   reason,
   message: blocked.evidence,
@@ -259,7 +259,7 @@ const refused = (reason: string, blocked: Blocked): Decided => ({
   requeueAfterMs: 60_000,
 });
 
-function note({ resource }: World, notes: State, reason: string, message: string): Decided {
+function note({ resource }: World, notes: State, reason: Reason, message: string): Decided {
   const args: RecordState<State> = { uid: resource.uid, resourceVersion: resource.resourceVersion, notes };
   return { state: 'Running', reason, message, steps: [upgradeStep('recordNotes', { why: message, args })] };
 }

@@ -1,5 +1,6 @@
 import type { PodFact } from '../../members/index.ts';
 import type { Cause } from '../../members/status/degraded.ts';
+import type { Reason } from '../../reconciler/contract.ts';
 import { hasHiddenQuota, maxInUseShare, notShrunk, safeFrom } from './database.ts';
 import type { World } from './world.ts';
 
@@ -14,7 +15,7 @@ export function alarmCauses(world: World): Cause[] {
     return world.pods.find((pod) => pod.name === name);
   };
   const reported = answers.flatMap(([, { status }]) => (status.ok ? status.value.alarms : []));
-  const causesFor = (kind: string, reason: string, say: Diagnose) =>
+  const causesFor = (kind: string, reason: Reason, say: Diagnose) =>
     [...new Set(reported.filter((alarm) => alarm.kind === kind).map(({ memberId }) => memberId))]
       .map((memberId): Cause => {
         const pod = podOf(memberId);

@@ -2,7 +2,7 @@ import type { Decided } from '../../members/index.ts';
 import { clientServiceName } from '../../members/names.ts';
 import { lowestVersion } from '../../members/spec/versions.ts';
 import { specApplied } from '../../members/status/spec-applied.ts';
-import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
+import type { ClusterStatus, Condition, ConditionType, Reason } from '../../reconciler/contract.ts';
 import { authenticationOn } from './alarms.ts';
 import { clientPort } from './names.ts';
 import { health } from './quorum.ts';
@@ -15,7 +15,7 @@ import type { World } from './world.ts';
  * The status of an EtcdCluster. Pure. It has no empty strings: API servers before 1.21 can treat one as null and reject
  * the whole status.
  */
-export function statusOf(world: World, reason: string, decided: Decided): ClusterStatus {
+export function statusOf(world: World, reason: Reason, decided: Decided): ClusterStatus {
   const { membership, notes, cluster, spec } = world;
   const listed = membership?.members.map((member) => member.name) ?? world.pods.map((pod) => pod.name);
   const serving = membership?.healthy ?? world.pods.filter((pod) => world.facts.members[pod.name]?.quorum.ok);
@@ -57,15 +57,15 @@ function upgradeTarget(world: World): string | undefined {
   return notes?.upgradingFrom === undefined ? undefined : notes.version;
 }
 
-function conditions(world: World, reason: string, decided: Decided): Condition[] {
+function conditions(world: World, reason: Reason, decided: Decided): Condition[] {
   const { membership, spec, template } = world;
   const { message } = decided;
   const isLocked = membership === undefined && reason === authenticationOn;
   const condition = (
-    type: string,
+    type: ConditionType,
     holds: boolean | undefined,
-    yes: [string, string],
-    no: [string, string],
+    yes: [Reason, string],
+    no: [Reason, string],
   ): Condition => {
     if (holds === undefined)
       return { type, status: 'Unknown', reason, message: 'unknown: etcd authentication is on' };

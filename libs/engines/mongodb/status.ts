@@ -2,11 +2,11 @@ import { servesIn } from '../../members/facts/serving.ts';
 import type { Decided } from '../../members/index.ts';
 import { lowestVersion } from '../../members/spec/versions.ts';
 import { statusFor } from '../../members/status/status.ts';
-import type { ClusterStatus } from '../../reconciler/contract.ts';
+import type { ClusterStatus, Reason } from '../../reconciler/contract.ts';
 import { namesIn, type World } from './topology.ts';
 
 /** A replica set is available while it has a primary. */
-export function statusOf(world: World, reason: string, decided: Decided): ClusterStatus {
+export function statusOf(world: World, reason: Reason, decided: Decided): ClusterStatus {
   const { members, set, pods, template, notes, askedVersion } = world;
   const ready = pods.filter((pod) => servesIn(world, pod)).map(({ name }) => name);
   const lowest = lowestVersion(pods.flatMap(({ version }) => version || [])) ?? template.version;

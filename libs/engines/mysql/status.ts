@@ -2,13 +2,13 @@ import type { Decided } from '../../members/index.ts';
 import { isFollowing } from '../../members/source/state.ts';
 import { lowestVersion } from '../../members/spec/versions.ts';
 import { condition, statusFor } from '../../members/status/status.ts';
-import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
+import type { ClusterStatus, Condition, Reason } from '../../reconciler/contract.ts';
 import { mysqlResource } from './resource.ts';
 import { isFenced } from './situations/source.ts';
 import type { World } from './topology.ts';
 
 /** A MySQL cluster is available while its group has a primary. Pure. */
-export function statusOf(world: World, reason: string, decided: Decided): ClusterStatus {
+export function statusOf(world: World, reason: Reason, decided: Decided): ClusterStatus {
   const { servers, group, primary, pods, template, notes, askedVersion } = world;
   const ready = group.map(({ name }) => name);
   const lowest = lowestVersion(pods.flatMap(({ version }) => version || [])) ?? template.version;

@@ -1,13 +1,13 @@
 import type { Decided } from '../../members/index.ts';
 import { lowestVersion } from '../../members/spec/versions.ts';
 import { statusFor } from '../../members/status/status.ts';
-import type { ClusterStatus } from '../../reconciler/contract.ts';
+import type { ClusterStatus, Reason } from '../../reconciler/contract.ts';
 import { slotsSurvive } from './situations/slots.ts';
 import { followsSource } from './source/mode.ts';
 import { isRunningPrimary, type Server, type World } from './topology.ts';
 
 /** A PostgreSQL cluster is available while its primary accepts writes. Pure. */
-export function statusOf(world: World, reason: string, decided: Decided): ClusterStatus {
+export function statusOf(world: World, reason: Reason, decided: Decided): ClusterStatus {
   const { servers, primary, replicas, pods, template, notes, askedVersion } = world;
   const serves = ({ report, pod }: Server) => pod && report && (report.isPrimary || report.isLinked);
   const ready = servers

@@ -3,14 +3,14 @@ import type { Decided } from '../../members/index.ts';
 import { isReadOnly } from '../../members/source/state.ts';
 import { isSameVersion, lowestVersion } from '../../members/spec/versions.ts';
 import { statusFor } from '../../members/status/status.ts';
-import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
+import type { ClusterStatus, Condition, Reason } from '../../reconciler/contract.ts';
 import { type Node, type World, wantedNodes } from './topology.ts';
 
 /**
  * The status in either mode. The cluster is available if every reachable node reports all slots as served. A replica is
  * ready only once it has synced, because it cannot be promoted before that.
  */
-export function statusOf(world: World, reason: string, decided: Decided): ClusterStatus {
+export function statusOf(world: World, reason: Reason, decided: Decided): ClusterStatus {
   const { ring, pods, spec, notes, template, wantedVersion } = world;
   const serving = ring.nodes
     .filter(({ report, of }) => report?.isWhole && (of === null || report.isLinked))

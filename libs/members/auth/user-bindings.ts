@@ -1,4 +1,4 @@
-import type { ObserveContext, Step } from '../../reconciler/contract.ts';
+import type { ObserveContext, Reason, Step } from '../../reconciler/contract.ts';
 import type { ClusterName } from '../names.ts';
 import { metadata } from '../objects/owned.ts';
 import type { Rules, Template } from '../rules.ts';
@@ -73,7 +73,7 @@ export async function readUserBindings(
  */
 export function userBindingSteps(
   { rules, cluster, spec, template, facts, pods }: World,
-  reason: string,
+  reason: Reason,
 ): Step[] {
   const { userBindings, binding } = facts;
   // <name>-app comes first: it waits until the members serve what it says.

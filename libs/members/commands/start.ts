@@ -1,4 +1,4 @@
-import type { ClusterStatus } from '../../reconciler/contract.ts';
+import type { ClusterStatus, Reason } from '../../reconciler/contract.ts';
 import { startingPhase } from '../../reconciler/maintenance.ts';
 import { servesIn } from '../facts/serving.ts';
 import { recordState } from '../steps/plan.ts';
@@ -47,6 +47,6 @@ export function withStart(world: World, choice: Choice, report: () => ClusterSta
   ];
 }
 
-export function startingStatus(world: World, reason: string, status: ClusterStatus): ClusterStatus {
+export function startingStatus(world: World, reason: Reason, status: ClusterStatus): ClusterStatus {
   return wasStopped(world) && reason === 'Starting' ? { ...status, phase: startingPhase } : status;
 }

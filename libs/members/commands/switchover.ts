@@ -1,3 +1,4 @@
+import type { Reason } from '../../reconciler/contract.ts';
 import { servesIn } from '../facts/serving.ts';
 import { leads, whyLeaving } from '../nodes/state.ts';
 import { isOpen } from '../state.ts';
@@ -22,7 +23,7 @@ export function switchoverRequest(world: World, current: Decided): Choice | unde
   const to = resource.commands?.switchoverTo;
   if (!notes || template.paused || (to === undefined && !notes.switchover)) return undefined;
   const { switchover: accepted, ...rest } = notes;
-  const ended = (reason: string, result: string): Choice => {
+  const ended = (reason: Reason, result: string): Choice => {
     const message = `switchover to ${to ?? accepted?.to} ${result}`;
     const annotations = { [commandAnnotations.switchoverTo]: null, [switchoverResultAnnotation]: result };
     return [

@@ -1,4 +1,4 @@
-import type { Condition } from '../../reconciler/contract.ts';
+import type { Condition, Reason } from '../../reconciler/contract.ts';
 import { awaitingWindow } from '../../reconciler/maintenance.ts';
 import { isoSeconds } from '../backup/time-name.ts';
 import { isSameRelease } from '../spec/versions.ts';
@@ -20,7 +20,7 @@ export function pendingWork(world: World, held: Choice, unheld: () => Choice): P
   const window = windowOf(world);
   if (!window) return { choice: held, conditions: [] };
   const { isOpen, untilMs } = window;
-  const report = (status: Condition['status'], reason: string, message: string, choice = held): Pending => ({
+  const report = (status: Condition['status'], reason: Reason, message: string, choice = held): Pending => ({
     choice,
     conditions: [{ type: 'MaintenancePending', status, reason, message }],
     dueAtMs: untilMs,

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Condition } from '../../reconciler/contract.ts';
+import type { Condition, ConditionType } from '../../reconciler/contract.ts';
 import type { PodFact } from '../facts/facts.ts';
 import { neededOf, servesIn } from '../facts/serving.ts';
 import { type World, wantedNames } from '../world.ts';
@@ -121,7 +121,7 @@ export function survivalConditions(
   isCreating: boolean,
 ): Condition[] {
   const away = wantedNames(world).filter((member) => !servingWithout(world, []).includes(member));
-  const condition = (type: string, place: 'node' | 'zone', places: Placement['zones']): Condition => {
+  const condition = (type: ConditionType, place: 'node' | 'zone', places: Placement['zones']): Condition => {
     if (isCreating || members.length === 0)
       return { type, status: 'Unknown', reason: 'NotServing', message: 'no member is available yet' };
     if (members.some((member) => member[place] === undefined)) {

@@ -1,4 +1,4 @@
-import type { Blocked, Condition, Step } from '../../reconciler/contract.ts';
+import type { Blocked, Condition, Reason, Step } from '../../reconciler/contract.ts';
 import { digest, sortedJson } from '../../reconciler/digest.ts';
 import type { PodFact } from '../facts/facts.ts';
 import { differingFields } from '../status/spec-applied.ts';
@@ -100,8 +100,8 @@ const refused = 'SettingsRefused';
 /** Repairs continue meanwhile. Once none is left, the cluster is blocked. */
 export const withTrial = (
   { blocked }: Trial<World>,
-  [reason, decided]: [string, Decided],
-): [string, Decided] =>
+  [reason, decided]: [Reason, Decided],
+): [Reason, Decided] =>
   blocked && reason === 'Healthy'
     ? [refused, { ...decided, message: blocked.evidence, blocked }]
     : [reason, decided];

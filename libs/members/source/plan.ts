@@ -1,3 +1,4 @@
+import type { Reason } from '../../reconciler/contract.ts';
 import { commandAnnotations, sourceResultAnnotation } from '../commands/annotations.ts';
 import { hasBootstrapped, isOpen, type StoredState } from '../state.ts';
 import { recordState } from '../steps/plan.ts';
@@ -138,7 +139,7 @@ function promotion(world: World, notes: StoredState): Choice | undefined {
   const asked = resource.commands?.promote;
   const { source } = notes;
   const report = reportOf(world);
-  const enter = (reason: string, next: SourceState, message: string, annotations?: Annotations): Choice => [
+  const enter = (reason: Reason, next: SourceState, message: string, annotations?: Annotations): Choice => [
     reason,
     recorded(world, { ...notes, source: { ...next, sinceMs: nowMs } }, message, annotations),
   ];

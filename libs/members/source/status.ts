@@ -67,4 +67,4 @@ const reasons = {
   Draining: 'Promoting',
   Detaching: 'Promoting',
   Demoting: 'Demoting',
-};
+} as const;

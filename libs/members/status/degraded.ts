@@ -1,4 +1,4 @@
-import type { Condition } from '../../reconciler/contract.ts';
+import type { Condition, Reason } from '../../reconciler/contract.ts';
 import { refusalCauses } from '../auth/refusals.ts';
 import { accessCauses } from '../auth/users.ts';
 import { isKept, type NodeFact, type PodFact, type Problem } from '../facts/facts.ts';
@@ -16,7 +16,7 @@ import { growthCauses, waitingCause } from './slow-pods.ts';
  * Degraded names the object, the problem and the remedy. Pure.
  */
 export interface Cause {
-  reason: string;
+  reason: Reason;
   /** The affected object, e.g. `example-1`. */
   object: string;
   /** The problem, phrased to follow the object names. */

@@ -1,4 +1,4 @@
-import type { Condition } from '../../reconciler/contract.ts';
+import type { Condition, Reason } from '../../reconciler/contract.ts';
 import type { Template } from '../rules.ts';
 import type { World } from '../world.ts';
 import { differingFields } from './spec-applied.ts';
@@ -26,7 +26,7 @@ export function whyLoginPending(world: World): string | undefined {
 /** The condition Open: anyone who reaches the client port can read and delete all data. */
 export function openCondition(world: World): Condition[] {
   const { rules, shared } = world;
-  const condition = (status: Condition['status'], reason: string, message: string): Condition[] => [
+  const condition = (status: Condition['status'], reason: Reason, message: string): Condition[] => [
     { type: 'Open', status, reason, message },
   ];
   if (asksForLogin(world)) {

@@ -1,3 +1,4 @@
+import type { Reason } from '../../reconciler/contract.ts';
 import type { PodFact } from '../facts/facts.ts';
 import type { World } from '../world.ts';
 import type { Cause } from './degraded.ts';
@@ -10,7 +11,7 @@ export function waitingCause({ facts }: World, pod: PodFact): Cause[] {
   const { name: object, uid, unreadySinceMs, startingSinceMs, hasRun, hindrance, restores } = pod;
   const { error } = (facts.members[object] ?? {}) as { error?: string };
   const warning = facts.warnings?.[uid];
-  const cause = (reason: string, what: string, sinceMs: number, command: string): Cause[] => {
+  const cause = (reason: Reason, what: string, sinceMs: number, command: string): Cause[] => {
     const problem = [what, pod.sidecarTrouble ?? error ?? warning].filter(Boolean).join(': ');
     return [{ reason, object, problem, action: `see what it waits for: kubectl ${command} POD`, sinceMs }];
   };

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { PrinterColumn, ScalePaths } from '../../kube/definition.ts';
-import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
+import type { ClusterStatus, Condition, ConditionType, Reason } from '../../reconciler/contract.ts';
 import { failoversField } from '../../reconciler/failovers.ts';
 import { healthFields } from '../../reconciler/health.ts';
 import { observedStatus } from '../../reconciler/status.ts';
@@ -106,7 +106,7 @@ export interface Health {
   advice: string;
 }
 
-export function statusFor(world: World, reason: string, { message }: Decided, health: Health): ClusterStatus {
+export function statusFor(world: World, reason: Reason, { message }: Decided, health: Health): ClusterStatus {
   const { isMoving = false, currentVersion, targetVersion, formed } = health;
   const { serves, sentence, ready, unready, wanted, present } = health;
   const sizeReached = `no scaling in progress, ${wanted} members wanted`;
@@ -142,7 +142,7 @@ export function statusFor(world: World, reason: string, { message }: Decided, he
 /** The status of a cluster whose rules define availability. `health` overrides or extends the defaults. */
 export function statusOf(
   world: World,
-  reason: string,
+  reason: Reason,
   decided: Decided,
   health: Partial<Health> = {},
 ): ClusterStatus {
@@ -167,10 +167,10 @@ export function statusOf(
 
 /** A condition with the reason and the sentence for whether it holds. */
 export function condition(
-  type: string,
+  type: ConditionType,
   holds: boolean,
-  yes: [reason: string, message: string],
-  no: [reason: string, message: string],
+  yes: [reason: Reason, message: string],
+  no: [reason: Reason, message: string],
 ): Condition {
   const [reason, message] = holds ? yes : no;
   return { type, status: holds ? 'True' : 'False', reason, message };

@@ -1,4 +1,4 @@
-import type { Blocked } from '../../reconciler/contract.ts';
+import type { Blocked, Reason } from '../../reconciler/contract.ts';
 import type { PodFact, PvcFact } from '../facts/facts.ts';
 import { type Replacing, replaceNow, whyNotReplaced } from '../nodes/replace.ts';
 import { leads } from '../nodes/state.ts';
@@ -19,7 +19,7 @@ const refused = 'StorageRefused';
 
 interface Migration {
   /** For the condition SpecApplied. */
-  reason: string;
+  reason: Reason;
   message: string;
   /** The member whose turn it is. */
   next?: PodFact;

@@ -1,5 +1,11 @@
 import { apiVersionOf, type KubeObject } from '../../../libs/kube/object.ts';
-import { type Condition, labelsOf, type Plan, type Step } from '../../../libs/reconciler/contract.ts';
+import {
+  type Condition,
+  labelsOf,
+  type Plan,
+  type Reason,
+  type Step,
+} from '../../../libs/reconciler/contract.ts';
 import type { ToyFacts } from './observe.ts';
 import { type ToySpec, toyType } from './resource.ts';
 
@@ -38,9 +44,9 @@ export function plan(spec: ToySpec | undefined, facts: ToyFacts): Plan {
   }
   const message = `the ConfigMap ${name} is as wanted`;
   const report = member?.answer.ok ? { member: member.answer.value } : {};
-  const available: Condition = { type: 'Available', status: 'True', reason: 'Stable', message };
+  const available: Condition = { type: 'Available', status: 'True', reason: 'Stable' as Reason, message };
   return {
-    reason: 'Stable',
+    reason: 'Stable' as Reason,
     message,
     steps: [],
     status: { value: spec.value, ...report, conditions: [available] },
@@ -49,10 +55,10 @@ export function plan(spec: ToySpec | undefined, facts: ToyFacts): Plan {
 }
 
 const unavailable = (reason: string, message: string): Plan => ({
-  reason,
+  reason: reason as Reason,
   message,
   steps: [],
-  status: { conditions: [{ type: 'Available', status: 'False', reason, message }] },
+  status: { conditions: [{ type: 'Available', status: 'False', reason: reason as Reason, message }] },
 });
 
 function configMap({ namespace, name }: ToyFacts, owner: string, value: string): KubeObject {

@@ -1,6 +1,6 @@
 import { healthy, recordState, type Situation } from '../../../members/index.ts';
 import { durationMs } from '../../../members/spec/duration.ts';
-import type { Condition } from '../../../reconciler/contract.ts';
+import type { Condition, Reason } from '../../../reconciler/contract.ts';
 import type { State } from '../state.ts';
 import { type Member, numberIn, numbersIn, type World } from '../topology.ts';
 import { command } from './command.ts';
@@ -110,7 +110,7 @@ export const healthyUntilRepair: Situation<World> = {
 
 export function repaired(world: World): Condition[] {
   const due = dueMs(world);
-  const says = (status: Condition['status'], reason: string, message: string): Condition[] => [
+  const says = (status: Condition['status'], reason: Reason, message: string): Condition[] => [
     { type: 'Repaired', status, reason, message },
   ];
   const textOf = (ms: number) => new Date(ms).toISOString();

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Condition, Plan } from '../../../reconciler/contract.ts';
+import type { Condition, ConditionType, Plan } from '../../../reconciler/contract.ts';
 
 /** Progress reporting shared by the Oracle-compatible Backup and Restore. Pure. */
 
@@ -26,13 +26,13 @@ export const times = {
 /** Maps a plan's state to the archived operator's four conditions. */
 export function conditionsOf({ reason, message, status }: Plan): Condition[] {
   const state = status?.['state'];
-  const holding = {
-    Scheduled: state !== 'Waiting',
-    Running: state === 'Running',
-    Complete: state === 'Complete',
-    Failed: state === 'Failed',
-  };
-  return Object.entries(holding).map(([type, holds]) => ({
+  const holding: [ConditionType, boolean][] = [
+    ['Scheduled', state !== 'Waiting'],
+    ['Running', state === 'Running'],
+    ['Complete', state === 'Complete'],
+    ['Failed', state === 'Failed'],
+  ];
+  return holding.map(([type, holds]) => ({
     type,
     status: holds ? 'True' : 'False',
     reason,

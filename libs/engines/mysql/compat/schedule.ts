@@ -4,7 +4,7 @@ import { schedule } from '../../../members/backup/spec.ts';
 import { isoSeconds } from '../../../members/backup/time-name.ts';
 import { sharedStep } from '../../../members/steps/builder.ts';
 import type { RecordState } from '../../../members/steps/state.ts';
-import type { Answer, Plan, ResourceDefinition } from '../../../reconciler/contract.ts';
+import type { Answer, Plan, Reason, ResourceDefinition } from '../../../reconciler/contract.ts';
 import { observedStatus } from '../../../reconciler/status.ts';
 import { oracleApi } from '../resource.ts';
 import { mysqlBackupResource, mysqlBackupSpec } from './backup.ts';
@@ -112,7 +112,11 @@ function statusOf(
   last: { hasEnded: boolean; failure?: string } | null,
   dueMs: number,
 ): Plan['status'] {
-  const describe = (status: 'True' | 'False' | 'Unknown', reason: string, message: string) => ({
+  const describe = (
+    status: 'True' | 'False' | 'Unknown',
+    reason: Reason,
+    message: string,
+  ): Plan['status'] => ({
     conditions: [{ type: 'BackedUp', status, reason, message }],
     ...(notes && { lastBackup: isoSeconds(notes.dueMs) }),
   });

@@ -1,0 +1,16 @@
+import type { ReasonList } from '../../reconciler/reasons.ts';
+
+export const natsReasons = {
+  'Pods, volumes and nodes': {
+    StoreLimitRaised: 'A member restarts after an automatic expansion, to raise `max_file_store`.',
+  },
+  'Member recovery': {
+    Voiceless: "A member's peers do not hear it, so it is restarted.",
+  },
+  'TLS, users and hooks': {
+    TlsNeedsRestart: 'A change of `spec.tls` needs a restart of all members at once.',
+  },
+  'Restores and drills': {
+    StartingAfterLoad: 'Members restart once after a restore, before clients are admitted.',
+  },
+} satisfies ReasonList;

@@ -1,0 +1,22 @@
+import type { ReasonList } from '../../reconciler/reasons.ts';
+
+export const postgresReasons = {
+  'Condition types': {
+    SlotsSurviveFailover: 'Every logical replication slot is synchronized to the replicas.',
+  },
+  'Pods, volumes and nodes': {
+    PoolerNotReady: 'A PgBouncer pod is not ready a minute after its creation.',
+  },
+  'Failover and replication': {
+    LogicalSlots: 'The named logical replication slots would be lost in a failover or switchover.',
+    PrimaryDeposed: 'A former primary is rewound to rejoin as a replica.',
+    SlotsSynced: 'Every streaming replica has all logical replication slots.',
+    WritesConfirmed: 'The set of synchronous standbys is being updated.',
+  },
+  'TLS, users and hooks': {
+    AccountRestored: "Quorate's own role is missing on a member, and is created.",
+    DatabaseSetup: "A database's extensions are being created, or its init SQL is running.",
+    DatabaseSetupFailed:
+      "A database's extensions or init SQL failed, and were rolled back. The message quotes the error.",
+  },
+} satisfies ReasonList;
