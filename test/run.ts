@@ -16,6 +16,7 @@ const linuxTests = globSync([
   'libs/engines/cassandra/{backup/snapshot,client/client}.test.ts',
   'libs/engines/redis/rules.test.ts',
   'libs/members/scripts/container-limits.test.ts',
+  'libs/service/exit.test.ts',
   'services/backup/chunks/chunks.test.ts',
   'services/cli/{shell/clients,toolchain/install}.test.ts',
   'test/checks/rerun.test.ts',

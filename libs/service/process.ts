@@ -1,4 +1,5 @@
 import { messageOf, QuorateError } from '../errors/catalogue.ts';
+import { exitNow, exitWhenIdle } from './exit.ts';
 import { createLog, type Log } from './log.ts';
 
 export interface ProcessContext {
@@ -15,12 +16,12 @@ export interface ProcessContext {
 export async function runProcess(
   name: string,
   main: (context: ProcessContext) => Promise<void>,
-  exit: (code: number) => void = process.exit,
+  exit: (code: number) => void = exitWhenIdle,
 ): Promise<void> {
   const log = createLog(name);
   const stop = new AbortController();
   const onSignal = () => {
-    if (stop.signal.aborted) process.exit(1);
+    if (stop.signal.aborted) exitNow(1);
     stop.abort();
   };
   process.on('SIGINT', onSignal);

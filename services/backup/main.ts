@@ -1,12 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
 import type { Failed } from '../../libs/members/backup/job.ts';
+import { exitWhenIdle } from '../../libs/service/exit.ts';
 import { runProcess } from '../../libs/service/process.ts';
 import { version } from '../../libs/service/version.ts';
 import { followProxy } from '../../libs/store/proxy.ts';
 import { commands } from './commands.ts';
 import { stopServingProgress } from './progress.ts';
-import { collectInOneStep, exitWhenIdle } from './runtime.ts';
+import { collectIncrementally, collectInOneStep } from './runtime.ts';
 
 /** The entrypoint of backup and restore pods. It runs one of `commands`, and reports in the termination message. */
 
@@ -30,6 +31,7 @@ async function run(signal: AbortSignal): Promise<void> {
     throw error;
   } finally {
     stopServingProgress();
+    collectIncrementally();
   }
 }
 

@@ -5,7 +5,9 @@ import { stripTypeScriptTypes } from 'node:module';
 import { test } from 'node:test';
 
 /** As JavaScript, like in the image. The TypeScript loader would change the heap, and hide the hang. */
-const runtime = stripTypeScriptTypes(readFileSync(new URL('runtime.ts', import.meta.url), 'utf8'));
+const runtime = ['runtime.ts', '../../libs/service/exit.ts']
+  .map((path) => stripTypeScriptTypes(readFileSync(new URL(path, import.meta.url), 'utf8')))
+  .join('');
 
 /** Ends while V8 compiles many functions in the background. With `process.exit()` in its place, this often hangs. */
 const compiling = `
@@ -16,6 +18,7 @@ const compiling = `
   const body = 's += h(x.a) * x.b[0];'.repeat(100);
   const hot = Array.from({ length: 300 }, (_, n) => new Function('x', 'h', 'let s = ' + n + ';' + body + 'return s'));
   for (let i = 0; i < 520; i++) for (const f of hot) f(rows[i], i % 2 ? Math.abs : Math.sign);
+  collectIncrementally();
 `;
 
 const exitCodeOf = (script: string) =>
