@@ -52,6 +52,9 @@ export const catalogue = {
     'kubectl did not apply the file',
     'Correct the file according to the error from kubectl.',
   ),
+  NOT_FOUND: entry(false, 'not found', 'Check the name and the namespace.'),
+  COMMAND_REFUSED: entry(false, 'the command was refused', 'Remove the named cause, then retry.'),
+  COMMAND_FAILED: entry(false, 'the command did not finish', 'Remove the named cause, then retry.'),
   MANIFEST_INVALID: entry(
     false,
     'the file cannot be planned',

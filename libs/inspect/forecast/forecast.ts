@@ -75,7 +75,7 @@ export async function forecastDeletion(
 ): Promise<EditForecast> {
   const type = resourceTypeOf(engine.resource);
   const present = await looking.kube.get(type, key.namespace, key.name, looking.signal);
-  if (!present) throw new QuorateError('KUBE_REFUSED', `there is no ${formatKey(key)}`);
+  if (!present) throw new QuorateError('NOT_FOUND', `there is no ${formatKey(key)}`);
   const rest = { resource: undefined, edit: 'delete', changes: [], notes: [] } as const;
   return simulateEdit(looking, { engine, key, present, ...rest });
 }

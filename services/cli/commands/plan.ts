@@ -132,7 +132,7 @@ async function refuseUnknown(kube: Kube, outage: Outage): Promise<void> {
   const [what, name] = 'lose' in outage ? ['node or zone', outage.lose] : ['node', outage.drain];
   const isIt = (node: KubeObject) =>
     node.metadata.name === name || ('lose' in outage && nodeFact(node).zone === name);
-  if (nodes && !nodes.items.some(isIt)) throw new QuorateError('KUBE_REFUSED', `there is no ${what} ${name}`);
+  if (nodes && !nodes.items.some(isIt)) throw new QuorateError('NOT_FOUND', `there is no ${what} ${name}`);
 }
 
 function show(forecast: readonly EditForecast[], { json, approve }: PlanOptions): void {

@@ -60,7 +60,7 @@ async function recover(text: string, options: RecoverOptions, command: Command):
   try {
     const key = await onlyKey(keys, async (each) => (await resourceOf(kube, each)) !== undefined);
     const resource = key && (await resourceOf(kube, key));
-    if (!resource) throw new QuorateError('KUBE_REFUSED', `there is no ${text}`);
+    if (!resource) throw new QuorateError('NOT_FOUND', `there is no ${text}`);
     const loss = lossOf({ resource });
     if (loss === undefined)
       return screen.line(`${formatKey(key)} is available: there is nothing to recover from.`);
@@ -150,7 +150,7 @@ async function follow(kube: Kube, { metadata }: KubeObject, screen: Screen): Pro
   const { signal } = new AbortController();
   for (let last = ''; ; await wait(500, signal)) {
     const restore = await kube.get(restoreType, namespace, name);
-    if (!restore) throw new QuorateError('KUBE_REFUSED', `restore ${name} was deleted`);
+    if (!restore) throw new QuorateError('COMMAND_FAILED', `restore ${name} was deleted`);
     const { conditions = [], state } = (restore['status'] ?? {}) as Actions;
     const complete = conditions.find(({ type }) => type === 'Complete');
     if (complete && complete.message !== last) screen.line(complete.message);

@@ -63,7 +63,7 @@ async function bindingOf({ kube, key }: NamedCluster): Promise<Record<string, st
   const secret = await kube.get(resourceTypes.secret, key.namespace, name);
   // Another Secret of that name could send the client anywhere.
   if (secret?.metadata.labels?.[labels.cluster] === key.name) return entriesOf(secret);
-  throw new QuorateError('KUBE_REFUSED', `Quorate has not published a login in Secret ${name}`);
+  throw new QuorateError('COMMAND_REFUSED', `Quorate has not published a login in Secret ${name}`);
 }
 
 /** A ready member, and rather not the primary: the client counts against its container's memory limit. */

@@ -30,7 +30,7 @@ export interface Result {
 export interface Operation {
   /** The start of the confirmation prompt, before the cluster's name. */
   verb: string;
-  /** Throws KUBE_REFUSED if the command does not fit the cluster's state. */
+  /** Throws COMMAND_REFUSED if the command does not fit the cluster's state. */
   edit(cluster: Cluster, nowMs: number): Edit;
   /** Why the forecast shows that the edit would have no effect. */
   whyFutile?(forecast: EditForecast['forecast']): string | undefined;
@@ -56,7 +56,7 @@ const specOf = ({ resource }: Cluster) =>
 export function refuseIf(cluster: Cluster, ...fields: ('paused' | 'stopped')[]): void {
   const field = fields.find((each) => specOf(cluster)[each]);
   if (field)
-    throw new QuorateError('KUBE_REFUSED', `${cluster.resource.metadata.name} has spec.${field}: true`);
+    throw new QuorateError('COMMAND_REFUSED', `${cluster.resource.metadata.name} has spec.${field}: true`);
 }
 
 /** The API of another operator may define Ready as "available". */
@@ -131,7 +131,7 @@ export const maintenance = (lengthMs: number): Operation => ({
     refuseIf(cluster, 'paused', 'stopped');
     if (!specOf(cluster).maintenance)
       throw new QuorateError(
-        'KUBE_REFUSED',
+        'COMMAND_REFUSED',
         `${cluster.resource.metadata.name} has no spec.maintenance, so nothing waits`,
       );
     return {

@@ -45,7 +45,7 @@ export async function runOperation(
   );
   if (shown) for (const line of [...forecastLines(shown, paintFor(process.stdout)), '']) screen.line(line);
   const futile = shown && (operation.whyFutile?.(shown.forecast) ?? whyNeverEnds(shown));
-  if (futile) throw new QuorateError('KUBE_REFUSED', `nothing was changed: ${futile}`);
+  if (futile) throw new QuorateError('COMMAND_REFUSED', `nothing was changed: ${futile}`);
   if (options.dryRun) return exitCodes.done;
   if (
     !options.yes &&

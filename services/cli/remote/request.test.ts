@@ -35,5 +35,5 @@ test('a request that fails, is blocked or is deleted ends the wait', async () =>
     ['Failed: no bucket'],
   ]);
   assert.deepEqual(await followed(status('Waiting', 'Blocked', 'True', 'no key')), [3, ['Blocked: no key']]);
-  await assert.rejects(followed(), /was deleted/);
+  await assert.rejects(followed(), { message: /^the command did not finish: Backup .* was deleted/ });
 });

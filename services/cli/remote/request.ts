@@ -69,7 +69,7 @@ export async function follow(
     });
     if (request === null) continue;
     failures = 0;
-    if (!request) throw new QuorateError('KUBE_REFUSED', `${type.kind} ${name} was deleted`);
+    if (!request) throw new QuorateError('COMMAND_FAILED', `${type.kind} ${name} was deleted`);
     const { state, size, conditions = [] } = (request['status'] ?? {}) as RequestStatus;
     const holding = (wanted: string) =>
       conditions.find((each) => each.type === wanted && each.status === 'True');

@@ -52,7 +52,7 @@ export async function runScript(
   const receive = ['sh', '-c', 'umask 077 && mkdir "$0" && cat >"$0/login"', folder];
   await execIn(pod, pod.container, receive, loginText(binding, member)).catch(
     (error: { stderr?: string }) => {
-      throw new QuorateError('KUBE_REFUSED', error.stderr?.trim() || messageOf(error));
+      throw new QuorateError('COMMAND_FAILED', error.stderr?.trim() || messageOf(error));
     },
   );
   return execCommand(pod, ['sh', '-c', script, 'shell', folder, ...args]);
@@ -72,7 +72,7 @@ export async function runLocally(
     if (caFile) await writeFile(caFile, authority);
     const forwarding = { log: logTo(console.error), signal: stop.signal };
     const localPort = await forwardPort(async () => pod, Number(port), forwarding).catch((error: unknown) => {
-      throw new QuorateError('KUBE_REFUSED', `no port-forward to ${pod.name}`, {}, error);
+      throw new QuorateError('COMMAND_FAILED', `no port-forward to ${pod.name}`, {}, error);
     });
     const login = variables({ address: `127.0.0.1:${localPort}`, user, password, caFile });
     return await attach(program, args, { ...process.env, ...login });

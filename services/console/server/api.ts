@@ -157,7 +157,7 @@ async function editing<Result>(
 ): Promise<Result> {
   const { user, key, engine } = await allowed(sources, asked, what);
   const reach = sources.reach(asked.kube, user);
-  if (!reach) throw new QuorateError('KUBE_REFUSED', `there is no Kubernetes cluster ${asked.kube}`);
+  if (!reach) throw new QuorateError('NOT_FOUND', `there is no Kubernetes cluster ${asked.kube}`);
   const [kube, dryKube] = [
     connectKube({ ...reach, fieldManager, isStrict: true }),
     connectKube({ ...reach, dryRun: true, isStrict: true }),

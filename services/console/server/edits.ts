@@ -114,6 +114,6 @@ async function withEdit<Result>(
 
 async function presentOf({ kube, engine, key }: Editing): Promise<KubeObject> {
   const present = await kube.get(resourceTypeOf(engine.resource), key.namespace, key.name);
-  if (!present) throw new QuorateError('KUBE_REFUSED', `there is no ${formatKey(key)}`);
+  if (!present) throw new QuorateError('NOT_FOUND', `there is no ${formatKey(key)}`);
   return present;
 }
