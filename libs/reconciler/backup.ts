@@ -37,6 +37,11 @@ export interface BackupDriver {
   volume?: { uid: number; copy(host: string, folder: string, access: BackupAccess): Promise<OpenBackup> };
   /** Opens a backup of one member, even if it has no quorum. Omit it if one member's data is useless alone. */
   copyOf?(host: string, access: BackupAccess): Promise<OpenBackup>;
+  /** Replaces `copyOf` where a login needs quorum. The pod runs as the member's user, with its PVC at `folder`. */
+  survivor?: {
+    needsVolume(spec: object): boolean;
+    copy(host: string, folder: string, access: BackupAccess): Promise<OpenBackup>;
+  };
   /**
    * Whether the member already has its data, so that the download can be skipped. If absent, every start downloads the
    * backup.

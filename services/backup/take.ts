@@ -35,7 +35,8 @@ export function databasesOf(
 
 function copyFor({ job, copying, password, tls, foreign, signal }: Taking): Promise<OpenBackup> {
   const access = { password, tls, foreign, signal };
-  if (job.volumeOf && copying.volume) return copying.volume.copy(job.volumeOf, folders.volume, access);
+  const reader = job.isAlone ? copying.survivor : copying.volume;
+  if (job.volumeOf && reader) return reader.copy(job.volumeOf, folders.volume, access);
   if (job.type && !copying.copyFiles && !copying.volume)
     throw new QuorateError('CONFIG_INVALID', `${job.engine} has only one type of backup: remove spec.type`);
   if (job.databases) return databasesOf(copying, job.engine).copy(job.hosts, job.databases, access);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
@@ -88,15 +88,9 @@ test('a learner joins a cluster with authentication, and reports its status', as
   await assert.rejects(clientOf(t, (await joined).endpoint).get('key'), refused);
 });
 
-test('a restored snapshot has its keys, and takes new passwords', async (t) => {
-  const { member, quorate } = await startSecured(t);
-  await quorate.put('key', 'authEnabled\u0001');
-  await assert.rejects(backupDriver.copy([member.endpoint], { signal: t.signal }), /user name is empty/);
-  const { parts, counts } = await backupDriver.copy([member.endpoint], { password: own, signal: t.signal });
+async function restoredFrom(t: TestContext, snapshot: Buffer): ReturnType<typeof startEtcdProcesses> {
   const folder = freshFolder(t);
-  writeFileSync(join(folder, 'snapshot.db'), await buffer(parts[0]?.open() ?? assert.fail()));
-  assert.deepEqual(await counts?.(), { keys: 1 });
-
+  writeFileSync(join(folder, 'snapshot.db'), snapshot);
   const tool = spawnSync('etcdutl', ['version']).status === 0 ? 'etcdutl' : 'etcdctl';
   const args = ['snapshot', 'restore', join(folder, 'snapshot.db'), `--data-dir=${restoredIn(folder)}`];
   execFileSync(tool, args, { stdio: 'ignore' });
@@ -106,6 +100,38 @@ test('a restored snapshot has its keys, and takes new passwords', async (t) => {
   renameSync(dataIn(folder), join(dir, 'm1'));
   const restored = await startEtcdProcesses({ count: 1, dir });
   t.after(() => restored.stop());
+  return restored;
+}
+
+test('a survivor that admits no login is backed up from its volume', async (t) => {
+  const folder = freshFolder(t);
+  const cluster = await startEtcdProcesses({ count: 2, dir: folder });
+  t.after(() => cluster.stop());
+  const [left = assert.fail(), lost = assert.fail()] = cluster.members;
+  const quorate = clientOf(t, left.endpoint, ownUser, own);
+  await quorate.enableAuthentication(root, own);
+  await quorate.put('key', 'value');
+  await lost.stop();
+  symlinkSync(join(folder, 'm1'), dataIn(folder));
+  const access = { password: own, signal: t.signal };
+  await assert.rejects(async () => backupDriver.copyOf?.(left.endpoint, access));
+  const { parts, version } =
+    (await backupDriver.survivor?.copy(left.endpoint, folder, access)) ?? assert.fail();
+  assert.match(version, /^3\.\d+\.0$/);
+  const restored = await restoredFrom(t, await buffer(parts[0]?.open() ?? assert.fail()));
+  assert.equal(await clientOf(t, restored.endpoints()[0] ?? '').get('key'), 'value');
+  await Promise.all([cluster.stop(), restored.stop()]);
+});
+
+test('a restored snapshot has its keys, and takes new passwords', async (t) => {
+  const { member, quorate } = await startSecured(t);
+  await quorate.put('key', 'authEnabled\u0001');
+  await assert.rejects(backupDriver.copy([member.endpoint], { signal: t.signal }), /user name is empty/);
+  const { parts, counts } = await backupDriver.copy([member.endpoint], { password: own, signal: t.signal });
+  const snapshot = await buffer(parts[0]?.open() ?? assert.fail());
+  assert.deepEqual(await counts?.(), { keys: 1 });
+
+  const restored = await restoredFrom(t, snapshot);
   const [endpoint = ''] = restored.endpoints();
   await clientOf(t, endpoint, ownUser, 'new own').enableAuthentication('new root', 'new own');
   assert.equal(await clientOf(t, endpoint, 'root', 'new root').get('key'), 'authEnabled\u0001');

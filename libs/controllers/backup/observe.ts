@@ -4,7 +4,7 @@ import { type BackupSpec, backupType } from '../../members/backup/backup-resourc
 import type { BackupFacts, ClusterFact } from '../../members/backup/facts.ts';
 import { inheritedFrom } from '../../members/backup/inherited.ts';
 import { type Progress, progress } from '../../members/backup/job.ts';
-import { isReady, statusOf } from '../../members/backup/job-pod.ts';
+import { hasOwnPvc, isReady, statusOf } from '../../members/backup/job-pod.ts';
 import { jobPodsOf, ownImage, pollJobPod } from '../../members/backup/observe.ts';
 import { type RestoreSpec, restoreType } from '../../members/backup/restore-resource.ts';
 import { roundedDown } from '../../members/backup/size.ts';
@@ -108,8 +108,11 @@ export async function clusterFact(
   const place = backupDestination.safeParse(backup).data ?? null;
   const method = backupMethod.safeParse(backup).data ?? {};
   const reader = (type ?? method.type) === 'physical' && member === undefined ? copying?.volume : undefined;
-  const volumes =
-    reader && newestFirst(reachable).map((pod) => ({ host: hostOf(pod), ...placeOf(pod), uid: reader.uid }));
+  const isLockedOut = member !== undefined && copying?.survivor?.needsVolume(cluster['spec'] ?? {});
+  const volumes = isLockedOut
+    ? reachable.filter(hasOwnPvc).map((pod) => ({ host: hostOf(pod), ...placeOf(pod), uid: uidOf(pod) }))
+    : reader &&
+      newestFirst(reachable).map((pod) => ({ host: hostOf(pod), ...placeOf(pod), uid: reader.uid }));
   const program =
     copying?.program === undefined ? copying?.programOf?.(cluster['spec']) : { name: copying.program };
   return {
@@ -138,6 +141,10 @@ const placeOf = ({ metadata, spec }: KubeObject): { claim: string; node: string 
   claim: metadata.name,
   node: (spec as { nodeName?: string }).nodeName ?? '',
 });
+
+/** Members of earlier releases name no user, and run as root. */
+const uidOf = ({ spec }: KubeObject): number =>
+  (spec as { securityContext?: { runAsUser?: number } }).securityContext?.runAsUser ?? 0;
 
 /** Quorate's image is usually in the same registry as the members' images. */
 export function pullSecretsOf(pods: readonly KubeObject[]): { imagePullSecrets?: object[] } {

@@ -24,7 +24,10 @@ interface PodStatus {
 
 interface PodSpec {
   restartPolicy?: string;
-  volumes?: { secret?: { secretName: string; optional?: boolean } }[];
+  volumes?: {
+    secret?: { secretName: string; optional?: boolean };
+    persistentVolumeClaim?: { claimName: string };
+  }[];
 }
 
 export const statusOf = (pod: KubeObject): PodStatus => (pod['status'] ?? {}) as PodStatus;
@@ -35,6 +38,10 @@ const conditionOf = (pod: KubeObject, wanted: string): KubeCondition | undefined
   statusOf(pod).conditions?.find(({ type }) => type === wanted);
 
 export const isReady = (pod: KubeObject): boolean => conditionOf(pod, 'Ready')?.status === 'True';
+
+/** A member's PVC has the name of its pod. */
+export const hasOwnPvc = (pod: KubeObject): boolean =>
+  (specOf(pod).volumes ?? []).some((each) => each.persistentVolumeClaim?.claimName === pod.metadata.name);
 
 export async function readJobPod(pod: KubeObject, context: ObserveContext): Promise<BackupPodFact> {
   const fact = podFact(pod);

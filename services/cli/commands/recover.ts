@@ -11,10 +11,10 @@ import { type KubeObject, type ResourceType, resourceTypes } from '../../../libs
 import { backupType } from '../../../libs/members/backup/backup-resource.ts';
 import { restoreType } from '../../../libs/members/backup/restore-resource.ts';
 import { type Engine, labelsOf } from '../../../libs/reconciler/contract.ts';
-import { wait } from '../../../libs/service/backoff.ts';
 import { keysFrom, onlyKey } from '../records/keys.ts';
 import { lossOf, type RecoveryOption, recoveryOptions } from '../recover/options.ts';
 import { findEndpoints } from '../remote/endpoints.ts';
+import { follow } from '../remote/request.ts';
 import { ask } from '../show/confirm.ts';
 import { openScreen, type Screen } from '../show/screen.ts';
 
@@ -85,7 +85,11 @@ async function recover(text: string, options: RecoverOptions, command: Command):
       await kube.patch(typeOf(key), key.namespace, key.name, { metadata: { annotations } });
       return screen.line(`Recovery has started. To follow it: quorate status ${formatKey(key)}`);
     }
-    await follow(kube, await begin(kube, way, options.claim), screen);
+    // Ctrl-C does not stop the recovery.
+    for (const [type, request] of await begin(kube, way, options.claim)) {
+      process.exitCode = await follow(kube, type, request, (line) => screen.line(line));
+      if (process.exitCode !== 0) return;
+    }
   } finally {
     await kube.close();
   }
@@ -121,44 +125,24 @@ function showWays(screen: Screen, paint: Paint, key: ClusterKey, ways: RecoveryO
     screen.line(`    It loses ${way.loses}.`);
     screen.line(`    quorate recover ${formatKey(key)} --with ${way.with}`);
   }
-  if (ways.length === 0) screen.line('  do nothing more: no member is running, and there is no backup.');
+  if (ways.length === 0)
+    screen.line('  do nothing more: no running member can be backed up, and there is no backup.');
 }
 
-/** Creates the option's resources, and returns the name of the Restore. */
+/** Creates the option's resources, in the order in which they finish. */
 async function begin(
   kube: Kube,
   { requests }: RecoveryOption,
   claim: string | undefined,
-): Promise<KubeObject> {
-  const made: KubeObject[] = [];
+): Promise<[ResourceType, KubeObject][]> {
+  const made: [ResourceType, KubeObject][] = [];
   for (const request of requests) {
     const type = request.kind === backupType.kind ? backupType : restoreType;
     const to = type === backupType && claim !== undefined ? { to: { claim: { name: claim } } } : {};
-    made.push(await kube.create(type, { ...request, spec: { ...(request['spec'] as object), ...to } }));
+    made.push([
+      type,
+      await kube.create(type, { ...request, spec: { ...(request['spec'] as object), ...to } }),
+    ]);
   }
-  return made.at(-1) as KubeObject;
-}
-
-interface Actions {
-  state?: string;
-  conditions?: { type: string; status: string; message: string }[];
-}
-
-/** Prints progress until the cluster is available. Ctrl-C does not stop the recovery. */
-async function follow(kube: Kube, { metadata }: KubeObject, screen: Screen): Promise<void> {
-  const { namespace, name } = metadata;
-  const { signal } = new AbortController();
-  for (let last = ''; ; await wait(500, signal)) {
-    const restore = await kube.get(restoreType, namespace, name);
-    if (!restore) throw new QuorateError('COMMAND_FAILED', `restore ${name} was deleted`);
-    const { conditions = [], state } = (restore['status'] ?? {}) as Actions;
-    const complete = conditions.find(({ type }) => type === 'Complete');
-    if (complete && complete.message !== last) screen.line(complete.message);
-    last = complete?.message ?? last;
-    if (complete?.status === 'True') return;
-    if (state === 'Failed') {
-      process.exitCode = 1;
-      return;
-    }
-  }
+  return made;
 }

@@ -1,5 +1,6 @@
 import { apiVersionOf, type KubeCondition, type KubeObject, labels } from '../../../libs/kube/object.ts';
 import { type BackupSpec, backupType } from '../../../libs/members/backup/backup-resource.ts';
+import { hasOwnPvc } from '../../../libs/members/backup/job-pod.ts';
 import { restoreType } from '../../../libs/members/backup/restore-resource.ts';
 import { acceptLossAnnotation, type BlockedStatus } from '../../../libs/reconciler/blocked.ts';
 import type { Engine } from '../../../libs/reconciler/contract.ts';
@@ -72,7 +73,9 @@ function withoutLoss({ resource }: Lost): RecoveryOption[] {
 function fromMembers(lost: Lost): RecoveryOption[] {
   const { engine, pods, resource } = lost;
   if (!engine.copying?.copyOf) return [];
+  const needsPvc = engine.copying.survivor?.needsVolume(resource['spec'] ?? {});
   return pods
+    .filter((pod) => !needsPvc || hasOwnPvc(pod))
     .filter((pod) => pod.metadata.labels?.[labels.member] !== undefined)
     .filter((pod) => statusOf(pod).phase === 'Running' && pod.metadata.deletionTimestamp === undefined)
     .map(({ metadata: { name } }) => {

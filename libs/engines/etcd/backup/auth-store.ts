@@ -1,70 +1,18 @@
-import { type FileHandle, open } from 'node:fs/promises';
+import { open } from 'node:fs/promises';
 import { ownUser } from '../client/login.ts';
+import { readBolt } from './bolt.ts';
 
 /**
  * A snapshot has the passwords of the cluster that it was taken from, and etcd has no tool to reset them. So the flag
  * `authEnabled` is cleared in the restored file, and Quorate sets the new cluster's passwords before it admits clients.
- *
- * The file is a bbolt B+tree in little-endian order (go.etcd.io/bbolt, page.go). Only its meta pages have checksums.
+ * Only the file's meta pages have checksums.
  */
-
-/** A key's value, and its offset in the file. */
-interface Value {
-  bytes: Buffer;
-  at: number;
-}
-
-const [headerBytes, elementBytes] = [16, 16];
-const isBranch = (page: Buffer): boolean => (page.readUInt16LE(8) & 1) === 1;
-
-async function readAt(file: FileHandle, at: number, length: number): Promise<Value> {
-  const { buffer } = await file.read(Buffer.alloc(length), 0, length, at);
-  return { bytes: buffer, at };
-}
 
 /** Does nothing unless the database has Quorate's user: authentication that the owner manages stays on. */
 export async function disableAuthenticationIn(path: string): Promise<void> {
   const file = await open(path, 'r+');
   try {
-    const pageBytes = (await readAt(file, headerBytes + 8, 4)).bytes.readUInt32LE();
-    async function pageOf(id: bigint): Promise<Value> {
-      const at = Number(id) * pageBytes;
-      const overflow = (await readAt(file, at + 12, 4)).bytes.readUInt32LE();
-      return readAt(file, at, (1 + overflow) * pageBytes);
-    }
-    async function find({ bytes: page, at }: Value, key: string): Promise<Value | undefined> {
-      const starts = Array.from(
-        { length: page.readUInt16LE(10) },
-        (_, index) => headerBytes + index * elementBytes,
-      );
-      const keyAt = (start: number): [from: number, to: number] => {
-        const fields = isBranch(page) ? start : start + 4;
-        const from = start + page.readUInt32LE(fields);
-        return [from, from + page.readUInt32LE(fields + 4)];
-      };
-      const order = (start: number) => page.subarray(...keyAt(start)).compare(Buffer.from(key));
-      const start = starts.findLast((each) => order(each) <= 0);
-      if (start === undefined) return undefined;
-      if (isBranch(page)) return find(await pageOf(page.readBigUInt64LE(start + 8)), key);
-      const [, from] = keyAt(start);
-      const bytes = page.subarray(from, from + page.readUInt32LE(start + 12));
-      return order(start) === 0 ? { bytes, at: at + from } : undefined;
-    }
-    const metas = await Promise.all([0, pageBytes].map((at) => readAt(file, at + headerBytes, 64)));
-    const [newest] = metas
-      .map(({ bytes }) => bytes)
-      .sort((a, b) => Number(b.readBigUInt64LE(48) - a.readBigUInt64LE(48)));
-    const root = await pageOf(newest?.readBigUInt64LE(16) ?? 0n);
-    async function entryOf(name: string, key: string): Promise<Value | undefined> {
-      const bucket = await find(root, name);
-      if (!bucket) return undefined;
-      // A small bucket has no page of its own, and follows its header.
-      const id = bucket.bytes.readBigUInt64LE();
-      return find(
-        id === 0n ? { bytes: bucket.bytes.subarray(16), at: bucket.at + 16 } : await pageOf(id),
-        key,
-      );
-    }
+    const { entryOf } = await readBolt(file);
     const flag = (await entryOf('authUsers', ownUser)) && (await entryOf('auth', 'authEnabled'));
     if (!flag) return;
     await file.write(Buffer.from([0]), 0, 1, flag.at);

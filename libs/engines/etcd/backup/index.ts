@@ -11,6 +11,7 @@ import { checkSnapshot, snapshotOf } from '../client/snapshot.ts';
 import { clientPort, dataIn, restoredIn, snapshotName } from '../names.ts';
 import { bumpsRevision, bumpsSince } from '../version-rules.ts';
 import { disableAuthenticationIn } from './auth-store.ts';
+import { copyDatabaseFile } from './survivor.ts';
 
 const queryTimeoutMs = 5000;
 
@@ -39,10 +40,11 @@ export const backupDriver: BackupDriver = {
     }
     return copyAt(best, tlsTo(best.host), signal, true);
   },
-  async copyOf(host, access) {
-    const { tls, signal } = access;
-    const own = tls && { ...tls, name: host.replace(port, '') };
-    return copyAt(await candidateAt(host, own, access, false), own, signal, false);
+  copyOf,
+  survivor: {
+    // A login is a Raft entry.
+    needsVolume: ({ password }: { password?: object }) => password !== undefined,
+    copy: (host, folder, access) => copyOf(host, access).catch(() => copyDatabaseFile(host, folder)),
   },
   // A snapshot restore refuses an existing data directory.
   beginAgain: (folder) => rm(restoredIn(folder), { recursive: true, force: true }),
@@ -57,6 +59,12 @@ export const backupDriver: BackupDriver = {
   },
   file: { name: snapshotName, check: checkSnapshot },
 };
+
+async function copyOf(host: string, access: BackupAccess): Promise<OpenBackup> {
+  const { tls, signal } = access;
+  const own = tls && { ...tls, name: host.replace(port, '') };
+  return copyAt(await candidateAt(host, own, access, false), own, signal, false);
+}
 
 type Candidate = Awaited<ReturnType<typeof candidateAt>>;
 
