@@ -228,6 +228,11 @@ export const catalogue = {
     'the object is missing from the backup storage',
     'The backup may have been deleted. Use another one.',
   ),
+  RESTORE_STALLED: entry(
+    true,
+    'the restore has stalled',
+    'It is retried. Check the volume and the backup storage.',
+  ),
   RESTORE_TOO_LATE: entry(
     false,
     'the Restore did not start within a day and has expired',

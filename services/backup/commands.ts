@@ -38,6 +38,7 @@ import { fetchLog, findLog, verifyLog } from './read-log.ts';
 import { checkDiskSpace } from './room.ts';
 import { entriesIn } from './secrets.ts';
 import { runSource } from './source.ts';
+import { unlessStalled } from './stall.ts';
 import { databasesOf, take } from './take.ts';
 
 /** Its result becomes the pod's termination message. */
@@ -47,13 +48,13 @@ export const commands: Record<string, Command> = {
   /** Creates a backup. */
   take: takeFrom,
   /** Reads a whole backup. */
-  verify: (signal) => verify(true, signal),
+  verify: (signal) => unlessStalled(verify(true, signal)),
   /** Checks that the archive covers a target time. */
-  reach: (signal) => verify(false, signal),
+  reach: (signal) => unlessStalled(verify(false, signal)),
   /** Downloads a member's share of a backup. */
-  fetch: fetchShare,
+  fetch: (signal) => unlessStalled(fetchShare(signal)),
   /** Turns that into the member's data directory. */
-  settle,
+  settle: () => unlessStalled(settle()),
   /** Reads a restored cluster. */
   read: readCounts,
   /** Restores some databases into a running cluster. */

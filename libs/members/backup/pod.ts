@@ -70,7 +70,7 @@ export function jobPod(asked: JobPod): KubeObject {
   const { env: _env, volumeMounts: _mounts, containerSecurityContext: _context, ...ofPod } = inherited.pod;
   const { volumes = [], nodeSelector, securityContext: _ofPod, ...passedOn } = ofPod;
   const container = jobContainer({ name: ownContainer, image, command, job, place, pod: inherited.pod });
-  const annotations = { ...metadata.annotations, ...defaultUid(inherited.pod, volume?.uid ?? nonRootUid) };
+  const annotations = { ...metadata.annotations, ...defaultUid(inherited.pod, volume?.uid || nonRootUid) };
   const env = [...container.env, ...(program?.variables ?? [])];
   const mounts = [
     ...container.volumeMounts,
@@ -130,8 +130,8 @@ function securityContextOf(
   // Earlier releases wrote to the PVC as root, and hostPath and NFS ignore `fsGroup`. All capabilities are dropped.
   const isRoot =
     isMounted(place) && (asked === 'root' || !(isNonRoot || pod.securityContext?.['runAsNonRoot']));
-  // Without capabilities, root could not read a member's files.
-  if (isRoot && !volume) return { runAsUser: 0, fsGroup: nonRootUid, seccompProfile };
+  // Without capabilities, root could not read the files of another user.
+  if (volume ? volume.uid === 0 : isRoot) return { runAsUser: 0, fsGroup: nonRootUid, seccompProfile };
   const { fsGroup, ...own } = restrictedPod(volume?.uid ?? nonRootUid);
   return { ...own, ...(isMounted(place) && { fsGroup }), ...(asked !== 'root' && pod.securityContext) };
 }
@@ -163,6 +163,8 @@ export const sourceOf = ({ to, folder, isEncrypted, fileOf, at }: BackupSource):
   ...(fileOf !== undefined && { fileOf }),
   ...(at !== undefined && { at }),
 });
+
+const endIfStalled = script('libs/members/scripts/end-if-stalled.sh');
 
 /** The first of them, by which they are known. */
 const fetchContainer = 'fetch';
@@ -217,7 +219,8 @@ export function restoringContainers(options: {
           {
             name: 'restore',
             image,
-            command: restore,
+            // An image may have no shell.
+            command: restore[0] === 'sh' ? ['sh', '-c', endIfStalled, 'restore', ...restore] : restore,
             env,
             ...terminationMessage,
             ...(security.container && { securityContext: security.container }),
