@@ -29,7 +29,7 @@ export function withTls(
   const present = pods.map(({ config = '' }) => modes.indexOf(modeIn(config)));
   const turn = migrateTls(world, spec.tls !== undefined, onlyTls, present);
   // Applications must see the new Secret before TLS is required, and Secret updates reach pods late.
-  const isEarly = world.notes?.formed && present.length > 0 && !present.includes(onlyTls) && !isKnown(world);
+  const isEarly = world.notes?.formed && !present.includes(onlyTls) && !isKnown(world);
   const mode = isEarly ? Math.min(turn.mode, onlyTls - 1) : turn.mode;
   const { files, trusts, fromMs, issuesFor } = turn;
   const { config } = template;

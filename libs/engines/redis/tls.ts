@@ -1,6 +1,6 @@
 import type { World as AnyWorld, PodFact } from '../../members/index.ts';
 import { certificateIn, type MemberTls, migrateTls, ownCertificate } from '../../members/tls/certificates.ts';
-import { isKnown, modeOf, modesOf, onlyTls, tlsIn } from '../../members/tls/modes.ts';
+import { isKnown, modeInTime, modeOf, modesOf, onlyTls, tlsIn } from '../../members/tls/modes.ts';
 import type { Step } from '../../reconciler/contract.ts';
 import { forTls } from './config.ts';
 import type { RedisMemberStatus } from './facts.ts';
@@ -55,7 +55,9 @@ export function withTls<Where extends AnyWorld<RedisSpec, RedisMemberStatus>>(wo
 /** The next mode, or the current one: a port stays open until applications have had time to learn of the other. */
 function modeFor(world: AnyWorld<RedisSpec, RedisMemberStatus>, next: number): number {
   const present = modesOf(world);
-  if (present.length === 0 || present.includes(next)) return next;
+  // Every restart of a single member leaves no pod.
+  if (present.length === 0) return modeInTime(world, next);
+  if (present.includes(next)) return next;
   const before = present.includes(next - 1) ? next - 1 : next + 1;
   const closesPort = next === onlyTls || next === 0;
   return isRuntimeSwitch(next, before) || (closesPort && !isKnown(world)) ? before : next;
@@ -77,7 +79,19 @@ function switchTo(
   if (tlsSwitchResumed.length + servers.length === 0) return undefined;
   const args: TurnTls = {
     pods: tlsSwitchResumed.flatMap(({ name, uid, tls }) =>
-      tls?.members ? [{ name, uid, tls: { ...tlsIn(mode, tls.members), fromMs: tls.fromMs } }] : [],
+      tls?.members
+        ? [
+            {
+              name,
+              uid,
+              tls: {
+                ...tlsIn(mode, tls.members),
+                fromMs: tls.fromMs,
+                ...(tls.untilMs && { untilMs: tls.untilMs }),
+              },
+            },
+          ]
+        : [],
     ),
     servers,
   };
@@ -137,7 +151,8 @@ export function certificateReloadSteps(world: World): Step[] {
         return [{ ...step, step: 'readCertificate', why, args }];
       }
       if (fromMs === tls.fromMs) return [];
-      const args: TurnTls = { pods: [{ name, uid, tls: { ...tls, fromMs } }], servers: [] };
+      const loaded = tls.untilMs === undefined ? { fromMs } : certificate.own;
+      const args: TurnTls = { pods: [{ name, uid, tls: { ...tls, ...loaded } }], servers: [] };
       return [{ ...step, step: 'turnTls', why: `pod ${name}: now serves the new certificate`, args }];
     });
 }

@@ -1,15 +1,7 @@
 import { isTerminating } from '../facts/facts.ts';
-import { servesIn } from '../facts/serving.ts';
 import { hasBootstrapped } from '../state.ts';
-import {
-  certificateIn,
-  certificateSteps,
-  isCertificateUrgent,
-  outdatedUntilMs,
-  unissuedCause,
-} from '../tls/certificates.ts';
+import { certificateIn, certificateSteps, isCertificateUrgent, unissuedCause } from '../tls/certificates.ts';
 import type { Decided, Situation, World } from '../world.ts';
-import { rollingUpdate } from './ordered-set.ts';
 
 /** How long an issuer may take before the delay is reported. */
 const issuingMs = 5000;
@@ -65,20 +57,17 @@ export const certificateFirst: Situation = {
 
 /**
  * Restarts members that load certificates only at start, and whose restart an unready member has delayed for weeks.
- * `restarting` picks those that can be spared. An unreachable member with an expired certificate can always restart.
+ * `restarting` picks those that can be spared. After the expiry, see tls/expired.ts.
  */
 export const certificateOverdue = <Where extends World>(restarting: Situation<Where>): Situation<Where> => ({
   reason: 'CertificateOverdue',
   decide(world) {
-    const { pods, nowMs } = world;
+    const { pods } = world;
     if (pods.some((pod) => pod.ready && isTerminating(pod))) return undefined;
-    const ended = pods.filter(
-      (pod) => (outdatedUntilMs(world, pod) ?? Number.POSITIVE_INFINITY) <= nowMs && !servesIn(world, pod),
-    );
-    const decided =
-      ended.length > 0
-        ? rollingUpdate.decide({ ...world, pods: ended })
-        : restarting.decide({ ...world, pods: pods.filter((pod) => isCertificateUrgent(world, pod)) });
+    const decided = restarting.decide({
+      ...world,
+      pods: pods.filter((pod) => isCertificateUrgent(world, pod)),
+    });
     return decided?.steps?.length ? decided : undefined;
   },
 });

@@ -1,4 +1,5 @@
 import { stopped } from '../commands/stop.ts';
+import { certificateExpired } from '../tls/expired.ts';
 import type { Situation, World } from '../world.ts';
 import { badName, dataFound, originDamaged, paused, predecessorLeft } from './bootstrap.ts';
 import { replacing } from './restore-in-place.ts';
@@ -15,6 +16,7 @@ const shared = {
   notesLost: stateLost,
   notesOutdated: stateOutdated(),
   originDamaged,
+  certificateExpired,
 };
 
 type ByName<Where> = Partial<Record<keyof typeof shared, Situation<Where>>>;

@@ -10,6 +10,7 @@ import { nonRootAnnotation } from '../objects/security.ts';
 import { type StoredState, seedNumbers } from '../state.ts';
 import { taken, withState } from '../storage/pvc-retention.ts';
 import { newPvcOf } from '../storage/size.ts';
+import { withExpiry } from '../tls/certificates.ts';
 import { pvcOf, type World } from '../world.ts';
 import { type Evidence, sharedStep } from './builder.ts';
 import type { SetImage } from './image.ts';
@@ -75,7 +76,7 @@ export function createPvc(world: World, number: number): Step[] {
 /** Creates a member's pod, and its PVC if the cluster uses them. */
 export function createMember(world: World, number: number, start: unknown, why: string): Step[] {
   const { rules, cluster, spec } = world;
-  const template = templateFor(world, number);
+  const template = withExpiry(world, templateFor(world, number));
   const name = memberName(cluster.name, number);
   const claim = createPvc(world, number);
   const claimName = pvcOf(world, number) || claim.length > 0 ? name : undefined;

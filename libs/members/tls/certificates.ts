@@ -67,6 +67,8 @@ export const memberTls = z.object({
     .optional(),
   /** Start of validity of the loaded certificate. `undefined` if the member reloads certificates online. */
   fromMs: z.number().optional(),
+  /** Its expiry. Pods of earlier releases lack it. */
+  untilMs: z.number().optional(),
 });
 
 export type MemberTls = z.infer<typeof memberTls>;
@@ -221,12 +223,22 @@ export interface TlsMigration {
 
 const trustsOf = ({ trusts, own }: CertificateFact): string => `${trusts} ${own.fromMs}`;
 
-/** Expiry of the member's loaded certificate, if that is not the newest. All have the same lifetime. */
+/** The template of a new pod, with the expiry of the certificate that it will load. */
+export function withExpiry(world: World, template: Template): Template {
+  const { tls } = template;
+  const own = certificateIn(world, ownCertificate(world.cluster.name))?.own;
+  return own && tls?.fromMs === own.fromMs
+    ? { ...template, tls: { ...tls, untilMs: own.untilMs } }
+    : template;
+}
+
+/** Expiry of the member's loaded certificate, if that is not the newest. If unrecorded, both are taken to last equally long. */
 export function outdatedUntilMs(world: World, pod: PodFact): number | undefined {
   const certificate = certificateIn(world, ownCertificate(world.cluster.name));
-  const fromMs = pod.tls?.fromMs;
+  const { fromMs, untilMs } = pod.tls ?? {};
   if (!certificate || fromMs === undefined || !pod.hasRun || pod.deleting) return undefined;
   const { own } = certificate;
+  if (untilMs !== undefined) return untilMs < own.untilMs ? untilMs : undefined;
   return fromMs < own.fromMs ? fromMs + own.untilMs - own.fromMs : undefined;
 }
 

@@ -1,5 +1,5 @@
 import type { Step } from '../../reconciler/contract.ts';
-import type { CertificateFact, CertificatesFact } from '../facts/facts.ts';
+import { type CertificateFact, type CertificatesFact, isKept } from '../facts/facts.ts';
 import { roleServiceName } from '../names.ts';
 import { metadata } from '../objects/owned.ts';
 import { externalNames } from '../spec/external-access.ts';
@@ -22,10 +22,32 @@ function uncovered({ cluster: { name, namespace }, template }: World, has: strin
   );
 }
 
+const hasExpired = ({ nowMs }: World, copy?: CertificateFact | null): boolean =>
+  (copy?.own.untilMs ?? Number.POSITIVE_INFINITY) <= nowMs;
+
+/** All members can start with another CA at once, and that causes no outage: they are stopped, or reject each other anyway. */
+const canChangeCa = (world: World, copy?: CertificateFact | null): boolean =>
+  hasExpired(world, copy)
+    ? world.pods.every(({ claimName }) => isKept(world.claims.find(({ name }) => name === claimName)))
+    : world.pods.length === 0 && world.notes?.stop !== undefined;
+
+/** The user's Secret has another CA, and is copied as soon as no member runs. */
+export function isCaReplaced(world: World, target: string): boolean {
+  const { certificates } = world.facts;
+  if (!certificates?.ok || !canChangeCa(world, certificates.value.found[target])) return false;
+  const { source } = certificates.value;
+  return (
+    source !== undefined &&
+    'breaksTrust' in source &&
+    source.breaksTrust &&
+    !whyNotCopied(world, certificates.value, target, true)
+  );
+}
+
 /** Why that Secret is not used. `target`: the members' Secret. `isUsed`: members trust its present content. */
 export function whyNotCopied(
   world: World,
-  { source }: CertificatesFact,
+  { source, found }: CertificatesFact,
   target: string,
   isUsed: boolean,
 ): Omit<Cause, 'object' | 'reason'> | undefined {
@@ -43,7 +65,12 @@ export function whyNotCopied(
   if (names.length > 0) return because(`has a certificate that does not cover ${names.join(', ')}`);
   if (source.isCopied) return undefined;
   if (source.untilMs <= world.nowMs) return because('has a certificate that has expired');
-  if (!isUsed || !source.breaksTrust) return undefined;
+  if (!isUsed || !source.breaksTrust || canChangeCa(world, found[target])) return undefined;
+  if (hasExpired(world, found[target]))
+    return because(
+      'has another CA than the running members, and not all have a PVC to restart with',
+      'renew the certificate with the old CA',
+    );
   return because(
     'has another CA than the running members',
     'first put both CAs into ca.crt, with the old certificate, and wait until the members have restarted',
@@ -61,8 +88,9 @@ export function copySteps(world: World, known: CertificatesFact, target: string,
   if (!source || 'problem' in source || source.isCopied || whyNotCopied(world, known, target, isUsed))
     return [];
   const copy = known.found[target];
+  if (isUsed && source.breaksTrust && world.pods.some(({ deleting }) => !deleting)) return [];
   // Each stage of a CA rotation works only with the one before it.
-  if (copy && !source.isRenewal && isLoading(world, copy)) return [];
+  if (copy && !source.isRenewal && !hasExpired(world, copy) && isLoading(world, copy)) return [];
   const from: string = world.spec.tls.secret;
   const args: CopyCertificate = {
     certificate: metadata(world.rules, world.cluster, target),

@@ -1,6 +1,5 @@
-about: The certificate expires, and the renewed one is never loaded.
+about: The certificate expires, and the members restart for the renewed one.
 engine: redis
-knownFailure: never-ready
 start: { shards: 1, replicas: 2, tls: { secret: own-tls } }
 steps:
   - { do: expire-certificate }
