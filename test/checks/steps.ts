@@ -4,17 +4,13 @@ import type { SourceFile } from './sources.ts';
 const plans = /^libs\/(engines|members|controllers)\/|^libs\/reconciler\/(approval|scope)\.ts$/;
 const runsSteps = /\.test\.ts$|\/testing\//;
 
-/** Not converted yet. */
-const exceptions =
-  /\/(redis\/tls\.ts|mysql\/(steps|situations)\/|members\/(tls|backup)\/|controllers\/restore\/)/;
-
 /** The property `step`, up to the end of its object. A destructuring pattern is followed by `=`, `:`, `of` or a body. */
 const property =
   /[{,]\s*step(?:: (?![A-Z]|string\b|'\w+' \|)|(?=,\s*(?:subject|why|args)\b(?![^{}]*\}(?:\) (?:=>|\{)|:| = | of ))))/g;
 
 export function stepFindings(files: SourceFile[]): string[] {
   return files
-    .filter(({ path }) => plans.test(path) && !runsSteps.test(path) && !exceptions.test(path))
+    .filter(({ path }) => plans.test(path) && !runsSteps.test(path))
     .flatMap(({ path, text }) =>
       [...text.matchAll(property)].map(
         ({ index }) =>

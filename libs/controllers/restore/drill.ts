@@ -2,10 +2,12 @@ import type { BackupPodFact } from '../../members/backup/facts.ts';
 import type { Outcome } from '../../members/backup/last-outcome.ts';
 import { jobPod, tryAgain } from '../../members/backup/pod.ts';
 import { drillTimeoutMs, engineName, ownerOf } from '../../members/backup/restore-resource.ts';
+import { sharedStep } from '../../members/steps/builder.ts';
 import type { CreateObject } from '../../members/steps/objects.ts';
 import type { Counts } from '../../reconciler/backup.ts';
 import { labelsOf, type Plan, type Step } from '../../reconciler/contract.ts';
 import type { AnnotateCluster } from '../backup/plan.ts';
+import { restoreStep } from './builder.ts';
 import type { FoundSource, RestoreFacts, Target } from './plan.ts';
 import { waiting } from './status.ts';
 import type { Asked } from './verify.ts';
@@ -28,11 +30,16 @@ export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
     const { kind = '', of = null } = 'kind' in source.value ? source.value : {};
     const forget: DeleteRequest = { name, uid };
     const steps: Step[] = [
-      { step: 'deleteRequest', why: 'the drill has finished: deleting it and its cluster', args: forget },
+      restoreStep('deleteRequest', {
+        why: 'the drill has finished: deleting it and its cluster',
+        args: forget,
+      }),
     ];
     if (of && isReported) {
       const tell: AnnotateCluster = { kind, ...of, of: 'drill', last };
-      steps.unshift({ step: 'tellCluster', subject: of.name, why: `${of.name}: ${message}`, args: tell });
+      steps.unshift(
+        restoreStep('tellCluster', { subject: of.name, why: `${of.name}: ${message}`, args: tell }),
+      );
     }
     return { ...waiting(isComplete ? 'Proven' : 'Refuted', message, 'Running'), steps };
   };
@@ -120,5 +127,5 @@ function reading(
   });
   const why = `pod ${subject}: reads the restored data`;
   const args: CreateObject = { type: 'pod', object };
-  return { ...waiting('Reading', why, 'Running'), steps: [{ step: 'createPod', subject, why, args }] };
+  return { ...waiting('Reading', why, 'Running'), steps: [sharedStep('createPod', { subject, why, args })] };
 }

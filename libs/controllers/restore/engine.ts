@@ -33,8 +33,10 @@ import {
   type StepOutcome,
 } from '../../reconciler/contract.ts';
 import { patchAsRead } from '../../reconciler/patch.ts';
+import type { ActionTable } from '../../reconciler/step.ts';
 import { clusterFact, pullSecretsOf } from '../backup/observe.ts';
 import { annotateCluster } from '../backup/steps.ts';
+import type { RestoreActions } from './builder.ts';
 import type { DeleteRequest } from './drill.ts';
 import { grownSizeOf, growsByItself, withSize } from './grown.ts';
 import { lastBackupOf } from './last-backup.ts';
@@ -270,7 +272,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       replaceData,
       tellCluster: annotateCluster(databases),
       deleteRequest,
-    },
+    } satisfies RestoreActions & ActionTable,
   };
 
   /** Asks the observed cluster to set its data aside and restore the backup. */

@@ -12,6 +12,7 @@ import {
 } from '../../members/backup/restore-resource.ts';
 import type { Counts } from '../../reconciler/backup.ts';
 import type { Answer, Plan, Step } from '../../reconciler/contract.ts';
+import { restoreStep } from './builder.ts';
 import { drilled } from './drill.ts';
 import { replaced } from './replace.ts';
 import { recordResult, type StoredRestore } from './state.ts';
@@ -223,7 +224,7 @@ function created(
       spec: wanted,
     },
   };
-  const step: Step = { step: 'createCluster', subject: name, why, args };
+  const step: Step = restoreStep('createCluster', { subject: name, why, args });
   const steps = found ? [step, deletePod(found.pod, 'it has finished')] : [step];
   return { ...waiting('Creating', why, 'Running'), steps };
 }

@@ -2,6 +2,7 @@ import { formatOrigin } from '../../members/backup/origin.ts';
 import { deletePod } from '../../members/backup/pod.ts';
 import type { Asking, RestoreSpec } from '../../members/backup/restore-resource.ts';
 import type { Plan } from '../../reconciler/contract.ts';
+import { restoreStep } from './builder.ts';
 import type { FoundSource, Target } from './plan.ts';
 import { waiting } from './status.ts';
 import { type Asked, over, verified } from './verify.ts';
@@ -74,6 +75,9 @@ export function replaced(
   const args: ReplaceData = { kind, name, uid, resourceVersion, origin: formatOrigin(origin) };
   return {
     ...waiting('Replacing', why, 'Running'),
-    steps: [{ step: 'replaceData', subject: name, why, args }, deletePod(found.pod, 'it has finished')],
+    steps: [
+      restoreStep('replaceData', { subject: name, why, args }),
+      deletePod(found.pod, 'it has finished'),
+    ],
   };
 }

@@ -3,6 +3,7 @@ import type { ObjectMeta } from '../../kube/object.ts';
 import { readAs } from '../../members/backup/state.ts';
 import { timeOf } from '../../members/facts/objects.ts';
 import { stateAnnotation } from '../../members/state.ts';
+import { sharedStep } from '../../members/steps/builder.ts';
 import type { RecordState } from '../../members/steps/state.ts';
 import type { Step } from '../../reconciler/contract.ts';
 
@@ -50,5 +51,5 @@ export function recordResult(
     ...(failed && { failed: { ...failed, generation } }),
   };
   const args: RecordState<StoredRestore> = { uid, resourceVersion, notes };
-  return { step: 'recordNotes', why: `${message}: recorded`, args };
+  return sharedStep('recordNotes', { why: `${message}: recorded`, args });
 }

@@ -4,6 +4,7 @@ import type { Origin } from '../../members/backup/origin.ts';
 import { type JobPod, jobPod, sourceOf, tryAgain } from '../../members/backup/pod.ts';
 import { type Asking, ownerOf } from '../../members/backup/restore-resource.ts';
 import { amountOf } from '../../members/spec/quantity.ts';
+import { sharedStep } from '../../members/steps/builder.ts';
 import type { CreateObject } from '../../members/steps/objects.ts';
 import { labelsOf, type Plan } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
@@ -113,5 +114,8 @@ function verify(
   });
   const why = `pod ${subject}: verifies the backup before the restore`;
   const args: CreateObject = { type: 'pod', object };
-  return { ...waiting('Verifying', why, 'Running'), steps: [{ step: 'createPod', subject, why, args }] };
+  return {
+    ...waiting('Verifying', why, 'Running'),
+    steps: [sharedStep('createPod', { subject, why, args })],
+  };
 }

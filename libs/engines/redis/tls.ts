@@ -7,6 +7,7 @@ import type { RedisMemberStatus } from './facts.ts';
 import { portFor } from './ports.ts';
 import type { RedisSpec } from './resource.ts';
 import { tlsFolder } from './rules.ts';
+import { redisStep } from './steps/builder.ts';
 import type { ReadCertificate, TurnTls } from './steps/tls.ts';
 import { isReachable, type RedisSituation, type World } from './topology.ts';
 
@@ -97,7 +98,7 @@ function switchTo(
   };
   const how = mode >= secure ? 'to TLS' : 'to plaintext';
   const why = `switching all connections between members ${how} at once, without a restart`;
-  return { message: why, steps: [{ step: 'turnTls', why, args }], requeueAfterMs: 500 };
+  return { message: why, steps: [redisStep('turnTls', { why, args })], requeueAfterMs: 500 };
 }
 
 /** Always finishes an interrupted switch, before any decision that depends on peer reachability. */
@@ -148,11 +149,11 @@ export function certificateReloadSteps(world: World): Step[] {
       if (fromMs !== certificate.own.fromMs) {
         const args: ReadCertificate = { ip, path: `${tlsFolder}/${files.certificate}` };
         const why = `node ${name}: reloading its certificate, because Secret ${files.secret} has changed`;
-        return [{ ...step, step: 'readCertificate', why, args }];
+        return [redisStep('readCertificate', { ...step, why, args })];
       }
       if (fromMs === tls.fromMs) return [];
       const loaded = tls.untilMs === undefined ? { fromMs } : certificate.own;
       const args: TurnTls = { pods: [{ name, uid, tls: { ...tls, ...loaded } }], servers: [] };
-      return [{ ...step, step: 'turnTls', why: `pod ${name}: now serves the new certificate`, args }];
+      return [redisStep('turnTls', { ...step, why: `pod ${name}: now serves the new certificate`, args })];
     });
 }

@@ -6,6 +6,7 @@ import { roleServiceName } from '../names.ts';
 import { madeForAnnotation } from '../objects/made-with.ts';
 import { ownerReference } from '../objects/owned.ts';
 import { isFollowing } from '../source/state.ts';
+import { sharedStep } from '../steps/builder.ts';
 import type { CreateObject, DeleteObject } from '../steps/objects.ts';
 import { certificateFiles, clientFiles } from '../tls/certificates.ts';
 import type { World } from '../world.ts';
@@ -80,7 +81,7 @@ export function archiverSteps(world: World): Step[] {
     const { name } = wanted.metadata;
     const args: CreateObject = { type: 'pod', object: wanted };
     const why = `pod ${name}: archives the WAL or binlog`;
-    return [{ step: 'createPod', subject: name, why, args, independent: true }];
+    return [sharedStep('createPod', { subject: name, why, args, independent: true })];
   }
   const isEnded = pod.phase === 'Failed' || pod.phase === 'Succeeded';
   const isAsWanted =
@@ -90,7 +91,7 @@ export function archiverSteps(world: World): Step[] {
   const { name, uid } = pod;
   const args: DeleteObject = { type: 'pod', name, uid };
   const why = `pod ${name}: ${wanted ? 'is recreated' : isStopped(world) ? 'the cluster is stopped' : isFollowing(world.notes?.source) ? 'the cluster is read-only' : 'continuous archiving is disabled'}`;
-  return [{ step: 'deletePod', subject: name, why, args, independent: true }];
+  return [sharedStep('deletePod', { subject: name, why, args, independent: true })];
 }
 
 /** Start of the gapless archive. Any later backup supports PITR. */

@@ -4,6 +4,7 @@ import type { ClusterName } from '../names.ts';
 import { ownerReference } from '../objects/owned.ts';
 import type { SourceSpec } from '../source/spec.ts';
 import { hasBootstrapped } from '../state.ts';
+import { sharedStep } from '../steps/builder.ts';
 import type { CreateObject } from '../steps/objects.ts';
 import { recordState } from '../steps/plan.ts';
 import { type Choice, highestNumber, type World } from '../world.ts';
@@ -115,7 +116,7 @@ export function initialData(world: World, [, current]: Choice): Choice | undefin
     const args: CreateObject = { type: 'pod', object };
     const steps = [
       ...deletePods(pods, 'the spec has changed'),
-      { step: 'createPod', subject: name, why: message, args },
+      sharedStep('createPod', { subject: name, why: message, args }),
     ];
     return ['FindingInitialData', { message, steps, ...waits }];
   }

@@ -14,6 +14,7 @@ import {
 import { script } from '../scripts/load.ts';
 import type { SourceJob } from '../source/job.ts';
 import type { PodSpec } from '../spec/pod.ts';
+import { sharedStep } from '../steps/builder.ts';
 import type { DeleteObject } from '../steps/objects.ts';
 import type { BackupPodFact, CopiedProgram, MemberVolume } from './facts.ts';
 import { type Inherited, inheritedPod } from './inherited.ts';
@@ -309,7 +310,7 @@ export function jobVolumes({ to, encryption }: BackupDestination, clusterName: s
 
 export function deletePod({ name, uid }: BackupPodFact, why: string): Step {
   const args: DeleteObject = { type: 'pod', name, uid };
-  return { step: 'deletePod', subject: name, why: `pod ${name}: ${why}`, args };
+  return sharedStep('deletePod', { subject: name, why: `pod ${name}: ${why}`, args });
 }
 
 /** How long to wait after a failure, in milliseconds. */

@@ -5,6 +5,7 @@ import type { Condition, Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
 import type { ClusterName } from '../names.ts';
 import { isOpen } from '../state.ts';
+import { sharedStep } from '../steps/builder.ts';
 import { recordState } from '../steps/plan.ts';
 import type { Decided, World } from '../world.ts';
 import { logSinceMs } from './archiving.ts';
@@ -122,7 +123,7 @@ const knownMs = (notedMs: number | undefined, nowMs: number): number | undefined
 const create = (what: string, object: KubeObject, why: string): Step => {
   const { name } = object.metadata;
   const args: CreateRequest = { object };
-  return { step: 'createRequest', subject: name, why: `${what} ${name}: ${why}`, args };
+  return sharedStep('createRequest', { subject: name, why: `${what} ${name}: ${why}`, args });
 };
 
 /** The next due time in Unix milliseconds, if any. */

@@ -8,6 +8,7 @@ import type { Template } from '../rules.ts';
 import { duration } from '../spec/duration.ts';
 import { externalNames } from '../spec/external-access.ts';
 import type { Cause } from '../status/degraded.ts';
+import { sharedStep } from '../steps/builder.ts';
 import type { IssueCertificate } from '../steps/certificate.ts';
 import type { World } from '../world.ts';
 import { whyNotCopied } from './given.ts';
@@ -194,7 +195,11 @@ export function certificateSteps(world: World): Step[] {
     mayBegin: !isUsed,
     renewsAuthority,
   };
-  const step = { step: 'issueCertificate', subject: secret, why: `certificate ${secret}: ${why}`, args };
+  const step = sharedStep('issueCertificate', {
+    subject: secret,
+    why: `certificate ${secret}: ${why}`,
+    args,
+  });
   // A failure to issue must not block other steps.
   return [{ ...step, independent: true }];
 }

@@ -4,6 +4,7 @@ import { roleServiceName } from '../names.ts';
 import { metadata } from '../objects/owned.ts';
 import { externalNames } from '../spec/external-access.ts';
 import type { Cause } from '../status/degraded.ts';
+import { sharedStep } from '../steps/builder.ts';
 import type { CopyCertificate } from '../steps/certificate.ts';
 import type { World } from '../world.ts';
 
@@ -98,5 +99,5 @@ export function copySteps(world: World, known: CertificatesFact, target: string,
     version: source.version,
   };
   const why = `certificate ${target}: copied from Secret ${from}`;
-  return [{ step: 'copyCertificate', subject: target, why, args, independent: true }];
+  return [sharedStep('copyCertificate', { subject: target, why, args, independent: true })];
 }

@@ -5,6 +5,7 @@ import type { Step } from '../../reconciler/contract.ts';
 import type { CertificatesFact, IssuanceFact } from '../facts/facts.ts';
 import { metadata } from '../objects/owned.ts';
 import type { Cause } from '../status/degraded.ts';
+import { sharedStep } from '../steps/builder.ts';
 import type { ChangeIssuer } from '../steps/certificate.ts';
 import type { ApplyObject } from '../steps/objects.ts';
 import type { World } from '../world.ts';
@@ -104,7 +105,7 @@ export function issuerSteps(
       ? `its issuer is now ${titleOf(issuer)}`
       : `${isGiven(resource.issuer) ? 'spec.tls.secret' : 'cert-manager'} no longer issues it`;
     const why = `Certificate ${name}: ${now}`;
-    return [{ step: 'changeIssuer', subject: name, why, args, independent: true }];
+    return [sharedStep('changeIssuer', { subject: name, why, args, independent: true })];
   }
   if (!issuer) return undefined;
   if (isGiven(issuer)) return copySteps(world, known, name, isUsed);
@@ -112,7 +113,7 @@ export function issuerSteps(
   if (own && (own.deleting || asksFor(own, object))) return [];
   const args: ApplyObject = { type: 'certificate', object };
   const why = `Certificate ${name}: requested from ${titleOf(issuer)}`;
-  return [{ step: 'applyCertificate', subject: name, why, args, independent: true }];
+  return [sharedStep('applyCertificate', { subject: name, why, args, independent: true })];
 }
 
 /** Why the issuer has not issued the certificate. `undefined` if Quorate is the issuer. */

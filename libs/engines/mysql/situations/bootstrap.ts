@@ -7,6 +7,7 @@ import { seedNumbers } from '../../../members/state.ts';
 import { createMember, recordNumber } from '../../../members/steps/plan.ts';
 import { highestNumber } from '../../../members/world.ts';
 import { isServing } from '../facts.ts';
+import { mysqlStep } from '../steps/builder.ts';
 import { bootstrapGroup, joinGroup, leaderWith, processOf } from '../steps/plan.ts';
 import { isResponding, type World } from '../topology.ts';
 
@@ -39,7 +40,7 @@ export const bootstrapping: Situation<World> = {
     const awaitsCopy = isFollowing(notes?.source) && first.report.has === '';
     if (first.report.isReadOnly && !isFollowing(notes?.source)) {
       const why = `${name}: allowing writes, because its backup is of a read-only standby`;
-      const step = { step: 'allowWrites', subject: name, why, args: processOf(first) };
+      const step = mysqlStep('allowWrites', { subject: name, why, args: processOf(first) });
       return { message: why, steps: [...services, step], requeueAfterMs: 200 };
     }
     if (!isServing(first.report) && !awaitsCopy) {

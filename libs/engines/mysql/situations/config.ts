@@ -4,6 +4,7 @@ import { canReloadConfig, configReloaded, hasExited } from '../../../members/sit
 import { insteadOfFile, settingsIn, settingsText } from '../config.ts';
 import type { MysqlFacts, MysqlStatus } from '../facts.ts';
 import type { MysqlSpec } from '../resource.ts';
+import { mysqlStep } from '../steps/builder.ts';
 import type { ChangeMode } from '../steps/index.ts';
 import { processOf } from '../steps/plan.ts';
 import type { World } from '../topology.ts';
@@ -83,7 +84,7 @@ export const modeChanged: Situation<World> = {
     if (!primary || primary.report.isMultiPrimary === isMultiPrimary) return undefined;
     const why = `switching to ${isMultiPrimary ? 'multi-primary mode' : `single-primary mode on ${primary.name}`}, because spec.multiMaster changed`;
     const args: ChangeMode = { ...processOf(primary), isMultiPrimary };
-    const step = { step: 'changeMode', subject: primary.name, why, args };
+    const step = mysqlStep('changeMode', { subject: primary.name, why, args });
     return { message: why, steps: [step], requeueAfterMs: 500 };
   },
 };

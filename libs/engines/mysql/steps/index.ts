@@ -2,7 +2,8 @@ import type { Passwords } from '../../../members/auth/password.ts';
 import type { AccessChange } from '../../../members/auth/users.ts';
 import { takeConfig } from '../../../members/steps/config.ts';
 import { changeAccess } from '../../../members/steps/users.ts';
-import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
+import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
+import type { ActionTable } from '../../../reconciler/step.ts';
 import type { Connect, MysqlServer } from '../client/client.ts';
 import { appliedExcept, changeBetween } from '../config.ts';
 import { mysqlError } from '../errors.ts';
@@ -51,10 +52,7 @@ const done: StepOutcome = { outcome: 'done' };
 
 const timeoutMs = 5000;
 
-export function mysqlSteps(
-  connect: Connect,
-  passwordsOf: (ip: string) => Passwords | undefined,
-): Record<string, StepAction> {
+export function mysqlSteps(connect: Connect, passwordsOf: (ip: string) => Passwords | undefined) {
   /** Runs only if the observed server is still at this address. */
   async function at(
     { ip, id }: Process,
@@ -159,5 +157,5 @@ export function mysqlSteps(
           ? changeAccess(server, args, passwordsOf(args.ip)?.members ?? '', context)
           : moved('the member is no longer primary'),
       ),
-  };
+  } satisfies ActionTable;
 }

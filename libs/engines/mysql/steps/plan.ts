@@ -4,6 +4,7 @@ import { isReadOnly } from '../../../members/source/state.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { clientPort } from '../pod/start.ts';
 import { namesOf, type Responding, type Server, type World } from '../topology.ts';
+import { mysqlStep } from './builder.ts';
 import type { BootstrapGroup, JoinGroup, LeaveGroup, Process, SetPrimary } from './index.ts';
 
 /** Builds the plan steps for the group. Pure. */
@@ -28,7 +29,7 @@ export function bootstrapGroup(
     isMultiPrimary: spec.multiMaster === true,
     ...(isReadOnly(notes?.source) && { isReadOnly: true }),
   };
-  return { step: 'beginGroup', subject: server.name, why, args };
+  return mysqlStep('beginGroup', { subject: server.name, why, args });
 }
 
 export function joinGroup(
@@ -42,18 +43,18 @@ export function joinGroup(
     primary: processOf(primary),
     seeds: group.map(({ number }) => `${memberHost(cluster, number)}:${clientPort}`),
   };
-  return { step: 'joinGroup', subject: server.name, why, args };
+  return mysqlStep('joinGroup', { subject: server.name, why, args });
 }
 
 /** `isLost`: the group has permanently lost its majority. */
 export function leaveGroup(server: Responding, isLost: boolean, why: string): Step {
   const args: LeaveGroup = { ...processOf(server), isLost };
-  return { step: 'leaveGroup', subject: server.name, why, args };
+  return mysqlStep('leaveGroup', { subject: server.name, why, args });
 }
 
 export function setPrimary(primary: Responding, candidate: Responding, why: string): Step {
   const args: SetPrimary = { ...processOf(primary), heir: processOf(candidate) };
-  return { step: 'handOver', subject: candidate.name, why, args };
+  return mysqlStep('handOver', { subject: candidate.name, why, args });
 }
 
 const uidOf = ({ claim }: Server): string => claim?.uid ?? '';
@@ -62,7 +63,7 @@ const uidOf = ({ claim }: Server): string => claim?.uid ?? '';
 export function enableEvents({ primary }: World): Step[] {
   if (!primary?.report.areEventsLate) return [];
   const why = 'enabling scheduled events on the primary';
-  return [{ step: 'takeEvents', subject: primary.name, why, args: processOf(primary) }];
+  return [mysqlStep('takeEvents', { subject: primary.name, why, args: processOf(primary) })];
 }
 
 /** The primary and its up-to-date replicas, as stored. */

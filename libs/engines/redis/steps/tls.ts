@@ -1,7 +1,8 @@
 import { patchSeen } from '../../../members/steps/objects.ts';
 import { type MemberTls, tlsAnnotation } from '../../../members/tls/certificates.ts';
-import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
+import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
 import { sortedJson } from '../../../reconciler/digest.ts';
+import type { ActionTable } from '../../../reconciler/step.ts';
 import type { RedisNode } from '../client/client.ts';
 
 /** Steps that change TLS settings without a restart. */
@@ -21,32 +22,33 @@ export interface ReadCertificate {
 
 type At = (ip: string, context: ActContext, run: (node: RedisNode) => Promise<void>) => Promise<void>;
 
-export const tlsSteps = (at: At): Record<string, StepAction> => ({
-  /** Annotates the pods first, so that an interrupted change is detected and resumed. */
-  async turnTls({ pods, servers }: TurnTls, context): Promise<StepOutcome> {
-    const noted = await Promise.all(
-      pods.map(({ name, uid, tls }) =>
-        patchSeen(
-          'pod',
-          name,
-          { metadata: { uid, annotations: { [tlsAnnotation]: sortedJson(tls) } } },
-          context,
+export const tlsSteps = (at: At) =>
+  ({
+    /** Annotates the pods first, so that an interrupted change is detected and resumed. */
+    async turnTls({ pods, servers }: TurnTls, context): Promise<StepOutcome> {
+      const noted = await Promise.all(
+        pods.map(({ name, uid, tls }) =>
+          patchSeen(
+            'pod',
+            name,
+            { metadata: { uid, annotations: { [tlsAnnotation]: sortedJson(tls) } } },
+            context,
+          ),
         ),
-      ),
-    );
-    const obstacle = noted.find(({ outcome }) => outcome !== 'done');
-    if (obstacle) return obstacle;
-    const reported = await Promise.allSettled(
-      servers.map(({ ip, isSecure }) => at(ip, context, (node) => node.secure(isSecure))),
-    );
-    const failed = reported.find((each) => each.status === 'rejected');
-    if (failed) throw failed.reason;
-    return { outcome: 'done' };
-  },
+      );
+      const obstacle = noted.find(({ outcome }) => outcome !== 'done');
+      if (obstacle) return obstacle;
+      const reported = await Promise.allSettled(
+        servers.map(({ ip, isSecure }) => at(ip, context, (node) => node.secure(isSecure))),
+      );
+      const failed = reported.find((each) => each.status === 'rejected');
+      if (failed) throw failed.reason;
+      return { outcome: 'done' };
+    },
 
-  // Setting one TLS file, even to the same path, reloads all of them. Connections stay open.
-  async readCertificate({ ip, path }: ReadCertificate, context): Promise<StepOutcome> {
-    await at(ip, context, (node) => node.configure(new Map([['tls-cert-file', path]])));
-    return { outcome: 'done' };
-  },
-});
+    // Setting one TLS file, even to the same path, reloads all of them. Connections stay open.
+    async readCertificate({ ip, path }: ReadCertificate, context): Promise<StepOutcome> {
+      await at(ip, context, (node) => node.configure(new Map([['tls-cert-file', path]])));
+      return { outcome: 'done' };
+    },
+  }) satisfies ActionTable;
