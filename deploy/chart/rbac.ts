@@ -3,6 +3,7 @@ import { type ResourceType, resourceTypes } from '../../libs/kube/object.ts';
 import { backupResource } from '../../libs/members/backup/backup-resource.ts';
 import { restoreResource } from '../../libs/members/backup/restore-resource.ts';
 import type { Engine } from '../../libs/reconciler/contract.ts';
+import { definitionsOf } from '../../libs/reconciler/definitions.ts';
 
 /**
  * The RBAC rules that follow from the list of engines, as chart templates. Each service's other rules are in its own
@@ -94,15 +95,17 @@ export function rightsTemplates(engines: readonly Engine[]): string {
     .map(({ resource: { group, plural, kind }, authField }) => ({ group, plural, kind, authField }));
   const made = [...engines.flatMap(({ creates = [] }) => creates), backupResource, restoreResource];
   const owned: ResourceType[] = engines.flatMap((engine) => engine.owned);
+  const definitions = definitionsOf(engines);
+  const related = definitions.filter((each) => !kinds.some((kind) => kind === each));
   return [
     '{{/* Generated from the list of engines by "npm run generate". */}}\n',
-    template('watcher.engineRules', [...rulesFor([...kinds, ...owned], ['list', 'watch'])]),
+    template('watcher.engineRules', [...rulesFor([...definitions, ...owned], ['list', 'watch'])]),
     template('watcher.definitionRules', [
       {
         apiGroup: 'apiextensions.k8s.io',
         resources: ['customresourcedefinitions'],
         verbs: ['get'],
-        resourceNames: kinds.map(({ plural, group }) => `${plural}.${group}`),
+        resourceNames: definitions.map(({ plural, group }) => `${plural}.${group}`),
         why: 'To check at startup that the CRDs are installed and current.',
       },
     ]),
@@ -119,6 +122,8 @@ export function rightsTemplates(engines: readonly Engine[]): string {
         verbs: ['delete'],
         why: 'To delete expired Backups and finished drills.',
       },
+      ...rulesFor(related, ['list']),
+      ...rulesFor(related, ['patch'], '/status', 'To record that their work begins, before it does.'),
       ...rulesFor(
         ...([kinds, ['update'], '/finalizers'] as [typeof kinds, string[], string]),
         'For the admission plugin OwnerReferencesPermissionEnforcement, as on OpenShift.',

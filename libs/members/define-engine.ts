@@ -27,7 +27,7 @@ export interface Observing<Open, MemberStatus> {
 }
 
 export interface EngineDefinition<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>
-  extends Pick<Engine, 'copying' | 'example' | 'shell' | 'commandFields'> {
+  extends Pick<Engine, 'copying' | 'example' | 'shell' | 'commandFields' | 'related'> {
   planner: MembersPlanner<Spec, MemberStatus>;
   rules: Rules<Spec, MemberStatus>;
   /** Without it, members are not queried, and pod readiness is all that is known of them. */
@@ -69,7 +69,7 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
   isSimulated: boolean,
   now = (): number => performance.now(),
 ): Engine<Spec, All> {
-  const { planner, rules, client, copying, example, shell, commandFields } = definition;
+  const { planner, rules, client, copying, example, shell, commandFields, related } = definition;
   const credentials = new Map<string, Credentials>();
   const connect = (transport && client?.authenticated(transport, credentials)) as Open;
   const ask = async (address: string, signal: AbortSignal): Promise<MemberStatus> =>
@@ -85,6 +85,7 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
     ...(example && { example }),
     ...(shell && { shell }),
     ...(commandFields && { commandFields }),
+    ...(related && { related }),
     owned: [resourceTypes.pod, resourceTypes.claim, resourceTypes.service, resourceTypes.budget],
     async observe(context) {
       const observeOwn = (): Promise<Facts<MemberStatus>> =>

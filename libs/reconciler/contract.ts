@@ -27,6 +27,11 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   owned: ResourceType[];
   /** The kinds of other engines whose resources its steps create. */
   creates?: ResourceDefinition[];
+  /**
+   * Other custom resources that request work on a cluster. Each change of one triggers a reconcile of that cluster,
+   * whose `observe` lists them. A step writes their status, because the observer would do so without the cluster's lock.
+   */
+  related?: Related[];
   observe(context: ObserveContext): Promise<Facts>;
   /** Spec fields with commands that `observe` runs in pods. Edited commands never run before the edit is applied. */
   commandFields?: string[];
@@ -61,6 +66,13 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   switchesOver?: true;
   /** For `quorate up --example`. */
   example?: Example;
+}
+
+/** A kind whose objects each belong to a cluster. Several engines may name it. */
+export interface Related {
+  resource: ResourceDefinition;
+  /** The cluster's name in the object's namespace, which must never change. `undefined` for another engine's cluster. */
+  clusterOf(object: KubeObject): string | undefined;
 }
 
 /** A health poll: checks whether the members of an idle cluster have changed. */

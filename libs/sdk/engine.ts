@@ -17,6 +17,7 @@ export type {
   Blocked,
   ObserveContext,
   Observed,
+  Related,
   Step,
   StepAction,
   StepOutcome,

@@ -46,6 +46,24 @@ describe('the subject of an object', () => {
     }
   });
 
+  test('an object of a related kind belongs to the cluster that it names, of whichever engine', () => {
+    const backups = (engine: string, owned: string): NonNullable<WatchedKind['related']>[number] => ({
+      engine,
+      clusterOf({ spec }) {
+        const { cluster } = spec as { cluster: { kind: string; name: string } };
+        return cluster.kind === owned ? cluster.name : undefined;
+      },
+    });
+    const type = { group: 'e.io', version: 'v1', kind: 'Backup', plural: 'backups', namespaced: true };
+    const kind = { type, related: [backups('redis', 'Redis'), backups('etcd', 'EtcdCluster')] };
+    const placeFor = (cluster: object) =>
+      placeOf(object({ name: 'daily' }, { spec: { cluster } }), kind, context);
+    assert.deepEqual(placeFor({ kind: 'EtcdCluster', name: 'db' }), {
+      subject: 'quorate.events.local.etcd.prod.db.backups.daily',
+    });
+    assert.ok('reason' in placeFor({ kind: 'Nothing', name: 'db' }));
+  });
+
   test('without the labels, with an unknown engine or a name that no subject can have, there is none', () => {
     const reasonOf = (metadata: Partial<KubeObject['metadata']>) => {
       const place = placeOf(object(metadata), pods, context);

@@ -2,6 +2,7 @@ import type { EventEnvelope } from '../../libs/bus/envelope.ts';
 import { eventSubject } from '../../libs/bus/subjects.ts';
 import { isError, messageOf } from '../../libs/errors/catalogue.ts';
 import { controllerOf, type KubeObject, labels, type ResourceType } from '../../libs/kube/object.ts';
+import type { Related } from '../../libs/reconciler/contract.ts';
 import { redact } from './redact.ts';
 
 export type ChangeType = 'added' | 'modified' | 'deleted';
@@ -11,6 +12,8 @@ export interface WatchedKind {
   type: ResourceType;
   /** The engine whose clusters these are. */
   engine?: string;
+  /** The engines to whose clusters such an object may belong. */
+  related?: { engine: string; clusterOf: Related['clusterOf'] }[];
 }
 
 /** What every event of one watcher has in common. */
@@ -34,6 +37,7 @@ export function placeOf(
   const { engine, cluster } = clusterOf(object, kind, engines);
   const unlabelled = (detail: string) => ({ reason: 'unlabelled', detail }) as const;
   if (namespace === undefined) return unlabelled('the object is in no namespace');
+  if (kind.related && !cluster) return unlabelled('the object names no cluster of a known engine');
   if (!engine) return unlabelled(`the label ${labels.engine} is missing`);
   if (![...engines.values()].includes(engine))
     return unlabelled(`the label ${labels.engine} names no known engine`);
@@ -54,6 +58,10 @@ function clusterOf(
 ): { engine?: string | undefined; cluster?: string | undefined } {
   const { name, labels: given = {} } = object.metadata;
   if (kind.engine !== undefined) return { engine: kind.engine, cluster: name };
+  if (kind.related) {
+    const places = kind.related.map((each) => ({ engine: each.engine, cluster: each.clusterOf(object) }));
+    return places.find(({ cluster }) => cluster !== undefined) ?? {};
+  }
   const owner = controllerOf(object);
   const ofOwner = owner && engines.get(`${owner.apiVersion.split('/')[0]}/${owner.kind}`);
   if (ofOwner) return { engine: ofOwner, cluster: owner.name };

@@ -155,7 +155,7 @@ export function createFollower(options: FollowerOptions): Follower {
           kube,
           type: kind.type,
           ...(namespace === undefined ? {} : { namespace }),
-          ...(kind.engine === undefined ? { labels: ours } : {}),
+          ...(kind.engine === undefined && !kind.related ? { labels: ours } : {}),
           ...(silenceMs === undefined ? {} : { silenceMs }),
           log,
           outage,

@@ -6,6 +6,8 @@ import { type ResourceDefinition, resourceTypeOf } from '../../libs/kube/definit
 import { installCrds } from '../../libs/kube/install.ts';
 import { type KubeObject, type ResourceType, resourceTypes } from '../../libs/kube/object.ts';
 import { pathOf } from '../../libs/kube/path.ts';
+import type { Related } from '../../libs/reconciler/contract.ts';
+import { definitionsOf } from '../../libs/reconciler/definitions.ts';
 import { backoffMs, nextTickMs, wait } from '../../libs/service/backoff.ts';
 import type { Log } from '../../libs/service/log.ts';
 import { createOutage, shareOutage } from '../../libs/service/outage.ts';
@@ -20,6 +22,7 @@ export interface WatchedEngine {
   name: string;
   resource: ResourceDefinition;
   owned: ResourceType[];
+  related?: Related[];
 }
 
 export interface WatcherOptions {
@@ -126,7 +129,17 @@ export async function runWatcher(options: WatcherOptions): Promise<void> {
 
 /** The kinds to watch, each once: the custom resources of every engine, and all that any engine owns. */
 export function watchedKinds(engines: WatchedEngine[]): WatchedKind[] {
-  const resources = engines.map(({ name, resource }) => ({ type: resourceTypeOf(resource), engine: name }));
+  const resources = definitionsOf(engines).map((resource): WatchedKind => {
+    const type = resourceTypeOf(resource);
+    const own = engines.find((engine) => engine.resource === resource);
+    if (own) return { type, engine: own.name };
+    const related = engines.flatMap((engine) =>
+      (engine.related ?? [])
+        .filter((each) => pathOf(resourceTypeOf(each.resource)) === pathOf(type))
+        .map(({ clusterOf }) => ({ engine: engine.name, clusterOf })),
+    );
+    return { type, related };
+  });
   const owned = new Map(engines.flatMap((engine) => engine.owned).map((type) => [pathOf(type), type]));
   return [...resources, ...[...owned.values()].map((type) => ({ type }))];
 }
@@ -141,11 +154,7 @@ async function install(
   const outage = createOutage(log, 'Kubernetes API', kube.id);
   for (let attempt = 0; !signal.aborted; attempt++) {
     try {
-      await installCrds(
-        kube,
-        engines.map(({ resource }) => crdOf(resource)),
-        { log, signal },
-      );
+      await installCrds(kube, definitionsOf(engines).map(crdOf), { log, signal });
       outage.end();
       return;
     } catch (error) {
