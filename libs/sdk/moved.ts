@@ -21,6 +21,7 @@ export const movedModules: Record<string, string> = {
 export function sourceOf(specifier: string): string {
   if (specifier === 'quorate') return 'libs/sdk/index.ts';
   if (specifier === 'quorate/sdk') return 'libs/sdk/engine.ts';
+  if (specifier === 'quorate/sdk/plan') return 'libs/sdk/plan.ts';
   const moved = movedModules[specifier.replace('quorate/libs/', '')];
   return moved ? `libs/${moved}` : specifier.slice('quorate/'.length);
 }

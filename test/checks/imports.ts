@@ -41,6 +41,9 @@ const mayImport: Record<string, string[]> = {
     'libs/kube/definition.ts',
     'libs/kube/memory-kube.ts',
     'libs/sdk/moved.ts',
+    'libs/sdk/engine.ts',
+    'libs/sdk/plan.ts',
+    'libs/sdk/testing',
   ],
   'libs/sandbox': [
     'libs/errors',

@@ -18,6 +18,7 @@ const pure = [
   /^libs\/reconciler\/(?!reconcile|act|testing)/,
   /^libs\/members\/(?!runtime\.ts|(facts|backup)\/observe\.ts|facts\/poll\.ts|steps\/(?!plan\.ts|builder\.ts|deletions\.ts)|client\/|testing\/)/,
   /^libs\/controllers\/[^/]+\/(?!(observe|engine|steps)\.ts)/,
+  /^libs\/sdk\/(unstable\/)?plan\.ts$/,
   /^libs\/store\/destination\.ts$/,
   /^libs\/engines\/(planners|names|versions)\.ts$/,
   /^libs\/engines\/[^/]+\/(?!index\.ts|observe\.ts|steps\/(?!plan\.ts|builder\.ts)|steps\.ts|client\/|testing\/)/,

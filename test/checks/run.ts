@@ -1,3 +1,4 @@
+import { boundaryFindings } from './boundary.ts';
 import { cycleFindings } from './cycles.ts';
 import { importFindings } from './imports.ts';
 import { nameFindings } from './names.ts';
@@ -9,6 +10,7 @@ import { stepFindings } from './steps.ts';
 /** The rules of the project that no linter knows. Prints each finding and fails if there is one. */
 const files = readSources();
 const findings = [
+  boundaryFindings,
   cycleFindings,
   importFindings,
   nameFindings,

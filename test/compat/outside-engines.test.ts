@@ -1,14 +1,17 @@
 import assert from 'node:assert/strict';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { after, test } from 'node:test';
+import { rightsTemplates } from '../../deploy/chart/rbac.ts';
 import { backupDriverOf } from '../../libs/engines/backups.ts';
 import { outsideEngines } from '../../libs/engines/outside.ts';
 import { anyProgram } from '../../libs/members/simulator/any-program.ts';
 import { simulatedNode } from '../../libs/members/simulator/node.ts';
 import { scenarioWith } from '../../libs/members/testing/scenario.ts';
 import { movedModules } from '../../libs/sdk/moved.ts';
+import { watchedKinds } from '../../services/watcher/watcher.ts';
 import { fixturesOf } from './fixtures.ts';
 import { promised } from './surface.ts';
 
@@ -78,4 +81,41 @@ test('a backup pod finds the `copying` of an engine in QUORATE_ENGINES', async (
   const code = documented.replace('defineEngine({', '$& copying: { smallest: { members: 1 } },');
   process.env['QUORATE_ENGINES'] = written('copying', code);
   assert.deepEqual((await backupDriverOf('idler')).smallest, { members: 1 });
+});
+
+test('a related kind from defineEngine is watched, and gets its RBAC rules', async () => {
+  const related =
+    "related: [{ resource: { ...rules.resource, kind: 'Chore', plural: 'chores' }, clusterOf: () => 'a' }],";
+  const engines = await outsideEngines(
+    written(
+      'related',
+      documented.replace('defineEngine({', (call) => call + related),
+    ),
+  );
+  assert.equal(
+    watchedKinds(engines).find(({ type }) => type.kind === 'Chore')?.related?.[0]?.engine,
+    'idler',
+  );
+  const rules = rightsTemplates(engines);
+  assert.match(rules, /resources: \[idlers, chores\]\n {2}verbs: \[list, watch\]/);
+  assert.match(rules, /resources: \[chores\]\n {2}verbs: \[list\]/);
+  assert.match(rules, /resources: \[chores\/status\]\n {2}verbs: \[patch\]/);
+});
+
+test('the loader resolves the pure entry', async () => {
+  await outsideEngines(
+    written('pure', ["import { stepBuilder } from 'quorate/sdk/plan';", documented].join('\n')),
+  );
+});
+
+test('an engine of 0.2.0, with its own reason and an untyped step, type-checks unchanged', () => {
+  writeFileSync(join(folder, 'typed.mts'), readFileSync('test/compat/fixtures/18538203/example.typed.txt'));
+  symlinkSync(resolve('node_modules'), join(folder, 'node_modules'));
+  const compilerOptions = { paths: { 'quorate/sdk': [resolve('libs/sdk/engine.ts')] } };
+  writeFileSync(
+    join(folder, 'tsconfig.json'),
+    JSON.stringify({ extends: resolve('tsconfig.json'), compilerOptions, include: ['typed.mts'] }),
+  );
+  const { status, stdout } = spawnSync('node_modules/.bin/tsc', ['-p', folder], { encoding: 'utf8' });
+  assert.equal(status, 0, stdout);
 });

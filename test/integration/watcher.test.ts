@@ -70,7 +70,7 @@ interface World {
   log: ReturnType<typeof createTestLog>;
   stopApi(): Promise<void>;
   /** Starts a watcher; the function returned stops it. */
-  watch(options?: Pick<WatcherOptions, 'compareMs' | 'published'>): () => Promise<void>;
+  watch(options?: Partial<Pick<WatcherOptions, 'compareMs' | 'published' | 'engines'>>): () => Promise<void>;
 }
 
 /** A Kubernetes API, NATS and connections to both; all end with the test. */
@@ -168,6 +168,36 @@ const isDeleted = (bus: Bus, type: ResourceType, name: string) =>
   until(`${name} is deleted`, async () => (await last(bus, type, name))?.startsWith('deleted') ?? false);
 
 describe('the watcher', { concurrency: 2 }, () => {
+  test('installs a related kind, and publishes its unlabelled objects for the cluster that they name', async (context) => {
+    const { kube, bus, watch } = await createWorld(context);
+    const resource = {
+      ...engine.resource,
+      kind: 'Chore',
+      plural: 'chores',
+      singular: 'chore',
+      shortNames: [],
+    };
+    const type = resourceTypeOf(resource);
+    const clusterOf = ({ spec }: KubeObject): string => (spec as { note: string }).note;
+    watch({ engines: [{ ...engine, related: [{ resource, clusterOf }] }] });
+    await until('the CRD is installed', () =>
+      kube.list(type, { namespace }).then(
+        () => true,
+        () => false,
+      ),
+    );
+    await isReported(
+      bus,
+      type,
+      await kube.create(type, { ...example('sweep', { note: 'db' }), kind: 'Chore' }),
+      'added',
+    );
+    const changed = await kube.patch(type, namespace, 'sweep', { spec: { size: 2 } });
+    await isReported(bus, type, changed, 'modified');
+    await kube.delete(type, namespace, 'sweep', { uid: changed.metadata.uid ?? '' });
+    await isDeleted(bus, type, 'sweep');
+  });
+
   test('installs the CRD and publishes changes of custom resources and managed objects', async (context) => {
     const { kube, bus, watch } = await createWorld(context);
     watch();

@@ -1,4 +1,4 @@
-import { entry, errorsOf } from '../../errors/catalogue.ts';
+import { entry, errorsOf } from '../../sdk/plan.ts';
 
 export const { make: natsError } = errorsOf({
   NATS_REFUSED: entry(

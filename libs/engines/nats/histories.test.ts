@@ -1,7 +1,6 @@
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { defaultHistory } from '../../members/testing/default-history.ts';
-import { runHistories } from '../../members/testing/random-histories.ts';
+import { defaultHistory, runHistories } from '../../sdk/testing/index.ts';
 import { engine } from './index.ts';
 import { natsSpec } from './resource.ts';
 import { natsRules } from './rules.ts';

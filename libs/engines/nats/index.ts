@@ -1,5 +1,4 @@
-import { observeLoaders } from '../../members/backup/observe.ts';
-import { anyProgram, defineEngine, memberClient } from '../../members/runtime.ts';
+import { anyProgram, defineEngine, memberClient, observeLoaders } from '../../sdk/engine.ts';
 import { backupDriver } from './backup/index.ts';
 import { connectMember, type Member } from './client/client.ts';
 import { example } from './example.ts';

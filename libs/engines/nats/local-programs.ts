@@ -1,4 +1,4 @@
-import type { Servers } from '../../reconciler/local-programs.ts';
+import type { Servers } from '../../sdk/plan.ts';
 
 export const servers: Servers = {
   image: 'nats',

@@ -1,4 +1,4 @@
-import type { MetricsSource } from '../../members/monitoring/source.ts';
+import type { MetricsSource } from '../../sdk/plan.ts';
 
 /** The exporter reads the monitoring port, which has no login. */
 export const metrics = {

@@ -1,7 +1,10 @@
-import { type WhyIrreplaceable, whyNoMajority } from '../../members/nodes/replace.ts';
-import { servingWithout } from '../../members/nodes/survival.ts';
-import { wantedNames } from '../../members/world.ts';
-import type { Answer } from '../../reconciler/contract.ts';
+import {
+  type Answer,
+  servingWithout,
+  type WhyIrreplaceable,
+  wantedNames,
+  whyNoMajority,
+} from '../../sdk/plan.ts';
 
 /** Decides whether a member can be replaced. A single-replica stream exists on only one member. */
 

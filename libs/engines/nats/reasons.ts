@@ -1,4 +1,4 @@
-import type { ReasonList } from '../../reconciler/reasons.ts';
+import type { ReasonList } from '../../sdk/plan.ts';
 
 export const natsReasons = {
   'Pods, volumes and nodes': {

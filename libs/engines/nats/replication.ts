@@ -1,4 +1,4 @@
-import type { Answer, ReplicationLink } from '../../reconciler/contract.ts';
+import type { Answer, ReplicationLink } from '../../sdk/plan.ts';
 import type { NatsMemberStatus } from './rules.ts';
 
 /** Only the meta leader reports peers. Each member reports whether its own streams are current. */

@@ -1,12 +1,19 @@
 import { z } from 'zod';
-import { clusterBackup } from '../../members/backup/spec.ts';
-import { copiedSource } from '../../members/source/spec.ts';
-import { password, paused, preset, replaceAfter, repository, storage } from '../../members/spec/fields.ts';
-import { podSpec } from '../../members/spec/pod.ts';
-import { ownKind } from '../../members/spec/resource.ts';
-import { wholeVersion } from '../../members/spec/version-support.ts';
-import { tls } from '../../members/tls/certificates.ts';
-import { versions } from '../versions.ts';
+import {
+  clusterBackup,
+  copiedSource,
+  ownKind,
+  password,
+  pausedField as paused,
+  podSpec,
+  preset,
+  replaceAfter,
+  repository,
+  storage,
+  tls,
+  versions,
+  wholeVersion,
+} from '../../sdk/plan.ts';
 
 export const natsSpec = z.object({
   version: z

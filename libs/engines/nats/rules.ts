@@ -1,11 +1,14 @@
-import { passwordVariables } from '../../members/auth/password.ts';
-import { majorityOf } from '../../members/facts/serving.ts';
-import { memberHost } from '../../members/names.ts';
-import type { Rules } from '../../members/rules.ts';
-import { script } from '../../members/scripts/load.ts';
-import { ownPaths, pvcFor } from '../../members/spec/fields.ts';
-import type { Answer } from '../../reconciler/contract.ts';
-import { versions } from '../versions.ts';
+import {
+  type Answer,
+  majorityOf,
+  memberHost,
+  ownPaths,
+  passwordVariables,
+  pvcFor,
+  type Rules,
+  script,
+  versions,
+} from '../../sdk/plan.ts';
 import { metrics } from './metrics.ts';
 import { tie } from './replication.ts';
 import { type NatsSpec, natsResource } from './resource.ts';

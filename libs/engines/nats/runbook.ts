@@ -1,13 +1,25 @@
 import {
+  type Answer,
   bootstrapping,
+  byName,
+  type Cause,
+  certificateFirst,
   correctingDown,
+  deletePod,
+  deletePvc,
   ensuringObjects,
   healthy,
   imageCorrected,
+  loaderLeft,
+  loadingInto,
   memberNumber,
+  memberNumbers,
   notBootstrapped,
   opening,
+  passwordMissing,
+  passwordReplaced,
   planBy,
+  planned,
   podFinished,
   pvcMissing,
   pvcOf,
@@ -16,21 +28,14 @@ import {
   type Situation as SituationIn,
   scalingOut,
   specCorrected,
+  statusOf,
   versionCorrected,
   versionProven,
   type World,
   waiting,
-} from '../../members/index.ts';
-import { planned } from '../../members/maintenance/hold.ts';
-import { certificateFirst } from '../../members/situations/certificates.ts';
-import { passwordMissing, passwordReplaced, withClientPassword } from '../../members/situations/password.ts';
-import { loaderLeft, loadingInto } from '../../members/situations/restore.ts';
-import type { Cause } from '../../members/status/degraded.ts';
-import { statusOf } from '../../members/status/status.ts';
-import { deletePod, deletePvc } from '../../members/steps/plan.ts';
-import { withoutUnusedTlsOption } from '../../members/tls/modes.ts';
-import { byName, memberNumbers } from '../../members/world.ts';
-import type { Answer } from '../../reconciler/contract.ts';
+  withClientPassword,
+  withoutUnusedTlsOption,
+} from '../../sdk/plan.ts';
 import { whyIrreplaceable } from './nodes.ts';
 import type { NatsSpec } from './resource.ts';
 import { type NatsMemberStatus, natsRules } from './rules.ts';

@@ -1,7 +1,4 @@
-import type { Situation, World } from '../../members/index.ts';
-import { migrateTls } from '../../members/tls/certificates.ts';
-import { onlyTls, tlsIn } from '../../members/tls/modes.ts';
-import type { Blocked } from '../../reconciler/contract.ts';
+import { type Blocked, migrateTls, onlyTls, type Situation, tlsIn, type World } from '../../sdk/plan.ts';
 
 /** Pods of earlier releases record no password version. They get the generated password with their next pod. */
 export function withEarlierPods<Where extends World>(world: Where): Where {

@@ -1,4 +1,4 @@
-import type { Shell } from '../../reconciler/shell.ts';
+import type { Shell } from '../../sdk/plan.ts';
 
 /** The image has no client. */
 export const shell: Shell = {

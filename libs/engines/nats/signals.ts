@@ -1,10 +1,4 @@
-import {
-  amountOf,
-  connectionsHigh,
-  nearLimit,
-  rateOf,
-  type Signals,
-} from '../../members/monitoring/signals.ts';
+import { amountOf, connectionsHigh, nearLimit, rateOf, type Signals } from '../../sdk/plan.ts';
 
 const [stored, storeLimit] = [
   'gnatsd_varz_jetstream_stats_storage',

@@ -1,7 +1,12 @@
-import type { Situation, World } from '../../members/index.ts';
-import { deletePod } from '../../members/steps/plan.ts';
-import { capacityOf, isFilling, volumeUseOf } from '../../members/storage/use.ts';
-import type { Answer } from '../../reconciler/contract.ts';
+import {
+  type Answer,
+  capacityOf,
+  deletePod,
+  isFilling,
+  type Situation,
+  volumeUseOf,
+  type World,
+} from '../../sdk/plan.ts';
 import type { NatsSpec } from './resource.ts';
 import type { NatsMemberStatus } from './rules.ts';
 

@@ -1,7 +1,4 @@
-import type { Connect } from '../../members/client/member-client.ts';
-import { answer } from '../../members/facts/answer.ts';
-import type { Facts } from '../../members/index.ts';
-import type { Answer, ObserveContext } from '../../reconciler/contract.ts';
+import { type Answer, answer, type Connect, type Facts, type ObserveContext } from '../../sdk/engine.ts';
 import type { Member } from './client/client.ts';
 import type { StreamsFact } from './nodes.ts';
 import { natsSpec } from './resource.ts';

@@ -1,8 +1,12 @@
-import { isTerminating } from '../../members/facts/facts.ts';
-import type { PodFact, Situation, World } from '../../members/index.ts';
-import { deletePod } from '../../members/steps/plan.ts';
-import { wantedNames } from '../../members/world.ts';
-import type { Answer } from '../../reconciler/contract.ts';
+import {
+  type Answer,
+  deletePod,
+  isTerminating,
+  type PodFact,
+  type Situation,
+  type World,
+  wantedNames,
+} from '../../sdk/plan.ts';
 import type { NatsSpec } from './resource.ts';
 import type { NatsMemberStatus } from './rules.ts';
 import { natsStep } from './steps/builder.ts';

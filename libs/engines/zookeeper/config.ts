@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { propertyLine, propertyProblem } from '../../members/spec/properties.ts';
+import { propertyLine, propertyProblem } from '../../sdk/plan.ts';
 
 /** Validates and renders `spec.config`. */
 

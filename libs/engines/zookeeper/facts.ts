@@ -1,4 +1,4 @@
-import type { Answer } from '../../reconciler/contract.ts';
+import type { Answer } from '../../sdk/plan.ts';
 
 /** Facts reported by a ZooKeeper server. Values that change in a steady state are omitted. */
 

@@ -1,12 +1,15 @@
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { type KubeObject, resourceTypes } from '../../kube/object.ts';
-import { passwordSecretName } from '../../members/auth/password.ts';
-import { simulatedNode } from '../../members/simulator/node.ts';
-import { runsAsAsked } from '../../members/testing/default-history.ts';
-import { key } from '../../members/testing/faults.ts';
-import { runHistories } from '../../members/testing/random-histories.ts';
-import type { Engine } from '../../reconciler/contract.ts';
+import {
+  type Engine,
+  type KubeObject,
+  key,
+  passwordSecretName,
+  resourceTypes,
+  runHistories,
+  runsAsAsked,
+  simulatedNode,
+} from '../../sdk/testing/index.ts';
 import { engine as zookeeper } from './index.ts';
 import { zookeeperSpec } from './resource.ts';
 import { zookeeperRules } from './rules.ts';

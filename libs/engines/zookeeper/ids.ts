@@ -1,5 +1,4 @@
-import { memberHost } from '../../members/index.ts';
-import type { ClusterName } from '../../members/names.ts';
+import { type ClusterName, memberHost } from '../../sdk/plan.ts';
 import { ports } from './pod/start.ts';
 
 /**

@@ -1,5 +1,4 @@
-import { defineEngine, memberClient } from '../../members/runtime.ts';
-import { script } from '../../members/scripts/load.ts';
+import { defineEngine, memberClient, script } from '../../sdk/engine.ts';
 import { backupDriver } from './backup/index.ts';
 import { connectZookeeper } from './client/client.ts';
 import { example } from './example.ts';

@@ -1,4 +1,4 @@
-import type { MetricsSource } from '../../members/monitoring/source.ts';
+import type { MetricsSource } from '../../sdk/plan.ts';
 
 export const metrics: MetricsSource = { port: 7000 };
 

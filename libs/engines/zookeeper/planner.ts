@@ -1,4 +1,4 @@
-import { plannerFor } from '../../members/index.ts';
+import { plannerFor } from '../../sdk/plan.ts';
 import { zookeeperRules } from './rules.ts';
 import { plan } from './runbook.ts';
 

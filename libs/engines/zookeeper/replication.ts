@@ -1,4 +1,4 @@
-import type { ReplicationLink } from '../../reconciler/contract.ts';
+import type { ReplicationLink } from '../../sdk/plan.ts';
 import type { ZookeeperMemberStatus } from './facts.ts';
 
 /**

@@ -1,10 +1,19 @@
 import { z } from 'zod';
-import { clusterBackup, ownKind, podSpec, preset, storage } from '../../members/index.ts';
-import { copiedSource } from '../../members/source/spec.ts';
-import { password, paused, replaceAfter, repository } from '../../members/spec/fields.ts';
-import { wholeVersion } from '../../members/spec/version-support.ts';
-import { tls } from '../../members/tls/certificates.ts';
-import { versions } from '../versions.ts';
+import {
+  clusterBackup,
+  copiedSource,
+  ownKind,
+  password,
+  pausedField as paused,
+  podSpec,
+  preset,
+  replaceAfter,
+  repository,
+  storage,
+  tls,
+  versions,
+  wholeVersion,
+} from '../../sdk/plan.ts';
 import { checkSettings } from './config.ts';
 
 /** More voters only slow down writes. */

@@ -1,9 +1,17 @@
-import { passwordVariables } from '../../members/auth/password.ts';
-import { majorityOf, memberHost, ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
-import { readinessBy } from '../../members/objects/probe.ts';
-import type { MemberProcess, NewMember } from '../../members/rules.ts';
-import { withoutVoters } from '../../members/scripts/voters.ts';
-import { versions } from '../versions.ts';
+import {
+  type MemberProcess,
+  majorityOf,
+  memberHost,
+  type NewMember,
+  ownPaths,
+  passwordVariables,
+  pvcFor,
+  type Rules,
+  readinessBy,
+  type Template,
+  versions,
+  withoutVoters,
+} from '../../sdk/plan.ts';
 import { configText } from './config.ts';
 import type { ZookeeperMemberStatus } from './facts.ts';
 import { idOf, voterLine } from './ids.ts';

@@ -1,30 +1,34 @@
 import {
+  awaitingClients,
   bootstrapping,
+  certificateFirst,
+  certificateOverdue,
+  configCorrected,
+  configReloaded,
+  diskGone,
   ensuringObjects,
   healthy,
   imageCorrected,
+  majorityServes,
+  notBootstrappedWith,
   opening,
+  passwordMissing,
+  passwordReplaced,
   planBy,
   podFinished,
   pvcMissing,
   rollingUpdate,
   type Situation,
   specCorrected,
+  statusOf,
   versionCorrected,
   versionProven,
   waiting,
-} from '../../members/index.ts';
-import { whyNoMajority } from '../../members/nodes/replace.ts';
-import { majorityServes } from '../../members/nodes/survival.ts';
-import { withVoterConfig } from '../../members/scripts/voters.ts';
-import { notBootstrappedWith } from '../../members/situations/bootstrap.ts';
-import { certificateFirst, certificateOverdue } from '../../members/situations/certificates.ts';
-import { configCorrected, configReloaded } from '../../members/situations/config.ts';
-import { passwordMissing, passwordReplaced, withClientPassword } from '../../members/situations/password.ts';
-import { diskGone } from '../../members/situations/pod-repair.ts';
-import { awaitingClients } from '../../members/situations/tls.ts';
-import { statusOf } from '../../members/status/status.ts';
-import { withTlsMode } from '../../members/tls/modes.ts';
+  whyNoMajority,
+  withClientPassword,
+  withTlsMode,
+  withVoterConfig,
+} from '../../sdk/plan.ts';
 import type { ZookeeperMemberStatus } from './facts.ts';
 import type { ZookeeperSpec } from './resource.ts';
 import { zookeeperRules } from './rules.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { StoredState } from '../../members/index.ts';
+import type { StoredState } from '../../sdk/plan.ts';
 
 /** What ZooKeeper persists in the annotation `quorate.io/notes`, beside the shared fields. */
 export const zookeeperState = z.object({

@@ -1,11 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { simulatedNode } from '../../members/simulator/node.ts';
-import { renewals } from '../../members/testing/certificate-renewal.ts';
-import { assertIssuedByAnother } from '../../members/testing/issuer.ts';
-import { scenarioWith } from '../../members/testing/scenario.ts';
-import { assertInTime, assertReturnsWithTls } from '../../members/testing/tls-migration.ts';
-import type { Engine } from '../../reconciler/contract.ts';
+import {
+  assertInTime,
+  assertIssuedByAnother,
+  assertReturnsWithTls,
+  type Engine,
+  renewals,
+  scenarioWith,
+  simulatedNode,
+} from '../../sdk/testing/index.ts';
 import { engine as zookeeper } from './index.ts';
 import { zookeeperSpec } from './resource.ts';
 import { zookeeperSimulator } from './simulator/simulator.ts';

@@ -1,5 +1,4 @@
-import type { MemberTls } from '../../members/tls/certificates.ts';
-import { modeOf, onlyTls } from '../../members/tls/modes.ts';
+import { type MemberTls, modeOf, onlyTls } from '../../sdk/plan.ts';
 import { type Listening, tlsFolder, tlsPair } from './pod/start.ts';
 
 /** The TLS settings for zoo.cfg. */

@@ -1,4 +1,4 @@
-import { type World as AnyWorld, isKept, memberNumber, pvcOf } from '../../members/index.ts';
+import { type World as AnyWorld, isKept, memberNumber, pvcOf } from '../../sdk/plan.ts';
 import type { ZookeeperMemberStatus } from './facts.ts';
 import type { ZookeeperSpec } from './resource.ts';
 import type { State } from './state.ts';

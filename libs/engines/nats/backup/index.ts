@@ -8,9 +8,14 @@ import {
   StorageType,
 } from '@nats-io/jetstream';
 import type { NatsConnection } from '@nats-io/transport-node';
-import { QuorateError } from '../../../errors/catalogue.ts';
-import { addressOf } from '../../../members/names.ts';
-import type { BackupAccess, BackupDriver, BackupFile, StoredFile } from '../../../reconciler/backup.ts';
+import {
+  addressOf,
+  type BackupAccess,
+  type BackupDriver,
+  type BackupFile,
+  QuorateError,
+  type StoredFile,
+} from '../../../sdk/plan.ts';
 import { connectAsClient } from '../client/login.ts';
 import { natsError } from '../errors.ts';
 import { ports } from '../rules.ts';

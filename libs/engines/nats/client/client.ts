@@ -1,8 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Credentials } from '../../../members/auth/credentials.ts';
-import { addressOf } from '../../../members/names.ts';
-import type { Connection } from '../../../members/runtime.ts';
-import { coarse } from '../../../members/storage/measure.ts';
+import type { Connection, Credentials } from '../../../sdk/engine.ts';
+import { addressOf, coarse } from '../../../sdk/engine.ts';
 import { natsError } from '../errors.ts';
 import { type NatsMemberStatus, ports } from '../rules.ts';
 import { connectAsClient, connectAsSystem } from './login.ts';

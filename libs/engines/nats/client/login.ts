@@ -4,7 +4,7 @@ import {
   connect,
   type NatsConnection,
 } from '@nats-io/transport-node';
-import type { TrustedName } from '../../../members/auth/credentials.ts';
+import type { TrustedName } from '../../../sdk/engine.ts';
 
 /** How Quorate logs in. Both of its users have the members' password. */
 export interface Access {

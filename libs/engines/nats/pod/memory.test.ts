@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { script } from '../../../members/scripts/load.ts';
-import { runInContainer } from '../../../members/testing/in-container.ts';
+import { script } from '../../../sdk/plan.ts';
+import { runInContainer } from '../../../sdk/testing/index.ts';
 
 const limitFor = (limit: string, env: object = {}): string =>
   runInContainer(

@@ -1,4 +1,4 @@
-import type { Process } from '../../../members/simulator/node.ts';
+import type { Process } from '../../../sdk/engine.ts';
 import type { Member } from '../client/client.ts';
 
 /** Processes whose Raft messages never reach their peers. See unheard-members.ts. */

@@ -1,6 +1,11 @@
-import { answer, type Connect } from '../../../members/runtime.ts';
-import type { ActContext, Answer, StepOutcome } from '../../../reconciler/contract.ts';
-import type { ActionTable } from '../../../reconciler/step.ts';
+import {
+  type ActContext,
+  type ActionTable,
+  type Answer,
+  answer,
+  type Connect,
+  type StepOutcome,
+} from '../../../sdk/engine.ts';
 import type { Member } from '../client/client.ts';
 import type { NatsMemberStatus } from '../rules.ts';
 import { unheardIn } from '../unheard-members.ts';

@@ -1,4 +1,4 @@
-import { defaultPath, type ImageRecipe } from '../../../members/testing/image-recipe.ts';
+import { defaultPath, type ImageRecipe } from '../../../sdk/testing/index.ts';
 import { servers } from '../local-programs.ts';
 
 /** docker.io/library/nats:VERSION-alpine: BusyBox, and no user of its own. */

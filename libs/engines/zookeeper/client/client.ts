@@ -1,6 +1,9 @@
-import type { TrustedName } from '../../../members/auth/credentials.ts';
-import type { Connection, Connect as ConnectTo } from '../../../members/client/member-client.ts';
-import { openSocket } from '../../../members/client/socket.ts';
+import {
+  type Connection,
+  type Connect as ConnectTo,
+  openSocket,
+  type TrustedName,
+} from '../../../sdk/engine.ts';
 import { zookeeperError } from '../errors.ts';
 import { readServer, type ServerFact } from '../facts.ts';
 import { ports } from '../pod/start.ts';

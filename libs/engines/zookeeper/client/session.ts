@@ -1,5 +1,4 @@
-import type { TrustedName } from '../../../members/auth/credentials.ts';
-import { framesOf, openSocket } from '../../../members/client/socket.ts';
+import { framesOf, openSocket, type TrustedName } from '../../../sdk/engine.ts';
 import { zookeeperError } from '../errors.ts';
 
 /**

@@ -1,9 +1,8 @@
 import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import { request as requestTls } from 'node:https';
-import type { TrustedName } from '../../../members/auth/credentials.ts';
-import { ofFiles } from '../../../members/storage/measure.ts';
-import type { VolumeReading } from '../../../members/storage/use.ts';
+import type { TrustedName } from '../../../sdk/engine.ts';
+import { ofFiles, type VolumeReading } from '../../../sdk/engine.ts';
 import { ports } from '../pod/start.ts';
 
 /** The size of the snapshots and transaction logs, which share one directory. The AdminServer reports it. */

@@ -1,6 +1,4 @@
-import type { Connect as ConnectTo } from '../../../members/client/member-client.ts';
-import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
-import type { Disk, Process } from '../../../members/simulator/node.ts';
+import type { Connect as ConnectTo, Disk, Process, SeededSimulator } from '../../../sdk/engine.ts';
 import type { ZookeeperServer } from '../client/client.ts';
 import { zookeeperError } from '../errors.ts';
 import type { ZookeeperMemberStatus } from '../facts.ts';

@@ -1,9 +1,18 @@
-import { passwordLine } from '../../../members/auth/password.ts';
-import { isKept, type PodFact, pvcOf, recordState, type Situation } from '../../../members/index.ts';
-import { votersRecordedBy } from '../../../members/situations/state.ts';
-import { createMember, deletePod, deletePvc, recordNumber } from '../../../members/steps/plan.ts';
-import { highestNumber } from '../../../members/world.ts';
-import type { Step } from '../../../reconciler/contract.ts';
+import {
+  createMember,
+  deletePod,
+  deletePvc,
+  highestNumber,
+  isKept,
+  type PodFact,
+  passwordLine,
+  pvcOf,
+  recordNumber,
+  recordState,
+  type Situation,
+  type Step,
+  votersRecordedBy,
+} from '../../../sdk/plan.ts';
 import { nextNumber, voterLine } from '../ids.ts';
 import { type ZookeeperActions, zookeeperStep } from '../steps/builder.ts';
 import type { NonVoterCheck, Reconfigure } from '../steps/index.ts';

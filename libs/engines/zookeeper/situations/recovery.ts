@@ -1,16 +1,16 @@
-import { isDown } from '../../../members/facts/facts.ts';
-import { servesIn } from '../../../members/facts/serving.ts';
 import {
   correctingDown,
+  createMember,
+  isDown,
   majorityOf,
   memberName,
   type PodFact,
   rollingUpdate,
   type Situation,
-} from '../../../members/index.ts';
-import { seedNumbers } from '../../../members/state.ts';
-import { createMember } from '../../../members/steps/plan.ts';
-import { wantedNames } from '../../../members/world.ts';
+  seedNumbers,
+  servesIn,
+  wantedNames,
+} from '../../../sdk/plan.ts';
 import { hasData, numberIn, type World } from '../topology.ts';
 
 /** Recovery of unavailable and lost members. */

@@ -1,4 +1,4 @@
-import { recordState, type Situation } from '../../../members/index.ts';
+import { recordState, type Situation } from '../../../sdk/plan.ts';
 import type { State } from '../state.ts';
 import { zookeeperStep } from '../steps/builder.ts';
 import type { ProtectRoot } from '../steps/index.ts';

@@ -1,4 +1,4 @@
-import { stepBuilder } from '../../../reconciler/step.ts';
+import { stepBuilder } from '../../../sdk/plan.ts';
 import type { zookeeperSteps } from './index.ts';
 
 export type ZookeeperActions = ReturnType<typeof zookeeperSteps>;

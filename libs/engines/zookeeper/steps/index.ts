@@ -1,7 +1,11 @@
-import { takeConfig } from '../../../members/steps/config.ts';
-import { sharedSteps } from '../../../members/steps/table.ts';
-import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
-import type { ActionTable } from '../../../reconciler/step.ts';
+import {
+  type ActContext,
+  type ActionTable,
+  type StepAction,
+  type StepOutcome,
+  sharedSteps,
+  takeConfig,
+} from '../../../sdk/engine.ts';
 import type { ZookeeperServer } from '../client/client.ts';
 import { zookeeperRules } from '../rules.ts';
 

@@ -4,7 +4,7 @@ import {
   javaHome,
   javaPackage,
   linkJava,
-} from '../../../members/testing/image-recipe.ts';
+} from '../../../sdk/testing/index.ts';
 import { downloads, servers } from '../local-programs.ts';
 
 /** docker.io/library/zookeeper, without the release's `zk*.sh`. */

@@ -1,0 +1,48 @@
+/** Unstable: these pure exports may change in any release. See docs/reference/compatibility.md. */
+
+export { versions } from '../../engines/versions.ts';
+export { entry, errorsOf, messageOf, QuorateError } from '../../errors/catalogue.ts';
+export { passwordLine, passwordVariables } from '../../members/auth/password.ts';
+export { isDown, isTerminating } from '../../members/facts/facts.ts';
+export { servesIn } from '../../members/facts/serving.ts';
+export {
+  amountOf,
+  connectionsHigh,
+  nearLimit,
+  rateOf,
+  type Signals,
+} from '../../members/monitoring/signals.ts';
+export type { MetricsSource } from '../../members/monitoring/source.ts';
+export { addressOf, type ClusterName } from '../../members/names.ts';
+export { type WhyIrreplaceable, whyNoMajority } from '../../members/nodes/replace.ts';
+export { majorityServes, servingWithout } from '../../members/nodes/survival.ts';
+export { readinessBy } from '../../members/objects/probe.ts';
+export { printFunction, script } from '../../members/scripts/load.ts';
+export { withoutVoters, withVoterConfig } from '../../members/scripts/voters.ts';
+export { notBootstrappedWith } from '../../members/situations/bootstrap.ts';
+export { certificateFirst, certificateOverdue } from '../../members/situations/certificates.ts';
+export { configCorrected } from '../../members/situations/config.ts';
+export { passwordReplaced, withClientPassword } from '../../members/situations/password.ts';
+export { diskGone } from '../../members/situations/pod-repair.ts';
+export { votersRecordedBy } from '../../members/situations/state.ts';
+export { awaitingClients } from '../../members/situations/tls.ts';
+export { copiedSource } from '../../members/source/spec.ts';
+export { password, replaceAfter, repository } from '../../members/spec/fields.ts';
+export { propertyLine, propertyProblem } from '../../members/spec/properties.ts';
+export { wholeVersion } from '../../members/spec/version-support.ts';
+export { compareVersions } from '../../members/spec/versions.ts';
+export { seedNumbers } from '../../members/state.ts';
+export type { Cause } from '../../members/status/degraded.ts';
+export { statusOf } from '../../members/status/status.ts';
+export { sharedStep } from '../../members/steps/builder.ts';
+export { createMember, deletePod, deletePvc, recordNumber } from '../../members/steps/plan.ts';
+export { capacityOf, isFilling, type VolumeReading, volumeUseOf } from '../../members/storage/use.ts';
+export { type MemberTls, migrateTls, tls } from '../../members/tls/certificates.ts';
+export { modeOf, onlyTls, tlsIn, withoutUnusedTlsOption, withTlsMode } from '../../members/tls/modes.ts';
+export { byName, highestNumber, memberNumbers, wantedNames } from '../../members/world.ts';
+export type { ConditionType, Reason, ReplicationLink } from '../../reconciler/contract.ts';
+export type { Example } from '../../reconciler/example.ts';
+export type { Downloads, Servers } from '../../reconciler/local-programs.ts';
+export type { ReasonList } from '../../reconciler/reasons.ts';
+export type { Shell } from '../../reconciler/shell.ts';
+export { type ActionTable, stepBuilder } from '../../reconciler/step.ts';

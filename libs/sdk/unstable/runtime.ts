@@ -1,0 +1,8 @@
+/** Unstable, like plan.ts. These are for clients, steps and simulators. */
+
+export type { TrustedName } from '../../members/auth/credentials.ts';
+export { framesOf, openSocket } from '../../members/client/socket.ts';
+export type { SeededSimulator } from '../../members/simulator/forecast.ts';
+export type { Disk } from '../../members/simulator/node.ts';
+export { sharedSteps } from '../../members/steps/table.ts';
+export { coarse, ofFiles } from '../../members/storage/measure.ts';
