@@ -47,6 +47,7 @@ import {
   whileWritable,
 } from './situations/source.ts';
 import { statusOf } from './status.ts';
+import type { mysqlSteps } from './steps/index.ts';
 import { bootstrapGroup, enableEvents, processOf, recordGroup } from './steps/plan.ts';
 import { groupOf, type World } from './topology.ts';
 import { versionToRun } from './upgrade-path.ts';
@@ -97,7 +98,7 @@ const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
     },
   }));
 
-const usersChanged = usersUpdated<World>(
+const usersChanged = usersUpdated<World, ReturnType<typeof mysqlSteps>>(
   ({ primary }) =>
     primary && { name: primary.name, access: primary.report.access, place: processOf(primary) },
 );

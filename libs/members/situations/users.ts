@@ -1,6 +1,6 @@
 import type { ArgsOf } from '../../reconciler/step.ts';
 import { type AccessChange, type AccessFact, accessChange } from '../auth/users.ts';
-import { type ExpectedActions, sharedStep } from '../steps/builder.ts';
+import { sharedStep } from '../steps/builder.ts';
 import type { Decided, Situation, World } from '../world.ts';
 
 /** The primary, the users last applied to it, and how a step connects to it. */
@@ -22,10 +22,7 @@ function unread({ template, facts }: World, present: AccessFact): Decided | unde
 }
 
 /** Users and databases are changed on the primary, and reach the other members by replication. */
-export const usersUpdated = <
-  Where extends World,
-  Actions extends { changeAccess: unknown } = ExpectedActions,
->(
+export const usersUpdated = <Where extends World, Actions extends { changeAccess: unknown }>(
   leaderOf: (world: Where) => Leader<Actions['changeAccess']> | undefined,
 ): Situation<Where> => ({
   reason: 'UsersChanged',

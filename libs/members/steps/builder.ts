@@ -5,7 +5,7 @@ import type { ApplyConfig } from './config.ts';
 import type { SharedActions } from './table.ts';
 
 /** Shared situations plan these, and an engine that lists such a situation implements them. */
-export interface ExpectedActions {
+interface ExpectedActions {
   takeConfig: StepAction<ApplyConfig>;
   changeAccess: StepAction<AccessChange>;
 }
