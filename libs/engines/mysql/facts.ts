@@ -29,7 +29,7 @@ export interface ServerFact {
   /** As reported by the server itself. */
   isPrimary: boolean;
   isMultiPrimary: boolean;
-  /** START or STOP GROUP_REPLICATION is running. */
+  /** START or STOP GROUP_REPLICATION is running, or an attempt to auto-rejoin. */
   isBusy: boolean;
   /** `group_replication_bootstrap_group` is still on, so a rejoin would create a second group. */
   isBeginning: boolean;

@@ -67,13 +67,23 @@ const hasWaitingCommit = `EXISTS (SELECT * FROM information_schema.processlist
 /** A write that failed this recently means that the disk is still full. */
 const stillFullSeconds = 60;
 
+/**
+ * An expelled member rejoins by itself, and STOP GROUP_REPLICATION would cancel that. It stays in ERROR meanwhile, but
+ * each attempt starts a new applier. That shows even with performance_schema=OFF, unlike the auto-rejoin thread. The
+ * five minutes between two attempts are not worth waiting for.
+ */
+const isRejoining = `(EXISTS (SELECT * FROM performance_schema.replication_group_members
+    WHERE member_id = @@server_uuid AND member_state = 'ERROR')
+  AND EXISTS (SELECT * FROM information_schema.processlist
+    WHERE user = 'system user' AND info LIKE 'Group replication applier%' AND time < 60))`;
+
 const statusQuery = `SELECT JSON_OBJECT(
   'id', @@server_uuid,
   'version', @@version,
   'has', ${allOf},
   'applied', @@GLOBAL.gtid_executed,
   'isBusy', EXISTS (SELECT * FROM information_schema.processlist
-    WHERE info LIKE 'START GROUP_REPLICATION%' OR info LIKE 'STOP GROUP_REPLICATION%'),
+    WHERE info LIKE 'START GROUP_REPLICATION%' OR info LIKE 'STOP GROUP_REPLICATION%') OR ${isRejoining},
   'isBeginning', @@group_replication_bootstrap_group,
   'isSinglePrimary', @@group_replication_single_primary_mode,
   'group', (SELECT JSON_ARRAYAGG(JSON_OBJECT('id', member_id, 'host', member_host, 'state', member_state,
