@@ -16,7 +16,7 @@ export async function quorate(stage: Stage | undefined, ...args: string[]): Prom
   const { stdout } = await promisify(execFile)(process.execPath, [main, ...args], {
     env: { ...rest, HOME: noHome, ...places },
     maxBuffer: 64 << 20,
-    timeout: 600_000,
+    timeout: 300_000,
   });
   return stdout;
 }

@@ -134,7 +134,7 @@ function process({ cluster, number, start, template }: NewMember<KafkaSpec, Star
       timeoutSeconds: 15,
       failureThreshold: 3,
     },
-    // A controlled shutdown transfers leadership and flushes logs. Without a quorum, it waits for five minutes.
+    // A controlled shutdown may take five minutes to transfer leadership, and then flushes logs. See pod/Launcher.java.
     endsWithinSeconds: 330,
   };
 }

@@ -25,7 +25,7 @@ $listener_lines
 ${zone:+broker.rack=$zone}
 CFG
 
-# Kafka 3 reads the first, and Kafka 4 the second.
+# Kafka 3 reads the first, and Kafka 4 the second. Log4j's shutdown hook would drop the log of Kafka's own.
 cat >log4j.properties <<'CFG'
 log4j.rootLogger=INFO, out
 log4j.appender.out=org.apache.log4j.ConsoleAppender
@@ -33,6 +33,7 @@ log4j.appender.out.layout=org.apache.log4j.PatternLayout
 log4j.appender.out.layout.ConversionPattern=[%d] %p %m (%c)%n
 CFG
 cat >log4j2.properties <<'CFG'
+shutdownHook=disable
 rootLogger.level=INFO
 rootLogger.appenderRef.out.ref=out
 appender.out.type=Console
@@ -42,7 +43,7 @@ appender.out.layout.pattern=[%d] %p %m (%c)%n
 CFG
 
 run() {
-  exec java -cp '/opt/kafka/libs/*' -XX:+ExitOnOutOfMemoryError -Dsun.net.inetaddr.ttl=5 \
+  exec java -cp '/opt/kafka/libs/*:launcher' -XX:+ExitOnOutOfMemoryError -Dsun.net.inetaddr.ttl=5 \
     -Dlog4j.configuration=file:log4j.properties -Dlog4j2.configurationFile=log4j2.properties "$@"
 }
 
@@ -54,4 +55,5 @@ if [ ! -e log ]; then
   mv log.new log
 fi
 . libs/engines/kafka/pod/jvm.sh
-run $options kafka.Kafka server.properties
+. libs/engines/kafka/pod/launcher.sh
+run $options Launcher server.properties
