@@ -168,3 +168,27 @@ for (const name of ['redis', 'mongodb', 'mysql', 'postgres', 'cassandra', 'kafka
     scenario.skip(10 * 60_000);
     await scenario.until('it requires TLS', requiresTls);
   });
+
+test('redis: a member restarts if a reload may have given it a certificate that has expired', async () => {
+  let certificateFromMs: number | undefined;
+  const scenario = simulated(redis, () => {
+    const simulator = redisSimulator();
+    // The kubelet is late, so no member is ever seen with the second certificate.
+    const connect: typeof simulator.connect = (...at) => {
+      const node = simulator.connect(...at);
+      return {
+        ...node,
+        configure: async () => {},
+        look: async () => ({ ...(await node.look()), ...(certificateFromMs && { certificateFromMs }) }),
+      };
+    };
+    return { ...simulator, connect };
+  })({ shards: 3, tls: { secret: 'ours' } });
+  await issue(scenario, ours, 365);
+  await scenario.settle();
+  certificateFromMs = scenario.tls()[0]?.fromMs;
+  await issue(scenario, ours, 1);
+  await scenario.until('they reload', ({ steps }) => steps.some(({ step }) => step === 'readCertificate'));
+  certificateFromMs = undefined;
+  await assertAllRestart(scenario, ours);
+});

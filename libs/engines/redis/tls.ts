@@ -146,12 +146,19 @@ export function certificateReloadSteps(world: World): Step[] {
       if (fromMs === undefined || ip === null || deleting || tls?.members?.trusts !== certificate.trusts)
         return [];
       const step = { subject: name, independent: true } as const;
+      const { untilMs } = certificate.own;
+      // The files reach the pod late. A member that loads them after their expiry can no longer say so.
+      if (untilMs < (tls.untilMs ?? 0)) {
+        const args: TurnTls = { pods: [{ name, uid, tls: { ...tls, untilMs } }], servers: [] };
+        const why = `pod ${name}: recording that its next certificate expires sooner`;
+        return [redisStep('turnTls', { ...step, why, args })];
+      }
       if (fromMs !== certificate.own.fromMs) {
         const args: ReadCertificate = { ip, path: `${tlsFolder}/${files.certificate}` };
         const why = `node ${name}: reloading its certificate, because Secret ${files.secret} has changed`;
         return [redisStep('readCertificate', { ...step, why, args })];
       }
-      if (fromMs === tls.fromMs) return [];
+      if (fromMs === tls.fromMs && untilMs === (tls.untilMs ?? untilMs)) return [];
       const loaded = tls.untilMs === undefined ? { fromMs } : certificate.own;
       const args: TurnTls = { pods: [{ name, uid, tls: { ...tls, ...loaded } }], servers: [] };
       return [redisStep('turnTls', { ...step, why: `pod ${name}: now serves the new certificate`, args })];
