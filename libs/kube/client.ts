@@ -199,6 +199,10 @@ export function connectKube(options: ConnectOptions): WatchableKube {
       const body = await sent(type, created, signal);
       return object(type, { method: 'POST', at: [namespace], query: writing, body, signal });
     },
+    async dryRunCreate(type, created, signal) {
+      const [body, query] = [await sent(type, created, signal), { ...writing, dryRun: 'All' }];
+      await object(type, { method: 'POST', at: [created.metadata.namespace], query, body, signal });
+    },
     async apply(type, applied, signal) {
       const { namespace, name } = applied.metadata;
       const body = await sent(type, applied, signal);

@@ -20,12 +20,15 @@ export interface MemoryKubeOptions {
   ending?: ResourceType[];
   now?: () => number;
   exec?: Kube['exec'];
+  /** Throws if admission refuses to create this object. */
+  admit?(object: KubeObject): void;
 }
 
 export function createMemoryKube({
   ending = [],
   now = () => 0,
   exec = nothingRuns,
+  admit,
 }: MemoryKubeOptions = {}): MemoryKube {
   const objects = new Map<string, KubeObject>();
   const writes: string[] = [];
@@ -105,10 +108,12 @@ export function createMemoryKube({
     async create(type, object, signal) {
       signal?.throwIfAborted();
       const { namespace, name } = object.metadata;
+      admit?.(object);
       if (find(type, namespace, name)) throw new QuorateError('KUBE_EXISTS', name);
       writes.push(`create ${type.kind} ${name}`);
       return add(type, structuredClone(object));
     },
+    dryRunCreate: async (_type, object) => admit?.(object),
     async apply(type, object, signal) {
       signal?.throwIfAborted();
       const { namespace, name } = object.metadata;

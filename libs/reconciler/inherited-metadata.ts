@@ -76,6 +76,7 @@ export function withInheritedMetadata(kube: Kube, key: ClusterKey, resource: Kub
   return {
     ...kube,
     create: (type, object, signal) => kube.create(type, complete(object), signal),
+    dryRunCreate: (type, object, signal) => kube.dryRunCreate(type, complete(object), signal),
     apply: (type, object, signal) => kube.apply(type, complete(object), signal),
   };
 }

@@ -153,7 +153,7 @@ async function attemptReconcile(options: ReconcileOptions, acceptancesLeft: numb
 }
 
 /** Plans for the spec that is in force. If the edited one is refused, that is the accepted one, and `refusal` says why. */
-async function planInForce<Planned extends { plan: Plan }>(
+export async function planInForce<Planned extends { plan: Plan }>(
   engine: Engine,
   stored: KubeObject | undefined,
   planFor: (resource: KubeObject | undefined) => Promise<Planned>,

@@ -4,6 +4,7 @@ import { resourceTypes } from '../../kube/object.ts';
 import { anyProgram } from '../../members/simulator/any-program.ts';
 import { type Simulator, simulatedNode } from '../../members/simulator/node.ts';
 import { runsAsAsked } from '../../members/testing/default-history.ts';
+import { testInterruptions } from '../../members/testing/interruptions.ts';
 import { type HistoryOptions, runHistories } from '../../members/testing/random-histories.ts';
 import { restoredFrom } from '../../members/testing/restored.ts';
 import type { Engine, StepAction } from '../../reconciler/contract.ts';
@@ -14,6 +15,7 @@ import { appRules } from './rules.ts';
 
 const scenarios: HistoryOptions<AppSpec> = {
   file: 'libs/engines/app/histories.test.ts',
+  drawsOperations: true,
   mayBeginEmpty: true,
   hasSurprises: true,
   spec: fc
@@ -93,3 +95,5 @@ test('the same holds for an App that is restored from a backup and takes its own
   const begin = (given: AppSpec) => ({ ...scenarios.begin(given), annotations: restoredFrom });
   return runHistories({ ...scenarios, spec, edits, begin }, 30);
 });
+
+testInterruptions(scenarios, appSpec.parse({ members: 3, image: 'nginx:2', storage: { size: '1Gi' } }));

@@ -6,6 +6,7 @@ import { dataOf } from '../../members/auth/password.ts';
 import { madeForAnnotation, podMadeFor } from '../../members/objects/made-with.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { stateAnnotation } from '../../members/state.ts';
+import { testInterruptions } from '../../members/testing/interruptions.ts';
 import { type HistoryOptions, runHistories, type Scenario } from '../../members/testing/random-histories.ts';
 import { ownCertificate } from '../../members/tls/certificates.ts';
 import type { Engine, Observed, Plan } from '../../reconciler/contract.ts';
@@ -101,6 +102,7 @@ async function byHand(
 
 const scenarios: HistoryOptions<EtcdSpec, EtcdScenario> = {
   file: 'libs/engines/etcd/histories.test.ts',
+  drawsOperations: true,
   hasSurprises: true,
   isLostWhenDeleted: ({ pod }) => !pod?.persistentVolumeClaimSpec,
   spec: fc
@@ -310,3 +312,8 @@ function isCaredFor({ databases, files }: EtcdSimulator, { size, version, config
 
 test('under random faults, no acknowledged data is lost, no step breaks quorum, and the cluster converges', () =>
   runHistories(scenarios, 60));
+
+testInterruptions(
+  scenarios,
+  etcdSpec.parse({ size: 3, version: '3.5.16', pod: { persistentVolumeClaimSpec: {} } }),
+);

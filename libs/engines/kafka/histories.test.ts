@@ -6,7 +6,8 @@ import { externalFact } from '../../members/objects/services.ts';
 import { type Process, type SimulatedNode, simulatedNode } from '../../members/simulator/node.ts';
 import { awaitingClients } from '../../members/situations/tls.ts';
 import { runsAsAsked } from '../../members/testing/default-history.ts';
-import { runHistories } from '../../members/testing/random-histories.ts';
+import { testInterruptions } from '../../members/testing/interruptions.ts';
+import { type HistoryOptions, runHistories } from '../../members/testing/random-histories.ts';
 import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.ts';
 import type { Engine, StepAction } from '../../reconciler/contract.ts';
 import { engine as kafka } from './index.ts';
@@ -43,88 +44,88 @@ function isReachedOutside(node: SimulatedNode, { externalAccess, members }: Kafk
   );
 }
 
+const scenarios: HistoryOptions<KafkaSpec> = {
+  file: 'libs/engines/kafka/histories.test.ts',
+  drawsOperations: true,
+  hasSurprises: true,
+  mayBeginEmpty: true,
+  spec: fc
+    .tuple(
+      fc.integer({ min: 1, max: 5 }),
+      fc.constantFrom(undefined, undefined, { members: 1 }, { members: 3 }),
+    )
+    .map(([members, controllers]) => kafkaSpec.parse({ members, controllers, featuresAfter: '5s' })),
+  edits: {
+    membersChanged: (spec, pick) => ({ ...spec, members: 1 + (pick % 6) }),
+    controllersChanged: (spec, pick) =>
+      spec.controllers
+        ? { ...spec, controllers: { ...spec.controllers, members: 1 + 2 * (pick % 3) } }
+        : spec,
+    rateChanged: (spec, pick) => ({ ...spec, moveRate: `${1 + (pick % 3)}Mi` }),
+    versionChanged: (spec, pick) => ({ ...spec, version: `4.4.${pick % 3}` }),
+    settingChanged: (spec, pick) => ({ ...spec, config: { 'log.retention.hours': pick % 3 } }),
+    tlsChanged: (spec, pick) =>
+      pick % 3
+        ? { ...spec, tls: {} }
+        : { ...spec, tls: undefined, users: undefined, externalAccess: undefined },
+    usersChanged: (spec, pick) => ({ ...usersChanged(spec, pick), tls: {} }),
+    accessChanged: (spec, pick) => ({
+      ...spec,
+      tls: {},
+      users: spec.users ?? [],
+      externalAccess: accesses[pick % accesses.length],
+    }),
+    topicsChanged: (spec, pick) => ({
+      ...spec,
+      topics: [{ name: 'asked', partitions: 1 + (pick % 4), config: { 'retention.ms': pick % 3 } }],
+    }),
+    podChanged: (spec, pick) => ({ ...spec, pod: { labels: { team: String(pick % 3) } } }),
+  },
+  begin(spec) {
+    const simulator = kafkaSimulator(() => node.disks());
+    const node = simulatedNode('kafka', simulator);
+    putSecrets(node.kube);
+    const isRunning = runsAsAsked(kafkaRules, node);
+    const names = () => node.kube.kept(resourceTypes.pod).map(({ metadata }) => metadata.name);
+    const members = () => {
+      const [resource] = node.kube.kept(resourceTypeOf(kafkaResource));
+      return (resource?.['spec'] as typeof spec | undefined)?.members ?? 0;
+    };
+    const engine = kafka.connectedTo(simulator.connect) as Engine;
+    /** Quorate must never stop a member that a partition needs for writes. */
+    const judged =
+      (step: StepAction | undefined): StepAction =>
+      async (args: { name: string }, context) => {
+        const isUp = node.running().some(({ name, frozenTicks }) => name === args.name && frozenTicks === 0);
+        const isNeeded = isUp && simulator.isNeeded(args.name);
+        const done = (await step?.(args, context)) ?? { outcome: 'moved', detail: '' };
+        if (isNeeded && done.outcome === 'done')
+          simulator.violations.push(`${args.name} was stopped while partitions needed it`);
+        return done;
+      };
+    const { setImage, deletePod } = engine.steps;
+    return {
+      engine: {
+        ...engine,
+        steps: { ...engine.steps, setImage: judged(setImage), deletePod: judged(deletePod) },
+      },
+      node,
+      spec,
+      violations: () => simulator.violations,
+      isAtGoal: (wanted, { reason }) =>
+        isRunning(wanted) &&
+        isReachedOutside(node, wanted) &&
+        simulator.isWhole(names(), votersFor(wanted.controllers?.members ?? wanted.members)) &&
+        (!wanted.users || hasUsers(simulator.users().access, wanted)) &&
+        // In both directions, the last restart waits for applications to read the new connection details.
+        (reason === awaitingClients.reason ||
+          simulator.listeners().join() === (wanted.tls ? 'CLIENT_TLS' : 'CLIENT')),
+      isRecoverable: () => simulator.isRecoverable(members()),
+    };
+  },
+};
+
 test('under random faults, no acknowledged message is lost, no restart blocks a partition, and members converge to the spec', () =>
-  runHistories(
-    {
-      file: 'libs/engines/kafka/histories.test.ts',
-      hasSurprises: true,
-      mayBeginEmpty: true,
-      spec: fc
-        .tuple(
-          fc.integer({ min: 1, max: 5 }),
-          fc.constantFrom(undefined, undefined, { members: 1 }, { members: 3 }),
-        )
-        .map(([members, controllers]) => kafkaSpec.parse({ members, controllers, featuresAfter: '5s' })),
-      edits: {
-        membersChanged: (spec, pick) => ({ ...spec, members: 1 + (pick % 6) }),
-        controllersChanged: (spec, pick) =>
-          spec.controllers
-            ? { ...spec, controllers: { ...spec.controllers, members: 1 + 2 * (pick % 3) } }
-            : spec,
-        rateChanged: (spec, pick) => ({ ...spec, moveRate: `${1 + (pick % 3)}Mi` }),
-        versionChanged: (spec, pick) => ({ ...spec, version: `4.4.${pick % 3}` }),
-        settingChanged: (spec, pick) => ({ ...spec, config: { 'log.retention.hours': pick % 3 } }),
-        tlsChanged: (spec, pick) =>
-          pick % 3
-            ? { ...spec, tls: {} }
-            : { ...spec, tls: undefined, users: undefined, externalAccess: undefined },
-        usersChanged: (spec, pick) => ({ ...usersChanged(spec, pick), tls: {} }),
-        accessChanged: (spec, pick) => ({
-          ...spec,
-          tls: {},
-          users: spec.users ?? [],
-          externalAccess: accesses[pick % accesses.length],
-        }),
-        topicsChanged: (spec, pick) => ({
-          ...spec,
-          topics: [{ name: 'asked', partitions: 1 + (pick % 4), config: { 'retention.ms': pick % 3 } }],
-        }),
-        podChanged: (spec, pick) => ({ ...spec, pod: { labels: { team: String(pick % 3) } } }),
-      },
-      begin(spec) {
-        const simulator = kafkaSimulator(() => node.disks());
-        const node = simulatedNode('kafka', simulator);
-        putSecrets(node.kube);
-        const isRunning = runsAsAsked(kafkaRules, node);
-        const names = () => node.kube.kept(resourceTypes.pod).map(({ metadata }) => metadata.name);
-        const members = () => {
-          const [resource] = node.kube.kept(resourceTypeOf(kafkaResource));
-          return (resource?.['spec'] as typeof spec | undefined)?.members ?? 0;
-        };
-        const engine = kafka.connectedTo(simulator.connect) as Engine;
-        /** Quorate must never stop a member that a partition needs for writes. */
-        const judged =
-          (step: StepAction | undefined): StepAction =>
-          async (args: { name: string }, context) => {
-            const isUp = node
-              .running()
-              .some(({ name, frozenTicks }) => name === args.name && frozenTicks === 0);
-            const isNeeded = isUp && simulator.isNeeded(args.name);
-            const done = (await step?.(args, context)) ?? { outcome: 'moved', detail: '' };
-            if (isNeeded && done.outcome === 'done')
-              simulator.violations.push(`${args.name} was stopped while partitions needed it`);
-            return done;
-          };
-        const { setImage, deletePod } = engine.steps;
-        return {
-          engine: {
-            ...engine,
-            steps: { ...engine.steps, setImage: judged(setImage), deletePod: judged(deletePod) },
-          },
-          node,
-          spec,
-          violations: () => simulator.violations,
-          isAtGoal: (wanted, { reason }) =>
-            isRunning(wanted) &&
-            isReachedOutside(node, wanted) &&
-            simulator.isWhole(names(), votersFor(wanted.controllers?.members ?? wanted.members)) &&
-            (!wanted.users || hasUsers(simulator.users().access, wanted)) &&
-            // In both directions, the last restart waits for applications to read the new connection details.
-            (reason === awaitingClients.reason ||
-              simulator.listeners().join() === (wanted.tls ? 'CLIENT_TLS' : 'CLIENT')),
-          isRecoverable: () => simulator.isRecoverable(members()),
-        };
-      },
-    },
-    60,
-  ));
+  runHistories(scenarios, 60));
+
+testInterruptions(scenarios, kafkaSpec.parse({ members: 3 }));

@@ -2,6 +2,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { runsAsAsked } from '../../members/testing/default-history.ts';
+import { testInterruptions } from '../../members/testing/interruptions.ts';
 import { type HistoryOptions, runHistories, type Scenario } from '../../members/testing/random-histories.ts';
 import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.ts';
 import type { Engine } from '../../reconciler/contract.ts';
@@ -14,6 +15,7 @@ const versions = ['7.0.34', '8.0.22', '8.0.23'];
 
 const scenarios: HistoryOptions<MongodbSpec, Scenario<MongodbSpec> & { simulator: MongodbSimulator }> = {
   file: 'libs/engines/mongodb/histories.test.ts',
+  drawsOperations: true,
   hasSurprises: true,
   mayBeginEmpty: true,
   spec: fc.integer({ min: 1, max: 5 }).map((members) => mongodbSpec.parse({ members })),
@@ -50,3 +52,5 @@ const scenarios: HistoryOptions<MongodbSpec, Scenario<MongodbSpec> & { simulator
 
 test('under random faults, the members converge to one replica set and no acknowledged write is lost', () =>
   runHistories(scenarios, 60));
+
+testInterruptions(scenarios, mongodbSpec.parse({ members: 3 }));

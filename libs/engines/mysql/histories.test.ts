@@ -4,6 +4,7 @@ import { labels, resourceTypes } from '../../kube/object.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { runsAsAsked } from '../../members/testing/default-history.ts';
 import { key } from '../../members/testing/faults.ts';
+import { testInterruptions } from '../../members/testing/interruptions.ts';
 import { type HistoryOptions, runHistories } from '../../members/testing/random-histories.ts';
 import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.ts';
 import type { Engine } from '../../reconciler/contract.ts';
@@ -16,6 +17,7 @@ const versions = ['8.4.2', '8.4.3', '9.6.0'];
 
 const scenarios: HistoryOptions<MysqlSpec> = {
   file: 'libs/engines/mysql/histories.test.ts',
+  drawsOperations: true,
   hasSurprises: true,
   mayBeginEmpty: true,
   spec: fc.integer({ min: 1, max: 5 }).map((members) => mysqlSpec.parse({ members })),
@@ -78,3 +80,5 @@ const scenarios: HistoryOptions<MysqlSpec> = {
 
 test('under random faults, one group accepts writes and no acknowledged write is lost', () =>
   runHistories(scenarios, 60));
+
+testInterruptions(scenarios, mysqlSpec.parse({ members: 3 }));

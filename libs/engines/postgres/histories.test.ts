@@ -4,6 +4,7 @@ import { labels, resourceTypes } from '../../kube/object.ts';
 import { continuousBackup } from '../../members/backup/spec.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { runsAsAsked } from '../../members/testing/default-history.ts';
+import { testInterruptions } from '../../members/testing/interruptions.ts';
 import { type HistoryOptions, runHistories } from '../../members/testing/random-histories.ts';
 import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.ts';
 import { parseMemberTls, tlsAnnotation } from '../../members/tls/certificates.ts';
@@ -24,6 +25,7 @@ const backup = continuousBackup.parse({
 
 const scenarios: HistoryOptions<PostgresSpec> = {
   file: 'libs/engines/postgres/histories.test.ts',
+  drawsOperations: true,
   hasSurprises: true,
   mayBeginEmpty: true,
   spec: fc.integer({ min: 1, max: 5 }).map((members) => postgresSpec.parse({ members })),
@@ -98,3 +100,5 @@ const scenarios: HistoryOptions<PostgresSpec> = {
 
 test('under random faults, there is one primary and no acknowledged write is lost', () =>
   runHistories(scenarios, 60));
+
+testInterruptions(scenarios, postgresSpec.parse({ members: 3 }));

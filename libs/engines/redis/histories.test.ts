@@ -5,6 +5,7 @@ import { resourceTypes } from '../../kube/object.ts';
 import { configAnnotation } from '../../members/objects/pod.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { key } from '../../members/testing/faults.ts';
+import { testInterruptions } from '../../members/testing/interruptions.ts';
 import { type HistoryOptions, runHistories, type Scenario } from '../../members/testing/random-histories.ts';
 import { restoredFrom } from '../../members/testing/restored.ts';
 import { modeOf, onlyTls } from '../../members/tls/modes.ts';
@@ -67,6 +68,7 @@ async function giveUpShard({ engine, node: { kube } }: Scenario<RedisSpec>, pick
 /** `backupShards`: the number of shards in the backup to restore from. */
 const scenariosOf = (backupShards: number): HistoryOptions<RedisSpec> => ({
   file: 'libs/engines/redis/histories.test.ts',
+  drawsOperations: true,
   hasSurprises: true,
   spec: fc
     .record({ shards: fc.integer({ min: 3, max: 4 }), replicas: fc.integer({ min: 0, max: 2 }) })
@@ -122,3 +124,5 @@ test('under random faults, no replicated key is lost and the shards converge to 
 for (const shards of [1, 3, 5])
   test(`a cluster restored from a backup of ${shards} shards serves all of its keys or none`, () =>
     runHistories(scenariosOf(shards), 12));
+
+testInterruptions(scenariosOf(0), redisSpec.parse({ version: versions[0] }));

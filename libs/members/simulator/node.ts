@@ -1,7 +1,7 @@
 import { QuorateError } from '../../errors/catalogue.ts';
 import type { ExecResult } from '../../kube/exec.ts';
 import { createMemoryKube, type MemoryKube } from '../../kube/memory-kube.ts';
-import { controllerOf, type KubeCondition, type KubeObject, resourceTypes } from '../../kube/object.ts';
+import { controllerOf, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import { fetchJob, jobVariable, type Share } from '../backup/job.ts';
 import {
   changedFromAnnotation,
@@ -12,6 +12,7 @@ import {
 import { type MemberTls, parseMemberTls, tlsAnnotation } from '../tls/certificates.ts';
 import { type Machines, simulatedMachines } from './machines.ts';
 import { isDeleting, type Pod, pvcName, uidOf } from './pod.ts';
+import { type Flaw, failedMount, podStatus } from './pod-status.ts';
 import { exposeServices } from './services.ts';
 
 /**
@@ -61,6 +62,8 @@ export interface SimulatedNode {
   machines: Machines;
   nowMs(): number;
   tick(): void;
+  /** Moves the clock, while nothing else happens. */
+  skip(ms: number): void;
   /** The processes that run, frozen ones included. */
   running(): Process[];
   /** Members still running although their pod was deleted or its image changed. They can stop at any moment. */
@@ -85,6 +88,8 @@ export interface Disturbances {
   unschedulableTicks: number;
   /** Images that no registry has. */
   missingImages: Set<string>;
+  /** What is wrong with this pod, if anything. */
+  flawOf?(pod: Pod): Flaw | undefined;
 }
 
 const tickMs = 500;
@@ -100,7 +105,7 @@ export function simulatedNode(
   let given = 0;
   const next = () => ++given;
   const { pod: podType, claim: pvcType, secret: secretType } = resourceTypes;
-  const kube = createMemoryKube({ ending: [podType, pvcType], now: () => nowMs, exec });
+  const kube = createMemoryKube({ ending: [podType, pvcType], now: () => nowMs, exec, admit });
   const machines = simulatedMachines(kube);
   const processes = new Map<string, Process>();
   const disks = new Map<string, Disk>();
@@ -117,6 +122,13 @@ export function simulatedNode(
     const isReached = process && process.frozenTicks === 0 && process.hiddenTicks === 0;
     if (!isReached || !simulator.exec) throw new QuorateError('KUBE_UNREACHABLE', `no answer from ${name}`);
     return simulator.exec(process, command);
+  }
+
+  const has = (pod: Pod, flaw: Flaw): boolean => disturbances.flawOf?.(pod) === flaw;
+
+  function admit(object: KubeObject): void {
+    if (object.kind === podType.kind && has(object as Pod, 'refused'))
+      throw new QuorateError('KUBE_ADMISSION_REFUSED', `pods "${object.metadata.name}" is forbidden`);
   }
 
   /** An address that no pod has, including adopted ones. */
@@ -155,13 +167,14 @@ export function simulatedNode(
     const claim = pvcOf(pod);
     const isHeld = pvcName(pod) !== undefined && (!claim || isDeleting(claim));
     const nodeName =
-      isHeld || disturbances.unschedulableTicks > 0
+      isHeld || disturbances.unschedulableTicks > 0 || has(pod, 'unschedulable')
         ? undefined
         : (pod.spec.nodeName ?? machines.place(claim));
     if (nodeName === undefined) {
       const message = isHeld ? `persistentvolumeclaim "${pvcName(pod)}" not found` : 'no node takes it';
       const condition = { type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message };
-      setStatus(pod, { phase: 'Pending', conditions: [{ ...condition, lastTransitionTime: time() }] });
+      const lastTransitionTime = pod.metadata.creationTimestamp ?? time();
+      setStatus(pod, { phase: 'Pending', conditions: [{ ...condition, lastTransitionTime }] });
       return;
     }
     pod.spec.nodeName = nodeName;
@@ -173,6 +186,11 @@ export function simulatedNode(
     const member = memberOf(pod);
     if (!member) return;
     const { image } = member;
+    if (has(pod, 'unmounted') && !pod.status?.containerStatuses?.[0]?.containerID) {
+      kube.put(resourceTypes.event, failedMount(pod));
+      tell(pod, { state: { waiting: { reason: 'ContainerCreating' } } }, false);
+      return;
+    }
     if (disturbances.missingImages.has(image)) {
       const waiting = { reason: 'ImagePullBackOff', message: `Back-off pulling image "${image}"` };
       // The kubelet still reports the previous container, if any.
@@ -185,7 +203,7 @@ export function simulatedNode(
     const disk = disks.get(volume) ?? {};
     disks.set(volume, disk);
     const process = processFor(pod, disk);
-    const lastWords = simulator.start(process);
+    const lastWords = has(pod, 'crashing') ? 'it cannot start' : simulator.start(process);
     // The time distinguishes it from observed container IDs in a forecast.
     const containerID = `container-${nowMs}-${next()}`;
     if (lastWords === undefined) {
@@ -199,15 +217,7 @@ export function simulatedNode(
   }
 
   function tell(pod: Pod, status: object, ready: boolean): void {
-    const before = pod.status?.conditions?.find(({ type }) => type === 'Ready');
-    const isSame = (before?.status === 'True') === ready && before !== undefined;
-    const lastTransitionTime = isSame ? before.lastTransitionTime : time();
-    const condition = {
-      type: 'Ready',
-      status: ready ? 'True' : 'False',
-      lastTransitionTime,
-    } as KubeCondition;
-    setStatus(pod, { conditions: [condition], containerStatuses: [{ name: container, ...status }] });
+    setStatus(pod, podStatus(pod, { ...status, name: container, ready }, disturbances.flawOf?.(pod), time()));
   }
 
   function processFor(pod: Pod, disk: Disk): Process {
@@ -229,6 +239,9 @@ export function simulatedNode(
     kube,
     machines,
     nowMs: () => nowMs,
+    skip(ms) {
+      nowMs += ms;
+    },
     adopt(object, disk) {
       const type = Object.values(resourceTypes).find(({ kind }) => kind === object.kind);
       if (!type) return;

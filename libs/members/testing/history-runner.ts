@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { messageOf, QuorateError } from '../../errors/catalogue.ts';
+import { isError, messageOf, QuorateError } from '../../errors/catalogue.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import type { Kube } from '../../kube/kube.ts';
+import { mergePatch } from '../../kube/merge-patch.ts';
 import { controllerOf, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import type { Plan } from '../../reconciler/contract.ts';
-import { decide } from '../../reconciler/decide.ts';
 import { bindingSecretName } from '../auth/binding.ts';
 import { replaceAnnotation } from '../nodes/state.ts';
 import { stateAnnotation } from '../state.ts';
@@ -18,6 +18,9 @@ import {
   type Moment,
   nodeDisturbances,
 } from './faults.ts';
+import { flawsIn } from './flaws.ts';
+import { begin, operations, revert, revertAll, reverted, windowClosed } from './operations.ts';
+import { planned } from './planned.ts';
 import type { HistoryOptions, Scenario } from './random-histories.ts';
 
 /** Runs one history: injects faults into a simulated cluster, and reconciles it. */
@@ -56,12 +59,23 @@ function dyingAfter(writes: number, kube: Kube): Kube {
   };
 }
 
+/** The runner of any engine. */
+// biome-ignore lint/suspicious/noExplicitAny: its options both take and return the spec.
+export type AnyRunner = Omit<HistoryRunner<any, any>, 'scenario'> & { scenario: Scenario<any> };
+
 export class HistoryRunner<Spec, Actions extends Scenario<Spec>> {
   readonly stories: HistoryOptions<Spec, Actions>;
   readonly scenario: Actions;
   readonly trace: string[] = [];
   spec: Spec;
   passes = 0;
+  /** The operations that have begun and are not reverted, by name, each with its merge patch of the spec. */
+  readonly begun = new Map<string, object>();
+  /** Set while nothing but planned work has happened since the maintenance window closed on an idle cluster. */
+  isUndisturbed = false;
+  /** This resource has had a spec that worked. */
+  hasWorked = false;
+  isIdle = false;
   /** Which pods got which images since the spec was changed. */
   readonly images = new Set<string>();
 
@@ -70,6 +84,7 @@ export class HistoryRunner<Spec, Actions extends Scenario<Spec>> {
     this.spec = spec;
     this.scenario = scenarios.begin(spec);
     this.apply(this.scenario.annotations);
+    if (scenarios.drawsOperations) this.scenario.node.disturbances.flawOf = flawsIn(this.scenario.node);
   }
 
   /** Creates the resource, or what has the same name. */
@@ -77,6 +92,7 @@ export class HistoryRunner<Spec, Actions extends Scenario<Spec>> {
     const type = resourceTypeOf(this.scenario.engine.resource);
     const { namespace, name } = key;
     const uid = `uid-of-the-resource-${this.passes}`;
+    this.hasWorked = false;
     this.scenario.node.kube.put(type, {
       apiVersion: `${type.group}/${type.version}`,
       kind: type.kind,
@@ -163,11 +179,20 @@ export class HistoryRunner<Spec, Actions extends Scenario<Spec>> {
   }
 
   async happen({ what, pick, ticks }: Moment): Promise<void> {
-    const { node, engine } = this.scenario;
+    const { node } = this.scenario;
     const edit = this.stories.edits[what];
     this.trace.push(`* ${what} ${pick} ${ticks}`);
-    // No pod of a deleted cluster ends on a node that is off.
-    if (what === undone || what === forgotten) node.machines.restoreAll();
+    const operation = operations[what];
+    this.isUndisturbed =
+      what === windowClosed ? this.isIdle : this.isUndisturbed && operation?.isPlanned === true;
+    this.isIdle = false;
+    if (operation) await begin(this, what, pick);
+    if (what === reverted) await revert(this, chosen([...this.begun.keys()], pick));
+    if (what === undone || what === forgotten) {
+      // No pod of a deleted cluster ends on a node that is off.
+      node.machines.restoreAll();
+      await revertAll(this);
+    }
     if (what === replaced) await this.requestReplacement(pick);
     if (what in nodeDisturbances) {
       nodeDisturbances[what]?.(node, chosen(node.machines.names(), pick) ?? '');
@@ -179,19 +204,36 @@ export class HistoryRunner<Spec, Actions extends Scenario<Spec>> {
     await this.stories.disturbances?.[what]?.(this.scenario, pick);
     if (!edit) return;
     this.spec = edit(this.spec, pick);
+    await this.write();
+  }
+
+  /** The spec with the patches of the operations. */
+  patched(): unknown {
+    return [...this.begun.values()].reduce<unknown>(
+      (spec, patch) => mergePatch(spec, patch),
+      structuredClone(this.spec),
+    );
+  }
+
+  async write(): Promise<void> {
+    const { node, engine } = this.scenario;
     this.images.clear();
-    this.trace.push(`  ${JSON.stringify(this.spec)}`);
+    this.trace.push(`  ${JSON.stringify(this.patched())}`);
     const type = resourceTypeOf(engine.resource);
     for (const resource of node.kube.kept(type)) {
-      resource['spec'] = structuredClone(this.spec);
+      resource['spec'] = this.patched();
       await node.kube.patch(type, key.namespace, key.name, {});
     }
   }
 
   async requestReplacement(pick: number): Promise<void> {
     const { kube } = this.scenario.node;
-    const annotations = { [replaceAnnotation]: chosen(kube.kept(resourceTypes.pod), pick)?.metadata.name };
-    await kube.patch(resourceTypeOf(this.scenario.engine.resource), key.namespace, key.name, {
+    await this.annotate({ [replaceAnnotation]: chosen(kube.kept(resourceTypes.pod), pick)?.metadata.name });
+  }
+
+  async annotate(annotations: unknown): Promise<void> {
+    const { node, engine } = this.scenario;
+    await node.kube.patch(resourceTypeOf(engine.resource), key.namespace, key.name, {
       metadata: { annotations },
     });
   }
@@ -213,16 +255,16 @@ export class HistoryRunner<Spec, Actions extends Scenario<Spec>> {
     const { kube } = node;
     const { signal } = new AbortController();
     const ownKey = { ...key, engine: engine.name };
-    const resource = await kube.get(resourceTypeOf(engine.resource), key.namespace, key.name);
-    const facts = JSON.parse(JSON.stringify(await engine.observe({ key: ownKey, kube, resource, signal })));
-    const given = { spec: resource?.['spec'], deleting: false, facts, nowMs: node.nowMs() };
-    const { plan } = decide(engine, given);
+    const { given, plan } = await planned(this);
+    this.isIdle = plan.reason === 'Healthy' && plan.steps.length === 0;
+    this.hasWorked ||= this.isIdle && node.running().length > 0;
     this.trace.push(`${plan.reason}: ${plan.message}`);
     this.passes += 1;
     if (this.passes % reconcilesPerLook === 0) assertFactsDecide(engine, given, plan);
     const mortal = dyingAfter(writes, kube);
     const disruptive = plan.steps.filter((step) => step.disruptive);
     if (disruptive.length > 1) this.fail(`${disruptive.length} disruptive steps in one plan`);
+    if (disruptive.length > 0 && this.isUndisturbed) this.fail('a member is disrupted outside the window');
     // Of a pod that is deleted after the plan was made, the plan could not know.
     const ending = node.ending();
     await meanwhile?.();
@@ -243,7 +285,11 @@ export class HistoryRunner<Spec, Actions extends Scenario<Spec>> {
       const done = action(args, { key: ownKey, kube: mortal, signal });
       // A concurrent fault may fail a step, which ends the reconcile.
       const { outcome, detail = '' } = await done.catch((error: unknown) => {
-        if (error !== death && !(meanwhile && error instanceof QuorateError))
+        if (
+          error !== death &&
+          !isError(error, 'KUBE_ADMISSION_REFUSED') &&
+          !(meanwhile && error instanceof QuorateError)
+        )
           this.fail(`${step} ${subject ?? ''} has failed: ${messageOf(error)}`);
         return { outcome: 'moved', detail: messageOf(error) };
       });
@@ -258,25 +304,35 @@ export class HistoryRunner<Spec, Actions extends Scenario<Spec>> {
   }
 
   /** Nothing more happens from outside. Nodes stay as they are. */
-  async end(): Promise<void> {
-    const { node, isAtGoal, isRecoverable, violations } = this.scenario;
+  calm(): void {
+    const { node } = this.scenario;
     this.trace.push('* calm');
     Object.assign(node.disturbances, { slowTicks: 0, unschedulableTicks: 0, missingImages: new Set() });
     for (const process of node.running()) Object.assign(process, { frozenTicks: 0, hiddenTicks: 0 });
+  }
+
+  /** Returns whether the goal is reached. If not, the cluster is Blocked. */
+  async end(): Promise<boolean> {
+    const { node, isAtGoal, isRecoverable, violations } = this.scenario;
+    this.calm();
     for (let count = 0, blocked = 0; count < reconcilesToGoal; count++) {
       node.tick();
       const plan = await this.pass();
       // A reconcile's writes trigger the next one, which may run before the kubelet reacts.
       if (plan.steps.some(({ disruptive }) => disruptive)) await this.pass();
       this.assertNone(violations());
-      if (plan.steps.length === 0 && isAtGoal(this.spec, plan)) return this.assertBound();
+      if (plan.steps.length === 0 && isAtGoal(this.spec, plan)) {
+        this.assertBound();
+        return true;
+      }
       blocked = plan.blocked && plan.steps.length === 0 ? blocked + 1 : 0;
       const isLost = blocked > reconcilesToGiveUp && isRecoverable?.() === false;
       if (!isLost && count < reconcilesToGoal - 1) continue;
       if (!plan.blocked || isRecoverable?.()) this.fail('the goal is not reached');
       if (plan.steps.length > 0) this.fail('a blocked plan has steps');
-      return;
+      break;
     }
+    return false;
   }
 
   /** Alternating between two images would never end. */

@@ -4,7 +4,9 @@ import type { Engine, Plan } from '../../reconciler/contract.ts';
 import type { SimulatedNode } from '../simulator/node.ts';
 import { disturbances, type Moment, nodeDisturbances } from './faults.ts';
 import { forgotten, HistoryRunner, replaced, undone } from './history-runner.ts';
+import { finish, rest } from './invariants.ts';
 import { addNodes, survivesAsForecast } from './node-loss.ts';
+import { operationsOf, reverted } from './operations.ts';
 
 /**
  * Property-based tests of a simulated cluster. Faults and edits are mixed with reconciles that use the engine's real
@@ -43,6 +45,10 @@ export interface HistoryOptions<Spec, Actions extends Scenario<Spec> = Scenario<
   mayBeginEmpty?: true;
   /** Things also happen between a plan and its steps. */
   hasSurprises?: true;
+  /** Histories also draw what operations.ts lists: requests, windows, approval, bad edits and reverts. */
+  drawsOperations?: true;
+  /** Those that this database's simulator cannot follow. */
+  without?: string[];
   /** What else can happen, to this database alone. */
   disturbances?: Record<string, (scenario: Actions, pick: number) => void | Promise<void>>;
 }
@@ -63,9 +69,14 @@ export async function runHistories<Spec, Actions extends Scenario<Spec>>(
     ...scenarios.edits,
     ...scenarios.disturbances,
   });
+  const drawn = operationsOf(scenarios);
   const moment: fc.Arbitrary<Moment> = fc.record({
     what: fc.oneof(
       { weight: 2, arbitrary: fc.constantFrom(...happenings) },
+      {
+        weight: drawn.length > 0 ? 1 : 0,
+        arbitrary: fc.constantFrom(reverted, reverted, reverted, ...drawn),
+      },
       { weight: 4, arbitrary: fc.constant('tick') },
       { weight: 5, arbitrary: fc.constant('pass') },
       { weight: 1, arbitrary: fc.constant('interrupted pass') },
@@ -77,6 +88,8 @@ export async function runHistories<Spec, Actions extends Scenario<Spec>>(
   const scenario = fc.record({
     spec: scenarios.spec,
     hasLocalVolumes: fc.boolean(),
+    /** Most operations need a cluster that has worked. */
+    isSettled: drawn.length > 0 ? fc.boolean() : fc.constant(false),
     /** Ticks and reconciles before the first fault. */
     head: fc.integer({ min: 0, max: 20 }),
     moments: fc.array(moment, { maxLength: 60, size: 'max' }),
@@ -89,14 +102,15 @@ export async function runHistories<Spec, Actions extends Scenario<Spec>>(
     );
   };
   await fc.assert(
-    fc.asyncProperty(scenario, async ({ spec, hasLocalVolumes, head, moments }) => {
+    fc.asyncProperty(scenario, async ({ spec, hasLocalVolumes, isSettled, head, moments }) => {
       const runner = new HistoryRunner(scenarios, spec);
       addNodes(runner.scenario.node, hasLocalVolumes);
-      for (let count = 0; count < head; count++)
+      if (isSettled) await rest(runner);
+      for (let count = 0; count < (isSettled ? 0 : head); count++)
         await runner.tell({ what: count % 2 ? 'tick' : 'pass', pick: 0, ticks: 0 });
       for (const each of moments) await runner.tell(each);
       runner.scenario.node.machines.restoreAll();
-      await runner.end();
+      await finish(runner);
     }),
     {
       seed,

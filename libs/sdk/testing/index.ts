@@ -19,3 +19,5 @@ export { runHistories } from '../../members/testing/random-histories.ts';
 export { scenarioWith } from '../../members/testing/scenario.ts';
 export { assertInTime, assertReturnsWithTls } from '../../members/testing/tls-migration.ts';
 export type { Engine } from '../../reconciler/contract.ts';
+export { testInterruptions } from '../../members/testing/interruptions.ts';
+export type { HistoryOptions } from '../../members/testing/random-histories.ts';

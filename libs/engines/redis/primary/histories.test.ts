@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { labels, resourceTypes } from '../../../kube/object.ts';
 import { simulatedNode } from '../../../members/simulator/node.ts';
 import { runsAsAsked } from '../../../members/testing/default-history.ts';
+import { testInterruptions } from '../../../members/testing/interruptions.ts';
 import { type HistoryOptions, runHistories } from '../../../members/testing/random-histories.ts';
 import { restoredFrom } from '../../../members/testing/restored.ts';
 import { modeOf, onlyTls } from '../../../members/tls/modes.ts';
@@ -17,6 +18,7 @@ const versions = ['7.0.15', '7.0.16', '8.0.2'];
 
 const scenariosOf = (isRestored: boolean): HistoryOptions<RedisSpec> => ({
   file: 'libs/engines/redis/primary/histories.test.ts',
+  drawsOperations: true,
   hasSurprises: true,
   mayBeginEmpty: true,
   spec: fc
@@ -68,3 +70,5 @@ test('under random faults, there is one primary and no write acknowledged by a r
 
 test("a restored cluster never has a primary that lacks the backup's data", () =>
   runHistories(scenariosOf(true), 60));
+
+testInterruptions(scenariosOf(false), redisSpec.parse({ version: versions[0], shards: 1, replicas: 2 }));

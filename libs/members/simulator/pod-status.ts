@@ -1,0 +1,50 @@
+import type { KubeCondition, KubeObject } from '../../kube/object.ts';
+import { type Pod, uidOf } from './pod.ts';
+
+/** What the simulated kubelet reports of a scheduled pod. */
+
+/** `unmounted`: a volume is missing, so no container starts. */
+export type Flaw = 'refused' | 'unschedulable' | 'unmounted' | 'crashing' | 'sidecarsFailing';
+
+export function podStatus(
+  pod: Pod,
+  member: { name: string; ready: boolean },
+  flaw: Flaw | undefined,
+  time: string,
+): NonNullable<Pod['status']> {
+  const conditionOf = (type: string, holds: boolean, more: object = {}): KubeCondition => {
+    const status = holds ? 'True' : 'False';
+    const same = pod.status?.conditions?.find((each) => each.type === type && each.status === status);
+    return { type, status, lastTransitionTime: same?.lastTransitionTime ?? time, ...more } as KubeCondition;
+  };
+  const sidecar =
+    flaw === 'sidecarsFailing'
+      ? { ready: false, state: { waiting: { reason: 'CrashLoopBackOff' } } }
+      : { ready: true };
+  const containerStatuses = [
+    member,
+    ...pod.spec.containers
+      .filter(({ name }) => name !== member.name)
+      .map(({ name }) => ({ name, ...sidecar })),
+  ];
+  const conditions = [
+    conditionOf(
+      'Ready',
+      containerStatuses.every(({ ready }) => ready),
+    ),
+    conditionOf('PodScheduled', true),
+    // It was resized to more than its node has.
+    ...(flaw === 'unschedulable' ? [conditionOf('PodResizePending', true, { reason: 'Infeasible' })] : []),
+  ];
+  return { conditions, containerStatuses };
+}
+
+export const failedMount = (pod: Pod): KubeObject => ({
+  apiVersion: 'v1',
+  kind: 'Event',
+  metadata: { namespace: pod.metadata.namespace ?? '', name: pod.metadata.name, uid: `event-${uidOf(pod)}` },
+  involvedObject: { uid: uidOf(pod) },
+  type: 'Warning',
+  reason: 'FailedMount',
+  message: 'the source of a volume was not found',
+});

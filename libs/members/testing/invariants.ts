@@ -1,0 +1,63 @@
+import type { Plan } from '../../reconciler/contract.ts';
+import type { Pod } from '../simulator/pod.ts';
+import type { AnyRunner } from './history-runner.ts';
+import { memberPods, revert, revertAll, stopped } from './operations.ts';
+
+/** What must hold at the end of a history with operations: repair comes first, and every edit can be taken back. */
+
+const holds = ({ status }: Plan, wanted: string): boolean =>
+  status?.conditions.some(({ type, status: held }) => type === wanted && held === 'True') === true;
+
+const maxReconciles = 600;
+
+/** After this many reconciles without a step, only the clock can change anything. */
+const stillReconciles = 12;
+
+/** Longer than any deadline of a plan. */
+const patienceMinutes = 12;
+
+async function until(runner: AnyRunner, isReached: (plan: Plan) => boolean): Promise<boolean> {
+  const { node, violations } = runner.scenario;
+  for (
+    let count = 0, still = 0;
+    count < maxReconciles && still < stillReconciles + patienceMinutes;
+    count++
+  ) {
+    node.tick();
+    const plan = await runner.pass();
+    runner.assertNone(violations());
+    if (isReached(plan)) return true;
+    still = plan.steps.length === 0 ? still + 1 : 0;
+    if (still > stillReconciles) node.skip(60_000);
+  }
+  return false;
+}
+
+/** Reconciles until nothing is left to do. Returns whether the cluster is healthy then. */
+export const rest = (runner: AnyRunner): Promise<boolean> => until(runner, () => runner.isIdle);
+
+/** Reconciles until the cluster is available and every member runs, whatever edits and requests are in force. */
+export const heal = (runner: AnyRunner): Promise<boolean> =>
+  until(runner, (plan) => {
+    const isServing = ({ status }: Pod): boolean => Object(status?.containerStatuses?.[0]).ready === true;
+    return (
+      holds(plan, 'Available') && !holds(plan, 'Recovering') && (memberPods(runner) as Pod[]).every(isServing)
+    );
+  });
+
+/** Heals the cluster with its operations in force, reverts them, and expects the goal. */
+export async function finish(runner: AnyRunner): Promise<void> {
+  if (runner.begun.size === 0 && !runner.hasWorked) return void (await runner.end());
+  runner.calm();
+  if (runner.begun.has(stopped)) await revert(runner, stopped);
+  const inForce = [...runner.begun.keys()];
+  const isHeldUp = inForce.length > 0 && !(await heal(runner)) && !holds(await runner.pass(), 'Stopped');
+  await revertAll(runner);
+  const isHealthy = await rest(runner);
+  if (!(await runner.end()) || !isHealthy) return;
+  if (isHeldUp) runner.fail(`repair has waited for the revert of ${inForce.join(', ')}`);
+  const flawed = (memberPods(runner) as Pod[]).find((pod) => runner.scenario.node.disturbances.flawOf?.(pod));
+  // A member that cannot be spared is not restarted, which that condition reports.
+  if (flawed && holds(await runner.pass(), 'SpecApplied'))
+    runner.fail(`${flawed.metadata.name} keeps a reverted edit`);
+}
