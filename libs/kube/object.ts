@@ -158,6 +158,8 @@ export const labels = {
   group: 'quorate.io/group',
   /** The member's role, e.g. `primary`, if a Service selects by it. */
   role: 'quorate.io/role',
+  /** On members, while a sidecar would take them out of their Services. */
+  serving: 'quorate.io/serving',
   /** When a retained PVC expires. See libs/members/storage/keep-until.ts. */
   keepUntil: 'quorate.io/keep-until',
 } as const;

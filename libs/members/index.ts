@@ -1,9 +1,9 @@
 /** The pure part of what engines share, so a planner may import it. runtime.ts has the part that does I/O. Both are public API. */
 
+export { planned } from './arbiter/classes.ts';
 export { clusterBackup } from './backup/spec.ts';
 export { type Facts, isKept, type PodFact, type PvcFact } from './facts/facts.ts';
 export { majorityOf } from './facts/serving.ts';
-export { planned } from './maintenance/hold.ts';
 export { memberHost, memberName, memberNumber } from './names.ts';
 export { ensuringObjects } from './objects/ensure.ts';
 export { giveRole, takeRole } from './objects/role-labels.ts';

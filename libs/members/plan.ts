@@ -1,64 +1,40 @@
-import type { Blocked, ClusterStatus, Plan, Reason } from '../reconciler/contract.ts';
-import { userBindingSteps } from './auth/user-bindings.ts';
-import { archiverSteps } from './backup/archiving.ts';
-import { finderSteps, initialData } from './backup/initial-data.ts';
+import type { Blocked, Plan, Reason } from '../reconciler/contract.ts';
+import { guard } from './arbiter/classes.ts';
+import { arbitrate, type Turn } from './arbiter/order.ts';
+import { consult, declaresClasses } from './arbiter/runbook.ts';
+import { operationsOf, sharedWaiting } from './arbiter/status.ts';
 import { nextBackupMs, withBackup } from './backup/schedule.ts';
 import { invalidTimes, nextRestartMs } from './commands/restart.ts';
-import { withStart } from './commands/start.ts';
-import { stopped, stopRefused } from './commands/stop.ts';
-import { switchoverRequest } from './commands/switchover.ts';
+import { stopped } from './commands/stop.ts';
 import type { Facts } from './facts/facts.ts';
-import { withHold } from './maintenance/hold.ts';
-import { pendingWork } from './maintenance/pending.ts';
-import { ensureMetricsPassword } from './monitoring/login.ts';
-import { type Replacements, type Replacing, replacementsIn } from './nodes/replace.ts';
-import { drainable, enoughServe, type Survives } from './nodes/survival.ts';
-import { annotateZones } from './nodes/zone.ts';
-import { ensureInheritedMetadata } from './objects/inherited-metadata.ts';
-import { ensureNetworkPolicy } from './objects/network-policy.ts';
-import type { Rules } from './rules.ts';
+import { dueVersion, windowOf, withWindow } from './maintenance/hold.ts';
+import { maintenancePending } from './maintenance/pending.ts';
+import { replacementsIn } from './nodes/replace.ts';
+import { drainable, enoughServe } from './nodes/survival.ts';
+import type { Operation } from './operation.ts';
+import { withRollout } from './rollout/rollout.ts';
+import { trialDueMs } from './rollout/trial.ts';
 import { sizeRefused } from './situations/bootstrap.ts';
-import { recordWorkingConfig, tryConfig, withTrial } from './situations/config-rollback.ts';
+import { tryConfig } from './situations/config-rollback.ts';
 import { goneDecision } from './situations/deletion.ts';
 import { sharedFieldsRefused } from './situations/invalid-spec.ts';
-import { withSource } from './source/plan.ts';
-import { sourceSteps } from './source/pod.ts';
-import { isOpen } from './state.ts';
+import { sourceDueMs } from './source/plan.ts';
 import { inNamespace } from './status/advice.ts';
 import { composeStatus } from './status/compose.ts';
-import { type Cause, degraded } from './status/degraded.ts';
+import { degraded } from './status/degraded.ts';
 import { statusOf } from './status/status.ts';
-import { deleteExpiredPvcs } from './storage/keep-until.ts';
-import { withMigration } from './storage/migration.ts';
-import { ensurePvcs, withState } from './storage/pvc-retention.ts';
+import { withOutgoing } from './storage/migration.ts';
 import { unissuedCause } from './tls/certificates.ts';
-import { type Choice, type Decided, type Situation, type World, worldOf } from './world.ts';
+import { withUpkeep } from './upkeep.ts';
+import { type Decided, type World, worldOf } from './world.ts';
 
-/** The operational logic of a database, which complements its `Rules`. */
-export interface Operation<
-  Spec,
-  MemberStatus,
-  Where extends World<Spec, MemberStatus> = World<Spec, MemberStatus>,
-> extends Replacing<Where> {
-  rules: Rules<Spec, MemberStatus>;
-  /** Combines the members' answers into one view. If absent, situations read the individual answers. */
-  see?(world: World<Spec, MemberStatus>): Where;
-  /** The first situation that applies decides. The last must always apply. */
-  runbook: Situation<Where>[];
-  /** The default reports which members are available. */
-  status?(world: Where, reason: Reason, decided: Decided): ClusterStatus;
-  /** Problems that the database itself reports, most significant first. */
-  causes?(world: Where): Cause[];
-  /** By default, the cluster survives while `Rules.needed` members are available. */
-  survives?: Survives<Where>;
-}
+export type { Operation };
 
 /** How often an idle cluster's Secrets are reread. */
 const secretsReadMs = 10_000;
 
 /**
- * Pure. Unreadable objects and deletion are handled alike for all databases. Otherwise, the first matching situation
- * of the runbook decides.
+ * Pure. Unreadable objects and deletion are handled alike for all databases. All else is decided in arbiter/order.ts.
  */
 export const planBy =
   <Spec, MemberStatus, Where extends World<Spec, MemberStatus> = World<Spec, MemberStatus>>(
@@ -83,122 +59,78 @@ export const planBy =
     }
     // A cluster is deleted because its resource is, never because its spec is missing.
     if (spec === undefined) throw new Error('the resource exists, but there is no spec to plan for');
-    const { rules, see, status = statusOf, causes, survives = enoughServe } = operation;
+    const { rules, runbook, see, survives = enoughServe } = operation;
     const { resource } = facts;
-    const seen = withHold(worldOf(rules, spec, facts, resource, nowMs));
+    const seenWith = (given: unknown): World<Spec, MemberStatus> => {
+      const plain = withWindow(worldOf(rules, given as Spec, facts, resource, nowMs));
+      // 0.2.0 promised its engines that an upgrade which waits is not wanted yet.
+      return declaresClasses(runbook) ? plain : { ...plain, wantedVersion: dueVersion(plain) };
+    };
+    const understand = (plain: World<Spec, MemberStatus>): Where => (see ? see(plain) : (plain as Where));
+    const worldFor = (given: unknown): Where => understand(seenWith(given));
+    const seen = seenWith(spec);
     const tooSmall = sizeRefused(seen);
     if (tooSmall) return complete('InvalidSpec', tooSmall, undefined);
-    const understand = (plain: World<Spec, MemberStatus>): Where => (see ? see(plain) : (plain as Where));
-    const trial = tryConfig(understand(seen), (other) =>
-      understand(withHold(worldOf(rules, other, facts, resource, nowMs))),
-    );
-    const world = { ...trial.world, drainable: drainable(trial.world, survives) };
+    const config = tryConfig(understand(seen), worldFor);
+    const world = { ...withRollout(config.world, worldFor), drainable: drainable(config.world, survives) };
     const conflict = sharedFieldsRefused(world);
     if (conflict) return complete('InvalidSpec', conflict, undefined);
-    const replaced = replacementsIn(world, operation);
-    const held: Choice = trial.decided
-      ? ['SettingsChanged', trial.decided]
-      : withTrial(trial, choose(operation, world, replaced));
-    const pending = pendingWork(world, held, () =>
-      withTrial(trial, choose(operation, understand(worldOf(rules, world.spec, facts, resource, nowMs)))),
+    // Every kind has `spec.stopped`, also one whose runbook does not start with `opening`.
+    const stops = runbook.some(({ reason }) => reason === stopped.reason);
+    const { choice, waiting } = consult(
+      stops ? runbook : [guard(stopped), ...runbook],
+      withOutgoing(world, operation),
     );
-    const [reason, found] = pending.choice;
-    const decided = withBackup(world, found);
-    const { condition, requeueAfterMs = Number.POSITIVE_INFINITY } = degraded(world, [
-      ...(causes?.(world) ?? []),
-      ...replaced.causes,
-      ...invalidTimes(world),
-    ]);
-    // The data that a restore replaced may be the last good copy until the cluster has formed again.
-    const isFormed = isOpen(seen.notes) && !facts.resource.replacement;
-    const aside = isFormed ? deleteExpiredPvcs(facts, nowMs) : { steps: [], dueMs: Number.POSITIVE_INFINITY };
-    // Neither user Secrets nor a pending certificate trigger an event.
-    const isRead = world.template.users?.length || unissuedCause(world);
-    const secretsDueMs = isRead ? secretsReadMs : Number.POSITIVE_INFINITY;
-    const soon = Math.min(
-      ...[decided.requeueAfterMs ?? Number.POSITIVE_INFINITY, requeueAfterMs, aside.dueMs, secretsDueMs],
-      replaced.dueMs,
-    );
-    const { steps: own = [] } = decided;
-    // State is written to the PVCs as they were observed, so no earlier step may change them.
-    const isNoting = own.some(({ step }) => step === 'recordNotes');
-    const noted = isNoting ? withState(seen).map(({ name }) => name) : [];
-    const ofPvcs = ensurePvcs(seen).filter(({ subject }) => !noted.includes(subject ?? ''));
-    const steps = world.template.paused
-      ? own
-      : [
-          ...ofPvcs,
-          ...archiverSteps(seen),
-          ...sourceSteps(seen),
-          ...finderSteps(seen),
-          ...annotateZones(seen),
-          ...ensureMetricsPassword(seen),
-          ...own,
-          ...replaced.steps,
-          ...aside.steps,
-          ...userBindingSteps(world, held[0]),
-          // They annotate the resource, which would fail the precondition of recording state.
-          ...ensureNetworkPolicy(world),
-          ...ensureInheritedMetadata(world),
-        ];
-    const isProven = reason === 'Healthy' && steps.length === 0 && !world.template.paused;
-    const blocked = decided.blocked && {
-      ...decided.blocked,
-      action: inNamespace(decided.blocked.action, facts.namespace),
-    };
-    const due = {
-      ...decided,
-      ...(blocked && { blocked }),
-      steps: isProven ? recordWorkingConfig(world) : steps,
-      ...(Number.isFinite(soon) && { requeueAfterMs: soon }),
-    };
-    const dueAtMs = Math.min(
-      ...[nextBackupMs(world), nextRestartMs(world), pending.dueAtMs, decided.dueAtMs].map(
-        (dueMs) => dueMs ?? Number.POSITIVE_INFINITY,
-      ),
-    );
-    const shown = composeStatus(
-      { ...operation, survives },
-      {
-        ...{ seen, world, choice: [reason, decided], report: status(world, reason, decided) },
-        ...{ degraded: condition, maintenance: pending.conditions, refusedConfig: trial.blocked },
-      },
-    );
-    return { ...complete(reason, due, shown), ...(Number.isFinite(dueAtMs) && { dueAtMs }) };
+    const ruling = { choice, waiting: [...waiting, ...sharedWaiting(world, operation, choice)] };
+    return planOf(seen, { world, operation, ruling, config, replacements: replacementsIn(world, operation) });
   };
 
-/** The runbook's decision, unless something that all engines share overrides it. */
-function choose<Spec, MemberStatus, Where extends World<Spec, MemberStatus>>(
-  operation: Operation<Spec, MemberStatus, Where>,
-  world: Where,
-  { decided: replacement }: Replacements = replacementsIn(world, operation),
-): Choice {
-  const { runbook, status = statusOf } = operation;
-  if (replacement) return ['MemberReplaced', replacement];
-  // Every kind has `spec.stopped`, also one whose runbook does not start with `opening`.
-  const stops = runbook.some(({ reason }) => reason === stopped.reason);
-  const found = withMigration(world, operation, (where) =>
-    classify(stops ? runbook : [stopped, ...runbook], where),
+/** The arbiter's choice, with the upkeep and the status. `seen` is the world before the engine's `see`. */
+function planOf<Where extends World>(seen: World, turn: Turn<Where>): Plan {
+  const { world, operation, ruling, replacements, config } = turn;
+  const { status = statusOf, causes, survives = enoughServe } = operation;
+  const choice = arbitrate(turn);
+  const [reason, decided] = [choice[0], withBackup(world, choice[1])];
+  const problems = degraded(world, [
+    ...(causes?.(world) ?? []),
+    ...replacements.causes,
+    ...invalidTimes(world),
+  ]);
+  const upkeep = withUpkeep(seen, turn, [reason, decided]);
+  const requeueAfterMs = earliest(
+    ...[decided.requeueAfterMs, problems.requeueAfterMs, upkeep.dueMs, replacements.dueMs],
+    ...[trialDueMs(world), sourceDueMs(world)],
+    // Neither user Secrets nor a pending certificate trigger an event.
+    world.template.users?.length || unissuedCause(world) ? secretsReadMs : undefined,
   );
-  const initial = initialData(world, found);
-  if (initial) return initial;
-  const [reason, decided] = withSource(
-    world,
-    withStart(world, found, () => status(world, ...found)),
+  const dueAtMs = earliest(
+    nextBackupMs(world),
+    nextRestartMs(world),
+    windowOf(world)?.untilMs,
+    decided.dueAtMs,
   );
-  const refusal = reason === 'Healthy' && stopRefused.decide(world);
-  return (
-    switchoverRequest(world, decided) ??
-    (refusal ? [stopRefused.reason, { ...decided, ...refusal }] : [reason, decided])
+  const shown = composeStatus(
+    { ...operation, survives },
+    {
+      ...{ seen, world, choice: [reason, decided], report: status(world, reason, decided) },
+      degraded: problems.condition,
+      maintenance: maintenancePending(world, { ...ruling, choice }),
+      operations: operationsOf(choice, ruling.waiting),
+      refusedConfig: config.blocked,
+    },
   );
+  const { blocked } = decided;
+  return {
+    ...complete(reason, { ...decided, steps: upkeep.steps }, shown),
+    ...(blocked && { blocked: { ...blocked, action: inNamespace(blocked.action, world.cluster.namespace) } }),
+    ...(requeueAfterMs !== undefined && { requeueAfterMs }),
+    ...(dueAtMs !== undefined && { dueAtMs }),
+  };
 }
 
-function classify<Where>(runbook: Situation<Where>[], world: Where): Choice {
-  for (const { reason, decide } of runbook) {
-    const decided = decide(world);
-    if (decided) return [reason, decided];
-  }
-  throw new Error('the last situation of a runbook must always apply');
+function earliest(...times: (number | undefined)[]): number | undefined {
+  const first = Math.min(...times.flatMap((time) => time ?? []));
+  return Number.isFinite(first) ? first : undefined;
 }
 
 /** Remedies, by error code. */

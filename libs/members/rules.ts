@@ -98,6 +98,10 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   binding?: BindingDialect;
   /** Where `spec.monitoring` gets its metrics. Without it, the template must have a port named `metrics`. */
   metrics?: MetricsSource;
+  /** The spec fields that shape a pod, besides `pod`, `monitoring`, `image` and `config`. See rollout/target.ts. */
+  podFields?: string[];
+  /** The `start` of a member that returns with its data, for a dry run of its pod. Defaults to `[]`. */
+  returningStart?: Start;
   /** How the process of a member is started. */
   process(member: NewMember<Spec, Start>): MemberProcess;
 }
@@ -179,6 +183,8 @@ export interface Template {
   issuesFor?: { domain: string } | undefined;
   /** Clients also reach pods that are not ready. */
   leadsToUnready?: boolean;
+  /** The shared part sets it, see objects/serving-labels.ts. */
+  selectsServing?: boolean;
   /** External access and the port that members listen on for it, see objects/external-services.ts. */
   external?: (ExternalAccess & { port: number }) | undefined;
   /** `spec.externalAccess` of a database that advertises no external address. The shared part sets it. */

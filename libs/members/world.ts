@@ -1,4 +1,5 @@
 import type { Answer, Blocked, Reason, Step } from '../reconciler/contract.ts';
+import type { Obstacle, WorkClass } from './arbiter/table.ts';
 import { passwordLine } from './auth/password.ts';
 import {
   type Facts,
@@ -13,6 +14,7 @@ import {
 } from './facts/facts.ts';
 import { withMonitoring } from './monitoring/source.ts';
 import { type Cluster, memberName, memberNumber } from './names.ts';
+import type { Rollout } from './rollout/target.ts';
 import type { Rules, Template } from './rules.ts';
 import { type SharedSpec, sharedOf } from './spec/cluster-fields.ts';
 import type { StoredState } from './state.ts';
@@ -45,6 +47,10 @@ export interface World<Spec = any, MemberStatus = any, Stored extends StoredStat
   outgoing?: string;
   /** Planned disruptions must wait for a maintenance window, see maintenance/hold.ts. */
   isHeld?: true;
+  /** The version that all members run. `undefined` during an upgrade. */
+  runningVersion?: string | undefined;
+  /** An edit of the pods that has not worked on all members yet. */
+  rollout?: Rollout;
   nowMs: number;
 }
 
@@ -58,7 +64,18 @@ export interface Decided {
   /** When the next time-based action is due, in Unix milliseconds. */
   dueAtMs?: number;
   blocked?: Blocked;
+  /** Overrides the class of its situation. */
+  class?: WorkClass;
+  /** It can only wait, and the situations after it do not depend on it. So it is reported, and they go on. */
+  waitsFor?: Obstacle | 'user';
+  /** All its steps were added by `amending`. */
+  hasOnlyUpkeep?: boolean;
+  /** It records the first members of a new cluster. */
+  bootstraps?: true;
 }
+
+export const hasOwnSteps = ({ steps = [], hasOnlyUpkeep }: Decided): boolean =>
+  steps.length > 0 && !hasOnlyUpkeep;
 
 /** A decision with the reason of its situation. */
 export type Choice = [reason: Reason, decided: Decided];
@@ -66,8 +83,32 @@ export type Choice = [reason: Reason, decided: Decided];
 /** One runbook rule. It returns `undefined` if it does not apply. */
 export interface Situation<Where = World> {
   reason: Reason;
+  /** Declared in the runbook, see arbiter/classes.ts. */
+  class?: WorkClass;
   decide(world: Where): Decided | undefined;
 }
+
+/** Adds upkeep, such as role labels, to whatever these situations decide. */
+export const amending = <Where>(
+  situations: Situation<Where>[],
+  amend: (world: Where, decided: Decided) => Decided,
+): Situation<Where>[] =>
+  situations.map((situation) => ({
+    ...situation,
+    decide(world) {
+      const decided = situation.decide(world);
+      return decided && { ...amend(world, decided), hasOnlyUpkeep: !hasOwnSteps(decided) };
+    },
+  }));
+
+/** The situation applies only while `holds`. */
+export const onlyIf = <Where>(
+  holds: (world: Where) => unknown,
+  situation: Situation<Where>,
+): Situation<Where> => ({
+  ...situation,
+  decide: (world) => (holds(world) ? situation.decide(world) : undefined),
+});
 
 /**
  * Uses the first situation's decision. If that only waits, it takes the steps of the first other situation that

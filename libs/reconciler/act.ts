@@ -17,7 +17,8 @@ export async function act(
   const records: StepRecord[] = [];
   let error: Decision['error'];
   let stopped = false;
-  for (const { step, subject, why, args, independent = false } of steps) {
+  let disruptions = 0;
+  for (const { step, subject, why, args, independent = false, disruptive } of steps) {
     const reported = { step, ...(subject !== undefined && { subject }), why };
     if (stopped) {
       records.push({ ...reported, outcome: 'skipped', durationMs: 0 });
@@ -26,6 +27,9 @@ export async function act(
     const startedMs = now();
     try {
       checkHeld(context.signal);
+      // Only a new observation can show that the cluster has survived the first one.
+      if (disruptive && ++disruptions > 1)
+        throw new Error(`${step} is refused: it is the second disruptive step of one plan`);
       const action = engine.steps[step];
       if (!action) throw new Error(`engine ${engine.name} has no step ${step}`);
       const result = await action(args, context);

@@ -29,7 +29,7 @@ export const requiresApproval = ({ metadata }: KubeObject): boolean =>
   metadata.annotations?.[approvalAnnotations.approval] === 'required';
 
 /** Whether the spec needs approval first. A deletion, a pause and an invalid spec do not. */
-function isPending(planner: Planner, resource: KubeObject): boolean {
+export function isPending(planner: Planner, resource: KubeObject): boolean {
   if (!requiresApproval(resource) || resource.metadata.deletionTimestamp !== undefined) return false;
   const wanted = parsed(planner, resource['spec']) as { paused?: boolean } | undefined;
   if (wanted === undefined || wanted.paused) return false;
@@ -78,7 +78,9 @@ export function rule(planner: Planner, resource: KubeObject, facts: unknown, pla
   const hash = planHash(planner, resource, facts);
   const accepted = acceptedSpec(planner, resource);
   const isApproved = annotations[approvalAnnotations.approvedPlan] === hash;
-  if (isApproved || (accepted === undefined && isInPlace(plan))) {
+  // Without an accepted spec, the plan is the edit's own.
+  const isRefused = accepted === undefined && isDatabase(planner) && plan.blocked && !plan.status;
+  if ((isApproved && !isRefused) || (accepted === undefined && isInPlace(plan))) {
     const why = isApproved
       ? `plan ${hash} is approved`
       : 'approval is required from now on, and the spec is in place';

@@ -16,6 +16,16 @@ export const approvalRequired = 'ApprovalRequired';
  * Whether a plan rule or a non-retryable error blocks the cluster. `undefined` if this reconcile could not tell. Pure.
  */
 export function blockedStateOf(decision: Decision): BlockedState | undefined {
+  const [state, held] = [firstBlock(decision), decision.approval?.blocked];
+  if (!held || decision.approval?.hash === undefined || typeof state !== 'object' || state.blocked === held)
+    return state;
+  // The edit that waits may be the way out, so its command comes first.
+  const { rule, evidence, action } = state.blocked;
+  const edit = `an edit awaits approval (${held.evidence}): ${held.action}`;
+  return { ...state, blocked: { rule, evidence, action: `${edit}; or ${action}` } };
+}
+
+function firstBlock(decision: Decision): BlockedState | undefined {
   const { plan, approval, error } = decision;
   const refused = error && refusalOf(error);
   if (refused) return refused;

@@ -128,6 +128,8 @@ export interface Observed<Spec = unknown, Facts = unknown> {
   facts: Facts;
   /** Every Kubernetes object that was read for the facts. */
   objects: KubeObject[];
+  /** The real API server's verdict on a new pod. Without it, all are admitted. */
+  dryRunCreate?: Kube['dryRunCreate'];
   nowMs: number;
 }
 

@@ -4,6 +4,7 @@ import { approvalRequired, type BlockedState, blockedStateOf, failing } from './
 import type { Condition, Reason } from './contract.ts';
 import type { Decision } from './decision.ts';
 import { type Failovers, nextFailovers } from './failovers.ts';
+import type { OperationStatus } from './operations.ts';
 import { readinessOf } from './readiness.ts';
 
 /** Minimum time before a reworded error replaces the one in the status. */
@@ -81,12 +82,26 @@ export function nextStatus(
   const next = {
     ...(wanted ?? rest),
     ...health,
+    ...withHeldOperation(planned),
     ...(failovers && { failovers }),
     observedGeneration,
     conditions,
     ...(blocked && { blocked }),
   };
   return isDeepStrictEqual(next, current) ? undefined : next;
+}
+
+function withHeldOperation(planned: Decision | undefined): { operations?: OperationStatus[] } {
+  const { blocked, reason } = planned?.approval ?? {};
+  // Only a database has health, and that field.
+  if (!blocked || !planned?.health) return {};
+  const others = (planned.plan?.status?.['operations'] ?? []) as OperationStatus[];
+  return {
+    operations: [
+      ...others,
+      { reason: reason ?? approvalRequired, class: 'change', waitsFor: reason ? 'user' : 'approval' },
+    ],
+  };
 }
 
 /** The plan is for the accepted spec, and the condition is read as being about the edited one. */

@@ -184,6 +184,10 @@ export const sharedReasons = {
     Rolling: 'A rolling update is in progress.',
     RollingUpgrade: 'Not all members run the target version yet.',
     SettingsChanged: 'A configuration is being applied, recorded as working or rolled back.',
+    PodSpecOnTrial: 'One member has the edited pod spec. The next one gets it once that pod works.',
+    PodSpecRefused:
+      'The API server refuses the edited pod, or a member does not work with it. Members run with the last pod spec that worked.',
+    PasswordRestored: 'The Secret `<name>-password` was deleted, and is restored from its copy.',
     SettingsRefused:
       'The new configuration was rejected or crashed a member. The previous values stay in force.',
     UnknownVersion: 'This Quorate release does not know the version.',

@@ -15,6 +15,7 @@ import {
 import { act, checkHeld, describeFailure } from './act.ts';
 import { inForce, type Ruling, requiresApproval, rule } from './approval.ts';
 import { type Elsewhere, elsewhere, mainChannel } from './channel.ts';
+import { withCommandsOf } from './command-fields.ts';
 import type { Engine, Plan } from './contract.ts';
 import { decide } from './decide.ts';
 import { type Approval, type Decision, decisionFormat } from './decision.ts';
@@ -164,7 +165,18 @@ export async function planInForce<Planned extends { plan: Plan }>(
   if (instead) return { ...(await planFor(instead)), refusal: invalid };
 
   const edited = fit(stored);
-  const planned = { ...(await planFor(inForce(engine, edited))), edited };
+  const current = inForce(engine, edited);
+  // The planner judges an edit that awaits approval, so that no refused spec is ever accepted.
+  const judged =
+    current !== edited && isDatabase(engine)
+      ? (await planFor(withCommandsOf(engine, edited, current))).plan
+      : undefined;
+  if (judged?.blocked && !judged.status)
+    return {
+      ...(await planFor(current)),
+      refusal: refusedEdit(judged.reason, judged.blocked.evidence, judged.blocked.action),
+    };
+  const planned = { ...(await planFor(current)), edited };
   // A plan without a status refuses the spec as a whole, e.g. for the limits of its preset.
   const { reason, status, blocked } = planned.plan;
   const accepted = blocked && !status && !isAccepted(edited) && withAcceptedSpec(engine, edited);

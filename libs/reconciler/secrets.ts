@@ -6,7 +6,11 @@ import { createHmac } from 'node:crypto';
  */
 
 /** Annotations with a copy of the spec, as text. */
-const specCopies = ['kubectl.kubernetes.io/last-applied-configuration', 'quorate.io/accepted-spec'];
+const specCopies = [
+  'kubectl.kubernetes.io/last-applied-configuration',
+  'quorate.io/accepted-spec',
+  'quorate.io/rollout',
+];
 
 /**
  * Replaces each non-empty secret with a keyed digest. Changes stay visible, but guesses cannot be tested without the

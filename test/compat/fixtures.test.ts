@@ -90,7 +90,7 @@ describe('recordings', () => {
   });
 });
 
-const upkeep = ['takeClaim', 'setLabels', 'recordNotes', 'applyService', 'applyBudget'];
+const upkeep = ['takeClaim', 'setLabels', 'recordNotes', 'recordRollout', 'applyService', 'applyBudget'];
 
 /** The fixture's objects in their own API. Members and Secrets are as in its last record of a healthy cluster. */
 function adopted(fixture: Fixture, change: (resource: KubeObject, all: KubeObject[]) => void = () => {}) {

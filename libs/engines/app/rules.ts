@@ -7,6 +7,7 @@ export const appRules: Rules<AppSpec, AppStatus> = {
   name: 'app',
   resource: appResource,
   firstNumber: 0,
+  podFields: ['command', 'ready', 'ports'],
   mostMembers: maxMembers,
   isGapless: true,
   role: ({ role }) => (role?.ok && role.value.exitCode === 0 && role.value.words) || undefined,

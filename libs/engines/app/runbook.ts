@@ -1,26 +1,31 @@
+import { owned } from '../../members/world.ts';
 import {
   badName,
+  change,
   correcting,
   dataFound,
   ensuringObjects,
   type Facts,
+  guard,
   healthy,
+  idle,
   imageCorrected,
   originDamaged,
   paused,
   planBy,
+  plannedUpdate,
   podFinished,
   predecessorLeft,
   pvcMissing,
   recordingState,
+  repair,
   rollingUpdate,
   type Situation,
   specCorrected,
   starting,
   stopping,
   waiting,
-} from '../../members/index.ts';
-import { owned } from '../../members/world.ts';
+} from '../../sdk/plan.ts';
 import { pvcsInTheWay } from './backup/restore.ts';
 import type { AppStatus } from './facts.ts';
 import type { AppSpec } from './resource.ts';
@@ -50,16 +55,28 @@ const planAs = (ordered: (situations: Situation<World>[]) => Situation<World>[])
     // An App has no separate upgrade decision: the spec's image overrides the stored version.
     see: (world) => ({ ...world, template: { ...world.template, version: world.wantedVersion } }),
     runbook: [
-      paused,
-      badName,
-      predecessorLeft,
-      pvcsInTheWay,
-      dataFound,
-      originDamaged,
-      recordingState,
-      ...ensuringObjects([imageCorrected, specCorrected, pvcMissing, podFinished]),
+      guard(paused),
+      guard(badName),
+      guard(predecessorLeft),
+      guard(pvcsInTheWay),
+      guard(dataFound),
+      guard(originDamaged),
+      guard(recordingState),
+      ...ensuringObjects([
+        repair(imageCorrected),
+        repair(specCorrected),
+        repair(pvcMissing),
+        repair(podFinished),
+      ]),
       ...ensuringObjects(
-        ordered([starting, stopping, correcting, waiting, rollingUpdate, healthyWithRolePoll]),
+        ordered([
+          repair(starting),
+          change(stopping),
+          repair(correcting),
+          repair(waiting),
+          plannedUpdate(rollingUpdate),
+          idle(healthyWithRolePoll),
+        ]),
       ),
     ],
     causes: (world) => [...execForbidden(world), ...leaveRefused(world)],

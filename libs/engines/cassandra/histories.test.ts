@@ -76,4 +76,4 @@ function findable({ kube, disks }: SimulatedNode): Map<string, Disk> {
   return new Map([...disks()].filter(([name]) => !hidden.includes(name)));
 }
 
-testInterruptions(scenarios, cassandraSpec.parse({ members: 3 }));
+testInterruptions(scenarios, cassandraSpec.parse({ members: 3, storage: { class: 'first' } }));

@@ -28,6 +28,7 @@ export const cassandraRules: Rules<CassandraSpec, CassandraMemberStatus, Start> 
   sizesMemory: true,
   metrics,
   firstNumber: 1,
+  podFields: ['racks'],
   mostMembers: maxMembers,
   isLoaded: true,
   template,

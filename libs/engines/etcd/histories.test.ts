@@ -222,6 +222,7 @@ const scenarios: HistoryOptions<EtcdSpec, EtcdScenario> = {
       const planned = engine.plan(...given);
       broken.push(...namedInWordsAlone(planned));
       truth.isOutdated = false;
+      truth.isStopped = Object(given[0]).stopped;
       truth.ending = node.ending();
       const notes = node.kube.kept(etcdResourceType)[0]?.metadata.annotations?.[stateAnnotation];
       if (notes !== undefined && notes !== earlierNotes.at(-1)) earlierNotes.push(notes);
@@ -315,5 +316,9 @@ test('under random faults, no acknowledged data is lost, no step breaks quorum, 
 
 testInterruptions(
   scenarios,
-  etcdSpec.parse({ size: 3, version: '3.5.16', pod: { persistentVolumeClaimSpec: {} } }),
+  etcdSpec.parse({
+    size: 3,
+    version: '3.5.16',
+    pod: { persistentVolumeClaimSpec: { storageClassName: 'first' } },
+  }),
 );

@@ -1,4 +1,4 @@
-import { isKept } from '../../members/index.ts';
+import { isKept, type PodFact } from '../../members/index.ts';
 import { type PodUpdate, pendingUpdateOf } from '../../members/situations/rolling-update.ts';
 import type { Member, PodMember } from './topology.ts';
 import type { QuorateWorld } from './world.ts';
@@ -13,9 +13,21 @@ export interface OutdatedMember {
 export const outdatedMembers = (world: QuorateWorld): OutdatedMember[] =>
   world.membership.voters.flatMap((member) => {
     const { pod, assigned = '' } = member;
-    const update = pod && !pod.deleting && pendingUpdateOf(world, { ...pod, version: assigned });
+    const update =
+      pod &&
+      !pod.deleting &&
+      (pendingUpdateOf(world, { ...pod, version: assigned }) ?? pvcForStop(world, pod));
     return update ? [{ member: { ...member, pod }, update }] : [];
   });
+
+/** A new PVC spec normally applies only to new members. But a stop waits until every member has a PVC. */
+const pvcForStop = (
+  { shared, template }: QuorateWorld,
+  { claimName, version }: PodFact,
+): PodUpdate | undefined =>
+  shared?.stopped && template.claim && claimName === null
+    ? { because: 'spec.stopped needs a PVC', by: 'pod', version, class: 'request' }
+    : undefined;
 
 /** The pod must be recreated and has no PVC, so the member must be replaced. */
 export const isReplaced = ({ member, update }: OutdatedMember): boolean =>
@@ -31,7 +43,7 @@ export const losesPvc = ({ pod, claim }: Member): boolean =>
  */
 export function replaced(world: QuorateWorld): Member[] {
   const { voters } = world.membership;
-  if (voters.length < 3) return [];
+  if (voters.length < 3 && !world.shared?.stopped) return [];
   const outdated = outdatedMembers(world).filter(isReplaced);
   return voters.filter((voter) => losesPvc(voter) || outdated.some(({ member }) => member.id === voter.id));
 }

@@ -166,7 +166,7 @@ const conditionTypes =
   'same name. Blocked: Quorate cannot or will not proceed (one of its own rules, or QuotaExceeded, ' +
   'AdmissionRefused, WebhookFailed, SpecUnfit, Refused or Failing).';
 
-const { readyMembers, currentVersion, targetVersion, serviceName, binding, placement, selector } =
+const { readyMembers, currentVersion, targetVersion, serviceName, binding, placement, selector, operations } =
   memberStatus.shape;
 
 export const etcdStatus = observedStatus(conditionTypes).extend({
@@ -188,6 +188,7 @@ export const etcdStatus = observedStatus(conditionTypes).extend({
     .optional()
     .describe('Member names, by readiness.'),
   placement,
+  operations,
   ...healthFields,
   failovers: failoversField,
   selector,

@@ -17,6 +17,8 @@ export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
   authField: 'spec.password',
   switchesOver: true,
   firstNumber: 1,
+  podFields: ['repository'],
+  returningStart: { as: 'returning' },
   mostMembers: maxMembers,
   copiesSource: true,
   // Users of the coreos etcd-operator select by these.

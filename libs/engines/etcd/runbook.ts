@@ -1,5 +1,5 @@
-import { planBy } from '../../members/index.ts';
 import { withEnsuredObjects } from '../../members/objects/ensure.ts';
+import { amending, planBy, repair, repairOrRequest } from '../../sdk/plan.ts';
 import { alarmCauses } from './alarms.ts';
 import { withAccessWhileFull } from './database.ts';
 import type { MemberFact } from './facts.ts';
@@ -19,26 +19,22 @@ import type { QuorateWorld, Situation, World } from './world.ts';
 
 /** Situations that need a membership confirmed by a quorum. */
 const withQuorum = (situations: Situation<QuorateWorld>[]): Situation[] =>
-  situations.map(({ reason, decide }) => ({
-    reason,
+  situations.map(({ decide, ...situation }) => ({
+    ...situation,
     decide: ({ membership, ...world }) => membership && decide({ ...world, membership }),
   }));
 
 /** Situations of a bootstrapped cluster. Each also ensures the Services, PDB and labels. */
 const formed = (situations: Situation[]): Situation[] =>
-  situations.map(({ reason, decide }) => ({
-    reason,
-    decide(world) {
-      const decided = decide(world);
-      return decided && withEnsuredObjects(world, decided, minAvailable(world, decided.steps));
-    },
-  }));
+  amending(situations, (world, decided) =>
+    withEnsuredObjects(world, decided, minAvailable(world, decided.steps)),
+  );
 
 /** The etcd runbook, in order of precedence. Each situation plans a few steps, at most one of them disruptive. */
 const runbook: Situation[] = [
   ...bootstrap,
-  ...formed(withQuorum([...versionFirst, ...members, switchover, ...size])),
-  ...formed(noQuorum),
+  ...formed(withQuorum([...versionFirst, ...members.map(repair), repairOrRequest(switchover), ...size])),
+  ...formed(noQuorum.map(repair)),
 ];
 
 export const plan = planBy<EtcdSpec, MemberFact, World>({

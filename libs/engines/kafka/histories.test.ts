@@ -128,4 +128,4 @@ const scenarios: HistoryOptions<KafkaSpec> = {
 test('under random faults, no acknowledged message is lost, no restart blocks a partition, and members converge to the spec', () =>
   runHistories(scenarios, 60));
 
-testInterruptions(scenarios, kafkaSpec.parse({ members: 3 }));
+testInterruptions(scenarios, kafkaSpec.parse({ members: 3, storage: { class: 'first' } }));

@@ -32,6 +32,7 @@ export const kafkaRules: Rules<KafkaSpec, KafkaMemberStatus, Start> = {
   metrics,
   authField: 'spec.users',
   firstNumber: 1,
+  podFields: ['controllers'],
   mostMembers: maxMembers,
   copiesSource: true,
   isLoaded: true,

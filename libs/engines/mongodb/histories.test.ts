@@ -53,4 +53,4 @@ const scenarios: HistoryOptions<MongodbSpec, Scenario<MongodbSpec> & { simulator
 test('under random faults, the members converge to one replica set and no acknowledged write is lost', () =>
   runHistories(scenarios, 60));
 
-testInterruptions(scenarios, mongodbSpec.parse({ members: 3 }));
+testInterruptions(scenarios, mongodbSpec.parse({ members: 3, storage: { class: 'first' } }));

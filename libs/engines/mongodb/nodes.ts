@@ -37,3 +37,8 @@ export const switchover: Situation<World> = {
     };
   },
 };
+
+export function whyNoSwitchover(world: World): string | undefined {
+  if (switchover.decide(world)) return undefined;
+  return 'the target lags, has no vote or has priority 0, or the other members are no majority';
+}

@@ -81,4 +81,7 @@ const scenarios: HistoryOptions<MysqlSpec> = {
 test('under random faults, one group accepts writes and no acknowledged write is lost', () =>
   runHistories(scenarios, 60));
 
-testInterruptions(scenarios, mysqlSpec.parse({ members: 3 }));
+testInterruptions(
+  scenarios,
+  mysqlSpec.parse({ members: 3, volumeClaimTemplate: { spec: { storageClassName: 'first' } } }),
+);

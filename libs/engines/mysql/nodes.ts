@@ -37,3 +37,10 @@ export const switchover: Situation<World> = {
     };
   },
 };
+
+export function whyNoSwitchover(world: World): string | undefined {
+  if (switchover.decide(world)) return undefined;
+  return world.primary?.report.isMultiPrimary
+    ? 'the group is in multi-primary mode'
+    : 'a member is not ONLINE, or the target runs a later version than the primary';
+}

@@ -1,20 +1,3 @@
-import {
-  correctingDown,
-  ensuringObjects,
-  giveRole,
-  imageCorrected,
-  opening,
-  planBy,
-  podFinished,
-  pvcMissing,
-  returning,
-  type Situation,
-  specCorrected,
-  takeRole,
-  versionCorrected,
-  versionProven,
-} from '../../members/index.ts';
-import { planned } from '../../members/maintenance/hold.ts';
 import { allLost, runByAnother } from '../../members/situations/bootstrap.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
 import { configCorrected } from '../../members/situations/config.ts';
@@ -22,8 +5,34 @@ import { passwordChanging, passwordMissing } from '../../members/situations/pass
 import { awaitingClients } from '../../members/situations/tls.ts';
 import { usersUpdated } from '../../members/situations/users.ts';
 import { withoutUnusedTlsOption, withTlsMode } from '../../members/tls/modes.ts';
+import {
+  amending,
+  change,
+  correctingDown,
+  ensuringObjects,
+  finish,
+  giveRole,
+  guard,
+  idle,
+  imageCorrected,
+  opening,
+  planBy,
+  planned,
+  plannedUpdate,
+  podFinished,
+  pvcMissing,
+  repair,
+  repairOrChange,
+  repairOrRequest,
+  returning,
+  type Situation,
+  specCorrected,
+  takeRole,
+  versionCorrected,
+  versionProven,
+} from '../../sdk/plan.ts';
 import type { MysqlStatus } from './facts.ts';
-import { switchover, whyIrreplaceable } from './nodes.ts';
+import { switchover, whyIrreplaceable, whyNoSwitchover } from './nodes.ts';
 import type { MysqlSpec } from './resource.ts';
 import { mysqlRules, roles } from './rules.ts';
 import { bootstrapping, joining, notBootstrapped, scalingOut } from './situations/bootstrap.ts';
@@ -63,40 +72,36 @@ const healthy: Situation<World> = {
 
 /** Keeps the role labels, the recorded membership and scheduled events current in each of these situations. */
 const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
-  ensuringObjects(situations).map(({ reason, decide }) => ({
-    reason,
-    decide(world) {
-      const decided = decide(world);
-      const { primary, group } = world;
-      if (!decided || !primary) return decided;
-      // The stored state can be written only once per reconcile.
-      const isNoting = decided.steps?.some(({ step }) => step === 'recordNotes');
-      const steps = [
-        ...takeRole(world, roles.primary, [primary.pod]),
-        ...giveRole(roles.primary, primary.pod),
-        // A member outside the group has stale data.
-        ...takeRole(
-          world,
-          roles.replica,
-          group.map(({ pod }) => pod),
-        ),
-        ...group.filter((server) => server !== primary).flatMap(({ pod }) => giveRole(roles.replica, pod)),
-        ...(primary.report.isBeginning
-          ? [
-              bootstrapGroup(
-                world,
-                primary,
-                [],
-                'the group is bootstrapped; turning group_replication_bootstrap_group off',
-              ),
-            ]
-          : []),
-        ...(isNoting ? [] : recordGroup(world)),
-      ];
-      const all = [...steps, ...(decided.steps ?? []), ...(isClosed(world) ? [] : enableEvents(world))];
-      return all.length > 0 ? { ...decided, steps: all } : decided;
-    },
-  }));
+  amending(ensuringObjects(situations), (world, decided) => {
+    const { primary, group } = world;
+    if (!primary) return decided;
+    // The stored state can be written only once per reconcile.
+    const isNoting = decided.steps?.some(({ step }) => step === 'recordNotes');
+    const steps = [
+      ...takeRole(world, roles.primary, [primary.pod]),
+      ...giveRole(roles.primary, primary.pod),
+      // A member outside the group has stale data.
+      ...takeRole(
+        world,
+        roles.replica,
+        group.map(({ pod }) => pod),
+      ),
+      ...group.filter((server) => server !== primary).flatMap(({ pod }) => giveRole(roles.replica, pod)),
+      ...(primary.report.isBeginning
+        ? [
+            bootstrapGroup(
+              world,
+              primary,
+              [],
+              'the group is bootstrapped; turning group_replication_bootstrap_group off',
+            ),
+          ]
+        : []),
+      ...(isNoting ? [] : recordGroup(world)),
+    ];
+    const all = [...steps, ...(decided.steps ?? []), ...(isClosed(world) ? [] : enableEvents(world))];
+    return all.length > 0 ? { ...decided, steps: all } : decided;
+  });
 
 const usersChanged = usersUpdated<World, ReturnType<typeof mysqlSteps>>(
   ({ primary }) =>
@@ -105,40 +110,40 @@ const usersChanged = usersUpdated<World, ReturnType<typeof mysqlSteps>>(
 
 const runbook: Situation<World>[] = [
   ...opening({ after: { badName: runByAnother } }),
-  certificateFirst,
-  notBootstrapped,
-  passwordMissing,
-  settingsAwaited,
-  versionCorrected,
-  imageCorrected,
-  specCorrected,
-  configCorrected,
-  pvcMissing,
-  podFinished,
-  bootstrapping,
+  guard(certificateFirst),
+  guard(notBootstrapped),
+  guard(passwordMissing),
+  guard(settingsAwaited),
+  repair(versionCorrected),
+  repair(imageCorrected),
+  repair(specCorrected),
+  repair(configCorrected),
+  repair(pvcMissing),
+  repair(podFinished),
+  guard(bootstrapping),
   ...withRoleLabels([
-    allLost,
-    firstCopy,
-    groupLost,
-    splitBrain,
-    returning,
-    switchover,
-    withSettings(correctingDown),
-    versionProven,
-    scalingOut,
-    joining,
-    scalingIn,
-    whileWritable(usersChanged),
-    settingsApplied,
-    whileRotatable(passwordChanging),
-    settingsMissing,
-    unready,
-    rolling,
+    guard(allLost),
+    guard(firstCopy),
+    repair(groupLost),
+    guard(splitBrain),
+    repair(returning),
+    repairOrRequest(switchover),
+    repair(withSettings(correctingDown)),
+    finish(versionProven),
+    repairOrChange(scalingOut),
+    repair(joining),
+    change(scalingIn),
+    change(whileWritable(usersChanged)),
+    change(settingsApplied),
+    change(whileRotatable(passwordChanging)),
+    change(settingsMissing),
+    repair(unready),
+    plannedUpdate(rolling),
     whileWritable(planned(modeChanged)),
-    versionRefused,
-    awaitingClients,
-    fenced,
-    healthy,
+    change(versionRefused),
+    change(awaitingClients),
+    change(fenced),
+    idle(healthy),
   ]),
 ];
 
@@ -159,6 +164,7 @@ const planWithLines = planBy<MysqlSpec, MysqlStatus, World>({
   runbook,
   status: statusOf,
   whyIrreplaceable,
+  whyNoSwitchover,
 });
 
 export const plan: typeof planWithLines = (spec, facts, nowMs) =>

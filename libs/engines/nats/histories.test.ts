@@ -1,6 +1,11 @@
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { defaultHistory, type HistoryOptions, testInterruptions, runHistories } from '../../sdk/testing/index.ts';
+import {
+  defaultHistory,
+  type HistoryOptions,
+  runHistories,
+  testInterruptions,
+} from '../../sdk/testing/index.ts';
 import { engine } from './index.ts';
 import { type NatsSpec, natsSpec } from './resource.ts';
 import { natsRules } from './rules.ts';
@@ -32,4 +37,4 @@ const scenarios: HistoryOptions<NatsSpec> = {
 
 test('under random faults, the members converge to the spec', () => runHistories(scenarios, 60));
 
-testInterruptions(scenarios, natsSpec.parse({ members: 3 }));
+testInterruptions(scenarios, natsSpec.parse({ members: 3, storage: { class: 'first' } }));

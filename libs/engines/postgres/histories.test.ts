@@ -101,4 +101,4 @@ const scenarios: HistoryOptions<PostgresSpec> = {
 test('under random faults, there is one primary and no acknowledged write is lost', () =>
   runHistories(scenarios, 60));
 
-testInterruptions(scenarios, postgresSpec.parse({ members: 3 }));
+testInterruptions(scenarios, postgresSpec.parse({ members: 3, storage: { class: 'first' } }));

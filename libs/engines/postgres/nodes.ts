@@ -1,6 +1,6 @@
 import type { Situation } from '../../members/index.ts';
 import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
-import { staying, whySwitchOver } from '../../members/nodes/state.ts';
+import { isCordoned, staying, whySwitchOver } from '../../members/nodes/state.ts';
 import type { Survives } from '../../members/nodes/survival.ts';
 import { preStopSeconds } from './pod/probes.ts';
 import { startSwitchover } from './steps/plan.ts';
@@ -22,9 +22,7 @@ export const survives: Survives<World> = (world, lost) =>
 export const whyIrreplaceable: WhyIrreplaceable<World> = ({ primary, notes }, name) => {
   if (primary?.name === name) return 'it is the primary';
   if (!isRunningPrimary(primary) || primary.pod.deleting) return 'no primary is available';
-  return notes?.leader?.heir || notes?.successor
-    ? 'a switchover or a major upgrade is in progress'
-    : undefined;
+  return notes?.leader?.heir || notes?.successor?.takingAtMs ? 'a switchover is in progress' : undefined;
 };
 
 export const switchover: Situation<World> = {
@@ -33,8 +31,18 @@ export const switchover: Situation<World> = {
     const { primary, notes } = world;
     const because = primary?.pod && whySwitchOver(world, primary.pod, preStopSeconds);
     const [candidate] = staying(world, streamingReplicas(world));
-    if (!because || !candidate || !isRunningPrimary(primary) || notes?.successor || !canFailOver(world, []))
+    // A new primary makes a major upgrade copy everything again, so only one that cannot stay is switched over.
+    const isForUpgrade =
+      notes?.successor && !(primary?.pod && (primary.pod.deleting || isCordoned(world, primary.pod)));
+    if (!because || !candidate || !isRunningPrimary(primary) || isForUpgrade || !canFailOver(world, []))
       return undefined;
     return startSwitchover(world, primary, candidate, because);
   },
 };
+
+export function whyNoSwitchover(world: World): string | undefined {
+  if (switchover.decide(world)) return undefined;
+  return world.notes?.successor
+    ? 'a major upgrade is in progress'
+    : 'the target does not stream from the primary, or no replica is synchronous';
+}

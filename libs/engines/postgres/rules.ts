@@ -42,6 +42,7 @@ export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   metrics,
   switchesOver: true,
   firstNumber: 1,
+  returningStart: 'later',
   mostMembers: maxMembers,
   template,
   serves: (report) => isMember(report) && (report.value.isPrimary || report.value.isLinked),

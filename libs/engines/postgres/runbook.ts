@@ -1,29 +1,38 @@
 import { isDeepStrictEqual } from 'node:util';
-import {
-  correctingDown,
-  giveRole,
-  imageCorrected,
-  opening,
-  paused,
-  planBy,
-  podFinished,
-  pvcMissing,
-  type Situation,
-  specCorrected,
-  takeRole,
-  versionCorrected,
-  versionProven,
-} from '../../members/index.ts';
 import { withEnsuredObjects } from '../../members/objects/ensure.ts';
 import { allLost } from '../../members/situations/bootstrap.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
 import { usersUpdated } from '../../members/situations/users.ts';
 import { partsOf } from '../../members/spec/versions.ts';
-import { meanwhile } from '../../members/world.ts';
+import { amending, meanwhile } from '../../members/world.ts';
+import {
+  change,
+  correctingDown,
+  finish,
+  giveRole,
+  guard,
+  idle,
+  imageCorrected,
+  opening,
+  paused,
+  planBy,
+  planned,
+  plannedUpdate,
+  podFinished,
+  pvcMissing,
+  repair,
+  repairOrChange,
+  repairOrRequest,
+  type Situation,
+  specCorrected,
+  takeRole,
+  versionCorrected,
+  versionProven,
+} from '../../sdk/plan.ts';
 import { configText, loweredLimits, walRetention } from './config.ts';
 import { fencingStandbys, type PostgresStatus } from './facts.ts';
-import { survives, switchover, whyIrreplaceable } from './nodes.ts';
+import { survives, switchover, whyIrreplaceable, whyNoSwitchover } from './nodes.ts';
 import { formedLine } from './pod/files.ts';
 import { poolerCauses, withPooler } from './pooler/plan.ts';
 import type { PostgresSpec } from './resource.ts';
@@ -80,29 +89,24 @@ const minAvailable = (world: World): number =>
 
 /** Keeps the role labels current in each of these situations. */
 const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
-  situations.map(({ reason, decide }) => ({
-    reason,
-    decide(world) {
-      const decided = decide(world);
-      if (!decided) return decided;
-      const { primary, replicas, pods, former } = world;
-      // During a switchover, the primary's label may already have been removed.
-      const { leader, successor } = world.notes ?? {};
-      const isHandingOver = leader?.heir !== undefined || successor?.takingAtMs !== undefined;
-      const steps =
-        isRunningPrimary(primary) && primary.report.uncopied === undefined
-          ? [
-              ...takeRole({ ...world, pods: [...pods, ...former.pods] }, roles.primary, [primary.pod]),
-              ...(isHandingOver ? [] : giveRole(roles.primary, primary.pod)),
-              ...replicas.flatMap(({ pod, report }) =>
-                pod && report?.isLinked ? giveRole(roles.replica, pod) : [],
-              ),
-            ]
-          : [];
-      const found = steps.length > 0 ? { ...decided, steps: [...steps, ...(decided.steps ?? [])] } : decided;
-      return withEnsuredObjects(world, isHandingOver ? found : withSlots(world, found), minAvailable(world));
-    },
-  }));
+  amending(situations, (world, decided) => {
+    const { primary, replicas, pods, former } = world;
+    // During a switchover, the primary's label may already have been removed.
+    const { leader, successor } = world.notes ?? {};
+    const isHandingOver = leader?.heir !== undefined || successor?.takingAtMs !== undefined;
+    const steps =
+      isRunningPrimary(primary) && primary.report.uncopied === undefined
+        ? [
+            ...takeRole({ ...world, pods: [...pods, ...former.pods] }, roles.primary, [primary.pod]),
+            ...(isHandingOver ? [] : giveRole(roles.primary, primary.pod)),
+            ...replicas.flatMap(({ pod, report }) =>
+              pod && report?.isLinked ? giveRole(roles.replica, pod) : [],
+            ),
+          ]
+        : [];
+    const found = steps.length > 0 ? { ...decided, steps: [...steps, ...(decided.steps ?? [])] } : decided;
+    return withEnsuredObjects(world, isHandingOver ? found : withSlots(world, found), minAvailable(world));
+  });
 
 /**
  * Failover comes before recreating missing members, because a pod can be rejected for hours. But a failover with
@@ -134,47 +138,47 @@ const pausedAfterSwitchover: Situation<World> = {
 
 const runbook: Situation<World>[] = [
   ...opening({ instead: { paused: pausedAfterSwitchover }, after: { replacing: rollingBack } }),
-  certificateFirst,
-  notBootstrapped,
-  passwordMissing,
-  versionCorrected,
-  imageCorrected,
-  specCorrected,
-  pvcMissing,
-  podFinished,
-  bootstrapping,
+  guard(certificateFirst),
+  guard(notBootstrapped),
+  guard(passwordMissing),
+  repair(versionCorrected),
+  repair(imageCorrected),
+  repair(specCorrected),
+  repair(pvcMissing),
+  repair(podFinished),
+  guard(bootstrapping),
   ...withRoleLabels([
-    allLost,
-    unsubscribing,
-    formerLeaving,
-    upgradeSwitchover,
-    leaderOutdated,
-    demotingUnreachable,
-    resyncingFromSource,
-    ...promoting,
-    accountMissing,
-    demoting,
-    deposed,
-    joining,
-    syncStandbysChanged,
-    promotingStandby,
-    switchover,
-    returning,
-    correctingDown,
-    versionProven,
-    scalingOut,
-    scalingIn,
-    settingsReloaded,
-    passwordChanging,
-    usersChanged,
-    settingUp,
-    upgradeTargetOutdated,
-    unready,
-    rolling,
-    upgrading,
-    versionRefused,
-    limitsKept,
-    healthy,
+    guard(allLost),
+    finish(unsubscribing),
+    finish(formerLeaving),
+    finish(upgradeSwitchover),
+    repair(leaderOutdated),
+    repair(demotingUnreachable),
+    repair(resyncingFromSource),
+    ...promoting.map(repair),
+    repair(accountMissing),
+    finish(demoting),
+    repair(deposed),
+    repair(joining),
+    repair(syncStandbysChanged),
+    finish(promotingStandby),
+    repairOrRequest(switchover),
+    repair(returning),
+    repair(correctingDown),
+    finish(versionProven),
+    repairOrChange(scalingOut),
+    change(scalingIn),
+    change(settingsReloaded),
+    change(passwordChanging),
+    change(usersChanged),
+    change(settingUp),
+    change(upgradeTargetOutdated),
+    repair(unready),
+    plannedUpdate(rolling),
+    planned(upgrading),
+    change(versionRefused),
+    change(limitsKept),
+    idle(healthy),
   ]),
 ];
 
@@ -224,4 +228,5 @@ export const plan = planBy<PostgresSpec, PostgresStatus, World>({
   causes: (world) => [...supersededCauses(world), ...setupCauses(world), ...poolerCauses(world)],
   survives,
   whyIrreplaceable,
+  whyNoSwitchover,
 });

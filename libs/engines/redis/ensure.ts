@@ -1,5 +1,6 @@
-import type { Situation } from '../../members/index.ts';
 import { ensureLabels, withEnsuredObjects } from '../../members/objects/ensure.ts';
+import type { Situation } from '../../sdk/plan.ts';
+import { amending } from '../../sdk/plan.ts';
 import { userSteps } from './situations/users.ts';
 import { certificateReloadSteps } from './tls.ts';
 import type { Shard, World } from './topology.ts';
@@ -22,21 +23,16 @@ function minAvailable({ ring, pods, claims, template }: World): number {
  * also ensures the Services, PDB and PVCs.
  */
 export const withEnsured = <Where extends World>(situations: Situation<Where>[]): Situation<Where>[] =>
-  situations.map(({ reason, decide }) => ({
-    reason,
-    decide(world) {
-      const found = decide(world);
-      if (!found) return undefined;
-      const ofUsers = userSteps(world);
-      const decided = ofUsers.length > 0 ? { ...found, steps: [...ofUsers, ...(found.steps ?? [])] } : found;
-      const { steps = [] } = decided;
-      if (!world.notes?.formed) return { ...decided, steps: [...steps, ...ensureLabels(world)] };
-      // A certificate reload neither waits for unavailable members nor delays other steps.
-      const reading = steps.length === 0 ? certificateReloadSteps(world) : [];
-      return withEnsuredObjects(
-        world,
-        reading.length > 0 ? { ...decided, steps: reading } : decided,
-        minAvailable(world),
-      );
-    },
-  }));
+  amending(situations, (world, found) => {
+    const ofUsers = userSteps(world);
+    const decided = ofUsers.length > 0 ? { ...found, steps: [...ofUsers, ...(found.steps ?? [])] } : found;
+    const { steps = [] } = decided;
+    if (!world.notes?.formed) return { ...decided, steps: [...steps, ...ensureLabels(world)] };
+    // A certificate reload neither waits for unavailable members nor delays other steps.
+    const reading = steps.length === 0 ? certificateReloadSteps(world) : [];
+    return withEnsuredObjects(
+      world,
+      reading.length > 0 ? { ...decided, steps: reading } : decided,
+      minAvailable(world),
+    );
+  });

@@ -125,4 +125,4 @@ for (const shards of [1, 3, 5])
   test(`a cluster restored from a backup of ${shards} shards serves all of its keys or none`, () =>
     runHistories(scenariosOf(shards), 12));
 
-testInterruptions(scenariosOf(0), redisSpec.parse({ version: versions[0] }));
+testInterruptions(scenariosOf(0), redisSpec.parse({ version: versions[0], storage: { class: 'first' } }));

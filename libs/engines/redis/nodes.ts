@@ -46,3 +46,8 @@ export const switchover: RedisSituation = {
     return undefined;
   },
 };
+
+export function whyNoSwitchover(world: World): string | undefined {
+  if (switchover.decide(world)) return undefined;
+  return 'the target is not a connected replica, or not all slots are served';
+}

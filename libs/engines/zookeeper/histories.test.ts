@@ -2,13 +2,15 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import {
   type Engine,
+  type HistoryOptions,
   type KubeObject,
   key,
   passwordSecretName,
   resourceTypes,
-  type HistoryOptions, testInterruptions, runHistories,
+  runHistories,
   runsAsAsked,
   simulatedNode,
+  testInterruptions,
 } from '../../sdk/testing/index.ts';
 import { engine as zookeeper } from './index.ts';
 import { type ZookeeperSpec, zookeeperSpec } from './resource.ts';
@@ -53,4 +55,4 @@ const scenarios: HistoryOptions<ZookeeperSpec> = {
 test('under random faults, the voters converge to the spec and no acknowledged write is lost', () =>
   runHistories(scenarios, 60));
 
-testInterruptions(scenarios, zookeeperSpec.parse({ members: 3 }));
+testInterruptions(scenarios, zookeeperSpec.parse({ members: 3, storage: { class: 'first' } }));

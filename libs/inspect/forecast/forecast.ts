@@ -1,15 +1,16 @@
 import { setImmediate } from 'node:timers/promises';
 import { currentObject } from '../../compat/objects.ts';
 import { presetReasons } from '../../controllers/preset/plan.ts';
-import { QuorateError } from '../../errors/catalogue.ts';
+import { isError, QuorateError } from '../../errors/catalogue.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { type ClusterKey, formatKey } from '../../kube/key.ts';
 import type { Kube, ReadableKube } from '../../kube/kube.ts';
 import { mergePatch } from '../../kube/merge-patch.ts';
 import type { KubeObject } from '../../kube/object.ts';
 import { commandAnnotations } from '../../members/commands/annotations.ts';
-import { approveCommand, planHash, requiresApproval } from '../../reconciler/approval.ts';
+import { approveCommand, isPending, planHash, requiresApproval } from '../../reconciler/approval.ts';
 import type { BlockedStatus } from '../../reconciler/blocked.ts';
+import { withCommandsOf } from '../../reconciler/command-fields.ts';
 import type { Condition, Engine, FaultTolerance, Plan } from '../../reconciler/contract.ts';
 import { decide } from '../../reconciler/decide.ts';
 import { type Forecast, forecast } from '../../reconciler/forecast.ts';
@@ -30,7 +31,7 @@ export interface EditForecast {
   forecast: Omit<Forecast, 'blocked'>;
   blocked: BlockedStatus | undefined;
   /** Absent for a deletion, and for a spec that is invalid. */
-  approval?: { hash: string; isRequired: boolean; command: string };
+  approval?: { hash: string; isRequired: boolean; command: string; isPending?: true };
 }
 
 /** `field` is the path with dots, e.g. `spec.size`. */
@@ -60,6 +61,15 @@ export async function forecastEdit(looking: ForecastContext, manifest: Manifest)
   const empty = Object.entries(manifest.object['spec'] ?? {}).filter(([, value]) => value === null);
   const notes = [
     ...(isTried ? [] : ['the API server has not validated the edit: RBAC forbids a dry run']),
+    ...changes
+      .filter(
+        ({ path, before }) =>
+          present && before === undefined && /^(class|storageClassName)$/.test(String(path.at(-1))),
+      )
+      .map(
+        ({ path }) =>
+          `removing ${path.join('.')} again moves no member back: name the previous StorageClass for that`,
+      ),
     ...empty.map(
       ([field]) =>
         `spec.${field} has no value, so it is ignored. To enable it with its defaults, write "${field}: {}"`,
@@ -94,7 +104,7 @@ interface Edit {
 async function simulateEdit(looking: ForecastContext, edited: Edit): Promise<EditForecast> {
   const { kube, now, signal } = looking;
   const { engine, key, present, resource, edit, changes } = edited;
-  const observed = resource && withPresentCommands(engine, resource, present);
+  const observed = resource && withCommandsOf(engine, resource, present);
   const { facts, objects } = await observeForForecast(
     engine,
     { key, kube, resource: observed, signal },
@@ -123,7 +133,11 @@ async function simulateEdit(looking: ForecastContext, edited: Edit): Promise<Edi
   const found =
     plan.reason === 'InvalidSpec' || plan.reason === presetReasons.refused
       ? currentState(plan, engine.margin?.(facts))
-      : await forecast(engine, { spec, resource, facts, objects, nowMs }, withinLimit(signal));
+      : await forecast(
+          engine,
+          { spec, resource, facts, objects, nowMs, dryRunCreate: admission(looking) },
+          withinLimit(signal),
+        );
   if (!found) throw new QuorateError('PLAN_UNFORESEEN', plan.message);
   const { blocked, ...rest } = found;
   const since = sinceWhen(present, found.reason);
@@ -139,6 +153,16 @@ async function simulateEdit(looking: ForecastContext, edited: Edit): Promise<Edi
     ...approval,
   };
 }
+
+/** The caller may lack the permission to create pods, or to name their owner. Only a refusal of the pod itself counts. */
+const admission =
+  ({ dryKube, signal }: ForecastContext): Kube['dryRunCreate'] =>
+  (type, object) =>
+    dryKube
+      .dryRunCreate(type, { ...object, metadata: { ...object.metadata, ownerReferences: [] } }, signal)
+      .catch((error: unknown) => {
+        if (isError(error, 'KUBE_INVALID') || isError(error, 'KUBE_ADMISSION_REFUSED')) throw error;
+      });
 
 /** CPU time limit of a forecast. It is enough for a few hundred members. */
 const maxSeconds = 10;
@@ -162,19 +186,12 @@ function approvalOf(
   facts: unknown,
 ): NonNullable<EditForecast['approval']> {
   const hash = planHash(engine, currentObject(resource), facts);
-  return { hash, isRequired: requiresApproval(resource), command: approveCommand(engine, resource, hash) };
-}
-
-/** An edit may be half typed and is not applied yet, so real pods run only the commands of the current spec. */
-function withPresentCommands(
-  { commandFields = [] }: Engine,
-  edited: KubeObject,
-  present: KubeObject | undefined,
-): KubeObject {
-  if (commandFields.length === 0) return edited;
-  const fieldsOf = (resource: KubeObject | undefined, areCommands: boolean) =>
-    Object.entries(resource?.['spec'] ?? {}).filter(([name]) => commandFields.includes(name) === areCommands);
-  return { ...edited, spec: Object.fromEntries([...fieldsOf(edited, false), ...fieldsOf(present, true)]) };
+  return {
+    hash,
+    isRequired: requiresApproval(resource),
+    command: approveCommand(engine, resource, hash),
+    ...(isPending(engine, currentObject(resource)) && { isPending: true }),
+  };
 }
 
 /** The forecast for a plan that never takes a step. */

@@ -35,7 +35,7 @@ export function forecastLines(editForecast: EditForecast, paint: Paint, wantsHas
       : []),
     `${endWord}: ${reason}: ${message}${marginAtEnd ? `; ${faultToleranceText(marginAtEnd)}` : ''}`,
     ...(blocked ? blockedLines(blocked).map((line) => `  ${line}`) : []),
-    ...(approval && (wantsHash || (approval.isRequired && edit !== 'nothing'))
+    ...(approval && (wantsHash || approval.isPending || (approval.isRequired && edit !== 'nothing'))
       ? approvalLines(approval)
       : []),
   ];

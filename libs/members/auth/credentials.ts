@@ -49,7 +49,7 @@ export async function observeWithCredentials<MemberStatus>(
   hasPassword: boolean,
 ): Promise<Facts<MemberStatus>> {
   const { key: cluster, resource } = context;
-  const { fact, passwords, missingSecret } = hasPassword ? await readPassword(rules, context) : {};
+  const { fact, passwords, ...ofSecrets } = hasPassword ? await readPassword(rules, context) : {};
   const read = secretReader(rules, context);
   const own = ownCertificate(cluster.name);
   const authority = async () => (await read(own.secret))?.[own.authority];
@@ -87,7 +87,7 @@ export async function observeWithCredentials<MemberStatus>(
   const facts = {
     ...observed,
     ...(fact && { password: fact }),
-    ...(missingSecret !== undefined && { missingSecret }),
+    ...ofSecrets,
     ...(template && passwords && (await observeUsers(rules, context, template, passwords, published))),
   };
   const isUsed = facts.pods.ok && filesUsed(facts.pods.value).length > 0;

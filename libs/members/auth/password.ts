@@ -1,9 +1,12 @@
 import { createHmac } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { describeError } from '../../errors/catalogue.ts';
 import { controllerOf, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import type { Answer, ObserveContext } from '../../reconciler/contract.ts';
 import { sortedJson } from '../../reconciler/digest.ts';
+import type { Facts } from '../facts/facts.ts';
 import { isMadeFor } from '../objects/owned.ts';
+import { parseRollout } from '../rollout/state.ts';
 import type { Rules, Template } from '../rules.ts';
 
 /**
@@ -12,6 +15,9 @@ import type { Rules, Template } from '../rules.ts';
  */
 
 export const passwordSecretName = (cluster: string): string => `${cluster}-password`;
+
+/** See password-copy.ts. */
+export const passwordCopyName = (cluster: string): string => `${passwordSecretName(cluster)}-copy`;
 
 /** Prefix of the config line that holds the password version. */
 export const passwordLine = '# password ';
@@ -88,7 +94,9 @@ export const passwordVariables = (cluster: string, { password }: Template): obje
 export async function readPassword(
   rules: Rules,
   { key, kube, resource, signal }: ObserveContext,
-): Promise<{ fact: Answer<PasswordFact | null>; passwords?: Passwords; missingSecret?: string }> {
+): Promise<
+  { fact: Answer<PasswordFact | null>; passwords?: Passwords } & Pick<Facts, 'missingSecret' | 'passwordCopy'>
+> {
   const spec = rules.resource.spec.safeParse(resource?.['spec']);
   const asked = spec.success ? rules.template(spec.data).password : undefined;
   const read = (name: string) => kube.get(resourceTypes.secret, key.namespace, name, signal);
@@ -103,8 +111,17 @@ export async function readPassword(
     const isForeign = secret && members === undefined && !isMadeFor(secret, key, resource?.metadata.uid);
     const wanted = asked?.secret === undefined ? undefined : entriesOf(await read(asked.secret))['password'];
     const missing = asked?.secret !== undefined && wanted === undefined && { missingSecret: asked.secret };
+    const mayHaveCopy = resource && (secret || parseRollout(resource.metadata)?.hasPassword);
+    const copy = mayHaveCopy ? await read(passwordCopyName(key.name)) : undefined;
+    const isOwnCopy = copy !== undefined && controllerOf(copy)?.uid === resource?.metadata.uid;
     if (!secret || password === undefined || (isForeign && spec.success && !asked))
-      return { fact: { ok: true, value: null }, ...missing };
+      return {
+        fact: { ok: true, value: null },
+        ...missing,
+        ...(!secret && isOwnCopy && { passwordCopy: 'alone' }),
+      };
+    const isCopyDue =
+      !isForeign && (!copy || (isOwnCopy && !isDeepStrictEqual(copy['data'], secret['data'])));
     const other = next ?? previous;
     const fact: PasswordFact = {
       version: versionOf(secret),
@@ -119,6 +136,7 @@ export async function readPassword(
     return {
       fact: { ok: true, value: fact },
       ...missing,
+      ...(isCopyDue && { passwordCopy: 'outdated' }),
       passwords: {
         password,
         ...(other !== undefined && { other }),

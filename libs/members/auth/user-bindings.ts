@@ -1,4 +1,4 @@
-import type { ObserveContext, Reason, Step } from '../../reconciler/contract.ts';
+import type { ObserveContext, Step } from '../../reconciler/contract.ts';
 import type { ClusterName } from '../names.ts';
 import { metadata } from '../objects/owned.ts';
 import type { Rules, Template } from '../rules.ts';
@@ -68,18 +68,17 @@ export async function readUserBindings(
 }
 
 /**
- * The steps that follow those of the situation `reason`. A binding is emptied with the user's login, so it is created only once
+ * The steps that follow those of the situation. A binding is emptied with the user's login, so it is created only once
  * the database has the user.
  */
 export function userBindingSteps(
   { rules, cluster, spec, template, facts, pods }: World,
-  reason: Reason,
+  hasUsers: boolean,
 ): Step[] {
   const { userBindings, binding } = facts;
   // <name>-app comes first: it waits until the members serve what it says.
   const isSettled = binding?.ok && ['current', 'foreign'].includes(binding.value?.state ?? '');
   if (!userBindings || !isSettled || pods.length === 0) return [];
-  const hasUsers = reason === 'Healthy' || reason === 'UsersChanged';
   const asked = rules.template(spec);
   return boundUsers(rules, cluster, asked).flatMap((user): Step[] => {
     const state = userBindings[user.name];

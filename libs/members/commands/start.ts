@@ -1,6 +1,8 @@
 import type { ClusterStatus, Reason } from '../../reconciler/contract.ts';
 import { startingPhase } from '../../reconciler/maintenance.ts';
 import { servesIn } from '../facts/serving.ts';
+import type { Operation } from '../operation.ts';
+import { statusOf } from '../status/status.ts';
 import { recordState } from '../steps/plan.ts';
 import type { Choice, World } from '../world.ts';
 
@@ -23,16 +25,20 @@ function isOver(world: World, { conditions }: ClusterStatus): boolean {
   return isLate || isFailing || (isAvailable && pods.every((pod) => servesIn(world, pod)));
 }
 
-/** `report` gives the engine's own status. */
-export function withStart(world: World, choice: Choice, report: () => ClusterStatus): Choice {
+/** `choice`: what the runbook would do. */
+export function starting<Where extends World>(
+  world: Where,
+  choice: Choice,
+  { status = statusOf }: Pick<Operation<unknown, unknown, Where>, 'status'>,
+): Choice | undefined {
   const { notes, pods, nowMs } = world;
-  if (!notes || !wasStopped(world)) return choice;
+  if (!notes || !wasStopped(world)) return undefined;
   const [reason, { blocked, ...decided }] = choice;
   const { steps = [], requeueAfterMs = 1000 } = decided;
   // Something keeps it from starting at all, such as a lost Secret.
-  if (blocked && pods.length === 0 && steps.length === 0) return choice;
+  if (blocked && pods.length === 0 && steps.length === 0) return undefined;
   const { stop, ...rest } = notes;
-  if (isOver(world, report())) {
+  if (isOver(world, status(world, ...choice))) {
     const step = recordState(world, rest, 'the start after a stop has ended');
     return [reason, { ...choice[1], steps: [step], requeueAfterMs: 100 }];
   }
@@ -43,7 +49,13 @@ export function withStart(world: World, choice: Choice, report: () => ClusterSta
   const message = `starting after a stop: ${pods.filter((pod) => servesIn(world, pod)).length} members are ready`;
   return [
     'Starting',
-    { ...decided, message, steps: [...noting, ...steps], requeueAfterMs: Math.min(requeueAfterMs, 1000) },
+    {
+      ...decided,
+      class: 'request',
+      message,
+      steps: [...noting, ...steps],
+      requeueAfterMs: Math.min(requeueAfterMs, 1000),
+    },
   ];
 }
 

@@ -1,16 +1,18 @@
 import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
+import { obstacleTo } from '../arbiter/table.ts';
 import { isKept } from '../facts/facts.ts';
 import { deletions } from '../steps/deletions.ts';
 import { recordState } from '../steps/plan.ts';
 import { certificateSteps } from '../tls/certificates.ts';
-import { pvcOfPod, type Situation, type World } from '../world.ts';
+import { type Choice, pvcOfPod, type Situation, type World } from '../world.ts';
 
 /**
  * `spec.stopped` deletes the members' pods and nothing else. All stop at once, so that none fails over to another.
  * Pure.
  */
 
-const isStopping = ({ shared, template }: World): boolean => shared?.stopped === true && !template.paused;
+const isStopping = ({ shared, template }: World): boolean =>
+  shared?.stopped === true && !obstacleTo('stop', { paused: template.paused });
 
 /** Members that are not numbered like a StatefulSet's always have data. */
 const withoutPvc = (world: World): string[] =>
@@ -48,20 +50,17 @@ export const stopped: Situation = {
 };
 
 /** Repairs continue meanwhile. Once none is left, the cluster is blocked. */
-export const stopRefused: Situation = {
-  reason: 'StopRefused',
-  decide(world) {
-    if (!isStopping(world) || isStopped(world)) return undefined;
-    const about = withoutPvc(world);
-    const evidence = `${about.join(', ')}: no PVC, or one that is being deleted`;
-    const blocked = {
-      rule: 'a cluster is not stopped if that would lose data',
-      evidence,
-      action: `remove spec.stopped; or give every member a PVC with ${world.template.paths.claim}`,
-    };
-    return { message: evidence, about, blocked, requeueAfterMs: 10_000 };
-  },
-};
+export function stopRefused(world: World, [, idle]: Choice): Choice | undefined {
+  if (!isStopping(world) || isStopped(world)) return undefined;
+  const about = withoutPvc(world);
+  const evidence = `${about.join(', ')}: no PVC, or one that is being deleted`;
+  const blocked = {
+    rule: 'a cluster is not stopped if that would lose data',
+    evidence,
+    action: `remove spec.stopped; or give every member a PVC with ${world.template.paths.claim}`,
+  };
+  return ['StopRefused', { ...idle, message: evidence, about, blocked, requeueAfterMs: 10_000 }];
+}
 
 /** An engine would report an outage. Late backups are no fault either. */
 export function stoppedStatus({ pods }: World, status: ClusterStatus, message: string): ClusterStatus {

@@ -1,9 +1,12 @@
 import type { Reason } from '../../reconciler/contract.ts';
+import { refusalOf } from '../arbiter/in-force.ts';
+import { obstacleTo } from '../arbiter/table.ts';
 import { servesIn } from '../facts/serving.ts';
 import { leads, whyLeaving } from '../nodes/state.ts';
+import type { Operation } from '../operation.ts';
 import { isOpen } from '../state.ts';
 import { recordState } from '../steps/plan.ts';
-import type { Choice, Decided, World } from '../world.ts';
+import type { Choice, World } from '../world.ts';
 import { commandAnnotations, switchoverResultAnnotation } from './annotations.ts';
 
 /**
@@ -18,17 +21,26 @@ const timeoutMs = 60_000;
 export const switchoverDone = 'done';
 
 /** `current`: what the runbook would do otherwise. */
-export function switchoverRequest(world: World, current: Decided): Choice | undefined {
-  const { notes, resource, template, pods, nowMs } = world;
+export function switchoverRequest<Where extends World>(
+  world: Where,
+  [, current]: Choice,
+  { whyNoSwitchover }: Pick<Operation<unknown, unknown, Where>, 'whyNoSwitchover'>,
+): Choice | undefined {
+  const { notes, resource, pods, nowMs } = world;
   const to = resource.commands?.switchoverTo;
-  if (!notes || template.paused || (to === undefined && !notes.switchover)) return undefined;
+  if (!notes || (to === undefined && !notes.switchover)) return undefined;
   const { switchover: accepted, ...rest } = notes;
   const ended = (reason: Reason, result: string): Choice => {
     const message = `switchover to ${to ?? accepted?.to} ${result}`;
     const annotations = { [commandAnnotations.switchoverTo]: null, [switchoverResultAnnotation]: result };
     return [
       reason,
-      { message, steps: [recordState(world, rest, message, annotations)], requeueAfterMs: 100 },
+      {
+        message,
+        about: [to ?? accepted?.to ?? '', ...(current.about ?? [])],
+        steps: [recordState(world, rest, message, annotations)],
+        requeueAfterMs: 100,
+      },
     ];
   };
   if (to === undefined) return ended('SwitchoverFailed', 'cancelled: its annotation was removed');
@@ -37,6 +49,8 @@ export function switchoverRequest(world: World, current: Decided): Choice | unde
   if (pod && leads(world, pod) && current.steps?.length && accepted?.to === to && !isLate(world))
     return undefined;
   if (pod && leads(world, pod)) return ended('SwitchoverDone', `${switchoverDone}: ${to} is primary`);
+  const obstacle = refusalOf(world, 'switchover');
+  if (obstacle) return ended('SwitchoverFailed', `refused: ${obstacle}`);
   if (accepted?.to === to)
     return isLate(world)
       ? ended(
@@ -44,10 +58,13 @@ export function switchoverRequest(world: World, current: Decided): Choice | unde
           `failed: ${to} is not primary after ${timeoutMs / 1000} s; ${current.message}`,
         )
       : undefined;
-  const refusal = whyRefused(world, to);
+  const state = { ...rest, switchover: { to, atMs: nowMs } };
+  // The end of a repair may make it possible.
+  const waits = obstacleTo('switchover', { [current.class ?? 'idle']: true });
+  const refusal =
+    whyRefused(world, to) ?? (waits ? undefined : whyNoSwitchover?.({ ...world, notes: state }));
   if (refusal) return ended('SwitchoverFailed', `refused: ${refusal}`);
   const message = `switchover to ${to} was requested`;
-  const state = { ...rest, switchover: { to, atMs: nowMs } };
   const steps = [recordState(world, state, message, { [switchoverResultAnnotation]: null })];
   return ['SwitchoverRequested', { message, about: [to], steps, requeueAfterMs: 100 }];
 }

@@ -9,6 +9,7 @@ import type { ArchiverFact, BackupPodFact, LoaderFact } from '../backup/facts.ts
 import type { Outcome } from '../backup/last-outcome.ts';
 import type { Origin } from '../backup/origin.ts';
 import type { Commands } from '../commands/annotations.ts';
+import type { RolloutState } from '../rollout/state.ts';
 import type { SourcePodFact } from '../source/facts.ts';
 import type { StateFact } from '../state.ts';
 import type { AskedStorage } from '../storage/marks.ts';
@@ -35,6 +36,8 @@ export interface Facts<MemberStatus = unknown> {
   password?: Answer<PasswordFact | null>;
   /** The Secret that the spec names for the password, if it is missing or has no entry `password`. */
   missingSecret?: string;
+  /** The copy of the password's Secret is missing or `outdated`, or is left `alone`. */
+  passwordCopy?: 'outdated' | 'alone';
   /** The users' Secrets, if the spec has users. */
   users?: Answer<UsersFact>;
   /** Absent if the bindings of all users are current. */
@@ -119,6 +122,8 @@ export interface ResourceFact {
   notes: StateFact;
   /** Absent in records from before settings were tracked, which replay without those steps. */
   tracksSettings?: true;
+  /** `null` until the members have worked. Absent in the records of earlier releases, which replay without it. */
+  rollout?: RolloutState | null;
   /** The cluster has never run as root. */
   isNonRoot?: true;
   /** The `spec.inheritedMetadata` that its objects have. */
@@ -162,6 +167,7 @@ export interface PodFact extends OwnedFact {
   /** `null` until the pod is scheduled. */
   nodeName: string | null;
   phase: string;
+  /** The database is ready. A sidecar may not be. */
   ready: boolean;
   /** When a running, previously ready pod became unready. Absent during startup, which can take hours. */
   unreadySinceMs?: number;
@@ -212,6 +218,14 @@ export interface PodFact extends OwnedFact {
   memoryLimit?: string;
   /** Why a sidecar keeps the pod from being ready. */
   sidecarTrouble?: string;
+  /** That sidecar. It is the exporter only if all others are ready. */
+  sidecar?: { name: string; sinceMs: number; isFailing: boolean };
+  /** When the last of its sidecars started. */
+  sidecarsRunSinceMs?: number;
+  /** See objects/serving-labels.ts. */
+  hasServingLabel?: true;
+  /** The kubelet has not given the container its requested resources yet. */
+  isResizing?: true;
   /** The deadline of a terminating pod. */
   endsByMs: number | null;
 }

@@ -13,6 +13,7 @@ import { inheritedAnnotation, ownerOf, ownLabels } from '../objects/owned.ts';
 import { afterDeleteOf, foundAnnotation, isRestored, keepUntilOf, seenAnnotation } from '../objects/pvc.ts';
 import { nonRootAnnotation } from '../objects/security.ts';
 import { externalFact, lastNumberOn, serviceShape } from '../objects/services.ts';
+import { parseRollout } from '../rollout/state.ts';
 import type { Rules } from '../rules.ts';
 import { amountOf } from '../spec/quantity.ts';
 import { backToAnnotation, parseState, stateAnnotation } from '../state.ts';
@@ -49,6 +50,7 @@ export function resourceFact(rules: Rules, { metadata }: KubeObject): ResourceFa
     orphaning: deletionTimestamp !== undefined && (finalizers ?? []).includes(orphanFinalizer),
     notes: parseState(annotations?.[stateAnnotation], rules.mostMembers, rules.state),
     tracksSettings: true,
+    rollout: parseRollout(metadata),
     // A cluster without state has not run at all.
     ...((annotations?.[nonRootAnnotation] !== undefined || annotations?.[stateAnnotation] === undefined) && {
       isNonRoot: true,

@@ -80,11 +80,12 @@ export async function observe<MemberStatus>(
     ...([rules, context, resourceTypes.claim, pvcFact, labelledPvcs, pvcNames] as const),
   );
   const members = { ...answers, ...(await ask(factsIn(pods).filter(({ name }) => !(name in answers)))) };
+  const ofNodes = await observeNodes(context, factsIn(pods));
   return {
     namespace: key.namespace,
     name: key.name,
     resource: ofResource,
-    pods,
+    pods: pods.ok ? { ...pods, value: pods.value.map((pod) => withNodeLoss(pod, ofNodes)) } : pods,
     claims,
     services,
     budgets,
@@ -93,9 +94,16 @@ export async function observe<MemberStatus>(
     installation: ownInstallation(),
     ...(await readNetworkPolicy(rules, context)),
     ...(formerPods && { formerPods }),
-    ...(await observeNodes(context, factsIn(pods))),
+    ...ofNodes,
     ...(await readWarnings(context, waitingOf(factsIn(pods), factsIn(claims)))),
   };
+}
+
+/** Kubernetes marks the pods of a lost node unready. That does not show on one that a sidecar has made unready already. */
+function withNodeLoss(pod: PodFact, { nodes }: Pick<Facts, 'nodes'>): PodFact {
+  const node = nodes[pod.nodeName ?? ''];
+  const isLost = pod.sidecar && node?.ok && !node.value?.ready;
+  return isLost ? { ...pod, ready: false, unreadySinceMs: node.value?.sinceMs ?? 0 } : pod;
 }
 
 const waitingOf = (pods: PodFact[], claims: PvcFact[]): { uid: string; sinceMs: number }[] => [

@@ -1,6 +1,7 @@
 import { type KubeCondition, type KubeObject, labels } from '../../kube/object.ts';
 import { withRedactedMessages } from '../../reconciler/quoted-secrets.ts';
 import { restores } from '../backup/pod.ts';
+import { metricsName } from '../monitoring/source.ts';
 import {
   askedAmong,
   madeForAnnotation,
@@ -41,9 +42,11 @@ interface Container {
   image?: string;
   env?: { name?: string }[];
   lifecycle?: { preStop?: object };
-  resources?: { limits?: { memory?: string } };
+  resources?: Resources;
   restartPolicy?: string;
 }
+
+type Resources = { [Kind in 'requests' | 'limits']?: { cpu?: string; memory?: string } };
 
 interface PodStatus {
   phase?: string;
@@ -61,6 +64,7 @@ interface ContainerStatus {
   restartCount?: number;
   ready?: boolean;
   started?: boolean;
+  allocatedResources?: Resources['requests'];
   state?: {
     waiting?: { reason?: string; message?: string };
     running?: { startedAt?: string };
@@ -77,7 +81,7 @@ interface Terminated {
 
 export function podFact(rules: Rules, pod: KubeObject): PodFact {
   const shape = withRedactedMessages(pod) as PodShape;
-  const { spec, status } = shape;
+  const { spec, status: reported } = shape;
   const role = pod.metadata.labels?.[labels.role];
   const { annotations, deletionTimestamp, creationTimestamp, resourceVersion = '' } = pod.metadata;
   // Any other PVC is that of a backup or of `spec.pod.volumes`.
@@ -85,12 +89,14 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
     ({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName === pod.metadata.name,
   )?.persistentVolumeClaim?.claimName;
   const isMember = ({ name }: { name: string }) => name === rules.name;
-  const container = status?.containerStatuses?.find(isMember);
+  const container = reported?.containerStatuses?.find(isMember);
   const asked = spec?.containers?.find(isMember);
   const changedFrom = annotations?.[changedFromAnnotation] ?? null;
   const waitingContainer = beforeMember(shape, container);
   const memoryLimit = asked?.resources?.limits?.memory;
-  const sidecarTrouble = container?.ready ? troubleOfSidecar(status) : undefined;
+  const sidecars = container?.ready ? sidecarsOf(reported, container) : {};
+  // From here on, readiness is that of the database.
+  const status = sidecars.sidecar ? asReady(reported) : reported;
   const tls = parseMemberTls(annotations?.[tlsAnnotation]);
   const unreadySinceMs = unreadySince(status, container);
   return {
@@ -104,7 +110,7 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
     phase: status?.phase ?? 'Pending',
     ready: conditionOf(status, 'Ready')?.status === 'True',
     ...(unreadySinceMs !== undefined && { unreadySinceMs }),
-    ...startingSince(pod, container, unreadySinceMs),
+    ...startingSince({ ...pod, status }, container, unreadySinceMs),
     ...configOutcome(annotations, container?.containerID),
     version: annotations?.[versionAnnotation] ?? '',
     containerId: container?.containerID ?? null,
@@ -126,7 +132,9 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
     ...(annotations?.[fixedSizeAnnotation] !== undefined && { hasFixedSize: true }),
     ...(asked?.lifecycle?.preStop && { hasPreStop: true }),
     ...(memoryLimit !== undefined && { memoryLimit }),
-    ...(sidecarTrouble !== undefined && { sidecarTrouble }),
+    ...sidecars,
+    ...(pod.metadata.labels?.[labels.serving] !== undefined && { hasServingLabel: true }),
+    ...(isResizing(asked, container) && { isResizing: true }),
     endsByMs: deletionTimestamp === undefined ? null : timeOf(deletionTimestamp),
   };
 }
@@ -183,12 +191,37 @@ function beforeMember(
   return status?.initContainerStatuses?.find((each) => !isDone(each)) ?? container;
 }
 
-function troubleOfSidecar(status: PodStatus | undefined): string | undefined {
-  const all = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])];
-  const unready = all.find(({ ready }) => ready === false);
-  return (
-    unready && `its container ${unready.name} is not ready (${podTrouble(undefined, unready) ?? 'running'})`
+function sidecarsOf(
+  status: PodStatus | undefined,
+  member: ContainerStatus,
+): Pick<PodFact, 'sidecar' | 'sidecarTrouble' | 'sidecarsRunSinceMs'> {
+  const others = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])].filter(
+    (each) => each !== member,
   );
+  const unready = others.filter(({ ready }) => ready === false);
+  const first = unready.find(({ name }) => name !== metricsName) ?? unready[0];
+  const started = others.flatMap(({ state }) => (state?.running ? timeOf(state.running.startedAt) : []));
+  if (!first) return started.length > 0 ? { sidecarsRunSinceMs: Math.max(...started) } : {};
+  const { name, restartCount = 0 } = first;
+  const trouble = podTrouble(undefined, first);
+  // A container that keeps crashing is ready for a moment each time, which resets the condition's time.
+  const since =
+    restartCount > 2 ? member.state?.running?.startedAt : conditionOf(status, 'Ready')?.lastTransitionTime;
+  return {
+    sidecarTrouble: `its container ${name} is not ready (${trouble ?? 'running'})`,
+    sidecar: { name, sinceMs: timeOf(since), isFailing: trouble !== null },
+  };
+}
+
+const asReady = ({ conditions = [], ...status }: PodStatus = {}): PodStatus => ({
+  ...status,
+  conditions: conditions.map((each) => (each.type === 'Ready' ? { ...each, status: 'True' } : each)),
+});
+
+/** Whether the node has yet to grant the container's requests. */
+function isResizing(asked: Container | undefined, running: ContainerStatus | undefined): boolean {
+  const [wanted, has] = [asked?.resources?.requests, running?.allocatedResources];
+  return has !== undefined && (has.cpu !== wanted?.cpu || has.memory !== wanted?.memory);
 }
 
 function madeWithOf(

@@ -47,5 +47,5 @@ export const pollMembers = <MemberStatus>({
   isUnwatched: ({ users, password, certificates }) =>
     (certificates?.ok === true && certificates.value.source !== undefined) ||
     (users?.ok === true && Object.keys(users.value).length > 0) ||
-    (password?.ok === true && password.value?.isGiven === true),
+    (password?.ok === true && password.value !== null),
 });

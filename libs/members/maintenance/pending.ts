@@ -1,56 +1,64 @@
 import type { Condition, Reason } from '../../reconciler/contract.ts';
 import { awaitingWindow } from '../../reconciler/maintenance.ts';
+import { isIdle, type Ruling } from '../arbiter/runbook.ts';
 import { isoSeconds } from '../backup/time-name.ts';
 import { isSameRelease } from '../spec/versions.ts';
 import type { Choice, World } from '../world.ts';
-import { windowOf } from './hold.ts';
+import { heldVersion, windowOf } from './hold.ts';
 
-/** Reports what waits for a maintenance window: whatever the runbook would decide differently if one were open. Pure. */
+/** Reports what waits for a maintenance window. Pure. */
 
-export interface Pending {
-  /** The choice to report. Its steps are those of `held`. */
-  choice: Choice;
-  conditions: Condition[];
-  /** When the window opens or closes. */
-  dueAtMs?: number | undefined;
+export function heldUpgrade(world: World): string | undefined {
+  const held = heldVersion(world);
+  if (held === undefined) return undefined;
+  const { version } = world.rules.template(world.spec);
+  return isSameRelease(version, held) ? undefined : `the upgrade from ${held} to ${version}`;
 }
 
-/** `held` is the choice for `world`. `unheld` gives the one in an open window. */
-export function pendingWork(world: World, held: Choice, unheld: () => Choice): Pending {
-  const window = windowOf(world);
-  if (!window) return { choice: held, conditions: [] };
-  const { isOpen, untilMs } = window;
-  const report = (status: Condition['status'], reason: Reason, message: string, choice = held): Pending => ({
-    choice,
-    conditions: [{ type: 'MaintenancePending', status, reason, message }],
-    dueAtMs: untilMs,
-  });
-  const time = untilMs === undefined ? undefined : isoSeconds(untilMs);
-  if (isOpen) return report('False', 'WindowOpen', `the maintenance window is open until ${time}`);
-  const next = time ? `the next maintenance window opens at ${time}` : 'no maintenance window is scheduled';
-  const [[reason, decided], [otherReason, other]] = [held, world.isHeld ? unheld() : held];
-  const isHealthy = reason === 'Healthy';
-  const { rules, cluster, spec, wantedVersion } = world;
-  const { version } = rules.template(spec);
-  const isUpgrade = world.isHeld && !isSameRelease(version, wantedVersion);
-  if (!isUpgrade && reason === otherReason && decided.message === other.message)
-    return isHealthy
-      ? report('False', 'NothingPending', `nothing waits; ${next}`)
-      : report('Unknown', 'OtherWorkFirst', `unknown until ${reason} has ended; ${next}`);
-  // A refusal is reported now, and not in the middle of the night.
-  if (other.blocked && isHealthy) {
-    const choice: Choice = [otherReason, { ...decided, message: other.message, blocked: other.blocked }];
-    return report('False', 'NothingPending', `nothing waits, because the change is blocked; ${next}`, choice);
-  }
-  const what = isUpgrade ? `the upgrade from ${wantedVersion} to ${version}` : other.message;
+const firstHeld = ({ waiting }: Ruling): Choice | undefined =>
+  waiting.find(([, { waitsFor }]) => waitsFor === 'window');
+
+function nextWindow(world: World): string {
+  const untilMs = windowOf(world)?.untilMs;
+  return untilMs === undefined
+    ? 'no maintenance window is scheduled'
+    : `the next maintenance window opens at ${isoSeconds(untilMs)}`;
+}
+
+function waitingFor(world: World, [, { message }]: Choice): string {
+  const { rules, cluster } = world;
+  const next = nextWindow(world).replace(/^./, (first) => first.toUpperCase());
   const now = `quorate maintenance ${rules.name}/${cluster.namespace}/${cluster.name}`;
-  const message = `waiting: ${what}. ${next.replace(/^./, (first) => first.toUpperCase())}. To start now: ${now}`;
-  return report(
-    'True',
-    awaitingWindow,
-    message,
-    isHealthy ? [awaitingWindow, { ...decided, message }] : held,
-  );
+  return `waiting: ${heldUpgrade(world) ?? message}. ${next}. To start now: ${now}`;
+}
+
+/** For an idle cluster. */
+export function awaitingItsWindow(world: World, ruling: Ruling): Choice | undefined {
+  const [held, [, idle]] = [firstHeld(ruling), ruling.choice];
+  if (!held) return undefined;
+  const [reason, { message, blocked }] = held;
+  // A refusal is reported now, and not in the middle of the night.
+  if (blocked) return [reason, { ...idle, message, blocked }];
+  return [awaitingWindow, { ...idle, message: waitingFor(world, held), waitsFor: 'window' }];
+}
+
+/** The condition MaintenancePending, for the final choice. */
+export function maintenancePending(world: World, ruling: Ruling): Condition[] {
+  const window = windowOf(world);
+  if (!window) return [];
+  const report = (status: Condition['status'], reason: Reason, message: string): Condition[] => [
+    { type: 'MaintenancePending', status, reason, message },
+  ];
+  const { isOpen, untilMs = 0 } = window;
+  if (isOpen)
+    return report('False', 'WindowOpen', `the maintenance window is open until ${isoSeconds(untilMs)}`);
+  const [held, next, [reason, decided]] = [firstHeld(ruling), nextWindow(world), ruling.choice];
+  if (decided.blocked && (decided.class === 'change' || decided.class === 'planned'))
+    return report('False', 'NothingPending', `nothing waits, because the change is blocked; ${next}`);
+  if (held) return report('True', awaitingWindow, waitingFor(world, held));
+  return isIdle(ruling.choice)
+    ? report('False', 'NothingPending', `nothing waits; ${next}`)
+    : report('Unknown', 'OtherWorkFirst', `unknown until ${reason} has ended; ${next}`);
 }
 
 /** The advice of SpecApplied would promise a rolling update that does not start. */

@@ -1,5 +1,5 @@
 import type { Step } from '../../reconciler/contract.ts';
-import { isStopped } from '../commands/stop.ts';
+import { mayRun } from '../arbiter/in-force.ts';
 import { isKept, type PodFact, type PvcFact } from '../facts/facts.ts';
 import { servesIn } from '../facts/serving.ts';
 import { defaultKeep, keepUntilText } from '../objects/pvc.ts';
@@ -58,9 +58,8 @@ export interface Replacements {
 
 export function replacementsIn<Where extends World>(world: Where, replacing: Replacing<Where>): Replacements {
   const { whyIrreplaceable } = replacing;
-  const { pods, notes, template, resource, nowMs } = world;
-  const isLeftAlone =
-    !isOpen(notes) || template.paused || isStopped(world) || resource.replacement !== undefined;
+  const { pods, notes, nowMs } = world;
+  const isLeftAlone = !isOpen(notes) || !mayRun(world, 'replace');
   if (isLeftAlone || !whyIrreplaceable) return { steps: [], causes: [], dueMs: Number.POSITIVE_INFINITY };
   const wanted = pods.flatMap((pod) => {
     const due = dueOf(world, pod);

@@ -12,7 +12,7 @@ import { deletions } from '../steps/deletions.ts';
 import type { ApplyObject, MarkBootstrapped, SetLabels } from '../steps/objects.ts';
 import { followSpec } from '../storage/growth.ts';
 import { certificateIn, certificateSteps, publishedFiles } from '../tls/certificates.ts';
-import { type Decided, highestNumber, type Situation, type World } from '../world.ts';
+import { amending, type Decided, highestNumber, type Situation, type World } from '../world.ts';
 import { deleteExternalServices, externalServices, isCertified } from './external-services.ts';
 import { metadata, ownLabels } from './owned.ts';
 import { pdbShape, podDisruptionBudget } from './pdb.ts';
@@ -24,6 +24,7 @@ import {
   roleService,
   serviceShape,
 } from './services.ts';
+import { labelledAsServing, withServingLabels } from './serving-labels.ts';
 
 /** Ensures what a cluster always has: its Services, its PDB once it has formed, and the labels of its objects. */
 
@@ -59,7 +60,9 @@ const markBootstrapped = ({ pods }: World): Step[] =>
     });
 
 /** Ensures the Services and the connection Secret. `formed`: whether clients may connect. */
-export function ensureServices(world: World, formed: boolean): Step[] {
+export function ensureServices(given: World, formed: boolean): Step[] {
+  const isByLabel = labelledAsServing(given).length > 0 && !given.template.leadsToUnready;
+  const world = isByLabel ? { ...given, template: { ...given.template, selectsServing: true } } : given;
   const purposes: [KubeObject, string][] = [
     [
       // Stale state may not know an existing member's ordinal.
@@ -83,7 +86,10 @@ export function ensureServices(world: World, formed: boolean): Step[] {
     const args: ApplyObject = { type: 'service', object: service };
     return [sharedStep('applyService', { subject: name, why: `Service ${name}: ${purpose}`, args })];
   });
-  return [...steps, ...ensureExternalServices(world, formed), ...ensureBinding(world)];
+  return [
+    ...withServingLabels(world, [...steps, ...ensureExternalServices(world, formed)]),
+    ...ensureBinding(world),
+  ];
 }
 
 /** An unobtainable load balancer or port does not block other steps. */
@@ -204,13 +210,9 @@ export function withEnsuredObjects(world: World, decided: Decided, least: MinAva
 
 /** Wraps situations so that these objects are ensured whatever they decide. The PDB allows one pod to be down. */
 export const ensuringObjects = <Where extends World>(situations: Situation<Where>[]): Situation<Where>[] =>
-  situations.map(({ reason, decide }) => ({
-    reason,
-    decide(world) {
-      const decided = decide(world);
-      return decided && withEnsuredObjects(world, decided, Math.max(0, world.template.members - 1));
-    },
-  }));
+  amending(situations, (world, decided) =>
+    withEnsuredObjects(world, decided, Math.max(0, world.template.members - 1)),
+  );
 
 /** @deprecated Use `ensuringObjects`. */
 export const standing = ensuringObjects;

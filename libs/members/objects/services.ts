@@ -70,8 +70,10 @@ export function clientService(
     kind: 'Service',
     metadata: metadata(rules, cluster, clientServiceName(cluster.name)),
     spec: {
-      ...(formed && { selector: selector(rules, cluster, template.groups?.forClients) }),
-      ...(template.leadsToUnready && { publishNotReadyAddresses: true }),
+      ...(formed && {
+        selector: { ...selector(rules, cluster, template.groups?.forClients), ...serving(template) },
+      }),
+      ...((template.leadsToUnready || template.selectsServing) && { publishNotReadyAddresses: true }),
       ports: portsOf(clientPorts(template)),
     },
   };
@@ -82,17 +84,21 @@ export function clientService(
  * not wait for pod readiness.
  */
 export function roleService(rules: Rules, cluster: Cluster, template: Template, role: string): KubeObject {
+  const takesWrites = role === template.roles?.[0];
   return {
     apiVersion: 'v1',
     kind: 'Service',
     metadata: metadata(rules, cluster, roleServiceName(cluster.name, role)),
     spec: {
-      ...(role === template.roles?.[0] && { publishNotReadyAddresses: true }),
-      selector: { ...selector(rules, cluster), [labels.role]: role },
+      ...((takesWrites || template.selectsServing) && { publishNotReadyAddresses: true }),
+      selector: { ...selector(rules, cluster), [labels.role]: role, ...(!takesWrites && serving(template)) },
       ports: portsOf(clientPorts(template)),
     },
   };
 }
+
+const serving = ({ selectsServing }: Template): Record<string, string> =>
+  selectsServing ? { [labels.serving]: 'true' } : {};
 
 /** Read by ExternalDNS. */
 const hostAnnotation = 'external-dns.alpha.kubernetes.io/hostname';
@@ -129,11 +135,13 @@ export function externalService(
     },
     spec: {
       type,
-      ...((role !== undefined || (exposed && template.leadsToUnready)) && { publishNotReadyAddresses: true }),
+      ...((role !== undefined || template.selectsServing || (exposed && template.leadsToUnready)) && {
+        publishNotReadyAddresses: true,
+      }),
       ...(formed && {
         selector: {
           ...selector(rules, cluster, groups?.forClients),
-          ...(role !== undefined && { [labels.role]: role }),
+          ...(role === undefined ? serving(template) : { [labels.role]: role }),
           ...(number !== undefined && { [labels.member]: String(number) }),
         },
       }),

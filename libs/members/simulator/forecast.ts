@@ -16,14 +16,14 @@ export interface SeededSimulator<MemberStatus> extends Simulator {
  * database simulator and an engine connected to it.
  */
 export function simulationOf<Spec, MemberStatus, All extends Facts<MemberStatus>>(
-  { resource, facts, objects, nowMs }: Observed<Spec, All>,
+  { resource, facts, objects, nowMs, dryRunCreate }: Observed<Spec, All>,
   make: (now: () => number) => { engine: Engine<Spec, All>; simulator: SeededSimulator<MemberStatus> },
 ): Simulation<All> | undefined {
   if (![facts.pods, facts.claims, facts.services, facts.budgets].every(({ ok }) => ok)) return undefined;
   const made = make(() => node.nowMs());
   const { engine, simulator } = made;
   const node = simulatedNode(engine.name, simulator, nowMs);
-  const { kube } = node;
+  const kube = { ...node.kube, ...(dryRunCreate && { dryRunCreate }) };
   const type = resourceTypeOf(engine.resource);
   if (resource) kube.put(type, structuredClone(resource));
   // PVCs first: a pod's disk is its PVC's.

@@ -198,6 +198,7 @@ export const notBootstrappedWith = <Where extends World>(
     const why = `bootstrapping a new cluster of ${seeds} members; recorded first, so that it happens only once`;
     return {
       message: why,
+      bootstraps: true,
       steps: [recordState(world, begun, why), ...ensureServices({ ...world, notes: begun }, false)],
     };
   },

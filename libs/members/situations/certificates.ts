@@ -1,6 +1,12 @@
 import { isTerminating } from '../facts/facts.ts';
 import { hasBootstrapped } from '../state.ts';
-import { certificateIn, certificateSteps, isCertificateUrgent, unissuedCause } from '../tls/certificates.ts';
+import {
+  certificateIn,
+  certificateSteps,
+  isCertificateUrgent,
+  ranWithoutTls,
+  unissuedCause,
+} from '../tls/certificates.ts';
 import type { Decided, Situation, World } from '../world.ts';
 
 /** How long an issuer may take before the delay is reported. */
@@ -15,6 +21,7 @@ function awaited(world: World): Decided | undefined {
   const steps = certificateSteps(world);
   if (steps.length > 0)
     return { message: `issuing certificate ${missing.join(', ')}`, steps, requeueAfterMs: 100 };
+  if (ranWithoutTls(world)) return undefined;
   const unissued = unissuedCause(world);
   if (unissued && world.nowMs - unissued.sinceMs < issuingMs)
     return {

@@ -1,9 +1,9 @@
-import type { Blocked, Condition, Reason, Step } from '../../reconciler/contract.ts';
+import type { Blocked, Condition, Step } from '../../reconciler/contract.ts';
 import { digest, sortedJson } from '../../reconciler/digest.ts';
 import type { PodFact } from '../facts/facts.ts';
 import { differingFields } from '../status/spec-applied.ts';
 import { recordState } from '../steps/plan.ts';
-import type { Decided, World } from '../world.ts';
+import type { Choice, Decided, World } from '../world.ts';
 
 /**
  * The last healthy `spec.config` is persisted. If the database rejects a newer one or crashes with it, that is
@@ -98,13 +98,8 @@ const blockedBy = (evidence: string): Blocked => ({
 const refused = 'SettingsRefused';
 
 /** Repairs continue meanwhile. Once none is left, the cluster is blocked. */
-export const withTrial = (
-  { blocked }: Trial<World>,
-  [reason, decided]: [Reason, Decided],
-): [Reason, Decided] =>
-  blocked && reason === 'Healthy'
-    ? [refused, { ...decided, message: blocked.evidence, blocked }]
-    : [reason, decided];
+export const settingsRefused = ({ blocked }: Trial<World>, [, idle]: Choice): Choice | undefined =>
+  blocked && [refused, { ...idle, message: blocked.evidence, blocked }];
 
 export const notApplied = ({ evidence }: Blocked): Condition => ({
   type: 'SpecApplied',

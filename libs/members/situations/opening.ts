@@ -1,3 +1,4 @@
+import { guard, repair } from '../arbiter/classes.ts';
 import { stopped } from '../commands/stop.ts';
 import { certificateExpired } from '../tls/expired.ts';
 import type { Situation, World } from '../world.ts';
@@ -16,7 +17,7 @@ const shared = {
   notesLost: stateLost,
   notesOutdated: stateOutdated(),
   originDamaged,
-  certificateExpired,
+  certificateExpired: repair(certificateExpired),
 };
 
 type ByName<Where> = Partial<Record<keyof typeof shared, Situation<Where>>>;
@@ -29,5 +30,7 @@ export const opening = <Where extends World>(
   own: { instead?: ByName<Where>; after?: ByName<Where> } = {},
 ): Situation<Where>[] =>
   (Object.keys(shared) as (keyof typeof shared)[]).flatMap((name) =>
-    [own.instead?.[name] ?? shared[name], own.after?.[name] ?? []].flat(),
+    [own.instead?.[name] ?? shared[name], own.after?.[name] ?? []]
+      .flat()
+      .map((each) => (each.class ? each : guard(each))),
   );

@@ -102,6 +102,14 @@ export const passwordMissing: Situation = {
         requeueAfterMs: 5000,
       };
     if (!world.template.password) return undefined;
+    const { missingSecret } = world.facts;
+    const wasOpen =
+      world.resource.rollout?.hasPassword === false ||
+      (world.resource.rollout === null && world.notes?.formed && world.pods.length > 0);
+    if (missingSecret !== undefined && wasOpen) {
+      const message = `Secret ${missingSecret} is missing, or has no key "password", so the members still run without one`;
+      return { message, class: 'change', waitsFor: 'user', requeueAfterMs: 2000 };
+    }
     const why = 'the password of clients and members';
     return { message: `creating ${why}`, steps: [stepOf(world, 'createPassword', why)], requeueAfterMs: 500 };
   },

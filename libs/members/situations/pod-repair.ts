@@ -3,13 +3,16 @@ import { isFinished, isKept, type PodFact, type PvcFact } from '../facts/facts.t
 import { memberNumber } from '../names.ts';
 import { podMadeFor, pvcMadeFor } from '../objects/made-with.ts';
 import { templateOf } from '../objects/member-template.ts';
+import { failureOf, isOnBadNode, isStuck } from '../rollout/health.ts';
+import { hasOtherPodSpec } from '../rollout/rollout.ts';
+import { targetFor } from '../rollout/target.ts';
 import { isSameAmount } from '../spec/quantity.ts';
 import { lowestVersion } from '../spec/versions.ts';
 import { createPvc, deletePod, deleteUnused, recordState, setImage } from '../steps/plan.ts';
 import { newPvcOf } from '../storage/size.ts';
 import { type Decided, pvcOfPod, type Situation, type World } from '../world.ts';
 import { hasExited } from './config.ts';
-import { pendingUpdateOf } from './rolling-update.ts';
+import { hasAbandonedSpec, pendingUpdateOf } from './rolling-update.ts';
 
 /**
  * Repairs pods that could not start, after the spec was corrected. A pod that never ran has no data or membership, so
@@ -44,18 +47,19 @@ export const versionCorrected: Situation = {
 export const imageCorrected: Situation = {
   reason: 'ImageCorrected',
   decide(world) {
-    const { template, notes, wantedVersion } = world;
+    const { notes, wantedVersion } = world;
     // A pod that has run was changed by an upgrade, and keeps its target version.
-    const versionOf = (pod: PodFact) => (pod.hasRun && pod.version) || template.version;
+    const versionOf = (pod: PodFact) => (pod.hasRun && pod.version) || targetFor(world, pod).template.version;
     // So does a pod created for that version.
-    const isUpgraded = (pod: PodFact) => notes?.formed && pod.image === template.imageOf(wantedVersion);
+    const isUpgraded = (pod: PodFact) =>
+      notes?.formed && pod.image === targetFor(world, pod).template.imageOf(wantedVersion);
     const pods = world.pods.filter(
       (pod) =>
         hasNoImage(pod) &&
         !pod.deleting &&
         !isFinished(pod) &&
         !isUpgraded(pod) &&
-        pod.image !== template.imageOf(versionOf(pod)),
+        pod.image !== targetFor(world, pod).template.imageOf(versionOf(pod)),
     );
     if (pods.length === 0) return undefined;
     const why = 'no container has run the previous one';
@@ -84,7 +88,7 @@ export const specCorrected: Situation = {
         deleteUnused('claim', claim, 'it was never bound, so it is recreated from the current spec'),
       ),
     ];
-    if (steps.length === 0) return recreateCrashing(world);
+    if (steps.length === 0) return recreateCrashing(world) ?? recreateUnstarted(world);
     return {
       message: `${namesOf([...pods, ...claims])}: still Pending, and recreated from the current spec`,
       steps,
@@ -105,6 +109,24 @@ function recreateCrashing(world: World): Decided | undefined {
     return { message: why, steps: [deletePod(pod, why)], requeueAfterMs: 300 };
   }
   return undefined;
+}
+
+/** An outdated pod that has never served is recreated, whatever keeps it from starting. */
+function recreateUnstarted(world: World): Decided | undefined {
+  if (world.resource.rollout === undefined) return undefined;
+  const pod = world.pods.find((each) => {
+    const { ready, deleting, hasRun, restores, claimName, startingSinceMs } = each;
+    const hasPvc = isKept(pvcOfPod(world, each));
+    if (ready || deleting || isFinished(each) || isOnBadNode(world, each)) return false;
+    if (hasRun)
+      return hasPvc && startingSinceMs !== undefined && isStuck(world, each) && hasAbandonedSpec(world, each);
+    // A download of hours is not begun again for an edit that can wait.
+    const losesNothing = (hasPvc || claimName === null) && (!restores || failureOf(world, each));
+    return losesNothing && hasOtherPodSpec(targetFor(world, each), each);
+  });
+  const step =
+    pod && deleteUnused('pod', pod, 'it does not start, and its spec is outdated, so it is recreated');
+  return step && { message: step.why, steps: [step], requeueAfterMs: 300 };
 }
 
 /** PVCs that were deleted before their pods were scheduled. Each pod waits for a PVC of that name. */
@@ -146,7 +168,7 @@ const hasNoImage = ({ hasRun, hindrance }: PodFact): boolean => !hasRun || hindr
 const isUnscheduled = (pod: PodFact): boolean => pod.nodeName === null && !pod.deleting && !isFinished(pod);
 
 const isOutdated = (world: World, pod: PodFact): boolean =>
-  pod.madeFor !== null && pod.madeFor !== podMadeFor(templateOf(world, pod));
+  pod.madeFor !== null && pod.madeFor !== podMadeFor(templateOf(targetFor(world, pod), pod));
 
 function isOutdatedPvc(world: World, claim: PvcFact): boolean {
   const template = templateOf(world, claim);

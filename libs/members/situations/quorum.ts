@@ -10,7 +10,7 @@ import { correcting } from './ordered-set.ts';
  * Voting members. They bootstrap together and only once, because empty members could outvote those with data. Later
  * members join the formed cluster. A member that lost its disk has forgotten its votes, so it is replaced and its
  * ordinal is never reused (leave out `isGapless`). A runbook lists these situations in file order, with `waiting`,
- * `renewing` and `well` of ordered-set.ts between and after them. The engine grants and removes votes. A member's
+ * `rollingUpdate` and `healthy` of ordered-set.ts between and after them. The engine grants and removes votes. A member's
  * `start` lists the ordinals that it must find, including its own.
  */
 

@@ -42,6 +42,7 @@ export const replacing: Situation = {
           : `${why}: stopping ${pods.length} members and retaining their PVCs`;
       return {
         message,
+        class: 'request',
         about: left.map(({ name }) => name),
         steps: [
           ...ensureServices(world, false),
@@ -68,6 +69,6 @@ export const replacing: Situation = {
     const annotations = { [originAnnotation]: formatOrigin(replacement), [replacementAnnotation]: null };
     // An open Service would indicate a formed cluster.
     const steps = [...ensureServices(world, false), recordState(world, reset, why, annotations)];
-    return { message: why, steps, requeueAfterMs: 100 };
+    return { message: why, class: 'request', steps, requeueAfterMs: 100 };
   },
 };

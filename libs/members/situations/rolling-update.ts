@@ -1,10 +1,16 @@
 import type { Blocked, Step } from '../../reconciler/contract.ts';
+import { type WorkClass, yieldsTo } from '../arbiter/table.ts';
 import { passwordLine } from '../auth/password.ts';
 import { isRestartDue } from '../commands/restart.ts';
 import { isKept, type PodFact } from '../facts/facts.ts';
 import { servesIn } from '../facts/serving.ts';
+import { heldVersion } from '../maintenance/hold.ts';
+import { leads } from '../nodes/state.ts';
 import { formatMadeWith, podMadeFor } from '../objects/made-with.ts';
 import { templateOf } from '../objects/member-template.ts';
+import { failureOf } from '../rollout/health.ts';
+import { hasOtherPodSpec } from '../rollout/rollout.ts';
+import { targetFor } from '../rollout/target.ts';
 import { amountOf } from '../spec/quantity.ts';
 import { isSameRelease } from '../spec/versions.ts';
 import { differingFields } from '../status/spec-applied.ts';
@@ -13,7 +19,7 @@ import { deletePod, restartAs } from '../steps/plan.ts';
 import type { ResizePod } from '../steps/resize.ts';
 import type { SharedActions } from '../steps/table.ts';
 import { isCertificateUrgent } from '../tls/certificates.ts';
-import { pvcOfPod, type World } from '../world.ts';
+import { type Decided, pvcOfPod, type World } from '../world.ts';
 import { canReloadConfig, hasExited } from './config.ts';
 
 /** The least disruptive way to update a running pod. */
@@ -24,10 +30,12 @@ export interface PodUpdate {
   by: 'image' | 'resources' | 'pod';
   /** The version after the update. */
   version: string;
+  /** How urgent its cause is. Defaults to `planned`. */
+  class?: WorkClass;
 }
 
 /**
- * `undefined` if the pod matches the spec, or if its update waits for a maintenance window. PVC settings cannot be changed this way. An unproven version is tried in
+ * `undefined` if the pod matches the spec, or if its update waits for a maintenance window or for another pod's trial. PVC settings cannot be changed this way. An unproven version is tried in
  * the existing pod, because new pods use only proven ones. `version` is the spec's, unless the database refuses that.
  * Pure.
  */
@@ -36,19 +44,58 @@ export function pendingUpdateOf(
   pod: PodFact,
   version: string = world.wantedVersion,
 ): PodUpdate | undefined {
-  const update = updateOf(world, pod, version);
-  return update && world.isHeld && canWait(world, pod, update) ? undefined : update;
+  const update = updateOf(world, pod, mayUpgrade(world, pod, version) ? version : pod.version);
+  if (!update) return undefined;
+  const { class: urgency = 'planned' } = update;
+  const isOtherOnTrial =
+    world.rollout?.trial.refusal === undefined &&
+    world.rollout?.unproven.some(({ name }) => name !== pod.name);
+  return (world.isHeld && yieldsTo(urgency, 'window')) || (isOtherOnTrial && urgency === 'planned')
+    ? undefined
+    : update;
 }
 
-/** A member that is down is corrected at once. A request, an upgrade or a Restore is finished. */
-const canWait = (world: World, pod: PodFact, { by, version }: PodUpdate): boolean =>
-  pod.ready &&
-  by !== 'resources' &&
-  isSameRelease(pod.version, version) &&
-  !isRestartDue(world, pod) &&
-  !mountsBackup(world, pod) &&
-  !isCertificateUrgent(world, pod) &&
-  !hasOtherPassword(world, pod);
+/** A member that is only on its way back returns on the version that worked. */
+function mayUpgrade(world: World, pod: PodFact, version: string): boolean {
+  // Its version is its image, which is a part of the pod spec.
+  if (world.rules.isGapless) return true;
+  if (heldVersion(world) !== undefined) return false;
+  const isUnproven = !isSameRelease(version, world.template.version) && Boolean(world.resource.rollout);
+  return !isUnproven || pod.ready || failureOf(world, pod) !== undefined;
+}
+
+/** The update, whether or not it may run now. */
+export function updateOf(world: World, pod: PodFact, version: string): PodUpdate | undefined {
+  const target = targetFor(world, pod);
+  const update = leastUpdate(target, pod, version === world.wantedVersion ? target.wantedVersion : version);
+  return update && { ...update, class: classOf(target, pod, update) };
+}
+
+function classOf(world: World, pod: PodFact, { by, version }: PodUpdate): WorkClass {
+  if (!pod.ready || isCertificateUrgent(world, pod) || (pod.sidecar && hasAbandonedSpec(world, pod)))
+    return 'repair';
+  const isUpgrading = !isSameRelease(pod.version, version) && world.runningVersion === undefined;
+  if (isUpgrading || mountsBackup(world, pod)) return 'finish';
+  if (isRestartDue(world, pod)) return 'request';
+  return by === 'resources' || hasOtherPassword(world, pod) ? 'change' : 'planned';
+}
+
+/** The pod has an edit that was reverted or rolled back, so its successor is known to work. */
+export function hasAbandonedSpec(world: World, pod: PodFact): boolean {
+  const target = targetFor(world, pod);
+  return Boolean(world.resource.rollout) && !target.rollout && hasOtherPodSpec(target, pod);
+}
+
+/** An in-place resize takes no member down, so it needs no switchover. */
+export function resizing(world: World): Decided | undefined {
+  for (const pod of world.pods.toSorted((a, b) => Number(leads(world, a)) - Number(leads(world, b)))) {
+    const update = pendingUpdateOf(world, pod);
+    if (update?.by !== 'resources') continue;
+    const why = `${pod.name}: resizing, because ${update.because}`;
+    return { message: why, steps: [updatePod(world, pod, update, why)], requeueAfterMs: 500 };
+  }
+  return undefined;
+}
 
 const passwordLineIn = (config = ''): string | undefined =>
   config.split('\n').find((line) => line.startsWith(passwordLine));
@@ -62,7 +109,7 @@ function hasOtherPassword(world: World, pod: PodFact): boolean {
   );
 }
 
-function updateOf(world: World, pod: PodFact, version: string): PodUpdate | undefined {
+function leastUpdate(world: World, pod: PodFact, version: string): PodUpdate | undefined {
   const { template } = world;
   const { paths: path } = template;
   const isOther = !isSameRelease(pod.version, version);
@@ -137,7 +184,7 @@ export function updatePod<Actions extends Record<'setImage' | 'deletePod', unkno
   const { name, uid } = pod;
   if (by === 'image') return { ...restartAs(world, pod, version, why, evidence), disruptive: true };
   if (by === 'pod') return { ...deletePod(pod, why, evidence), disruptive: true };
-  const template = templateOf(world, pod);
+  const template = templateOf(targetFor(world, pod), pod);
   const args: ResizePod = {
     name,
     uid,

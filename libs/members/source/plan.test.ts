@@ -9,7 +9,7 @@ import type { RecordState } from '../steps/state.ts';
 import { cluster, rules } from '../testing/rules.ts';
 import type { Choice, World } from '../world.ts';
 import { orderAnnotation, type SourceReport } from './job.ts';
-import { withSource } from './plan.ts';
+import { replicationBroken, sourceCheck, sourceRequest } from './plan.ts';
 import { sourceSteps } from './pod.ts';
 import type { SourceSpec } from './spec.ts';
 import type { SourceState } from './state.ts';
@@ -78,8 +78,11 @@ function worldOf({ asked = migration, state = {}, commands, report, pod, env }: 
 }
 
 function planFor(given: Given) {
-  const current: Choice = [given.state === null ? 'NotBegun' : 'Healthy', { message: 'as the runbook says' }];
-  const [reason, { steps = [], blocked }] = withSource(worldOf(given), current);
+  const current: Choice =
+    given.state === null ? ['NotBegun', { message: '', bootstraps: true }] : ['Healthy', { message: '' }];
+  const world = worldOf(given);
+  const [reason, { steps = [], blocked }] =
+    sourceRequest(world) ?? sourceCheck(world, current) ?? replicationBroken(world, current) ?? current;
   const { notes, annotations = {} } = (steps[0]?.args ?? {}) as Partial<RecordState<StoredState>>;
   return { reason, blocked, source: notes?.source, result: annotations['quorate.io/source-result'] };
 }

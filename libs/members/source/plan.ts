@@ -1,4 +1,5 @@
 import type { Reason } from '../../reconciler/contract.ts';
+import { refusalOf } from '../arbiter/in-force.ts';
 import { commandAnnotations, sourceResultAnnotation } from '../commands/annotations.ts';
 import { hasBootstrapped, isOpen, type StoredState } from '../state.ts';
 import { recordState } from '../steps/plan.ts';
@@ -15,24 +16,58 @@ const drainTimeoutMs = 10 * 60_000;
 /** How `quorate.io/source-result` begins after a success. */
 export const sourceDone = 'done';
 
-/** `current`: what the runbook would do otherwise. */
-export function withSource(world: World, current: Choice): Choice {
+/** Takes the place of the bootstrap. */
+export const sourceCheck = (world: World, [, { bootstraps }]: Choice): Choice | undefined =>
+  bootstraps && world.facts.source && askedSource(world) && !world.notes?.source
+    ? checking(world)
+    : undefined;
+
+/** Answers a request, or records that the source pod has finished a phase. */
+export function sourceRequest(world: World): Choice | undefined {
   const { facts, notes, template } = world;
-  const [reason, decided] = current;
-  if (template.paused || (!facts.source && !isAsked(world))) return current;
-  if (reason === 'NotBegun' && askedSource(world) && !notes?.source) return checking(world);
-  if (!notes || !hasBootstrapped(notes)) return current;
-  const next = demotion(world, notes) ?? promotion(world, notes) ?? consentUsed(world, notes);
-  if (next) return next;
+  if ((!facts.source && !isAsked(world)) || !notes || !hasBootstrapped(notes)) return undefined;
+  const refused = refusedRequest(world, notes);
+  if (refused || template.paused) return refused;
+  return demotion(world, notes) ?? promotion(world, notes) ?? consentUsed(world, notes);
+}
+
+/** A demotion that has begun, and a promotion that is detaching, are finished later. */
+function refusedRequest(world: World, notes: StoredState): Choice | undefined {
   const { source } = notes;
-  if (!source || source.phase === 'Promoted') return current;
-  const { problems: [problem] = [] } = reportOf(world);
-  const soonMs = ['Following', 'CleaningUp'].includes(source.phase) ? 3000 : 200;
-  const requeueAfterMs = Math.min(decided.requeueAfterMs ?? soonMs, soonMs);
-  if (problem === undefined || reason !== 'Healthy') return [reason, { ...decided, requeueAfterMs }];
+  const { promote, demote } = world.resource.commands ?? {};
+  const noDemotion = demote !== undefined && source?.phase !== 'Demoting' && refusalOf(world, 'demote');
+  if (noDemotion)
+    return [
+      'DemotionFailed',
+      recorded(world, notes, `demotion refused: ${noDemotion}`, ended('demote', `refused: ${noDemotion}`)),
+    ];
+  const noPromotion = promote !== undefined && source?.phase !== 'Detaching' && refusalOf(world, 'promote');
+  return noPromotion ? promotionFailed(world, notes, `refused: ${noPromotion}`) : undefined;
+}
+
+function promotionFailed(world: World, notes: StoredState, result: string): Choice {
+  const { source } = notes;
+  const state: StoredState =
+    source?.phase === 'Draining'
+      ? { ...notes, source: { ...source, phase: 'Following', position: undefined, sinceMs: world.nowMs } }
+      : notes;
+  return ['PromotionFailed', recorded(world, state, `promotion ${result}`, ended('promote', result))];
+}
+
+/** No event marks the source pod's progress. `undefined` if it has no work. */
+export function sourceDueMs({ facts, notes, template }: World): number | undefined {
+  const { phase = 'Promoted' } = notes?.source ?? {};
+  if (!facts.source || template.paused || !hasBootstrapped(notes) || phase === 'Promoted') return undefined;
+  return ['Following', 'CleaningUp'].includes(phase) ? 3000 : 200;
+}
+
+/** For an idle cluster. */
+export function replicationBroken(world: World, [, idle]: Choice): Choice | undefined {
+  const [problem] = (sourceDueMs(world) !== undefined && reportOf(world).problems) || [];
+  if (problem === undefined) return undefined;
   const rule = 'a cluster follows its source only while no write is lost on either side';
   const blocked = { rule, evidence: problem, action: 'fix that; replication then continues' };
-  return ['ReplicationBroken', { ...decided, message: problem, blocked, requeueAfterMs }];
+  return ['ReplicationBroken', { ...idle, message: problem, blocked }];
 }
 
 const isAsked = ({ resource: { commands } }: World): boolean =>
@@ -143,12 +178,7 @@ function promotion(world: World, notes: StoredState): Choice | undefined {
     reason,
     recorded(world, { ...notes, source: { ...next, sinceMs: nowMs } }, message, annotations),
   ];
-  const failed = (result: string): Choice => {
-    const [message, annotations] = [`promotion ${result}`, ended('promote', result)];
-    return source?.phase === 'Draining'
-      ? enter('PromotionFailed', { ...source, phase: 'Following', position: undefined }, message, annotations)
-      : ['PromotionFailed', recorded(world, notes, message, annotations)];
-  };
+  const failed = (result: string): Choice => promotionFailed(world, notes, result);
   if (source?.phase === 'Detaching') {
     if (!report.isDone) {
       // The member that had caught up may be lost, and the source too.

@@ -1,4 +1,5 @@
 import type { Blocked, ClusterStatus, Condition } from '../../reconciler/contract.ts';
+import type { OperationStatus } from '../../reconciler/operations.ts';
 import { bindingSecretName } from '../auth/binding.ts';
 import { archivingCondition } from '../backup/archiving.ts';
 import { backedUp } from '../backup/schedule.ts';
@@ -8,12 +9,14 @@ import { withPending } from '../maintenance/pending.ts';
 import type { Replacing } from '../nodes/replace.ts';
 import { placementOf, type Survives, survivalConditions } from '../nodes/survival.ts';
 import { selectorText } from '../objects/owned.ts';
+import { withTrialOutcome } from '../rollout/trial.ts';
 import { notApplied } from '../situations/config-rollback.ts';
 import { sourceStatusOf } from '../source/status.ts';
 import { versionSupported } from '../spec/version-support.ts';
 import { withStorageConditions } from '../storage/conditions.ts';
 import { returned } from '../storage/pvc-retention.ts';
 import type { Choice, World } from '../world.ts';
+import { withMissingInput } from './missing-input.ts';
 import { openCondition } from './open.ts';
 
 export interface StatusParts<Where> {
@@ -25,6 +28,7 @@ export interface StatusParts<Where> {
   report: ClusterStatus;
   degraded: Condition;
   maintenance: Condition[];
+  operations: OperationStatus[];
   /** Why `spec.config` is not in force. */
   refusedConfig: Blocked | undefined;
 }
@@ -32,7 +36,7 @@ export interface StatusParts<Where> {
 /** Adds what is the same for all engines to an engine's status. Pure. */
 export function composeStatus<Where extends World>(
   operation: Replacing<Where> & { survives: Survives<Where> },
-  { seen, world, choice, report, degraded, maintenance, refusedConfig }: StatusParts<Where>,
+  { seen, world, choice, report, degraded, maintenance, operations, refusedConfig }: StatusParts<Where>,
 ): ClusterStatus {
   const { rules, spec, facts, template, cluster, nowMs } = seen;
   const [reason, { message }] = choice;
@@ -40,17 +44,20 @@ export function composeStatus<Where extends World>(
   const versions = rules.versions?.(spec);
   const placement = placementOf(world, operation.survives);
   const { source, conditions: replicating } = sourceStatusOf(seen);
+  const applied = (own: Condition): Condition =>
+    refusedConfig
+      ? notApplied(refusedConfig)
+      : withTrialOutcome(world, withMissingInput(world, withPending(own, maintenance)));
   const status = {
     ...report,
     placement,
+    ...(operations.length > 0 && seen.resource.rollout !== undefined && { operations }),
     ...(source && { source }),
     ...(facts.installation && { selector: selectorText(rules, cluster) }),
     ...(isBound && { binding: { name: bindingSecretName(facts.name) } }),
     conditions: [
       ...withStorageConditions(world, operation, choice, report.conditions).map((each) =>
-        each.type === 'SpecApplied' && refusedConfig
-          ? notApplied(refusedConfig)
-          : withPending(each, maintenance),
+        each.type === 'SpecApplied' ? applied(each) : each,
       ),
       degraded,
       ...maintenance,

@@ -15,6 +15,13 @@ export function waitingCause({ facts }: World, pod: PodFact): Cause[] {
     const problem = [what, pod.sidecarTrouble ?? error ?? warning].filter(Boolean).join(': ');
     return [{ reason, object, problem, action: `see what it waits for: kubectl ${command} POD`, sinceMs }];
   };
+  if (pod.sidecar)
+    return cause(
+      'MemberNotReady',
+      'its database is ready, but its pod is not',
+      pod.sidecar.sinceMs + minuteMs,
+      'describe pod',
+    );
   if (unreadySinceMs !== undefined)
     return cause(
       'MemberNotReady',

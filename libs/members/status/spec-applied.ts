@@ -61,7 +61,7 @@ export function differingFields(world: World, pod: PodFact): string[] {
   if (pod.madeWith === null) return found;
   const { parts, env, containers = [] } = pod.madeWith;
   const wanted = partsAsked(template);
-  for (const path of new Set([...Object.keys(parts), ...Object.keys(wanted)]))
+  for (const path of new Set([...Object.keys(wanted), ...Object.keys(parts).sort()]))
     if (parts[path] !== wanted[path] && !isAddressAwaited(template, path)) found.push(path);
   if (!isAsAsked(env, template.pod.env ?? [])) found.push(paths.variables);
   for (const field of ['sidecars', 'initContainers'] as const) {

@@ -3,8 +3,10 @@ import type { PrinterColumn, ScalePaths } from '../../kube/definition.ts';
 import type { ClusterStatus, Condition, ConditionType, Reason } from '../../reconciler/contract.ts';
 import { failoversField } from '../../reconciler/failovers.ts';
 import { healthFields } from '../../reconciler/health.ts';
+import { operationsField } from '../../reconciler/operations.ts';
 import { observedStatus } from '../../reconciler/status.ts';
 import { neededOf, servesIn } from '../facts/serving.ts';
+import { heldVersion } from '../maintenance/hold.ts';
 import { roleServiceName } from '../names.ts';
 import { placementSchema } from '../nodes/survival.ts';
 import { sourceStatus } from '../source/status.ts';
@@ -35,6 +37,7 @@ export const memberStatus = observedStatus(conditionTypes).extend({
     .optional()
     .describe('Member names, by readiness.'),
   placement: placementSchema.optional(),
+  operations: operationsField,
   ...healthFields,
   failovers: failoversField,
   source: sourceStatus.optional(),
@@ -107,7 +110,8 @@ export interface Health {
 }
 
 export function statusFor(world: World, reason: Reason, { message }: Decided, health: Health): ClusterStatus {
-  const { isMoving = false, currentVersion, targetVersion, formed } = health;
+  const { isMoving = false, currentVersion, formed } = health;
+  const targetVersion = heldVersion(world) === undefined ? health.targetVersion : undefined;
   const { serves, sentence, ready, unready, wanted, present } = health;
   const sizeReached = `no scaling in progress, ${wanted} members wanted`;
   return {

@@ -1,6 +1,6 @@
 import { createHmac, randomBytes } from 'node:crypto';
 import { isError } from '../../errors/catalogue.ts';
-import { type ObjectMeta, type OwnerReference, resourceTypes } from '../../kube/object.ts';
+import { controllerOf, type ObjectMeta, type OwnerReference, resourceTypes } from '../../kube/object.ts';
 import type { ActContext, StepOutcome } from '../../reconciler/contract.ts';
 import { dataOf, entriesOf, passwordSecretName } from '../auth/password.ts';
 import { createObject, patchSeen } from './objects.ts';
@@ -98,3 +98,33 @@ const missing = ({ from }: SetPassword): StepOutcome => ({
   outcome: 'moved',
   detail: `Secret ${from} has no key "password" yet`,
 });
+
+export interface CopySecret {
+  from: string;
+  /** Of the copy. */
+  metadata: ObjectMeta;
+  /** Otherwise an existing Secret of that name stays as it is. */
+  mayUpdate: boolean;
+}
+
+export async function copySecret(
+  { from, metadata, mayUpdate }: CopySecret,
+  context: ActContext,
+): Promise<StepOutcome> {
+  const { key, kube, signal } = context;
+  // The copy is read first, so that a stalled worker cannot write older passwords over newer ones.
+  const present = await kube.get(resourceTypes.secret, key.namespace, metadata.name, signal);
+  const { data } = (await kube.get(resourceTypes.secret, key.namespace, from, signal)) ?? { data: undefined };
+  if (!data) return { outcome: 'moved', detail: `Secret ${from} is gone` };
+  const object = { apiVersion: 'v1', kind: 'Secret', metadata, data };
+  if (!present || !mayUpdate || controllerOf(present)?.uid !== controllerOf(object)?.uid)
+    return createObject({ type: 'secret', object }, context);
+  const { uid, resourceVersion } = present.metadata;
+  const removed = Object.fromEntries(Object.keys(entriesOf(present)).map((entry) => [entry, null]));
+  return patchSeen(
+    'secret',
+    metadata.name,
+    { metadata: { uid, resourceVersion }, data: { ...removed, ...data } },
+    context,
+  );
+}

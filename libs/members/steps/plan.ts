@@ -1,3 +1,4 @@
+import type { KubeObject } from '../../kube/object.ts';
 import type { Step } from '../../reconciler/contract.ts';
 import { sortedJson } from '../../reconciler/digest.ts';
 import { originAnnotation } from '../backup/origin.ts';
@@ -7,6 +8,7 @@ import { templateFor } from '../objects/member-template.ts';
 import { memberPod } from '../objects/pod.ts';
 import { memberPvc, setStorage } from '../objects/pvc.ts';
 import { nonRootAnnotation } from '../objects/security.ts';
+import { admitting, fallenBack, getsEdit, refusing, targetFor } from '../rollout/target.ts';
 import { type StoredState, seedNumbers } from '../state.ts';
 import { taken, withState } from '../storage/pvc-retention.ts';
 import { newPvcOf } from '../storage/size.ts';
@@ -15,6 +17,7 @@ import { pvcOf, type World } from '../world.ts';
 import { type Evidence, sharedStep } from './builder.ts';
 import type { SetImage } from './image.ts';
 import type { CreateObject, DeleteObject } from './objects.ts';
+import type { CreatePod } from './rollout.ts';
 import type { RecordState } from './state.ts';
 import type { SharedActions } from './table.ts';
 
@@ -75,25 +78,27 @@ export function createPvc(world: World, number: number): Step[] {
 
 /** Creates a member's pod, and its PVC if the cluster uses them. */
 export function createMember(world: World, number: number, start: unknown, why: string): Step[] {
-  const { rules, cluster, spec } = world;
-  const template = withExpiry(world, templateFor(world, number));
+  const { rollout, cluster } = world;
   const name = memberName(cluster.name, number);
-  const claim = createPvc(world, number);
-  const claimName = pvcOf(world, number) || claim.length > 0 ? name : undefined;
-  const beginning = prefixOf(world, number);
-  const ranAsRoot = claimName !== undefined && !world.resource.isNonRoot;
-  const object = memberPod(rules, {
-    cluster,
-    spec,
-    template,
-    number,
-    start,
-    claimName,
-    beginning,
-    ranAsRoot,
-  });
-  const args: CreateObject = { type: 'pod', object };
-  return [...claim, sharedStep('createPod', { subject: name, why: `pod ${name}: ${why}`, args })];
+  const isEdited = getsEdit(world, name);
+  const object = podFor(isEdited ? world : fallenBack(world), number, start);
+  const isUntried = rollout && rollout.trial.refusal === undefined;
+  const ifRefused =
+    rollout && isEdited ? refusing(rollout, { refusal: '' }) : isUntried && admitting(rollout, name);
+  const args: CreatePod = { type: 'pod', object, ...(ifRefused && { ifRefused }) };
+  const from = isEdited ? '' : ', from the last spec that worked';
+  return [
+    ...createPvc(world, number),
+    sharedStep('createPod', { subject: name, why: `pod ${name}: ${why}${from}`, args }),
+  ];
+}
+
+export function podFor(world: World, number: number, start: unknown): KubeObject {
+  const { rules, cluster, spec, resource } = world;
+  const template = withExpiry(world, templateFor(world, number));
+  const claimName = pvcOf(world, number) || template.claim ? memberName(cluster.name, number) : undefined;
+  const [beginning, ranAsRoot] = [prefixOf(world, number), claimName !== undefined && !resource.isNonRoot];
+  return memberPod(rules, { cluster, spec, template, number, start, claimName, beginning, ranAsRoot });
 }
 
 /** Until a restored cluster has formed, each new member starts from its share of the backup. */
@@ -130,21 +135,28 @@ export function deleteUnused(type: 'pod' | 'claim', fact: PodFact | PvcFact, why
 }
 
 /** Changes the image of a pod that is not in use, unless the pod has changed since it was observed. */
-export function setImage({ template }: World, pod: PodFact, version: string, why: string): Step {
+export function setImage(world: World, pod: PodFact, version: string, why: string): Step {
   const { name, uid, resourceVersion } = pod;
-  const image = template.imageOf(version);
+  const image = targetFor(world, pod).template.imageOf(version);
   const args: SetImage = { name, uid, resourceVersion, image, version };
   return sharedStep('setImage', { subject: name, why: `pod ${name}: image ${image}: ${why}`, args });
 }
 
 /** Changes the version of a member in place, which restarts its process. `evidence` as in `deletePod`. */
 export function restartAs<Actions extends Record<'setImage', unknown> = SharedActions>(
-  { template }: World,
-  { name, uid }: PodFact,
+  world: World,
+  pod: PodFact,
   version: string,
   why: string,
   evidence: NoInfer<Evidence<Actions, 'setImage'>> = {},
 ): Step {
-  const args: SetImage = { name, uid, image: template.imageOf(version), version, ...evidence };
+  const { name, uid } = pod;
+  const args: SetImage = {
+    name,
+    uid,
+    image: targetFor(world, pod).template.imageOf(version),
+    version,
+    ...evidence,
+  };
   return sharedStep('setImage', { subject: name, why, args });
 }

@@ -16,10 +16,17 @@ import {
   markBootstrapped,
   setLabels,
 } from './objects.ts';
-import { changePassword, createMetricsPassword, createPassword, keepPassword } from './password.ts';
+import {
+  changePassword,
+  copySecret,
+  createMetricsPassword,
+  createPassword,
+  keepPassword,
+} from './password.ts';
 import { keepPvc, noteStorage, takePvc } from './pvcs.ts';
 import { createRequest } from './requests.ts';
 import { resizePod } from './resize.ts';
+import { createPod, recordRollout, tryPod } from './rollout.ts';
 import { recordState } from './state.ts';
 
 /** The steps on Kubernetes objects. An engine adds its own, and can wrap one of these in a precondition. */
@@ -33,7 +40,10 @@ export const sharedSteps = (rules: Rules) =>
     inheritMetadata: inheritMetadata(rules),
     createRequest: createRequest([backupType, restoreType]),
     applyBinding: applyBinding(rules),
-    createPod: createObject,
+    createPod: createPod(rules),
+    tryPod: tryPod(rules),
+    recordRollout: recordRollout(rules),
+    copySecret,
     createClaim: createObject,
     createPassword,
     createMetricsPassword,

@@ -1,4 +1,5 @@
 import type { Blocked, Reason } from '../../reconciler/contract.ts';
+import { mayRun } from '../arbiter/in-force.ts';
 import type { PodFact, PvcFact } from '../facts/facts.ts';
 import { type Replacing, replaceNow, whyNotReplaced } from '../nodes/replace.ts';
 import { leads } from '../nodes/state.ts';
@@ -31,7 +32,7 @@ export function migrationOf<Where extends World>(
   world: Where,
   { whyIrreplaceable }: Replacing<Where>,
 ): Migration | undefined {
-  const { claims, pods, template, notes, resource } = world;
+  const { claims, pods, template, notes } = world;
   const outdated = claims.filter((claim) => isBound(claim) && isOutdated(world, claim));
   if (outdated.length === 0) return undefined;
   const changed = `${template.paths.claim} needs new PVCs for ${outdated.map(({ name }) => name).join(', ')}`;
@@ -53,7 +54,7 @@ export function migrationOf<Where extends World>(
   const [next] = pods
     .filter(({ name }) => fitting.some((claim) => claim.name === name))
     .sort((a, b) => Number(leads(world, a)) - Number(leads(world, b)));
-  const mayStart = isOpen(notes) && !template.paused && !resource.replacement && !notes?.switchover;
+  const mayStart = isOpen(notes) && !notes?.switchover;
   const message = `${changed}. These members are replaced one at a time`;
   return { reason: migrating, message, ...(mayStart && next && { next }) };
 }
@@ -70,23 +71,24 @@ function whyUnfit(world: World, claim: PvcFact): string | undefined {
   return unknown && `the volume use of ${unknown.name} is unknown, so its data may not fit into ${size}`;
 }
 
-/**
- * Runs the runbook, in which the member whose turn it is gives up its leadership, see `whyLeaving`. The migration then
- * takes the place of `Healthy`, so all other work comes first. It is a planned disruption.
- */
-export function withMigration<Where extends World>(
+/** The member whose turn it is gives up its leadership in the runbook, see `whyLeaving`. */
+export function withOutgoing<Where extends World>(world: Where, replacing: Replacing<Where>): Where {
+  const next = mayRun(world, 'planned') && migrationOf(world, replacing)?.next;
+  return next ? { ...world, outgoing: next.name } : world;
+}
+
+/** For an idle cluster. */
+export function storageMove<Where extends World>(
   world: Where,
+  [, decided]: Choice,
   replacing: Replacing<Where>,
-  classify: (world: Where) => Choice,
-): Choice {
-  const migration = world.isHeld ? undefined : migrationOf(world, replacing);
-  if (!migration) return classify(world);
+): Choice | undefined {
+  const migration = migrationOf(world, replacing);
+  if (!migration || decided.blocked || decided.steps?.some(({ independent }) => !independent))
+    return undefined;
   const { next, blocked, message } = migration;
-  const [reason, decided] = classify(next ? { ...world, outgoing: next.name } : world);
-  const isIdle = reason === 'Healthy' && (decided.steps ?? []).every(({ independent }) => independent);
-  if (!isIdle || decided.blocked) return [reason, decided];
   if (blocked) return [refused, { ...decided, message, blocked }];
-  if (!next) return [reason, decided];
+  if (!next) return undefined;
   const moved = world.claims.filter((claim) => !isOutdated(world, claim));
   const why = replacing.whyUnsettled?.(world, moved) ?? whyNotReplaced(world, replacing, next);
   if (why === undefined)

@@ -21,6 +21,10 @@ function reversed<Value>(value: Value): Value {
     return (isList ? value.map(reversed).reverse() : value) as Value;
   }
   if (typeof value !== 'object' || value === null) return value;
-  const fields = Object.entries(value).map(([field, inner]) => [field, reversed(inner)]);
+  // These have the order in which they are stored.
+  const fields = Object.entries(value).map(([field, inner]) => [
+    field,
+    ['rollout', 'env', 'replacement'].includes(field) ? inner : reversed(inner),
+  ]);
   return Object.fromEntries(fields.reverse()) as Value;
 }

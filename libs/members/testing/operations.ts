@@ -75,7 +75,9 @@ export const operations: Record<string, Operation> = {
   restoredInPlace: {
     begin: (runner) =>
       canReplace(runner.scenario.engine) &&
-      runner.annotate({ [replacementAnnotation]: formatOrigin(origin) }),
+      runner.annotate({
+        [replacementAnnotation]: formatOrigin({ ...origin, to: { s3: { bucket: 'backups' } } }),
+      }),
   },
   demoted: {
     patches: [{ source: { host: 'other', standby: true } }],
@@ -83,15 +85,7 @@ export const operations: Record<string, Operation> = {
     revert: (runner) =>
       runner.annotate({ [commandAnnotations.demote]: null, [commandAnnotations.promote]: 'forced' }),
   },
-  approvalRequired: {
-    // A worker has recorded the spec by then.
-    begin: (runner) =>
-      runner.annotate({
-        [approvalAnnotations.approval]: 'required',
-        [approvalAnnotations.acceptedSpec]: JSON.stringify(runner.patched()),
-      }),
-    revert: (runner) => runner.annotate({ [approvalAnnotations.approval]: null }),
-  },
+  approvalRequired: request(approvalAnnotations.approval, () => 'required'),
   approved: {
     begin: async (runner) =>
       runner.annotate({ [approvalAnnotations.approvedPlan]: (await planned(runner)).hash }),

@@ -1,5 +1,6 @@
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
+import { acceptedSpecAnnotation } from '../../reconciler/accepted-spec.ts';
 import { requiresApproval, rule } from '../../reconciler/approval.ts';
 import type { Plan } from '../../reconciler/contract.ts';
 import { decide, type Given } from '../../reconciler/decide.ts';
@@ -26,7 +27,18 @@ export async function planned(
   }
   finishLoaders(node);
   const stored = await kube.get(resourceTypeOf(engine.resource), key.namespace, key.name);
-  if (!stored || !requiresApproval(stored)) return planFor(stored);
+  if (!stored || !requiresApproval(stored)) {
+    const own = await planFor(stored);
+    if (!stored || !runner.stories.drawsOperations) return own;
+    if (own.plan.status) {
+      // In place, so that the plan's preconditions hold.
+      for (const { metadata } of kube.kept(resourceTypeOf(engine.resource)))
+        Object.assign(metadata.annotations ?? {}, {
+          [acceptedSpecAnnotation]: JSON.stringify(stored['spec']),
+        });
+      return own;
+    }
+  }
   const { given, plan, edited, refusal } = await planInForce(engine, stored, planFor);
   const ruling = edited && !refusal ? rule(engine, edited, given.facts, plan) : undefined;
   const [accepting] = ruling?.steps ?? [];

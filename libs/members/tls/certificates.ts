@@ -214,6 +214,9 @@ export const filesUsed = (pods: Pick<PodFact, 'tls'>[]): CertificateFiles[] =>
 export const hasOwnCertificate = ({ pods, cluster }: Pick<World, 'pods' | 'cluster'>): boolean =>
   filesUsed(pods).some((files) => isDeepStrictEqual(files, ownCertificate(cluster.name)));
 
+/** Such members return as they were while the requested certificate is missing. */
+export const ranWithoutTls = ({ resource }: World): boolean => resource.rollout?.hasTls === false;
+
 /** The next of the database's TLS modes. */
 export interface TlsMigration {
   /** 0 is without TLS. */
@@ -261,7 +264,8 @@ export function migrateTls(world: World, isAsked: boolean, last: number, present
   const { cluster, pods } = world;
   const files = ownCertificate(cluster.name);
   const certificate = certificateIn(world, files);
-  const isThere = certificate !== null || pods.length === 0 || present.some((mode) => mode > 0);
+  const isThere =
+    certificate !== null || (pods.length === 0 && !ranWithoutTls(world)) || present.some((mode) => mode > 0);
   const goal = isAsked && isThere ? last : 0;
   const [least, most] = [Math.min(goal, ...present), Math.max(goal, ...present)];
   const mode = least < goal ? least + 1 : most > goal ? most - 1 : goal;

@@ -14,10 +14,10 @@ export {
   linkJava,
 } from '../../members/testing/image-recipe.ts';
 export { runInContainer } from '../../members/testing/in-container.ts';
+export { testInterruptions } from '../../members/testing/interruptions.ts';
 export { assertIssuedByAnother } from '../../members/testing/issuer.ts';
+export type { HistoryOptions } from '../../members/testing/random-histories.ts';
 export { runHistories } from '../../members/testing/random-histories.ts';
 export { scenarioWith } from '../../members/testing/scenario.ts';
 export { assertInTime, assertReturnsWithTls } from '../../members/testing/tls-migration.ts';
 export type { Engine } from '../../reconciler/contract.ts';
-export { testInterruptions } from '../../members/testing/interruptions.ts';
-export type { HistoryOptions } from '../../members/testing/random-histories.ts';

@@ -2,9 +2,20 @@
 
 export { versions } from '../../engines/versions.ts';
 export { entry, errorsOf, messageOf, QuorateError } from '../../errors/catalogue.ts';
+export {
+  change,
+  finish,
+  guard,
+  idle,
+  plannedUpdate,
+  repair,
+  repairOrChange,
+  repairOrRequest,
+} from '../../members/arbiter/classes.ts';
 export { passwordLine, passwordVariables } from '../../members/auth/password.ts';
 export { isDown, isTerminating } from '../../members/facts/facts.ts';
 export { servesIn } from '../../members/facts/serving.ts';
+export { dueVersion } from '../../members/maintenance/hold.ts';
 export {
   amountOf,
   connectionsHigh,
@@ -24,6 +35,7 @@ export { certificateFirst, certificateOverdue } from '../../members/situations/c
 export { configCorrected } from '../../members/situations/config.ts';
 export { passwordReplaced, withClientPassword } from '../../members/situations/password.ts';
 export { diskGone } from '../../members/situations/pod-repair.ts';
+export { resizing } from '../../members/situations/rolling-update.ts';
 export { votersRecordedBy } from '../../members/situations/state.ts';
 export { awaitingClients } from '../../members/situations/tls.ts';
 export { copiedSource } from '../../members/source/spec.ts';
@@ -39,7 +51,7 @@ export { createMember, deletePod, deletePvc, recordNumber } from '../../members/
 export { capacityOf, isFilling, type VolumeReading, volumeUseOf } from '../../members/storage/use.ts';
 export { type MemberTls, migrateTls, tls } from '../../members/tls/certificates.ts';
 export { modeOf, onlyTls, tlsIn, withoutUnusedTlsOption, withTlsMode } from '../../members/tls/modes.ts';
-export { byName, highestNumber, memberNumbers, wantedNames } from '../../members/world.ts';
+export { amending, byName, highestNumber, memberNumbers, onlyIf, wantedNames } from '../../members/world.ts';
 export type { ConditionType, Reason, ReplicationLink } from '../../reconciler/contract.ts';
 export type { Example } from '../../reconciler/example.ts';
 export type { Downloads, Servers } from '../../reconciler/local-programs.ts';

@@ -1,7 +1,8 @@
 import { isFinished } from '../../../members/facts/facts.ts';
-import type { World as AnyWorld, Decided, PodFact, Situation } from '../../../members/index.ts';
 import type { Cause } from '../../../members/status/degraded.ts';
 import type { Blocked } from '../../../reconciler/contract.ts';
+import type { World as AnyWorld, Decided, PodFact, Situation } from '../../../sdk/plan.ts';
+import { amending } from '../../../sdk/plan.ts';
 import type { AppStatus } from '../facts.ts';
 import type { AppSpec } from '../resource.ts';
 
@@ -24,25 +25,23 @@ const runs = (pod: PodFact): boolean =>
   pod.ip !== null && !isFinished(pod) && (pod.hindrance === null || pod.hindrance.runsSinceMs !== null);
 
 export const withLeaveCheck = (situations: Situation<World>[]): Situation<World>[] =>
-  situations.map(({ reason, decide }) => ({
-    reason,
-    decide(world) {
-      const decided = decide(world);
-      const name = world.spec.leave && memberStoppedBy(world, decided?.steps);
-      if (!decided || !name) return decided;
-      const reply = world.facts.members[name]?.leave;
-      if (reply?.ok && reply.value.exitCode === 0) return decided;
-      const report = reply?.ok
-        ? `spec.leave does not allow it to stop yet (${reply.value.words || `exit code ${reply.value.exitCode}`})`
-        : `cannot run spec.leave (${reply?.error})`;
-      return {
-        message: `${decided.message}: ${report}`,
-        about: [name],
-        requeueAfterMs: retryMs,
-        ...(reply?.ok === false && reply.code === 'KUBE_FORBIDDEN' && { blocked: notAllowed(name) }),
-      };
-    },
-  }));
+  amending(situations, (world, decided) => {
+    const name = world.spec.leave && memberStoppedBy(world, decided.steps);
+    if (!name) return decided;
+    const reply = world.facts.members[name]?.leave;
+    if (reply?.ok && reply.value.exitCode === 0) return decided;
+    const report = reply?.ok
+      ? `spec.leave does not allow it to stop yet (${reply.value.words || `exit code ${reply.value.exitCode}`})`
+      : `cannot run spec.leave (${reply?.error})`;
+    return {
+      ...decided,
+      steps: [],
+      message: `${decided.message}: ${report}`,
+      about: [name],
+      requeueAfterMs: retryMs,
+      ...(reply?.ok === false && reply.code === 'KUBE_FORBIDDEN' && { blocked: notAllowed(name) }),
+    };
+  });
 
 const action = 'install the chart with worker.exec=true, or remove the commands from the spec';
 

@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isDown } from '../../../members/facts/facts.ts';
-import { type PodFact, recordState, type Situation, waiting } from '../../../members/index.ts';
 import { balanceOf } from '../../../members/spec/groups.ts';
 import { createMember, deletePod, deletePvc, recordNumber } from '../../../members/steps/plan.ts';
 import { highestNumber, pvcOfPod } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
+import { dueVersion, type PodFact, recordState, type Situation, waiting } from '../../../sdk/plan.ts';
 import type { Start } from '../rules.ts';
 import type { State } from '../state.ts';
 import type { CassandraActions } from '../steps/builder.ts';
@@ -46,10 +46,10 @@ export const ringNoted: Situation<World> = {
 export const scalingOut: Situation<World> = {
   reason: 'Growing',
   decide(world) {
-    const { template, pods, wantedVersion } = world;
+    const { template, pods } = world;
     const numbers = numbersIn(world);
     const { lacking } = balanceOf(world);
-    if (lacking.length === 0 || pods.some(({ version }) => version !== wantedVersion)) return undefined;
+    if (lacking.length === 0 || pods.some(({ version }) => version !== dueVersion(world))) return undefined;
     const next = highestNumber(world) + 1;
     const [rack] = lacking;
     const why = `${numbers.length} members, ${template.members} desired${rack ? `; rack ${rack} needs one more` : ''}`;

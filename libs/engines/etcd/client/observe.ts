@@ -52,7 +52,7 @@ export async function observeEtcd(
   const spec = etcdSpec.safeParse(resource?.['spec']).data;
   const stored = resource && resourceFact(etcdRules, resource).notes;
   const hasPassword = spec?.password || (stored?.state === 'recorded' && 'passwordVersion' in stored.notes);
-  const { fact, passwords, missingSecret } = hasPassword ? await readPassword(etcdRules, context) : {};
+  const { fact, passwords, ...ofSecrets } = hasPassword ? await readPassword(etcdRules, context) : {};
   const questions: MemberQueries<MemberFact> = {
     async ask({ name, ip, tls }, { signal }) {
       const endpoint = addressOf(ip, clientPort);
@@ -76,7 +76,7 @@ export async function observeEtcd(
   return {
     ...facts,
     ...(fact && { password: fact }),
-    ...(missingSecret !== undefined && { missingSecret }),
+    ...ofSecrets,
     ...(certificates && { certificates }),
   };
 }

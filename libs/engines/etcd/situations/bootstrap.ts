@@ -1,15 +1,4 @@
 import { isFinished } from '../../../members/facts/facts.ts';
-import {
-  imageCorrected,
-  isKept,
-  memberName,
-  opening,
-  podOf,
-  pvcOf,
-  recordState,
-  specCorrected,
-  versionCorrected,
-} from '../../../members/index.ts';
 import { ensureLabels, ensureServices } from '../../../members/objects/ensure.ts';
 import { runByAnother } from '../../../members/situations/bootstrap.ts';
 import { certificateMissing } from '../../../members/situations/certificates.ts';
@@ -19,8 +8,21 @@ import { stateOutdated } from '../../../members/situations/state.ts';
 import { hasBootstrapped, seedNumbers } from '../../../members/state.ts';
 import { createMember, createPvc, deletePod } from '../../../members/steps/plan.ts';
 import { certificateSteps } from '../../../members/tls/certificates.ts';
-import { highestNumber } from '../../../members/world.ts';
+import { highestNumber, onlyIf } from '../../../members/world.ts';
 import type { Blocked } from '../../../reconciler/contract.ts';
+import {
+  guard,
+  imageCorrected,
+  isKept,
+  memberName,
+  opening,
+  podOf,
+  pvcOf,
+  recordState,
+  repair,
+  specCorrected,
+  versionCorrected,
+} from '../../../sdk/plan.ts';
 import { isDataGone } from '../facts.ts';
 import type { State } from '../state.ts';
 import type { Situation, World } from '../world.ts';
@@ -145,20 +147,18 @@ const seedLostRule = (trouble: string[]): Blocked => ({
   action: 'delete and recreate the resource: the cluster has not served clients yet',
 });
 
-const beforeClients = ({ reason, decide }: Situation): Situation => ({
-  reason,
-  decide: (world) => (world.notes?.formed ? undefined : decide(world)),
-});
+const beforeClients = (situation: Situation): Situation =>
+  guard(onlyIf(({ notes }) => !notes?.formed, situation));
 
 /** In order of precedence. All precede the situations of a bootstrapped cluster. */
 export const bootstrap: Situation[] = [
   ...opening({ instead: { notesOutdated: stateOutdated(otherMembers) }, after: { badName: runByAnother } }),
-  certificateMissing,
-  passwordFirst,
-  notBootstrapped,
-  versionCorrected,
-  imageCorrected,
-  specCorrected,
+  guard(certificateMissing),
+  guard(passwordFirst),
+  guard(notBootstrapped),
+  repair(versionCorrected),
+  repair(imageCorrected),
+  repair(specCorrected),
   ...password.map(beforeClients),
-  seeding,
+  guard(seeding),
 ];

@@ -1,4 +1,4 @@
-import { planned } from '../../../members/maintenance/hold.ts';
+import { change, idle, planned, repair, repairOrChange } from '../../../sdk/plan.ts';
 import { replaced } from '../pending-updates.ts';
 import { health, mayRemove } from '../quorum.ts';
 import type { Member } from '../topology.ts';
@@ -82,7 +82,15 @@ const healthy: SizeSituation = {
 };
 
 export const size: SizeSituation[] = [
-  ...[scaleIn, scaleOut, databaseShrunk, databaseFull, ...password],
-  ...[...upgradeWaits, unhealthy, ...upgrade],
-  ...[roomUncounted, planned(databaseFragmented), healthy],
+  change(scaleIn),
+  repairOrChange(scaleOut),
+  repair(databaseShrunk),
+  repair(databaseFull),
+  ...password.map(change),
+  ...upgradeWaits,
+  repair(unhealthy),
+  ...upgrade,
+  change(roomUncounted),
+  planned(databaseFragmented),
+  idle(healthy),
 ];

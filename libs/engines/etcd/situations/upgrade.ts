@@ -1,10 +1,19 @@
 import { isFinished } from '../../../members/facts/facts.ts';
-import { type Decided, isKept, recordState } from '../../../members/index.ts';
 import { hasExited } from '../../../members/situations/config.ts';
 import { mountsBackup, pendingUpdateOf, updatePod } from '../../../members/situations/rolling-update.ts';
 import { isSameVersion } from '../../../members/spec/versions.ts';
 import { deletePod } from '../../../members/steps/plan.ts';
 import type { Blocked } from '../../../reconciler/contract.ts';
+import {
+  change,
+  type Decided,
+  dueVersion,
+  finish,
+  isKept,
+  plannedUpdate,
+  recordState,
+  repair,
+} from '../../../sdk/plan.ts';
 import { isJustFull } from '../database.ts';
 import { isReplaced, type OutdatedMember, outdatedMembers } from '../pending-updates.ts';
 import { health, mayRestart } from '../quorum.ts';
@@ -48,7 +57,7 @@ function refusalIn(world: QuorateWorld): Blocked | undefined {
 /** The upgrade target. `undefined` if no upgrade is needed or allowed. */
 export function targetOf(world: QuorateWorld): string | undefined {
   const { membership, notes } = world;
-  const wanted = world.wantedVersion;
+  const wanted = dueVersion(world);
   if (!notes || refusalIn(world)) return undefined;
   // The version of a member without a pod is unknown. It returns on the recorded version.
   const isBehind = membership.voters.some(
@@ -226,14 +235,18 @@ function reached(world: QuorateWorld): string {
 
 /** Followers go first. Leadership then moves to an updated member, so the last one restarts as a follower too. */
 function nextMember(world: QuorateWorld, behind: OutdatedMember[]): Decided | undefined {
-  const { membership, wantedVersion } = world;
+  const [{ membership }, wantedVersion] = [world, dueVersion(world)];
   const next = behind.find(({ member }) => !member.isLeader) ?? behind[0];
   if (!next) return undefined;
   const { member, update } = next;
   const about = [member.name];
   const [goal, { because }] = [reached(world), update];
   if (isReplaced(next)) {
-    return addOneMember(world, `${goal} (${because}); replacing the others, because they have no PVCs`);
+    const added = addOneMember(
+      world,
+      `${goal} (${because}); replacing the others, because they have no PVCs`,
+    );
+    return added && { ...added, class: update.class ?? 'planned' };
   }
   if (member.isLeader && update.by !== 'resources') {
     const candidate = membership.healthy.find(({ id }) => behind.every((each) => each.member.id !== id));
@@ -261,7 +274,7 @@ const nextVersion: UpgradeSituation = {
   reason: 'Upgrading',
   decide(world) {
     const behind = outdatedMembers(world);
-    if (behind.every(({ member }) => isAssigned(member, world.wantedVersion))) return undefined;
+    if (behind.every(({ member }) => isAssigned(member, dueVersion(world)))) return undefined;
     if (world.membership.voters.length >= 3) return nextMember(world, behind);
     const message = `${progress(world, world.wantedVersion)}: a restart would break quorum`;
     return { message, blocked: tooFewRule(world), requeueAfterMs: 10_000 };
@@ -275,7 +288,9 @@ const nextUpdate: UpgradeSituation = {
     const mayGo = world.membership.voters.length >= 3;
     return nextMember(
       world,
-      outdatedMembers(world).filter(({ update }) => mayGo || update.by === 'resources'),
+      outdatedMembers(world).filter(
+        (each) => mayGo || each.update.by === 'resources' || (world.shared?.stopped && isReplaced(each)),
+      ),
     );
   },
 };
@@ -321,18 +336,22 @@ const complete: UpgradeSituation = {
 };
 
 /** Before anything else is done to members. */
-export const versionFirst: UpgradeSituation[] = [versionProven, versionCorrected, settingsCorrected];
+export const versionFirst: UpgradeSituation[] = [
+  finish(versionProven),
+  repair(versionCorrected),
+  repair(settingsCorrected),
+];
 
 /** These precede `unhealthy`: a restarting member is expected to be down, and a refusal must be reported. */
-export const upgradeWaits: UpgradeSituation[] = [refused, upgrading];
+export const upgradeWaits: UpgradeSituation[] = [change(refused), finish(upgrading)];
 
 /** For a healthy cluster of the desired size. */
 export const upgrade: UpgradeSituation[] = [
-  otherImage,
-  notReady,
-  addressesChanging,
-  nextVersion,
-  releasingBackup,
-  nextUpdate,
-  complete,
+  change(otherImage),
+  repair(notReady),
+  change(addressesChanging),
+  plannedUpdate(nextVersion),
+  plannedUpdate(releasingBackup),
+  plannedUpdate(nextUpdate),
+  change(complete),
 ];

@@ -1,4 +1,5 @@
 import { controllerOf, type KubeObject, resourceTypes } from '../../../kube/object.ts';
+import { replacementAnnotation } from '../../../members/backup/origin.ts';
 import { memberNumber } from '../../../members/names.ts';
 import { pdbShape } from '../../../members/objects/pdb.ts';
 import { lastNumberOn } from '../../../members/objects/services.ts';
@@ -23,6 +24,8 @@ export interface Truth {
   ending: string[];
   /** Members that a step removed from etcd. Known even without quorum. */
   removed?: string[];
+  /** The plan is for a spec with `stopped`. */
+  isStopped?: boolean;
 }
 
 export const nameOf = ({ peerUrls }: EtcdMember): string => nameFromPeerUrls(peerUrls);
@@ -47,6 +50,8 @@ export const judged =
       .find(({ metadata }) => metadata.name === args.name);
     const isUnused = claim?.metadata.annotations?.[stateAnnotation]?.includes('"formed":false');
     if (claim && isUnused && controllerOf(claim)?.uid !== resource.metadata.uid) return action(args, context);
+    // A stop ends all members and keeps their data. A restore in place gives that up too.
+    if (resource.metadata.annotations?.[replacementAnnotation]) return action(args, context);
     const before = lookAt(truth);
     const spent = lastNumberGiven(truth.node);
     const ending = truth.node.ending();
@@ -55,7 +60,8 @@ export const judged =
     if (result.outcome !== 'done') return result;
     if (step === 'removeMember') truth.removed = [...(truth.removed ?? []), args.name];
     const done: Done = { step, args, before, spent, after: lookAt(truth) };
-    broken.push(...rules.flatMap((rule) => rule(done) ?? []));
+    const inForce = truth.isStopped ? rules.filter((rule) => rule !== quorumStays) : rules;
+    broken.push(...inForce.flatMap((rule) => rule(done) ?? []));
     return result;
   };
 

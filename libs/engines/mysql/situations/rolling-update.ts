@@ -1,5 +1,5 @@
 import type { Situation } from '../../../members/index.ts';
-import { lossBy, pendingUpdateOf, updatePod } from '../../../members/situations/rolling-update.ts';
+import { lossBy, pendingUpdateOf, resizing, updatePod } from '../../../members/situations/rolling-update.ts';
 import { compareVersions } from '../../../members/spec/versions.ts';
 import { deletePod, deletePvc } from '../../../members/steps/plan.ts';
 import { leaveGroup, setPrimary } from '../steps/plan.ts';
@@ -28,6 +28,8 @@ export const unready: Situation<World> = {
 export const rolling: Situation<World> = {
   reason: 'Rolling',
   decide(world) {
+    const resized = resizing(world);
+    if (resized) return resized;
     const { group, primary } = world;
     if (!primary) return undefined;
     const replicas = group.filter((server) => server !== primary);
@@ -35,10 +37,6 @@ export const rolling: Situation<World> = {
       const update = pendingUpdateOf(world, server.pod);
       if (!update) continue;
       const { because } = update;
-      if (update.by === 'resources') {
-        const why = `${server.name}: resizing, because ${because}`;
-        return { message: why, steps: [updatePod(world, server.pod, update, why)], requeueAfterMs: 500 };
-      }
       const candidate =
         server === primary && !primary.report.isMultiPrimary && candidateOf(primary, replicas);
       if (candidate) {

@@ -1,7 +1,8 @@
-import type { World as AnyWorld, Situation } from '../../../members/index.ts';
 import { reportOf } from '../../../members/source/pod.ts';
 import { isFollowing } from '../../../members/source/state.ts';
 import type { Blocked } from '../../../reconciler/contract.ts';
+import type { World as AnyWorld, Situation } from '../../../sdk/plan.ts';
+import { onlyIf } from '../../../sdk/plan.ts';
 import type { World } from '../topology.ts';
 
 /** A cluster with `spec.source`. The source pod does the work, see source/index.ts. */
@@ -10,16 +11,12 @@ import type { World } from '../topology.ts';
 export const isClosed = ({ notes, primary }: World): boolean =>
   isFollowing(notes?.source) || primary?.report.isReadOnly === true;
 
-export const whileWritable = ({ reason, decide }: Situation<World>): Situation<World> => ({
-  reason,
-  decide: (world) => (isClosed(world) ? undefined : decide(world)),
-});
+export const whileWritable = (situation: Situation<World>): Situation<World> =>
+  onlyIf((world) => !isClosed(world), situation);
 
 /** A standby gets a new root password by replication, so its Secret must follow the spec. */
-export const whileRotatable = (situation: Situation<World>): Situation<World> => ({
-  reason: situation.reason,
-  decide: (world) => (world.notes?.source?.spec.standby ? situation : whileWritable(situation)).decide(world),
-});
+export const whileRotatable = (situation: Situation<World>): Situation<World> =>
+  onlyIf((world) => world.notes?.source?.spec.standby || !isClosed(world), situation);
 
 /** The group starts once its only member has a GTID set, which is the last step of the copy. */
 export const firstCopy: Situation<World> = {

@@ -4,7 +4,7 @@ import { serviceShape } from '../../../members/objects/services.ts';
 import type { Cause } from '../../../members/status/degraded.ts';
 import { sharedStep } from '../../../members/steps/builder.ts';
 import type { ApplyObject, CreateObject, DeleteObject } from '../../../members/steps/objects.ts';
-import { byName } from '../../../members/world.ts';
+import { amending, byName } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import type { PostgresFacts } from '../facts.ts';
 import { postgresStep } from '../steps/builder.ts';
@@ -114,26 +114,22 @@ const independent = (step: Step): Step => ({ ...step, independent: true });
 
 /** Adds the pooler's steps to every decision. Clients are released even if the cluster was paused meanwhile. */
 export const withPooler = (situations: Situation<World>[]): Situation<World>[] =>
-  situations.map(({ reason, decide }) => ({
-    reason,
-    decide(world) {
-      const decided = decide(world);
-      const pods = poolersOf(world);
-      if (!decided || !pods) return decided;
-      const { steps = [], requeueAfterMs = Number.POSITIVE_INFINITY } = decided;
-      if (steps.some(({ step }) => step === pauseStep)) return decided;
-      const [first, last] = [routeSteps(world), world.template.paused ? [] : objectSteps(world)];
-      // A console that starts to answer triggers no event.
-      const isUnsettled =
-        first.length + last.length > 0 ||
-        pods.some(({ ready, target }) => ready && (target ?? 'held') === 'held');
-      return {
-        ...decided,
-        steps: [...first.map(independent), ...steps, ...last.map(independent)],
-        ...(isUnsettled && { requeueAfterMs: Math.min(requeueAfterMs, 1000) }),
-      };
-    },
-  }));
+  amending(situations, (world, decided) => {
+    const pods = poolersOf(world);
+    if (!pods) return decided;
+    const { steps = [], requeueAfterMs = Number.POSITIVE_INFINITY } = decided;
+    if (steps.some(({ step }) => step === pauseStep)) return decided;
+    const [first, last] = [routeSteps(world), world.template.paused ? [] : objectSteps(world)];
+    // A console that starts to answer triggers no event.
+    const isUnsettled =
+      first.length + last.length > 0 ||
+      pods.some(({ ready, target }) => ready && (target ?? 'held') === 'held');
+    return {
+      ...decided,
+      steps: [...first.map(independent), ...steps, ...last.map(independent)],
+      ...(isUnsettled && { requeueAfterMs: Math.min(requeueAfterMs, 1000) }),
+    };
+  });
 
 /** Time to pull the image. */
 const startMs = 60_000;

@@ -5,6 +5,7 @@ import {
   lossBy,
   type PodUpdate,
   pendingUpdateOf,
+  resizing,
   updatePod,
 } from '../../../members/situations/rolling-update.ts';
 import { deletePod, deletePvc } from '../../../members/steps/plan.ts';
@@ -24,10 +25,15 @@ const settingsFor = ({ report }: Server): string[] => report?.restartFor ?? [];
 export const rolling: Situation<World> = {
   reason: 'Rolling',
   decide(world) {
+    const resized = resizing(world);
+    if (resized) return resized;
     const { primary, replicas, notes } = world;
-    const server = [...replicas, ...(primary ? [primary] : [])].find(
-      (each) => updateIn(world, each) !== undefined || (!world.isHeld && settingsFor(each).length > 0),
+    const all = [...replicas, ...(primary ? [primary] : [])];
+    const outdated = all.filter(
+      (each) => updateIn(world, each) !== undefined || settingsFor(each).length > 0,
     );
+    // Outside the window, an urgent update must not restart other members for their settings.
+    const server = (world.isHeld && outdated.find((each) => updateIn(world, each))) || outdated[0];
     if (!server || !isResponding(server) || !notes?.leader) return undefined;
     const update = updateIn(world, server);
     const because = update?.because ?? `${settingsFor(server).join(', ')} changed`;

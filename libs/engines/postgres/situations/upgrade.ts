@@ -38,7 +38,7 @@ export const majorOf = (version: string): number => partsOf(version).major;
 
 /** Config lines that prepare the old members for logical replication. */
 export function upgradeSourceLines(
-  { notes, pods, askedVersion, template, primary }: Omit<World, 'keptLimits'>,
+  { notes, pods, askedVersion, template, primary, isHeld }: Omit<World, 'keptLimits'>,
   sizes: readonly string[],
 ): string[] {
   if (!notes?.formed || (!notes.successor && majorOf(askedVersion) <= majorOf(template.version))) return [];
@@ -49,7 +49,7 @@ export function upgradeSourceLines(
   const isLogical =
     notes.successor !== undefined ||
     pods.some(({ config }) => config?.includes(logicalLine)) ||
-    primary?.report?.obstacles?.length === 0;
+    (!isHeld && primary?.report?.obstacles?.length === 0);
   return [
     `${upgradeLine}: ${most}`,
     ...(isLogical ? [logicalLine] : []),
@@ -257,11 +257,13 @@ export const upgrading: Situation<World> = {
       const why = `creating the upgrade target on version ${version}`;
       return {
         message: `${name}: ${why}`,
+        class: 'change',
         steps: createMember(as, number, 'successor', why),
         requeueAfterMs: 500,
       };
     }
-    const waits = { about: [name], requeueAfterMs: 1000 };
+    // The copy disrupts nothing, so it goes on outside the window. The switchover does not.
+    const waits = { about: [name], requeueAfterMs: 1000, class: 'change' as const };
     const { pod, report } = successor;
     if (!isResponding(successor) || report?.uncopied === undefined) {
       if (pod.hindrance?.reason !== 'ContainerFailing')
@@ -276,8 +278,6 @@ export const upgrading: Situation<World> = {
     }
     if (report.uncopied > 0)
       return { message: `${name} has ${report.uncopied} tables left to copy`, ...waits };
-    // The copy may end at any hour, and the switchover blocks writes.
-    if (world.isHeld) return undefined;
     const againMs = (notes.successor.triedAtMs ?? 0) + pauseMs - world.nowMs;
     if (againMs > 0)
       return {

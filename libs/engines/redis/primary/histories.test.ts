@@ -71,4 +71,7 @@ test('under random faults, there is one primary and no write acknowledged by a r
 test("a restored cluster never has a primary that lacks the backup's data", () =>
   runHistories(scenariosOf(true), 60));
 
-testInterruptions(scenariosOf(false), redisSpec.parse({ version: versions[0], shards: 1, replicas: 2 }));
+testInterruptions(
+  scenariosOf(false),
+  redisSpec.parse({ version: versions[0], shards: 1, replicas: 2, storage: { class: 'first' } }),
+);

@@ -37,3 +37,8 @@ export const switchover: Situation<World> = {
     return { message: why, about: [primary.name], steps, requeueAfterMs: 100 };
   },
 };
+
+export function whyNoSwitchover(world: World): string | undefined {
+  if (switchover.decide(world)) return undefined;
+  return 'the target is not a connected replica of a primary that takes writes';
+}

@@ -1,20 +1,28 @@
+import { certificateFirst } from '../../../members/situations/certificates.ts';
+import { configReloaded } from '../../../members/situations/config.ts';
+import { passwordChanging, passwordMissing } from '../../../members/situations/password.ts';
+import { amending, meanwhile } from '../../../members/world.ts';
 import {
+  change,
+  finish,
   giveRole,
+  guard,
+  idle,
   imageCorrected,
   opening,
   planBy,
+  planned,
+  plannedUpdate,
   podFinished,
   pvcMissing,
+  repair,
+  repairOrChange,
+  repairOrRequest,
   type Situation,
   specCorrected,
   takeRole,
   versionCorrected,
-} from '../../../members/index.ts';
-import { planned } from '../../../members/maintenance/hold.ts';
-import { certificateFirst } from '../../../members/situations/certificates.ts';
-import { configReloaded } from '../../../members/situations/config.ts';
-import { passwordChanging, passwordMissing } from '../../../members/situations/password.ts';
-import { meanwhile } from '../../../members/world.ts';
+} from '../../../sdk/plan.ts';
 import { withEnsured } from '../ensure.ts';
 import type { RedisMemberStatus } from '../facts.ts';
 import { whyIrreplaceable } from '../nodes.ts';
@@ -28,7 +36,7 @@ import { correcting, refused, stranded, unready, versionProven } from '../situat
 import { scalingOut } from '../situations/shards.ts';
 import { statusOf } from '../status.ts';
 import { awaitingClients, tlsSwitchResumed, tlsSwitchStarted, withTls } from '../tls.ts';
-import { survives, switchover } from './nodes.ts';
+import { survives, switchover, whyNoSwitchover } from './nodes.ts';
 import { bootstrapping, formed, leaderOutdated, primaryLost } from './situations/failover.ts';
 import { alone, joining, leaving, replicated } from './situations/replication.ts';
 import { rolling } from './situations/rolling-update.ts';
@@ -51,17 +59,13 @@ const healthy: Situation<World> = {
 
 /** Labels the primary as soon as it is promoted, so that clients find it. */
 const withPrimaryLabel = (situations: Situation<World>[]): Situation<World>[] =>
-  situations.map(({ reason, decide }) => ({
-    reason,
-    decide(world) {
-      const decided = decide(world);
-      const { primary } = world;
-      if (!decided || !world.notes?.formed || !isActivePrimary(primary)) return decided;
-      const { pod } = primary;
-      const steps = [...takeRole(world, primaryRole, [pod]), ...giveRole(primaryRole, pod)];
-      return steps.length === 0 ? decided : { ...decided, steps: [...steps, ...(decided.steps ?? [])] };
-    },
-  }));
+  amending(situations, (world, decided) => {
+    const { primary } = world;
+    if (!world.notes?.formed || !isActivePrimary(primary)) return decided;
+    const { pod } = primary;
+    const steps = [...takeRole(world, primaryRole, [pod]), ...giveRole(primaryRole, pod)];
+    return steps.length === 0 ? decided : { ...decided, steps: [...steps, ...(decided.steps ?? [])] };
+  });
 
 /**
  * Failover comes before repairing members, because pod creation can be rejected for hours. Repairs still run while the
@@ -71,38 +75,45 @@ const failover = meanwhile<World>(primaryLost, podsMissing, correcting);
 
 const runbook: Situation<World>[] = [
   ...opening({ after: { notesOutdated: modeChangeRefusedAtBootstrap } }),
-  certificateFirst,
-  notBootstrapped,
-  passwordMissing,
-  accountChanged,
-  versionCorrected,
-  imageCorrected,
-  specCorrected,
-  pvcMissing,
-  ...withEnsured([tlsSwitchResumed, podFinished, allLost, ...following, leaderOutdated, failover]),
+  guard(certificateFirst),
+  guard(notBootstrapped),
+  guard(passwordMissing),
+  repair(accountChanged),
+  repair(versionCorrected),
+  repair(imageCorrected),
+  repair(specCorrected),
+  repair(pvcMissing),
+  ...withEnsured([
+    finish(tlsSwitchResumed),
+    repair(podFinished),
+    guard(allLost),
+    ...following,
+    repair(leaderOutdated),
+    repair(failover),
+  ]),
   ...withEnsured(
     withPrimaryLabel([
-      joining,
-      alone,
-      replicated,
-      podsMissing,
-      correcting,
-      bootstrapping,
-      formed,
-      switchover,
-      versionProven,
-      scalingOut,
-      leaving,
-      configReloaded,
-      passwordChanging,
-      stranded,
-      unready,
+      repair(joining),
+      repair(alone),
+      repair(replicated),
+      repair(podsMissing),
+      repair(correcting),
+      guard(bootstrapping),
+      finish(formed),
+      repairOrRequest(switchover),
+      finish(versionProven),
+      repairOrChange(scalingOut),
+      change(leaving),
+      change(configReloaded),
+      change(passwordChanging),
+      repair(stranded),
+      repair(unready),
       planned(tlsSwitchStarted),
-      rolling,
-      refused,
-      modeChangeRefused,
+      plannedUpdate(rolling),
+      change(refused),
+      change(modeChangeRefused),
       planned(awaitingClients),
-      healthy,
+      idle(healthy),
     ]),
   ),
 ];
@@ -114,4 +125,5 @@ export const plan = planBy<RedisSpec, RedisMemberStatus, World>({
   status: statusOf,
   survives,
   whyIrreplaceable,
+  whyNoSwitchover,
 });

@@ -5,6 +5,7 @@ import {
   lossBy,
   type PodUpdate,
   pendingUpdateOf,
+  resizing,
   updatePod,
 } from '../../../members/situations/rolling-update.ts';
 import { compareMinors, isSameVersion, minorOf } from '../../../members/spec/versions.ts';
@@ -127,6 +128,8 @@ export const stranded: RedisSituation = {
 export const rolling: RedisSituation = {
   reason: 'Rolling',
   decide(world) {
+    const resized = resizing(world);
+    if (resized) return resized;
     const { ring } = world;
     const isOlder = (node: Node) => updateIn(world, node) !== undefined;
     const begun = ({ primary, replicas }: Shard) => [primary, ...replicas].some((node) => !isOlder(node));

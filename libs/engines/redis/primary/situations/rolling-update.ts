@@ -1,5 +1,5 @@
 import type { Situation } from '../../../../members/index.ts';
-import { updatePod } from '../../../../members/situations/rolling-update.ts';
+import { resizing, updatePod } from '../../../../members/situations/rolling-update.ts';
 import { heldBack, updateIn } from '../../situations/rolling-update.ts';
 import type { RedisActions } from '../../steps/builder.ts';
 import { spared } from '../../steps/plan.ts';
@@ -11,6 +11,8 @@ import { without } from './replication.ts';
 export const rolling: Situation<World> = {
   reason: 'Rolling',
   decide(world) {
+    const resized = resizing(world);
+    if (resized) return resized;
     const { ring, primary, replicas, notes } = world;
     const leader = notes?.leader;
     const node = [...replicas, ...(primary ? [primary] : [])].find((each) => updateIn(world, each));

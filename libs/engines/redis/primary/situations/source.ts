@@ -1,9 +1,21 @@
 import { isTerminating } from '../../../../members/facts/facts.ts';
-import { giveRole, recordState, type Situation, takeRole } from '../../../../members/index.ts';
 import { ensureServices } from '../../../../members/objects/ensure.ts';
 import { configReloaded } from '../../../../members/situations/config.ts';
 import { passwordChanging } from '../../../../members/situations/password.ts';
 import { isReadOnly } from '../../../../members/source/state.ts';
+import {
+  change,
+  giveRole,
+  guard,
+  idle,
+  onlyIf,
+  plannedUpdate,
+  recordState,
+  repair,
+  repairOrChange,
+  type Situation,
+  takeRole,
+} from '../../../../sdk/plan.ts';
 import { podsMissing } from '../../situations/bootstrap.ts';
 import { modeChangeRefused } from '../../situations/kind.ts';
 import { correcting, unready } from '../../situations/rolling-update.ts';
@@ -104,25 +116,22 @@ const detaching: Situation<World> = {
 };
 
 const whileFollowing: Situation<World>[] = [
-  primaryReplaced,
-  podsMissing,
-  correcting,
-  forming,
-  labelled,
-  scalingOut,
-  leaving,
-  configReloaded,
-  passwordChanging,
-  updating,
-  unready,
-  modeChangeRefused,
-  healthy,
+  repair(primaryReplaced),
+  repair(podsMissing),
+  repair(correcting),
+  guard(forming),
+  repair(labelled),
+  repairOrChange(scalingOut),
+  change(leaving),
+  change(configReloaded),
+  change(passwordChanging),
+  plannedUpdate(updating),
+  repair(unready),
+  change(modeChangeRefused),
+  idle(healthy),
 ];
 
 export const following: Situation<World>[] = [
-  ...whileFollowing.map(({ reason, decide }) => ({
-    reason,
-    decide: (world: World) => (isReadOnly(world.notes?.source) ? decide(world) : undefined),
-  })),
-  detaching,
+  ...whileFollowing.map((situation) => onlyIf<World>(({ notes }) => isReadOnly(notes?.source), situation)),
+  guard(detaching),
 ];

@@ -1,0 +1,70 @@
+import { passwordRestored } from '../auth/password-copy.ts';
+import { initialData } from '../backup/initial-data.ts';
+import { starting } from '../commands/start.ts';
+import { stopRefused } from '../commands/stop.ts';
+import { switchoverRequest } from '../commands/switchover.ts';
+import { awaitingItsWindow } from '../maintenance/pending.ts';
+import type { Replacements } from '../nodes/replace.ts';
+import type { Operation } from '../operation.ts';
+import { podSpecFailed, podSpecProving, podSpecRefused, podSpecTried } from '../rollout/trial.ts';
+import { versionFailed } from '../rollout/version.ts';
+import { settingsRefused, type Trial } from '../situations/config-rollback.ts';
+import { replicationBroken, sourceCheck, sourceRequest } from '../source/plan.ts';
+import { storageMove } from '../storage/migration.ts';
+import type { Choice, World } from '../world.ts';
+import { mayRun } from './in-force.ts';
+import { isIdle, type Ruling } from './runbook.ts';
+import type { WorkClass } from './table.ts';
+
+export interface Turn<Where extends World> {
+  world: Where;
+  operation: Operation<Where['spec'], Where['facts']['members'][string], Where>;
+  /** What the engine's runbook would do. */
+  ruling: Ruling;
+  replacements: Replacements;
+  config: Trial<Where>;
+}
+
+/** The order of all that Quorate does to a cluster. The first line that applies decides. Pure. */
+export function arbitrate<Where extends World>({
+  world,
+  operation,
+  ruling,
+  replacements,
+  config,
+}: Turn<Where>): Choice {
+  const { choice: found, waiting } = ruling;
+  const mayRepair = mayRun(world, 'repair');
+  return (
+    // Each of these is one write, which records a failed edit or answers a request.
+    as('repair', config.decided && ['SettingsChanged', config.decided]) ??
+    as('repair', mayRepair && podSpecFailed(world)) ??
+    as('request', switchoverRequest(world, found, operation)) ??
+    as('request', sourceRequest(world)) ??
+    // Repairs that are the same for all engines.
+    as('repair', !world.template.paused && passwordRestored(world)) ??
+    as('repair', mayRepair && versionFailed(world)) ??
+    as('repair', replacements.decided && ['MemberReplaced', replacements.decided]) ??
+    // A new cluster's data.
+    as('guard', initialData(world, found)) ??
+    as('guard', sourceCheck(world, found)) ??
+    // The engine's runbook, see runbook.ts. A pod is deleted for a new spec only after a dry run.
+    podSpecTried(world, found) ??
+    starting(world, found, operation) ??
+    (isIdle(found) ? undefined : found) ??
+    // Only on an idle cluster.
+    as('planned', podSpecProving(world, found)) ??
+    as('planned', mayRun(world, 'planned') && storageMove(world, found, operation)) ??
+    // Nothing is left to do, so report what waits.
+    as('repair', replicationBroken(world, found)) ??
+    as('request', stopRefused(world, found)) ??
+    as('change', settingsRefused(config, found)) ??
+    as('planned', podSpecRefused(world, found)) ??
+    waiting.find(([, { waitsFor }]) => waitsFor === 'user') ??
+    as('planned', awaitingItsWindow(world, ruling)) ??
+    found
+  );
+}
+
+const as = (declared: WorkClass, choice: Choice | false | undefined): Choice | undefined =>
+  choice ? [choice[0], { ...choice[1], class: declared }] : undefined;

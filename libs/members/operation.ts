@@ -1,0 +1,27 @@
+import type { ClusterStatus, Reason } from '../reconciler/contract.ts';
+import type { Replacing } from './nodes/replace.ts';
+import type { Survives } from './nodes/survival.ts';
+import type { Rules } from './rules.ts';
+import type { Cause } from './status/degraded.ts';
+import type { Decided, Situation, World } from './world.ts';
+
+/** The operational logic of a database, which complements its `Rules`. */
+export interface Operation<
+  Spec,
+  MemberStatus,
+  Where extends World<Spec, MemberStatus> = World<Spec, MemberStatus>,
+> extends Replacing<Where> {
+  rules: Rules<Spec, MemberStatus>;
+  /** Combines the members' answers into one view. If absent, situations read the individual answers. */
+  see?(world: World<Spec, MemberStatus>): Where;
+  /** In order of precedence, see arbiter/runbook.ts. The last situation must always apply. */
+  runbook: Situation<Where>[];
+  /** The default reports which members are available. */
+  status?(world: Where, reason: Reason, decided: Decided): ClusterStatus;
+  /** Problems that the database itself reports, most significant first. */
+  causes?(world: Where): Cause[];
+  /** By default, the cluster survives while `Rules.needed` members are available. */
+  survives?: Survives<Where>;
+  /** Why the switchover in `notes.switchover` cannot start. Such a request is refused at once. */
+  whyNoSwitchover?(world: Where): string | undefined;
+}

@@ -1,0 +1,62 @@
+import { isDown, type PodFact } from '../facts/facts.ts';
+import { servesIn } from '../facts/serving.ts';
+import { nodeOf } from '../nodes/state.ts';
+import type { World } from '../world.ts';
+
+/** Whether a pod works with its spec. Pure. */
+
+/** A container that is about to crash is ready for a moment. */
+const steadyMs = 10_000;
+
+/** `older`: the pods without the edit. A sidecar that fails in those too says nothing about it. */
+export function works(world: World, pod: PodFact, older: PodFact[]): boolean {
+  const { sidecar, hindrance, isResizing, sidecarsRunSinceMs = 0 } = pod;
+  if (!servesIn(world, pod) || hindrance || isResizing) return false;
+  if (sidecar) return older.some((other) => other.sidecar?.name === sidecar.name);
+  return world.nowMs - sidecarsRunSinceMs >= steadyMs;
+}
+
+/** No spec is to blame for such a pod. */
+export function isOnBadNode(world: World, pod: PodFact): boolean {
+  const node = nodeOf(world, pod);
+  return node === null || node?.ready === false || (node?.cordoned === true && pod.nodeName === null);
+}
+
+export interface Failure {
+  words: string;
+  sinceMs: number;
+  /** It may pass by itself, as when an autoscaler adds a node. */
+  mayPass?: boolean;
+}
+
+/** The evidence that a pod does not work. One that is only slow has none: a pull, a clone or a recovery can take hours. */
+export function failureOf(world: World, pod: PodFact): Failure | undefined {
+  const { hindrance, sidecar, sidecarTrouble = '', hasRun, deleting, uid, createdAtMs = 0 } = pod;
+  if (deleting || isOnBadNode(world, pod) || hindrance?.lacksRoom) return undefined;
+  if (sidecar) return { words: sidecarTrouble, sinceMs: sidecar.sinceMs, mayPass: !sidecar.isFailing };
+  if (pod.ready) return undefined;
+  if (hindrance && isDown(pod))
+    return {
+      words: hindrance.words,
+      sinceMs: hindrance.sinceMs,
+      mayPass: hindrance.reason === 'Unschedulable',
+    };
+  const warning = world.facts.warnings?.[uid] ?? '';
+  return !hasRun && /not found|non-existent/.test(warning)
+    ? { words: warning, sinceMs: createdAtMs }
+    : undefined;
+}
+
+/** Longer than a container needs to restart, or a pod to find its volume. */
+export const graceMs = 15_000;
+
+/** Longer than most members need to rejoin. */
+const rejoinMs = 2 * 60_000;
+
+/** The member does not return as it is, so an edit may be its cure. */
+export function isStuck(world: World, pod: PodFact): boolean {
+  const { nowMs } = world;
+  if (pod.ready || isOnBadNode(world, pod)) return false;
+  const sinceMs = pod.unreadySinceMs ?? pod.startingSinceMs ?? nowMs;
+  return nowMs - (failureOf(world, pod)?.sinceMs ?? nowMs) >= graceMs || nowMs - sinceMs >= rejoinMs;
+}

@@ -1,0 +1,104 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { PodFact } from '../facts/facts.ts';
+import { servesIn } from '../facts/serving.ts';
+import { canReloadConfig } from '../situations/config.ts';
+import { differingFields } from '../status/spec-applied.ts';
+import { type World, wantedNames } from '../world.ts';
+import { isOnBadNode, works } from './health.ts';
+import type { PodTrial } from './state.ts';
+import type { Rollout } from './target.ts';
+
+/** Finds an edit that shapes the pods, and has not worked on all members yet. Pure. */
+
+type Fields = Record<string, unknown>;
+
+const podFieldsOf = ({ rules }: World): string[] => [
+  'pod',
+  'monitoring',
+  'image',
+  'config',
+  ...(rules.podFields ?? []),
+];
+
+/** As they are stored. */
+export const podFieldsIn = (world: World): Fields =>
+  JSON.parse(
+    JSON.stringify(Object.fromEntries(podFieldsOf(world).map((field) => [field, world.spec[field]]))),
+  );
+
+/** Whether the pod was made from other values of those fields. */
+export function hasOtherPodSpec(world: World, pod: PodFact, isConfigEdited = false): boolean {
+  const { config, paths } = world.template;
+  const fields = podFieldsOf(world);
+  return differingFields(world, pod).some((path) =>
+    path === config?.path
+      ? isConfigEdited && !canReloadConfig(world, pod)
+      : path !== paths.claim && fields.includes(path.split('.')[1] ?? ''),
+  );
+}
+
+/** `worldFor` gives the world for another spec. */
+export function withRollout<Where extends World>(world: Where, worldFor: (spec: unknown) => World): Where {
+  const { resource, rules, spec, pods } = world;
+  const state = resource.rollout;
+  if (!state) return world;
+  const wanted = podFieldsIn(world);
+  const edited = podFieldsOf(world).filter(
+    (field) => !isDeepStrictEqual(wanted[field], state.working[field]),
+  );
+  if (edited.length === 0) return world;
+  const older = { ...spec, ...Object.fromEntries(edited.map((field) => [field, state.working[field]])) };
+  if (!rules.resource.spec.safeParse(older).success) return world;
+  const before = worldFor(older);
+  const fields = Object.fromEntries(edited.map((field) => [field, wanted[field] ?? null]));
+  const { restartAtMs } = resource.commands ?? {};
+  const isOnTrial =
+    isDeepStrictEqual(state.trial?.fields, fields) && state.trial?.restartAtMs === restartAtMs;
+  const trial: PodTrial = (isOnTrial && state.trial) || {
+    fields,
+    members: [],
+    ...(restartAtMs && { restartAtMs }),
+  };
+  const lacks = (where: World) => (pod: PodFact) => hasOtherPodSpec(where, pod, 'config' in fields);
+  const outdated = pods.filter(lacks(world));
+  const updated = pods.filter((pod) => !outdated.includes(pod) && lacks(before)(pod));
+  const rollout: Rollout = {
+    state,
+    trial,
+    fallback: fallbackOf(world, before),
+    outdated: outdated.map(({ name }) => name),
+    updated: updated.map(({ name }) => name),
+    unproven: updated.filter((pod) => !works(world, pod, outdated) && !isOnBadNode(world, pod)),
+    away: wantedNames(world).filter((name) => !pods.some((pod) => pod.name === name && servesIn(world, pod))),
+  };
+  return { ...world, rollout };
+}
+
+/** Only what differs, because a situation may change the template for one member. */
+function fallbackOf({ rules, template, wantedVersion }: World, before: World): Rollout['fallback'] {
+  const { imageOf, groups, config } = before.template;
+  const isReloaded = rules.takes?.(template.config?.text ?? '', config?.text ?? '');
+  const parts = [
+    'pod',
+    'monitoring',
+    'users',
+    'settings',
+    'ports',
+    'version',
+    ...(isReloaded ? [] : (['config'] as const)),
+  ] as const;
+  const differing = parts.filter((part) => !isDeepStrictEqual(template[part], before.template[part]));
+  const own = Object.entries(template.groups?.own ?? {}).map(([group, overrides]) => [
+    group,
+    { ...overrides, ...(groups?.own[group] && { pod: groups.own[group].pod ?? before.template.pod }) },
+  ]);
+  return {
+    spec: before.spec,
+    ...(before.wantedVersion !== wantedVersion && { wantedVersion: before.wantedVersion }),
+    template: {
+      ...Object.fromEntries(differing.map((part) => [part, before.template[part]])),
+      imageOf,
+      ...(template.groups && { groups: { ...template.groups, own: Object.fromEntries(own) } }),
+    },
+  };
+}

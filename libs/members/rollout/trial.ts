@@ -1,0 +1,180 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { Blocked, Condition, Step } from '../../reconciler/contract.ts';
+import { isFinished } from '../facts/facts.ts';
+import { memberNumber } from '../names.ts';
+import { pendingUpdateOf } from '../situations/rolling-update.ts';
+import { isOpen } from '../state.ts';
+import { sharedStep } from '../steps/builder.ts';
+import { podFor } from '../steps/plan.ts';
+import { type Choice, type World, wantedNames } from '../world.ts';
+import { failureOf, graceMs, works } from './health.ts';
+import { hasOtherPodSpec, podFieldsIn } from './rollout.ts';
+import type { RolloutState } from './state.ts';
+import { admitting, type Rollout, refusing, targetFor } from './target.ts';
+
+/** The trial of an edit that shapes the pods: a dry run, then one member, then the next. Pure. */
+
+const minuteMs = 60_000;
+
+const pathsOf = ({ trial }: Rollout): string =>
+  Object.keys(trial.fields)
+    .map((field) => `spec.${field}`)
+    .join(', ');
+
+const record = (state: RolloutState, why: string): Step =>
+  sharedStep('recordRollout', { why, args: { state } });
+
+/** `isNext`: the member gets the edit if the API server admits its pod. */
+function dryRun(world: World, rollout: Rollout, name: string, isNext: boolean): Step {
+  const state = admitting(rollout, isNext ? name : undefined);
+  const why = `pod ${name}: a dry run with the new ${pathsOf(rollout)}`;
+  try {
+    const object = podFor(
+      world,
+      memberNumber(world.cluster.name, name) ?? 0,
+      world.rules.returningStart ?? [],
+    );
+    const ifRefused = refusing(rollout, { refusal: '', retryAtMs: world.nowMs + minuteMs });
+    return sharedStep('tryPod', { subject: name, why, args: { object, state, ifRefused } });
+  } catch {
+    // An engine written for 0.2.0 may need a `start` of its own shape.
+    return record(state, `pod ${name}: it gets the new ${pathsOf(rollout)}`);
+  }
+}
+
+/** Takes the place of a decision that deletes or resizes a pod for the edit, until the intent is recorded. */
+export function podSpecTried(world: World, [reason, decided]: Choice): Choice | undefined {
+  const { rollout, pods, resource, shared } = world;
+  if (!rollout || resource.replacement || (shared?.stopped && decided.class === 'guard')) return undefined;
+  const has = (name: string, subject: string): boolean =>
+    decided.steps?.some((each) => each.step === name && each.subject === subject) === true;
+  const pod = pods
+    .filter(({ name }) => rollout.outdated.includes(name) && !rollout.trial.members.includes(name))
+    .filter(
+      (each) =>
+        (has('deletePod', each.name) || has('resizePod', each.name)) &&
+        !isFinished(each) &&
+        (!has('deleteClaim', each.name) || !each.hasRun),
+    )
+    .find((each) => targetFor(world, each) === world && pendingUpdateOf(world, each));
+  return (
+    pod && [
+      reason,
+      {
+        ...decided,
+        about: [...(decided.about ?? []), ...(decided.steps ?? []).flatMap(({ subject }) => subject ?? [])],
+        steps: [dryRun(world, rollout, pod.name, true)],
+        requeueAfterMs: 100,
+      },
+    ]
+  );
+}
+
+/** A member that fails with the edit falls back. It does so sooner if the cluster needs it. */
+export function podSpecFailed(world: World): Choice | undefined {
+  const { rollout, nowMs } = world;
+  if (!rollout) return undefined;
+  const { trial, unproven, away, updated } = rollout;
+  const isNeeded = away.some((name) => !updated.includes(name));
+  for (const pod of unproven.filter(
+    ({ name }) => trial.refusal === undefined || trial.members.includes(name),
+  )) {
+    const failure = failureOf(world, pod);
+    const patienceMs = isNeeded && !pod.ready ? graceMs : (failure?.mayPass ? 5 : 1) * minuteMs;
+    if (!failure || nowMs - failure.sinceMs < patienceMs) continue;
+    const refusal = `${pod.name} does not work with it: ${failure.words}`;
+    const message = `${pathsOf(rollout)} is rolled back: ${refusal}`;
+    return [
+      'PodSpecRefused',
+      {
+        message,
+        about: [pod.name],
+        steps: [record(refusing(rollout, { refusal }), message)],
+        requeueAfterMs: 100,
+      },
+    ];
+  }
+  return undefined;
+}
+
+/** For an idle cluster: the database of the updated member serves, but not all of its pod works yet. */
+export function podSpecProving({ rollout }: World, [, idle]: Choice): Choice | undefined {
+  const [pod] = rollout?.unproven ?? [];
+  if (!rollout || !pod || rollout.trial.refusal !== undefined) return undefined;
+  const words = pod.sidecarTrouble ?? pod.hindrance?.words;
+  const message = `waiting for ${pod.name} to work with the new ${pathsOf(rollout)}${words ? `: ${words}` : ''}`;
+  return ['PodSpecOnTrial', { ...idle, message, about: [pod.name] }];
+}
+
+function blockedBy({ rollout, rules, cluster }: World): Blocked | undefined {
+  if (rollout?.trial.refusal === undefined) return undefined;
+  const again = rollout.trial.retryAtMs
+    ? 'The dry run is repeated every minute'
+    : `To try it again: quorate restart ${rules.name}/${cluster.namespace}/${cluster.name}`;
+  return {
+    rule: 'members run with the last pod spec that worked',
+    evidence: `${pathsOf(rollout)} is not in force: ${rollout.trial.refusal}`,
+    action: `correct or revert ${pathsOf(rollout)}. ${again}`,
+  };
+}
+
+/** For an idle cluster. */
+export function podSpecRefused(world: World, [, idle]: Choice): Choice | undefined {
+  const [{ rollout, nowMs }, blocked] = [world, blockedBy(world)];
+  if (!rollout || !blocked) return undefined;
+  const [{ retryAtMs }, [name]] = [rollout.trial, rollout.outdated];
+  const isDue = retryAtMs !== undefined && name !== undefined && retryAtMs <= nowMs;
+  const steps = [...(idle.steps ?? []), ...(isDue ? [dryRun(world, rollout, name, false)] : [])];
+  const message = `${pathsOf(rollout)} is not in force, because a pod does not work with it`;
+  return [
+    'PodSpecRefused',
+    { ...idle, message, blocked, steps, requeueAfterMs: 10_000, ...(retryAtMs && { dueAtMs: retryAtMs }) },
+  ];
+}
+
+/** Corrects the condition SpecApplied, which only compares what the pods were made from. */
+export function withTrialOutcome(world: World, condition: Condition): Condition {
+  const blocked = blockedBy(world);
+  if (blocked) return { ...condition, status: 'False', reason: 'PodSpecRefused', message: blocked.evidence };
+  const [pod] = world.rollout?.unproven ?? [];
+  if (!world.rollout || !pod || condition.status !== 'True') return condition;
+  const message = `${pod.name} does not work with the new ${pathsOf(world.rollout)} yet`;
+  return { ...condition, status: 'False', reason: 'PodSpecOnTrial', message };
+}
+
+/** No event marks the deadlines of a trial. */
+export const trialDueMs = ({ rollout, pods }: World): number | undefined =>
+  rollout && (rollout.unproven.length > 0 || pods.some(({ ready }) => !ready)) ? 2000 : undefined;
+
+/** Records the spec once all members work with it, and forgets the trial of an edit that is gone. */
+export function recordWorking(world: World): Step[] {
+  const { resource, pods, notes, template, facts, rollout } = world;
+  if (resource.rollout === undefined || pods.length === 0) return [];
+  const { trial, ...before } = resource.rollout ?? { uid: resource.uid, revision: 0 };
+  const names = wantedNames(world);
+  const isProven =
+    (notes ? isOpen(notes) : true) &&
+    names.length === pods.length &&
+    // Without an edit, a failing sidecar says nothing new.
+    pods.every(
+      (pod) =>
+        works(world, pod, rollout ? [] : pods) &&
+        !hasOtherPodSpec(world, pod) &&
+        (!rollout || pod.config === template.config?.text),
+    );
+  const known = resource.rollout;
+  if (!known && !isProven) return [];
+  const state: RolloutState = {
+    ...before,
+    working: isProven || !known ? podFieldsIn(world) : known.working,
+    members: !known || (isProven && names.length === template.members) ? names.length : known.members,
+    hasPassword:
+      (facts.password?.ok && facts.password.value !== null) || (!isProven && known?.hasPassword === true),
+    hasTls: pods.some(({ tls }) => tls) || (!isProven && known?.hasTls === true),
+    ...(trial && rollout?.trial === trial && !isProven && { trial }),
+  };
+  if (isDeepStrictEqual(state, known)) return [];
+  return [
+    { ...record(state, 'recording what works, for members that must be recreated'), independent: true },
+  ];
+}

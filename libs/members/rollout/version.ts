@@ -1,0 +1,35 @@
+import { servesIn } from '../facts/serving.ts';
+import { isSameRelease } from '../spec/versions.ts';
+import { setImage } from '../steps/plan.ts';
+import { type Choice, type World, wantedNames } from '../world.ts';
+import { graceMs } from './health.ts';
+
+/**
+ * The first member of an upgrade cannot pull its image, and the cluster needs it, because another member is lost. It has
+ * not run the new version, so the old one can still read its data. Pure.
+ */
+export function versionFailed(world: World): Choice | undefined {
+  const { pods, notes, template, resource, nowMs } = world;
+  if (!resource.rollout || !notes?.formed || world.rules.isGapless) return undefined;
+  const pod = pods.find(
+    ({ version, hindrance, deleting }) =>
+      !deleting &&
+      hindrance?.reason === 'ImagePull' &&
+      nowMs - hindrance.sinceMs >= graceMs &&
+      !isSameRelease(version, template.version) &&
+      version === world.wantedVersion,
+  );
+  if (!pod) return undefined;
+  const others = wantedNames(world).filter((name) => name !== pod.name);
+  if (others.every((name) => pods.some((each) => each.name === name && servesIn(world, each))))
+    return undefined;
+  const why = `the image of ${pod.version} cannot be pulled, and another member is down`;
+  return [
+    'VersionCorrected',
+    {
+      message: `${pod.name}: ${why}`,
+      steps: [setImage(world, pod, template.version, why)],
+      requeueAfterMs: 500,
+    },
+  ];
+}

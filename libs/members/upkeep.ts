@@ -1,0 +1,55 @@
+import type { Step } from '../reconciler/contract.ts';
+import type { Turn } from './arbiter/order.ts';
+import { isIdle } from './arbiter/runbook.ts';
+import { ensurePasswordCopy } from './auth/password-copy.ts';
+import { userBindingSteps } from './auth/user-bindings.ts';
+import { archiverSteps } from './backup/archiving.ts';
+import { finderSteps } from './backup/initial-data.ts';
+import { ensureMetricsPassword } from './monitoring/login.ts';
+import { annotateZones } from './nodes/zone.ts';
+import { ensureInheritedMetadata } from './objects/inherited-metadata.ts';
+import { ensureNetworkPolicy } from './objects/network-policy.ts';
+import { recordWorking } from './rollout/trial.ts';
+import { recordWorkingConfig } from './situations/config-rollback.ts';
+import { sourceSteps } from './source/pod.ts';
+import { isOpen } from './state.ts';
+import { deleteExpiredPvcs } from './storage/keep-until.ts';
+import { ensurePvcs, withState } from './storage/pvc-retention.ts';
+import type { Choice, World } from './world.ts';
+
+/** Surrounds the chosen steps with those that every cluster needs, whatever its situation. `dueMs`: when the next one is due. Pure. */
+export function withUpkeep<Where extends World>(
+  seen: World,
+  { world, ruling, replacements }: Turn<Where>,
+  choice: Choice,
+): { steps: Step[]; dueMs?: number } {
+  const { facts, notes, resource, nowMs } = seen;
+  const { steps: own = [] } = choice[1];
+  // The data that a restore replaced may be the last good copy until the cluster has formed again.
+  const expired = isOpen(notes) && !resource.replacement ? deleteExpiredPvcs(facts, nowMs) : { steps: [] };
+  if (world.template.paused) return { ...expired, steps: own };
+  const has = (...names: string[]): boolean => own.some(({ step }) => names.includes(step));
+  // State is written to the PVCs as they were observed, so no earlier step may change them.
+  const noted = has('recordNotes') ? withState(seen).map(({ name }) => name) : [];
+  const steps = [
+    ...ensurePvcs(seen).filter(({ subject }) => !noted.includes(subject ?? '')),
+    ...archiverSteps(seen),
+    ...sourceSteps(seen),
+    ...finderSteps(seen),
+    ...annotateZones(seen),
+    ...ensureMetricsPassword(seen),
+    ...ensurePasswordCopy(seen),
+    ...own,
+    ...replacements.steps,
+    ...expired.steps,
+    ...userBindingSteps(world, isIdle(ruling.choice) || has('changeAccess')),
+    // They annotate the resource, which would fail the precondition of recording state.
+    ...ensureNetworkPolicy(world),
+    ...ensureInheritedMetadata(world),
+  ];
+  const proven = isIdle(choice) && steps.length === 0 ? recordWorkingConfig(world) : [];
+  return {
+    ...expired,
+    steps: [...steps, ...proven, ...(has('recordRollout', 'tryPod') ? [] : recordWorking(world))],
+  };
+}
