@@ -116,6 +116,7 @@ export async function runHistories<Spec, Actions extends Scenario<Spec>>(
       seed,
       numRuns,
       reporter: report,
+      endOnFailure: process.env['SHRINK'] === 'no',
       ...(process.env['STORY'] && { path: process.env['STORY'], endOnFailure: true }),
     },
   );
