@@ -36,7 +36,6 @@ const all: Part[] = [
       ['node_modules/.bin/tsc', '-p', 'services/console/page'],
       ['node_modules/.bin/biome', 'check', '--error-on-warnings', '.'],
       [node, 'test/checks/run.ts'],
-      [node, 'test/checks/reasons.ts'],
       [node, 'deploy/generate.ts', '--check', '--without-helm'],
     ],
     needsOnlyNode: true,

@@ -45,7 +45,7 @@ const conditions = (...each: [string, WrittenCondition['status'], string?][]): W
     message: `${type} message`,
     lastTransitionTime: time,
     lastUpdateTime: time,
-  })),
+  })) as WrittenCondition[],
 });
 
 const describe = (decision: Decision, before: WrittenStatus = {}, after?: WrittenStatus) =>

@@ -55,7 +55,7 @@ describe('looks', () => {
   });
 
   test('query an idle cluster even if its plan has no requeue', () => {
-    const plan = { reason: 'Healthy', message: '', steps: [], status: undefined };
+    const plan = { reason: 'Healthy' as const, message: '', steps: [], status: undefined };
     const patient = { ...engine, plan: () => plan };
     const decision = reconcile({ members: steady }, { plan });
     assert.equal(looks.after(patient, decision).look?.everyMs, 10_000);

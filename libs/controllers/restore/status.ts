@@ -1,5 +1,5 @@
 import type { RestoreState } from '../../members/backup/restore-resource.ts';
-import type { Plan } from '../../reconciler/contract.ts';
+import type { Plan, Reason } from '../../reconciler/contract.ts';
 import type { StoredRestore } from './state.ts';
 
 const lookAgainMs = 2000;
@@ -7,14 +7,14 @@ const lookAgainMs = 2000;
 const status = (
   state: RestoreState,
   isComplete: boolean,
-  reason: string,
+  reason: Reason,
   message: string,
 ): Plan['status'] => ({
   state,
   conditions: [{ type: 'Complete', status: isComplete ? 'True' : 'False', reason, message }],
 });
 
-export const waiting = (reason: string, message: string, state: RestoreState = 'Waiting'): Plan => ({
+export const waiting = (reason: Reason, message: string, state: RestoreState = 'Waiting'): Plan => ({
   reason,
   message,
   steps: [],
@@ -30,13 +30,13 @@ export const served = (message: string): Plan => ({
 });
 
 export const failed = ({ reason, message }: NonNullable<StoredRestore['failed']>): Plan => ({
-  reason,
+  reason: reason as Reason,
   message,
   steps: [],
-  status: status('Failed', false, reason, message),
+  status: status('Failed', false, reason as Reason, message),
 });
 
-export const blocked = (reason: string, rule: string, evidence: string, action: string): Plan => ({
+export const blocked = (reason: Reason, rule: string, evidence: string, action: string): Plan => ({
   ...waiting(reason, evidence),
   requeueAfterMs: 10_000,
   blocked: { rule, evidence, action },

@@ -6,7 +6,7 @@ import { type Asking, ownerOf } from '../../members/backup/restore-resource.ts';
 import { amountOf } from '../../members/spec/quantity.ts';
 import { sharedStep } from '../../members/steps/builder.ts';
 import type { CreateObject } from '../../members/steps/objects.ts';
-import { labelsOf, type Plan } from '../../reconciler/contract.ts';
+import { labelsOf, type Plan, type Reason } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
 import type { RestoreFacts } from './plan.ts';
 import { recordResult } from './state.ts';
@@ -37,7 +37,7 @@ export interface Verifying
  * Records a final failure. Otherwise the restore could resume weeks later, once the cluster is deleted or briefly
  * unavailable.
  */
-export const over = ({ resource }: Asked, reason: string, message: string): Plan => ({
+export const over = ({ resource }: Asked, reason: Reason, message: string): Plan => ({
   ...failed({ reason, message }),
   steps: [recordResult(resource, message, { failed: { reason, message } })],
 });

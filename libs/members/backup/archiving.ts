@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../kube/object.ts';
-import { type Condition, labelsOf, type Step } from '../../reconciler/contract.ts';
+import { type Condition, labelsOf, type Reason, type Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
 import { isStopped } from '../commands/stop.ts';
 import { roleServiceName } from '../names.ts';
@@ -102,7 +102,7 @@ export const logSinceMs = ({ facts, template }: World): number | undefined =>
 export function archivingCondition(world: World): Condition[] {
   const { facts, template, resource } = world;
   if (!template.backup?.continuous || !facts.log?.ok) return [];
-  const condition = (reason: string, message: string): Condition => ({
+  const condition = (reason: Reason, message: string): Condition => ({
     type: 'BackedUpContinuously',
     status: reason === 'Complete' ? 'True' : 'False',
     reason,

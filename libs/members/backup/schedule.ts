@@ -1,7 +1,7 @@
 import { Cron } from 'croner';
 import type { ResourceDefinition } from '../../kube/definition.ts';
 import type { KubeObject } from '../../kube/object.ts';
-import type { Condition, Step } from '../../reconciler/contract.ts';
+import type { Condition, ConditionType, Reason, Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
 import type { ClusterName } from '../names.ts';
 import { isOpen } from '../state.ts';
@@ -197,7 +197,7 @@ function overdueBackup({ resource, template, nowMs }: World): string | undefined
   return `a backup was due at ${isoMinutes(dueMs)}, and none has finished since${before}`;
 }
 
-function reported(type: string, last: Outcome | undefined, none: string | undefined): Condition[] {
+function reported(type: ConditionType, last: Outcome | undefined, none: string | undefined): Condition[] {
   if (!last) return none ? [describe(type, 'NoneYet', none)] : [];
   const { isComplete, lastComplete } = last;
   const before = lastComplete ? `. Last complete backup: ${endOf(lastComplete)}` : '';
@@ -207,7 +207,7 @@ function reported(type: string, last: Outcome | undefined, none: string | undefi
 const endOf = ({ name, at, message }: Pick<Outcome, 'name' | 'at' | 'message'>): string =>
   `${name}, ${at}: ${message}`;
 
-const describe = (type: string, reason: string, message: string): Condition => ({
+const describe = (type: ConditionType, reason: Reason, message: string): Condition => ({
   type,
   status: reason === 'Complete' ? 'True' : 'False',
   reason,

@@ -339,7 +339,7 @@ export function certificateCauses(world: World): Cause[] {
   const refused = refusedIssuer(world, isInUse(world));
   const ofSecrets = Object.entries(known?.found ?? {}).flatMap(([secret, certificate]): Cause[] => {
     if (unissued?.object === secret) return [unissued];
-    const missing = { reason: 'CertificateMissing', object: secret, sinceMs: 0 };
+    const missing = { reason: 'CertificateMissing' as const, object: secret, sinceMs: 0 };
     if (!certificate) {
       // This reconcile issues it, and no member needs it yet.
       if (isOwn(secret) && !hasOwnCertificate(world)) return [];
@@ -360,7 +360,7 @@ export function certificateCauses(world: World): Cause[] {
   return [
     ...ofSecrets,
     ...(refused ? [{ object, ...refused }] : []),
-    ...(invalid ? [{ reason: 'CertificateInvalid', object, ...invalid }] : []),
+    ...(invalid ? [{ reason: 'CertificateInvalid' as const, object, ...invalid }] : []),
     ...outdatedCauses(world),
   ];
 }

@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import { stringify } from 'yaml';
 import { engineOf } from '../../../libs/engines/index.ts';
 import { crdOf } from '../../../libs/kube/crd.ts';
+import { definitionsOf } from '../../../libs/reconciler/definitions.ts';
 
 export function addCrd(program: Command): void {
   program
@@ -11,7 +12,7 @@ export function addCrd(program: Command): void {
     .action((name: string, _options: object, command: Command) => {
       const engine = engineOf(name);
       if (!engine) return command.error(`error: there is no engine "${name}"`);
-      const documents = [engine.resource].map((definition) => stringify(crdOf(definition)));
+      const documents = definitionsOf([engine]).map((definition) => stringify(crdOf(definition)));
       process.stdout.write(documents.join('---\n'));
     });
 }

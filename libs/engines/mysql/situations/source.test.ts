@@ -16,7 +16,7 @@ const phasesOf = ({ decide }: Situation<World>, reports: object[], spec?: object
     .filter((phase) => decide(worldOf(phase, reports, spec)))
     .map((phase) => phase ?? 'none');
 
-const writing: Situation<World> = { reason: 'Writing', decide: () => ({ message: 'writes' }) };
+const writing: Situation<World> = { reason: 'Healthy', decide: () => ({ message: 'writes' }) };
 const independent = ['none', 'CleaningUp', 'Promoted'];
 
 test('the group waits for a first copy only on a sole member without GTIDs', () => {
