@@ -43,7 +43,7 @@ export function createMemoryKube({
     const metadata: ObjectMeta = { ...object.metadata, uid, resourceVersion: String(version) };
     const stored = { ...object, metadata };
     objects.set(pathOf(type, metadata.namespace, metadata.name), stored);
-    return structuredClone(stored);
+    return copyOf(stored);
   }
   /** Also avoids the uids of objects that were `put`. */
   const newUid = (): string => {
@@ -59,9 +59,10 @@ export function createMemoryKube({
   const within = (type: ResourceType, namespace?: string): KubeObject[] => {
     const start = pathOf(type, namespace, '');
     const all = pathOf(type, undefined, '').slice(0, -1);
-    return [...objects].flatMap(([path, object]) =>
-      path.startsWith(namespace === undefined ? all : start) ? [object] : [],
-    );
+    const prefix = namespace === undefined ? all : start;
+    const found: KubeObject[] = [];
+    for (const [path, object] of objects) if (path.startsWith(prefix)) found.push(object);
+    return found;
   };
 
   async function change(
@@ -89,7 +90,7 @@ export function createMemoryKube({
     remove: (type, { metadata }) => void objects.delete(pathOf(type, metadata.namespace, metadata.name)),
     async get(type, namespace, name, signal) {
       signal?.throwIfAborted();
-      return structuredClone(find(type, namespace, name));
+      return copyOf(find(type, namespace, name));
     },
     async list(type, options = {}) {
       const wanted = Object.entries(options.labels ?? {});
@@ -103,7 +104,7 @@ export function createMemoryKube({
             path.split('.').reduce((part: unknown, field) => Object(part)[field], item) === value,
         ),
       );
-      return { items: structuredClone(chosen), resourceVersion: String(version) };
+      return { items: copyOf(chosen), resourceVersion: String(version) };
     },
     async create(type, object, signal) {
       signal?.throwIfAborted();
@@ -111,7 +112,7 @@ export function createMemoryKube({
       admit?.(object);
       if (find(type, namespace, name)) throw new QuorateError('KUBE_EXISTS', name);
       writes.push(`create ${type.kind} ${name}`);
-      return add(type, structuredClone(object));
+      return add(type, copyOf(object));
     },
     dryRunCreate: async (_type, object) => admit?.(object),
     async apply(type, object, signal) {
@@ -119,7 +120,7 @@ export function createMemoryKube({
       const { namespace, name } = object.metadata;
       writes.push(`apply ${type.kind} ${name}`);
       const present = find(type, namespace, name);
-      const applied = structuredClone(object);
+      const applied = copyOf(object);
       return present ? store(type, applied, present.metadata.uid ?? '') : add(type, applied);
     },
     patch: change,
@@ -138,6 +139,15 @@ export function createMemoryKube({
     exec,
     async close() {},
   };
+}
+
+/** Of plain JSON. `structuredClone` would copy every start script, and take a tenth of a simulation's time. */
+function copyOf<Json>(json: Json): Json {
+  if (typeof json !== 'object' || json === null) return json;
+  if (Array.isArray(json)) return json.map(copyOf) as Json;
+  const copy = { ...json };
+  for (const field in copy) if (typeof copy[field] === 'object') copy[field] = copyOf(copy[field]);
+  return copy;
 }
 
 const nothingRuns: Kube['exec'] = async ({ name }) => {

@@ -24,6 +24,8 @@ export interface Observing<Open, MemberStatus> {
   credentials: Map<string, Credentials>;
   /** No pod IP is real: use nothing but `connect` and the Kubernetes API. */
   isSimulated: boolean;
+  /** The time, as the plan will see it. */
+  nowMs(): number;
 }
 
 export interface EngineDefinition<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>
@@ -67,8 +69,9 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
   definition: EngineDefinition<Spec, MemberStatus, Open, All>,
   transport: Open | undefined,
   isSimulated: boolean,
-  now = (): number => performance.now(),
+  clock?: () => number,
 ): Engine<Spec, All> {
+  const [now, nowMs] = [clock ?? (() => performance.now()), clock ?? Date.now];
   const { planner, rules, client, copying, example, shell, commandFields, related } = definition;
   const credentials = new Map<string, Credentials>();
   const connect = (transport && client?.authenticated(transport, credentials)) as Open;
@@ -105,7 +108,14 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
           ...(await observeSource(rules, facts, context, isSimulated)),
         };
       };
-      const own = definition.observe?.(context, { observeMembers, connect, ask, credentials, isSimulated });
+      const own = definition.observe?.(context, {
+        observeMembers,
+        connect,
+        ask,
+        credentials,
+        isSimulated,
+        nowMs,
+      });
       return { ...(await (own ?? (observeMembers() as Promise<All>))), ...(await observeFinders(context)) };
     },
     look:

@@ -5,6 +5,7 @@ import { anyProgram } from '../../members/simulator/any-program.ts';
 import { type Simulator, simulatedNode } from '../../members/simulator/node.ts';
 import { runsAsAsked } from '../../members/testing/default-history.ts';
 import { testInterruptions } from '../../members/testing/interruptions.ts';
+import { endsAll } from '../../members/testing/operations.ts';
 import { type HistoryOptions, runHistories } from '../../members/testing/random-histories.ts';
 import { restoredFrom } from '../../members/testing/restored.ts';
 import type { Engine, StepAction } from '../../reconciler/contract.ts';
@@ -66,7 +67,7 @@ const scenarios: HistoryOptions<AppSpec> = {
       (args: { name: string }, context) => {
         const { name } = args;
         const runs = node.running().some((process) => process.name === name) && !isEvicted(name);
-        if (spec.leave && runs && freeMs.get(name) !== node.nowMs())
+        if (spec.leave && runs && !endsAll(context) && freeMs.get(name) !== node.nowMs())
           violations.push(`spec.leave was not run in ${name}`);
         return step(args, context);
       };
@@ -74,7 +75,7 @@ const scenarios: HistoryOptions<AppSpec> = {
     for (const name of ['deletePod', 'setImage', 'resizePod'])
       if (steps[name]) steps[name] = guarded(steps[name]);
     return {
-      engine: { ...engine, steps } as Engine,
+      engine: { ...engine.connectedTo(undefined, node.nowMs), steps } as Engine,
       node,
       spec,
       violations: () => violations,

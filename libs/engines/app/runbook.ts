@@ -88,9 +88,8 @@ export const plan = planAs(withLeaveCheck);
 const planWithoutLeaveCheck = planAs((situations) => situations);
 
 /** The next member to stop, in which `spec.leave` must run. */
-export function nextToStop(spec: AppSpec, facts: Facts<AppStatus>): string | undefined {
+export function nextToStop(spec: AppSpec, facts: Facts<AppStatus>, nowMs: number): string | undefined {
   if (!facts.resource) return undefined;
-  // The result does not depend on the time.
-  const { steps } = planWithoutLeaveCheck(spec, facts, 0);
+  const { steps } = planWithoutLeaveCheck(spec, facts, nowMs);
   return memberStoppedBy({ pods: owned(facts.pods, facts.resource.uid) }, steps);
 }

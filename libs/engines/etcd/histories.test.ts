@@ -222,7 +222,6 @@ const scenarios: HistoryOptions<EtcdSpec, EtcdScenario> = {
       const planned = engine.plan(...given);
       broken.push(...namedInWordsAlone(planned));
       truth.isOutdated = false;
-      truth.isStopped = Object(given[0]).stopped;
       truth.ending = node.ending();
       const notes = node.kube.kept(etcdResourceType)[0]?.metadata.annotations?.[stateAnnotation];
       if (notes !== undefined && notes !== earlierNotes.at(-1)) earlierNotes.push(notes);

@@ -7,6 +7,7 @@ import { type Process, type SimulatedNode, simulatedNode } from '../../members/s
 import { awaitingClients } from '../../members/situations/tls.ts';
 import { runsAsAsked } from '../../members/testing/default-history.ts';
 import { testInterruptions } from '../../members/testing/interruptions.ts';
+import { endsAll } from '../../members/testing/operations.ts';
 import { type HistoryOptions, runHistories } from '../../members/testing/random-histories.ts';
 import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.ts';
 import type { Engine, StepAction } from '../../reconciler/contract.ts';
@@ -97,7 +98,7 @@ const scenarios: HistoryOptions<KafkaSpec> = {
       (step: StepAction | undefined): StepAction =>
       async (args: { name: string }, context) => {
         const isUp = node.running().some(({ name, frozenTicks }) => name === args.name && frozenTicks === 0);
-        const isNeeded = isUp && simulator.isNeeded(args.name);
+        const isNeeded = isUp && !endsAll(context) && simulator.isNeeded(args.name);
         const done = (await step?.(args, context)) ?? { outcome: 'moved', detail: '' };
         if (isNeeded && done.outcome === 'done')
           simulator.violations.push(`${args.name} was stopped while partitions needed it`);

@@ -38,7 +38,7 @@ export function sharedWaiting<Where extends World>(
         ? waits(
             'Rolling',
             update.class ?? 'planned',
-            `the update of pod ${pod.name}, because ${update.because}`,
+            `a rolling update, because ${update.because}`,
           )
         : [];
     }),

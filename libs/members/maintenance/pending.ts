@@ -36,10 +36,10 @@ function waitingFor(world: World, [, { message }]: Choice): string {
 export function awaitingItsWindow(world: World, ruling: Ruling): Choice | undefined {
   const [held, [, idle]] = [firstHeld(ruling), ruling.choice];
   if (!held) return undefined;
-  const [reason, { message, blocked }] = held;
+  const [reason, { message, blocked, about }] = held;
   // A refusal is reported now, and not in the middle of the night.
   if (blocked) return [reason, { ...idle, message, blocked }];
-  return [awaitingWindow, { ...idle, message: waitingFor(world, held), waitsFor: 'window' }];
+  return [awaitingWindow, { ...idle, ...(about && world.resource.rollout && { about }), message: waitingFor(world, held), waitsFor: 'window' }];
 }
 
 /** The condition MaintenancePending, for the final choice. */

@@ -24,7 +24,7 @@ function reversed<Value>(value: Value): Value {
   // These have the order in which they are stored.
   const fields = Object.entries(value).map(([field, inner]) => [
     field,
-    ['rollout', 'env', 'replacement'].includes(field) ? inner : reversed(inner),
+    ['rollout', 'env', 'replacement', 'spec'].includes(field) ? inner : reversed(inner),
   ]);
   return Object.fromEntries(fields.reverse()) as Value;
 }

@@ -255,7 +255,7 @@ export class HistoryRunner<Spec, Actions extends Scenario<Spec>> {
     const { kube } = node;
     const { signal } = new AbortController();
     const ownKey = { ...key, engine: engine.name };
-    const { given, plan } = await planned(this);
+    const { resource, given, plan } = await planned(this);
     this.isIdle = plan.reason === 'Healthy' && plan.steps.length === 0;
     this.hasWorked ||= this.isIdle && node.running().length > 0;
     this.trace.push(`${plan.reason}: ${plan.message}`);
@@ -282,7 +282,7 @@ export class HistoryRunner<Spec, Actions extends Scenario<Spec>> {
       if (takesAway && isServing && others.length > 0)
         this.fail(`${subject} is disrupted while ${others.join(', ')} terminates`);
       const before = node.ending();
-      const done = action(args, { key: ownKey, kube: mortal, signal });
+      const done = action(args, { key: ownKey, kube: mortal, resource, signal });
       // A concurrent fault may fail a step, which ends the reconcile.
       const { outcome, detail = '' } = await done.catch((error: unknown) => {
         if (

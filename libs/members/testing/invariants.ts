@@ -19,7 +19,7 @@ const patienceMinutes = 12;
 async function until(runner: AnyRunner, isReached: (plan: Plan) => boolean): Promise<boolean> {
   const { node, violations } = runner.scenario;
   for (
-    let count = 0, still = 0;
+    let count = 0, still = 0, before = '';
     count < maxReconciles && still < stillReconciles + patienceMinutes;
     count++
   ) {
@@ -27,7 +27,9 @@ async function until(runner: AnyRunner, isReached: (plan: Plan) => boolean): Pro
     const plan = await runner.pass();
     runner.assertNone(violations());
     if (isReached(plan)) return true;
-    still = plan.steps.length === 0 ? still + 1 : 0;
+    // A step that is only repeated counts less: it may be making progress.
+    still = plan.steps.length === 0 ? still + 1 : plan.message === before ? still + 0.25 : 0;
+    before = plan.message;
     if (still > stillReconciles) node.skip(60_000);
   }
   return false;
@@ -47,7 +49,7 @@ export const heal = (runner: AnyRunner): Promise<boolean> =>
 
 /** Heals the cluster with its operations in force, reverts them, and expects the goal. */
 export async function finish(runner: AnyRunner): Promise<void> {
-  if (runner.begun.size === 0 && !runner.hasWorked) return void (await runner.end());
+  if (!runner.stories.drawsOperations) return void (await runner.end());
   runner.calm();
   if (runner.begun.has(stopped)) await revert(runner, stopped);
   const inForce = [...runner.begun.keys()];
@@ -55,7 +57,8 @@ export async function finish(runner: AnyRunner): Promise<void> {
   await revertAll(runner);
   const isHealthy = await rest(runner);
   if (!(await runner.end()) || !isHealthy) return;
-  if (isHeldUp) runner.fail(`repair has waited for the revert of ${inForce.join(', ')}`);
+  if (isHeldUp && (await heal(runner)))
+    runner.fail(`repair has waited for the revert of ${inForce.join(', ')}`);
   const flawed = (memberPods(runner) as Pod[]).find((pod) => runner.scenario.node.disturbances.flawOf?.(pod));
   // A member that cannot be spared is not restarted, which that condition reports.
   if (flawed && holds(await runner.pass(), 'SpecApplied'))

@@ -1,6 +1,7 @@
 import { mergePatch } from '../../kube/merge-patch.ts';
 import { type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
 import { approvalAnnotations } from '../../reconciler/approval.ts';
+import type { ActContext } from '../../reconciler/contract.ts';
 import { passwordSecretName } from '../auth/password.ts';
 import { formatOrigin, replacementAnnotation } from '../backup/origin.ts';
 import { commandAnnotations } from '../commands/annotations.ts';
@@ -31,6 +32,11 @@ export const stopped = 'stopped';
 
 export const memberPods = ({ scenario: { node } }: AnyRunner): KubeObject[] =>
   node.kube.kept(resourceTypes.pod).filter(({ metadata }) => metadata.labels?.[labels.member] !== undefined);
+
+/** The user has asked for all members to end, whichever the database needs. */
+export const endsAll = ({ resource }: ActContext): boolean =>
+  Object(resource?.['spec']).stopped === true ||
+  resource?.metadata.annotations?.[replacementAnnotation] !== undefined;
 
 const podEdit = (pod: object): Operation => ({ patches: [{ pod }], isPlanned: true });
 

@@ -15,7 +15,7 @@ import type { AnyRunner } from './history-runner.ts';
 /** Observes and plans as a worker does. `hash` approves the edit that waits, if any. */
 export async function planned(
   runner: AnyRunner,
-): Promise<{ given: Given; plan: Plan; hash?: string | undefined }> {
+): Promise<{ resource: KubeObject | undefined; given: Given; plan: Plan; hash?: string | undefined }> {
   const { engine, node } = runner.scenario;
   const { kube } = node;
   const { signal } = new AbortController();
@@ -23,7 +23,7 @@ export async function planned(
     const observed = await engine.observe({ key: { ...key, engine: engine.name }, kube, resource, signal });
     const facts = withSourceReport(JSON.parse(JSON.stringify(observed)), node.nowMs());
     const given = { spec: resource?.['spec'], deleting: false, facts, nowMs: node.nowMs() };
-    return { given, plan: decide(engine, given).plan };
+    return { resource, given, plan: decide(engine, given).plan };
   }
   finishLoaders(node);
   const stored = await kube.get(resourceTypeOf(engine.resource), key.namespace, key.name);
@@ -39,10 +39,10 @@ export async function planned(
       return own;
     }
   }
-  const { given, plan, edited, refusal } = await planInForce(engine, stored, planFor);
+  const { resource, given, plan, edited, refusal } = await planInForce(engine, stored, planFor);
   const ruling = edited && !refusal ? rule(engine, edited, given.facts, plan) : undefined;
   const [accepting] = ruling?.steps ?? [];
-  if (!accepting) return { given, plan, hash: ruling?.approval.hash };
+  if (!accepting) return { resource, given, plan, hash: ruling?.approval.hash };
   await runner.annotate(accepting.args);
   runner.images.clear();
   return planned(runner);

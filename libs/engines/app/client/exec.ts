@@ -12,7 +12,10 @@ import { nextToStop } from '../runbook.ts';
 const execTimeoutMs = 5000;
 
 /** Observes the pods, runs `spec.role` in every member, and runs `spec.leave` only in the next member to stop. */
-export async function observeApp(context: ObserveContext): Promise<Facts<AppStatus>> {
+export async function observeApp(
+  context: ObserveContext,
+  { nowMs }: { nowMs(): number },
+): Promise<Facts<AppStatus>> {
   const { key, kube, resource, signal } = context;
   const spec = appSpec.safeParse(resource?.['spec']).data;
   const run = (name: string, command: string[]) =>
@@ -33,7 +36,7 @@ export async function observeApp(context: ObserveContext): Promise<Facts<AppStat
     ...(spec?.storage?.max !== undefined && { volume: (await measure(name, spec.storage.path)) ?? null }),
   });
   const facts = await observe(appRules, { ask, isAnswer: () => true }, context);
-  const leaver = spec?.leave && nextToStop(spec, facts);
+  const leaver = spec?.leave && nextToStop(spec, facts, nowMs());
   if (!leaver || !spec?.leave) return facts;
   const report = { ...facts.members[leaver], leave: await run(leaver, spec.leave) };
   return { ...facts, members: { ...facts.members, [leaver]: report } };

@@ -5,6 +5,7 @@ import { pdbShape } from '../../../members/objects/pdb.ts';
 import { lastNumberOn } from '../../../members/objects/services.ts';
 import type { SimulatedNode } from '../../../members/simulator/node.ts';
 import { parseState, stateAnnotation } from '../../../members/state.ts';
+import { endsAll } from '../../../members/testing/operations.ts';
 import type { StepAction } from '../../../reconciler/contract.ts';
 import type { EtcdMember } from '../client/messages.ts';
 import { nameFromPeerUrls } from '../names.ts';
@@ -24,8 +25,6 @@ export interface Truth {
   ending: string[];
   /** Members that a step removed from etcd. Known even without quorum. */
   removed?: string[];
-  /** The plan is for a spec with `stopped`. */
-  isStopped?: boolean;
 }
 
 export const nameOf = ({ peerUrls }: EtcdMember): string => nameFromPeerUrls(peerUrls);
@@ -60,7 +59,7 @@ export const judged =
     if (result.outcome !== 'done') return result;
     if (step === 'removeMember') truth.removed = [...(truth.removed ?? []), args.name];
     const done: Done = { step, args, before, spent, after: lookAt(truth) };
-    const inForce = truth.isStopped ? rules.filter((rule) => rule !== quorumStays) : rules;
+    const inForce = endsAll(context) ? rules.filter((rule) => rule !== quorumStays) : rules;
     broken.push(...inForce.flatMap((rule) => rule(done) ?? []));
     return result;
   };
