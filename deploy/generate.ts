@@ -17,6 +17,7 @@ import { errorsReference } from './docs/errors.ts';
 import { eventsReference } from './docs/events.ts';
 import { labelsReference } from './docs/labels.ts';
 import { metricsMarkdown } from './docs/metrics.ts';
+import { operationsMarkdown } from './docs/operations.ts';
 import { settingsMarkdown } from './docs/settings.ts';
 import { readSources } from './docs/sources.ts';
 import { versionsMarkdown } from './docs/versions.ts';
@@ -110,6 +111,8 @@ if (!process.argv.includes('--without-helm')) {
   generate('deploy/manifests/optional/deletion-protection.yaml', await deletionProtection());
 }
 generate('deploy/manifests/optional/argocd-cm.yaml', argoHealthChecks());
+
+generate('docs/reference/operations.md', operationsMarkdown());
 
 const sources = readSources();
 const references = {

@@ -43,6 +43,7 @@ steps:
   confirm: Sets the synchronous standbys, or waits until a majority has all writes.
   copyCertificate: Copies the Secret in `spec.tls.secret` into the members' Secret.
   copyPrimary: Makes a member replicate from the primary.
+  copySecret: Copies the Secret `<name>-password` to `<name>-password-copy`, or back.
   createClaim: Creates a PVC.
   createCluster: Creates the target cluster of a Restore.
   createMetricsPassword: Creates the Secret with the password of the metrics exporter.
@@ -100,6 +101,7 @@ steps:
   readCertificate: Makes a member reload its certificate.
   reconfigure: Changes the voting members.
   recordNotes: Writes the annotation `quorate.io/notes`.
+  recordRollout: Writes the annotation `quorate.io/rollout`.
   recount: Resets the alarm NOSPACE, so that members account for a compaction.
   release: Drops the subscription after a major upgrade.
   releaseBackupLock: Unlocks a member that the lost pod of a physical backup had locked.
@@ -127,6 +129,7 @@ steps:
   takeEvents: Enables scheduled events on the new primary.
   takePreset: Writes a preset's values into the spec.
   tellCluster: Records the result of a backup or drill on its cluster.
+  tryPod: Has the API server check an edited pod in a dry run, and records the result.
   turnAway: Detaches a replica, to fence the primary.
   turnTls: Switches traffic between members to or from TLS.
   updateMember: Changes a member's peer URL.

@@ -21,12 +21,14 @@ Labels that Quorate sets:
   keep-until: On a retained PVC. When it is deleted, or `forever`. You may change it.
   member: On pods and PVCs. The member's number.
   role: On pods. The member's role, such as `primary`. Set it only to force a promotion.
+  serving: On pods, while a sidecar is not ready. The Services select by it then.
 Internal annotations on resources:
   accepted-spec: The last valid and approved spec.
   asked-by: The release that has requested this resource.
   format: The version of the stored state. Also on owned objects.
   held-by: The release that manages this resource. Absent for the main release.
   identity: The first release's name for `quorate.io/notes`.
+  rollout: The pod spec that last worked, and the trial of a later one.
   inherited-metadata: The `spec.inheritedMetadata` that the objects have.
   issuer: The cert-manager issuer in use.
   last-backup: The result of the latest backup.

@@ -229,7 +229,10 @@ test('a migration waits for the maintenance window, and an expansion does not', 
   state.reading = { usedBytes: 9 * gib };
   change({ ...storage, class: 'b' });
   const held = await until('nothing is left to do', ({ steps }) => steps.length === 0);
-  assert.match(conditionOf(held, 'MaintenancePending')?.message ?? '', /^waiting: replacing example-2/);
+  assert.match(
+    conditionOf(held, 'MaintenancePending')?.message ?? '',
+    /^waiting: spec.storage needs new PVCs/,
+  );
   assert.deepEqual([uids(), shapes()], [before, ['15Gi a']]);
   edit({ maintenance: undefined });
   await settle();

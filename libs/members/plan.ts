@@ -82,7 +82,10 @@ export const planBy =
       withOutgoing(world, operation),
     );
     const ruling = { choice, waiting: [...waiting, ...sharedWaiting(world, operation, choice)] };
-    return planOf(seen, { world, operation, ruling, config, replacements: replacementsIn(world, operation) });
+    return planOf(
+      { ...seen, ...(world.rollout && { rollout: world.rollout }) },
+      { world, operation, ruling, config, replacements: replacementsIn(world, operation) },
+    );
   };
 
 /** The arbiter's choice, with the upkeep and the status. `seen` is the world before the engine's `see`. */

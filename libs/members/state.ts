@@ -34,8 +34,8 @@ const stateSchema = z.object({
   version: z.string(),
   /** The last `spec.config` with which the cluster was healthy, as JSON. See situations/config-rollback.ts. */
   workingConfig: z.string().optional(),
-  /** The digest of a later config that failed, and why. */
-  refusedConfig: z.object({ attempt: z.string(), why: z.string() }).optional(),
+  /** The digest of a later config that failed, and why. `pod`: the digest of the `spec.pod` that it crashed with. */
+  refusedConfig: z.object({ attempt: z.string(), why: z.string(), pod: z.string().optional() }).optional(),
   /** Scheduled time of the last requested backup, in Unix milliseconds. */
   backedUpAtMs: z.number().int().optional(),
   /** When the last drill was requested. */

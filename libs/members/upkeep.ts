@@ -50,6 +50,10 @@ export function withUpkeep<Where extends World>(
   const proven = isIdle(choice) && steps.length === 0 ? recordWorkingConfig(world) : [];
   return {
     ...expired,
-    steps: [...steps, ...proven, ...(has('recordRollout', 'tryPod') ? [] : recordWorking(world))],
+    steps: [
+      ...steps,
+      ...proven,
+      ...(has('recordRollout', 'tryPod') || choice[1].class === 'guard' ? [] : recordWorking(world)),
+    ],
   };
 }

@@ -198,6 +198,8 @@ export interface Step {
   disruptive?: true;
   /** Later steps run even if this one fails. */
   independent?: true;
+  /** It only records what is there, so a forecast does not list it. */
+  isBookkeeping?: true;
 }
 
 /**

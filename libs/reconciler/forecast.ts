@@ -74,7 +74,7 @@ export async function forecast<Spec, Facts>(
     }
     for (const planned of plan.steps) {
       const outcome = await simulation.act(planned);
-      if (outcome === 'done') {
+      if (outcome === 'done' && !planned.isBookkeeping) {
         const { step, subject, why, disruptive = false } = planned;
         steps.push({
           pass,

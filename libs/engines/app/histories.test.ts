@@ -72,8 +72,7 @@ const scenarios: HistoryOptions<AppSpec> = {
         return step(args, context);
       };
     const steps = { ...engine.steps };
-    for (const name of ['deletePod', 'setImage', 'resizePod'])
-      if (steps[name]) steps[name] = guarded(steps[name]);
+    for (const name of ['deletePod', 'setImage']) if (steps[name]) steps[name] = guarded(steps[name]);
     return {
       engine: { ...engine.connectedTo(undefined, node.nowMs), steps } as Engine,
       node,

@@ -44,7 +44,9 @@ export const losesPvc = ({ pod, claim }: Member): boolean =>
 export function replaced(world: QuorateWorld): Member[] {
   const { voters } = world.membership;
   if (voters.length < 3 && !world.shared?.stopped) return [];
-  const outdated = outdatedMembers(world).filter(isReplaced);
+  // The member on trial is the replacement, so the others stay due meanwhile.
+  const rollout = world.rollout && { rollout: { ...world.rollout, unproven: [] } };
+  const outdated = outdatedMembers({ ...world, ...rollout }).filter(isReplaced);
   return voters.filter((voter) => losesPvc(voter) || outdated.some(({ member }) => member.id === voter.id));
 }
 

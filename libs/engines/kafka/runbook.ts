@@ -28,6 +28,7 @@ import {
   repair,
   repairOrChange,
   type Situation,
+  scaleOutReverted,
   specCorrected,
   versionCorrected,
   versionProven,
@@ -119,6 +120,7 @@ const runbook: Situation<World>[] = [
     guard(majorityLost),
     repair(correcting),
     repair(certificateOverdue(rolling)),
+    change(scaleOutReverted),
     repair(waiting),
     // User changes come before work that can take hours, such as reassignment.
     finish(versionProven),

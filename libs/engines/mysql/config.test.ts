@@ -122,7 +122,7 @@ test('members on the host network still resolve each other by name', async () =>
     assert.partialDeepStrictEqual(spec, { hostNetwork: true, dnsPolicy: 'ClusterFirstWithHostNet' });
 });
 
-test('a steady cluster is reread if its spec references unwatched objects', async () => {
+test('a steady cluster is reread, because its Secrets and its ConfigMap are not watched', async () => {
   const isUnwatched = async (spec: object) => {
     const scenario = begin({ config: undefined, ...spec });
     scenario.write('');
@@ -134,5 +134,5 @@ test('a steady cluster is reread if its spec references unwatched objects', asyn
     return engine.look?.isUnwatched?.(await engine.observe({ key, kube: node.kube, resource, signal }));
   };
   const specs = [{}, { config: { name: 'settings' } }, { users: [{ name: 'one', secret: 'one' }] }];
-  assert.deepEqual(await Promise.all(specs.map(isUnwatched)), [false, true, true]);
+  assert.deepEqual(await Promise.all(specs.map(isUnwatched)), [true, true, true]);
 });

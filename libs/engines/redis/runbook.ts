@@ -1,3 +1,4 @@
+import { scaleOutReverted } from '../../sdk/plan.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
 import { configReloaded } from '../../members/situations/config.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
@@ -96,6 +97,7 @@ const runbook: RedisSituation[] = [
     planned(moving),
     change(replicaMoved),
     change(leaving),
+    change(scaleOutReverted),
     change(configReloaded),
     change(passwordChanging),
     repair(stranded),

@@ -1,3 +1,4 @@
+import { labels, resourceTypes } from '../../kube/object.ts';
 import { anyProgram } from '../../members/simulator/any-program.ts';
 import { type SimulatedNode, type Simulator, simulatedNode } from '../../members/simulator/node.ts';
 import { scenarioWith } from '../../members/testing/scenario.ts';
@@ -36,7 +37,12 @@ const joined = <Some extends Simulator & { connect: unknown }>(
 const recipes = {
   etcd: () => joined(etcd.connectedTo, etcdSimulator(), { size: 3, pod: { persistentVolumeClaimSpec: {} } }),
   mysql: () => joined(mysql.connectedTo, mysqlSimulator()),
-  postgres: () => joined(postgres.connectedTo, postgresSimulator()),
+  postgres(node) {
+    const pods = () => node().kube.kept(resourceTypes.pod);
+    const podOf = (name: string) => pods().find(({ metadata }) => metadata.name === name);
+    const found = () => pods().find(({ metadata }) => metadata.labels?.[labels.role] === 'primary')?.metadata.name;
+    return joined(postgres.connectedTo, postgresSimulator({ podOf, found }));
+  },
   redis: (node) => joined((connect) => redis.connectedTo(connect, () => node().nowMs()), redisSimulator()),
   'redis with one shard': (node) =>
     joined((connect) => redis.connectedTo(connect, () => node().nowMs()), groupSimulator(), {

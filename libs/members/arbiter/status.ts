@@ -42,6 +42,7 @@ export function sharedWaiting<Where extends World>(
           )
         : [];
     }),
+    ...(world.rollout?.outdated.length && world.rollout.trial.refusal === undefined ? waits('Rolling', 'planned', 'a rolling update') : []),
     ...(migration?.next || migration?.blocked
       ? waits(migration.reason, 'planned', migration.message, migration.blocked)
       : []),

@@ -25,7 +25,13 @@ export function ensurePasswordCopy(world: World): Step[] {
   const { name } = world.cluster;
   if (world.facts.passwordCopy !== 'outdated') return [];
   const why = 'a copy of the passwords, in case their Secret is deleted';
-  return [{ ...copying(world, passwordSecretName(name), passwordCopyName(name), why), independent: true }];
+  return [
+    {
+      ...copying(world, passwordSecretName(name), passwordCopyName(name), why),
+      independent: true,
+      isBookkeeping: true,
+    },
+  ];
 }
 
 export function passwordRestored(world: World): Choice | undefined {

@@ -1,6 +1,7 @@
 import type { KubeObject } from '../../kube/object.ts';
 import { type InheritedMetadata, inheritedMetadata } from '../../reconciler/inherited-metadata.ts';
 import { nonRootAnnotation } from '../objects/security.ts';
+import { fallenBack } from '../rollout/target.ts';
 import { type PodSpec, podSpec } from '../spec/pod.ts';
 import type { World } from '../world.ts';
 
@@ -45,9 +46,9 @@ export function inheritedPod(pod: PodSpec): PodSpec {
 }
 
 /** For the cluster's own pods, which get its metadata when they are created. */
-export const inheritedIn = ({ template, resource }: World): Inherited => ({
-  pod: inheritedPod(template.pod),
-  isNonRoot: resource.isNonRoot,
+export const inheritedIn = (world: World): Inherited => ({
+  pod: inheritedPod((world.rollout?.trial.refusal === undefined ? world : fallenBack(world)).template.pod),
+  isNonRoot: world.resource.isNonRoot,
 });
 
 /** For a cluster of any kind. */

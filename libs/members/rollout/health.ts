@@ -8,11 +8,13 @@ import type { World } from '../world.ts';
 /** A container that is about to crash is ready for a moment. */
 const steadyMs = 10_000;
 
-/** `older`: the pods without the edit. A sidecar that fails in those too says nothing about it. */
-export function works(world: World, pod: PodFact, older: PodFact[]): boolean {
+export const failingSidecars = (pods: PodFact[]): string[] => pods.flatMap(({ sidecar }) => sidecar?.name ?? []);
+
+/** `excused`: the sidecars that may fail. */
+export function works(world: World, pod: PodFact, excused: string[]): boolean {
   const { sidecar, hindrance, isResizing, sidecarsRunSinceMs = 0 } = pod;
   if (!servesIn(world, pod) || hindrance || isResizing) return false;
-  if (sidecar) return older.some((other) => other.sidecar?.name === sidecar.name);
+  if (sidecar) return excused.includes(sidecar.name);
   return world.nowMs - sidecarsRunSinceMs >= steadyMs;
 }
 

@@ -4,7 +4,7 @@ import { servesIn } from '../facts/serving.ts';
 import { canReloadConfig } from '../situations/config.ts';
 import { differingFields } from '../status/spec-applied.ts';
 import { type World, wantedNames } from '../world.ts';
-import { isOnBadNode, works } from './health.ts';
+import { failingSidecars, isOnBadNode, works } from './health.ts';
 import type { PodTrial } from './state.ts';
 import type { Rollout } from './target.ts';
 
@@ -54,21 +54,19 @@ export function withRollout<Where extends World>(world: Where, worldFor: (spec: 
   const { restartAtMs } = resource.commands ?? {};
   const isOnTrial =
     isDeepStrictEqual(state.trial?.fields, fields) && state.trial?.restartAtMs === restartAtMs;
-  const trial: PodTrial = (isOnTrial && state.trial) || {
-    fields,
-    members: [],
-    ...(restartAtMs && { restartAtMs }),
-  };
+  const recorded = isOnTrial ? state.trial : undefined;
   const lacks = (where: World) => (pod: PodFact) => hasOtherPodSpec(where, pod, 'config' in fields);
   const outdated = pods.filter(lacks(world));
   const updated = pods.filter((pod) => !outdated.includes(pod) && lacks(before)(pod));
+  const excused = [...new Set([...(recorded?.excused ?? []), ...failingSidecars(pods.filter((pod) => !lacks(before)(pod)))])];
+  const trial: PodTrial = { fields, members: [], ...(restartAtMs && { restartAtMs }), ...recorded, excused };
   const rollout: Rollout = {
     state,
     trial,
     fallback: fallbackOf(world, before),
     outdated: outdated.map(({ name }) => name),
     updated: updated.map(({ name }) => name),
-    unproven: updated.filter((pod) => !works(world, pod, outdated) && !isOnBadNode(world, pod)),
+    unproven: updated.filter((pod) => !works(world, pod, excused) && !isOnBadNode(world, pod)),
     away: wantedNames(world).filter((name) => !pods.some((pod) => pod.name === name && servesIn(world, pod))),
   };
   return { ...world, rollout };

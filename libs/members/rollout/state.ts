@@ -17,6 +17,8 @@ const trial = z.object({
   restartAtMs: z.number().optional(),
   /** The members whose pods get the edit. */
   members: z.array(z.string()),
+  /** The sidecars that failed without the edit too. They say nothing about it. */
+  excused: z.array(z.string()),
   /** Why no other member gets it. */
   refusal: z.string().optional(),
   /** When a refused dry run is repeated. */

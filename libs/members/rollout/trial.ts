@@ -7,7 +7,7 @@ import { isOpen } from '../state.ts';
 import { sharedStep } from '../steps/builder.ts';
 import { podFor } from '../steps/plan.ts';
 import { type Choice, type World, wantedNames } from '../world.ts';
-import { failureOf, graceMs, works } from './health.ts';
+import { failingSidecars, failureOf, graceMs, works } from './health.ts';
 import { hasOtherPodSpec, podFieldsIn } from './rollout.ts';
 import type { RolloutState } from './state.ts';
 import { admitting, type Rollout, refusing, targetFor } from './target.ts';
@@ -49,7 +49,12 @@ export function podSpecTried(world: World, [reason, decided]: Choice): Choice | 
   const has = (name: string, subject: string): boolean =>
     decided.steps?.some((each) => each.step === name && each.subject === subject) === true;
   const pod = pods
-    .filter(({ name }) => rollout.outdated.includes(name) && !rollout.trial.members.includes(name))
+    .filter(
+      ({ name }) =>
+        wantedNames(world).includes(name) &&
+        rollout.outdated.includes(name) &&
+        !rollout.trial.members.includes(name),
+    )
     .filter(
       (each) =>
         (has('deletePod', each.name) || has('resizePod', each.name)) &&
@@ -124,7 +129,7 @@ export function podSpecRefused(world: World, [, idle]: Choice): Choice | undefin
   if (!rollout || !blocked) return undefined;
   const [{ retryAtMs }, [name]] = [rollout.trial, rollout.outdated];
   const isDue = retryAtMs !== undefined && name !== undefined && retryAtMs <= nowMs;
-  const steps = [...(idle.steps ?? []), ...(isDue ? [dryRun(world, rollout, name, false)] : [])];
+  const steps = [...(idle.steps ?? []), ...(isDue ? [{ ...dryRun(world, rollout, name, false), isBookkeeping: true as const }] : [])];
   const message = `${pathsOf(rollout)} is not in force, because a pod does not work with it`;
   return [
     'PodSpecRefused',
@@ -158,7 +163,7 @@ export function recordWorking(world: World): Step[] {
     // Without an edit, a failing sidecar says nothing new.
     pods.every(
       (pod) =>
-        works(world, pod, rollout ? [] : pods) &&
+        works(world, pod, rollout?.trial.excused ?? failingSidecars(pods)) &&
         !hasOtherPodSpec(world, pod) &&
         (!rollout || pod.config === template.config?.text),
     );
@@ -171,10 +176,14 @@ export function recordWorking(world: World): Step[] {
     hasPassword:
       (facts.password?.ok && facts.password.value !== null) || (!isProven && known?.hasPassword === true),
     hasTls: pods.some(({ tls }) => tls) || (!isProven && known?.hasTls === true),
-    ...(trial && rollout?.trial === trial && !isProven && { trial }),
+    ...(trial && rollout && !isProven && { trial: rollout.trial }),
   };
   if (isDeepStrictEqual(state, known)) return [];
   return [
-    { ...record(state, 'recording what works, for members that must be recreated'), independent: true },
+    {
+      ...record(state, 'recording what works, for members that must be recreated'),
+      independent: true,
+      isBookkeeping: true,
+    },
   ];
 }

@@ -141,15 +141,21 @@ export function simulatedNode(
     pod.status = { ...pod.status, ...status };
   }
 
+  function end(pod: Pod): void {
+    // A simulator takes a frozen process for one that still runs.
+    Object.assign(processes.get(uidOf(pod)) ?? {}, { frozenTicks: 0 });
+    processes.delete(uidOf(pod));
+  }
+
   function endPods(): void {
     for (const pod of pods()) {
       const state = machines.stateOf(pod.spec.nodeName);
       if (state === 'off') {
-        processes.delete(uidOf(pod));
+        end(pod);
         tell(pod, pod.status?.containerStatuses?.[0] ?? {}, false);
       }
       if (state === 'off' || (state === 'up' && !isDeleting(pod))) continue;
-      processes.delete(uidOf(pod));
+      end(pod);
       disks.delete(uidOf(pod));
       kube.remove(podType, pod);
     }
@@ -290,7 +296,7 @@ export function simulatedNode(
     },
     kill(name) {
       const pod = pods().find(({ metadata }) => metadata.name === name);
-      if (pod) processes.delete(uidOf(pod));
+      if (pod) end(pod);
     },
     tick() {
       nowMs += tickMs;
@@ -298,7 +304,7 @@ export function simulatedNode(
       endPods();
       for (const pod of pods()) {
         if (pod.status?.phase === 'Failed') {
-          processes.delete(uidOf(pod));
+          end(pod);
           continue;
         }
         if (pod.status?.podIP === undefined) schedule(pod);
@@ -307,7 +313,7 @@ export function simulatedNode(
         const image = memberOf(pod)?.image;
         if (process?.image === image || stuck.get(uidOf(pod)) === image) continue;
         if (process && disturbances.slowTicks > 0) continue;
-        processes.delete(uidOf(pod));
+        end(pod);
         run(pod);
       }
       for (const pod of pods()) {

@@ -1,6 +1,9 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Blocked, Condition, Step } from '../../reconciler/contract.ts';
 import { digest, sortedJson } from '../../reconciler/digest.ts';
 import type { PodFact } from '../facts/facts.ts';
+import { namesOf, partsAsked } from '../objects/made-with.ts';
+import { podFieldsIn } from '../rollout/rollout.ts';
 import { differingFields } from '../status/spec-applied.ts';
 import { recordState } from '../steps/plan.ts';
 import type { Choice, Decided, World } from '../world.ts';
@@ -44,7 +47,12 @@ export function tryConfig<Where extends World>(
   const before = worldFor(older);
   const noting = (more: object, why: string): Trial<Where> => ({
     world,
-    decided: { message: why, steps: [recordState(world, { ...notes, ...more }, why)], requeueAfterMs: 100 },
+    decided: {
+      message: why,
+      ...(world.resource.rollout !== undefined && { about: pods.map(({ name }) => name) }),
+      steps: [recordState(world, { ...notes, ...more }, why)],
+      requeueAfterMs: 100,
+    },
   });
   if (notes.workingConfig === undefined) {
     const isNew = pods.some((pod) => pod.ready && hasConfig(before, pod) && !hasConfig(world, pod));
@@ -56,10 +64,19 @@ export function tryConfig<Where extends World>(
       : { world };
   }
   const attempt = attemptOf(world);
-  if (notes.refusedConfig?.attempt === attempt)
+  // The crash may have come from an edit of the pod that is gone by now.
+  const pod = digest([partsAsked({ ...template, settings: {} }), namesOf(template.pod.env)]);
+  if (notes.refusedConfig?.attempt === attempt && (notes.refusedConfig.pod ?? pod) === pod)
     return { world: before, blocked: blockedBy(notes.refusedConfig.why) };
   const why = refusalIn(world) ?? crashIn(world, before);
-  return why ? noting({ refusedConfig: { attempt, why } }, `${path} is rolled back: ${why}`) : { world };
+  const { working: proven } = world.resource.rollout ?? {};
+  const isPodEdited = proven && !isDeepStrictEqual(proven['pod'], podFieldsIn(world)['pod']);
+  return why
+    ? noting(
+        { refusedConfig: { attempt, why, ...(isPodEdited && { pod }) } },
+        `${path} is rolled back: ${why}`,
+      )
+    : { world };
 }
 
 function parsed(text: string): unknown {

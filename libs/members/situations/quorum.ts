@@ -1,9 +1,10 @@
 import { isTerminating } from '../facts/facts.ts';
 import { servesIn } from '../facts/serving.ts';
 import { ensureServices } from '../objects/ensure.ts';
+import { balanceOf } from '../spec/groups.ts';
 import { type StoredState, seedNumbers } from '../state.ts';
-import { createMember, recordNumber, recordState } from '../steps/plan.ts';
-import { highestNumber, memberNumbers, podOf, type Situation } from '../world.ts';
+import { createMember, deleteUnused, recordNumber, recordState } from '../steps/plan.ts';
+import { highestNumber, memberNumbers, podOf, pvcOf, type Situation } from '../world.ts';
 import { correcting } from './ordered-set.ts';
 
 /**
@@ -91,6 +92,22 @@ export const scalingOut: Situation = {
     return {
       message: why,
       steps: [...recordNumber(world, next), ...createMember(world, next, [...numbers, next], why)],
+    };
+  },
+};
+
+/** A scale-out that found no room was reverted. The new member's PVC was never bound, so it has neither data nor a vote. */
+export const scaleOutReverted: Situation = {
+  reason: 'Leaving',
+  decide(world) {
+    const number = balanceOf(world).surplus.at(-1) ?? -1;
+    const [pod, claim] = [podOf(world, number), pvcOf(world, number)];
+    if (pod?.nodeName !== null || claim?.phase !== 'Pending' || claim.deleting) return undefined;
+    const why = 'it was never used, and is no longer wanted';
+    return {
+      message: `${pod.name}: ${why}`,
+      steps: [deleteUnused('pod', pod, why), deleteUnused('claim', claim, why)],
+      requeueAfterMs: 500,
     };
   },
 };

@@ -32,6 +32,8 @@ export const loaderKey = ({ namespace, name }: ClusterName) => ({
 const loaderName = ({ cluster, claims }: World): string =>
   `${cluster.name}-load-${digest(claims.map(({ uid }) => uid)).slice(0, 8)}`;
 
+const startMs = 2 * 60_000;
+
 /** `receiversOf`: the ordinals of the members that clients connect to. */
 export const loadingInto = <Where extends World>(
   receiversOf: (world: Where) => number[],
@@ -57,6 +59,13 @@ export const loadingInto = <Where extends World>(
       return {
         message,
         steps: loaders.value.length > 0 ? [] : [createLoader(world, origin, receiversOf(world), message)],
+        ...waits,
+      };
+    // It has loaded nothing yet, and the spec that it was made from may have been corrected since.
+    if (pod.phase === 'Pending' && pod.trouble && !pod.deleting && nowMs - pod.createdAtMs > startMs)
+      return {
+        message: `${message}: ${pod.trouble}`,
+        steps: [deletePod(pod, 'it does not start, so it is recreated')],
         ...waits,
       };
     if (!['Succeeded', 'Failed'].includes(pod.phase)) {

@@ -5,7 +5,7 @@ import { type ActContext, labelsOf, type StepAction } from '../../reconciler/con
 import { sortedJson } from '../../reconciler/digest.ts';
 import type { InheritedMetadata } from '../../reconciler/inherited-metadata.ts';
 import { bindingSecretName } from '../auth/binding.ts';
-import { passwordSecretName, versionOf } from '../auth/password.ts';
+import { passwordCopyName, passwordSecretName, versionOf } from '../auth/password.ts';
 import { archiverPodName } from '../backup/archiving.ts';
 import { inheritedAnnotation, isMadeFor } from '../objects/owned.ts';
 import type { Rules } from '../rules.ts';
@@ -30,7 +30,9 @@ async function objectsOf(
     for (const object of (await kube.list(type, { namespace, labels: labelsOf(key), signal })).items)
       found.push([type, object]);
   // Quorate may not list Secrets.
-  const secrets = [passwordSecretName, bindingSecretName, caSecretName].map((nameOf) => nameOf(name));
+  const secrets = [passwordSecretName, passwordCopyName, bindingSecretName, caSecretName].map((nameOf) =>
+    nameOf(name),
+  );
   const named: [ResourceType, string][] = [
     ...[...secrets, ownCertificate(name).secret].map((each): [ResourceType, string] => [secret, each]),
     [pod, archiverPodName(name)],

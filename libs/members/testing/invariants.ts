@@ -47,16 +47,22 @@ export const heal = (runner: AnyRunner): Promise<boolean> =>
     );
   });
 
+/** A start may await approval. And a restore does not begin without the certificate that it needs. */
+const isGuarded = ({ reason, status }: Plan): boolean =>
+  reason === 'Stopped' || (reason === 'CertificateMissing' && status?.['phase'] === 'Creating');
+
 /** Heals the cluster with its operations in force, reverts them, and expects the goal. */
 export async function finish(runner: AnyRunner): Promise<void> {
   if (!runner.stories.drawsOperations) return void (await runner.end());
   runner.calm();
   if (runner.begun.has(stopped)) await revert(runner, stopped);
   const inForce = [...runner.begun.keys()];
-  const isHeldUp = inForce.length > 0 && !(await heal(runner)) && !holds(await runner.pass(), 'Stopped');
+  const isHeldUp = inForce.length > 0 && !(await heal(runner)) && !isGuarded(await runner.pass());
   await revertAll(runner);
   const isHealthy = await rest(runner);
-  if (!(await runner.end()) || !isHealthy) return;
+  if (!(await runner.end())) return;
+  if (!isHealthy && !(await rest(runner)))
+    return void ((await runner.pass()).blocked ?? runner.fail('it never comes to rest'));
   if (isHeldUp && (await heal(runner)))
     runner.fail(`repair has waited for the revert of ${inForce.join(', ')}`);
   const flawed = (memberPods(runner) as Pod[]).find((pod) => runner.scenario.node.disturbances.flawOf?.(pod));

@@ -35,6 +35,7 @@ export { certificateFirst, certificateOverdue } from '../../members/situations/c
 export { configCorrected } from '../../members/situations/config.ts';
 export { passwordReplaced, withClientPassword } from '../../members/situations/password.ts';
 export { diskGone } from '../../members/situations/pod-repair.ts';
+export { scaleOutReverted } from '../../members/situations/quorum.ts';
 export { resizing } from '../../members/situations/rolling-update.ts';
 export { votersRecordedBy } from '../../members/situations/state.ts';
 export { awaitingClients } from '../../members/situations/tls.ts';

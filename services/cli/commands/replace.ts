@@ -6,6 +6,7 @@ import { connectKube } from '../../../libs/kube/client.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { controllerOf, labels, resourceTypes } from '../../../libs/kube/object.ts';
 import { canReplace, replaceAnnotation } from '../../../libs/members/nodes/state.ts';
+import { obstacleIn } from '../daily/operations.ts';
 import { namespaceFrom } from '../records/arguments.ts';
 import { findEndpoints } from '../remote/endpoints.ts';
 import { confirm } from '../show/confirm.ts';
@@ -59,7 +60,9 @@ async function replace(member: string, options: ReplaceOptions): Promise<void> {
       return;
     }
     const metadata = { uid: owner.uid, annotations: { [replaceAnnotation]: member } };
-    await kube.patch(resourceTypeOf(engine.resource), namespace, owner.name, { metadata });
+    const resource = await kube.patch(resourceTypeOf(engine.resource), namespace, owner.name, { metadata });
+    const obstacle = obstacleIn({ resource }, 'replace');
+    if (obstacle) console.log(`The replacement waits, because ${obstacle.cause}.`);
     console.log(`Requested. To follow it: quorate status ${engine.name}/${namespace}/${owner.name} --watch`);
   } finally {
     await kube.close();

@@ -1,7 +1,9 @@
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import type { EditForecast } from '../../../libs/inspect/forecast/forecast.ts';
 import type { KubeCondition, KubeObject } from '../../../libs/kube/object.ts';
+import { obstacleTo, type Work } from '../../../libs/members/arbiter/table.ts';
 import { isReady } from '../../../libs/members/backup/job-pod.ts';
+import { replacementAnnotation } from '../../../libs/members/backup/origin.ts';
 import {
   commandAnnotations,
   switchoverResultAnnotation,
@@ -50,13 +52,31 @@ export function holding({ metadata, status }: KubeObject, type: string): KubeCon
 
 const done = (message: string): Result => ({ isDone: true, message });
 
-const specOf = ({ resource }: Cluster) =>
+const specOf = ({ resource }: Pick<Cluster, 'resource'>) =>
   (resource['spec'] ?? {}) as { paused?: boolean; stopped?: boolean; maintenance?: object };
 
-export function refuseIf(cluster: Cluster, ...fields: ('paused' | 'stopped')[]): void {
-  const field = fields.find((each) => specOf(cluster)[each]);
-  if (field)
-    throw new QuorateError('COMMAND_REFUSED', `${cluster.resource.metadata.name} has spec.${field}: true`);
+/** What holds such work up, by the table that the planner uses. */
+export function obstacleIn(
+  { resource }: Pick<Cluster, 'resource'>,
+  work: Work,
+): ReturnType<typeof obstacleTo> {
+  const { paused, stopped } = specOf({ resource });
+  return obstacleTo(work, {
+    paused,
+    stopped,
+    restore: resource.metadata.annotations?.[replacementAnnotation],
+  });
+}
+
+/** A command is also refused if it would wait for a person. A restore ends by itself. */
+export function assertRuns(cluster: Cluster, work: Work): void {
+  const found = obstacleIn(cluster, work);
+  if (!found || (found.obstacle === 'restore' && !found.isRefused)) return;
+  const { name } = cluster.resource.metadata;
+  throw new QuorateError(
+    'COMMAND_REFUSED',
+    found.obstacle === 'restore' ? `${name}: ${found.cause}` : `${name} has spec.${found.obstacle}: true`,
+  );
 }
 
 /** The API of another operator may define Ready as "available". */
@@ -72,7 +92,7 @@ const isSettled = ({ resource }: Cluster): boolean =>
 export const switchover = (member: string): Operation => ({
   verb: `Make ${member} the primary of`,
   edit(cluster) {
-    refuseIf(cluster, 'paused', 'stopped');
+    assertRuns(cluster, 'switchover');
     return { annotations: { [commandAnnotations.switchoverTo]: member } };
   },
   whyFutile: ({ steps }) => steps.find(({ reason }) => reason === 'SwitchoverFailed')?.why,
@@ -89,7 +109,7 @@ const createdAtMs = ({ metadata }: KubeObject): number => timeOf(metadata.creati
 export const restart: Operation = {
   verb: 'Restart the members of',
   edit(cluster, nowMs) {
-    refuseIf(cluster, 'paused', 'stopped');
+    assertRuns(cluster, 'request');
     // This machine's clock may be behind the API server's.
     const atMs = Math.max(nowMs, ...cluster.pods.map((pod) => createdAtMs(pod) + 1000));
     return { annotations: { [commandAnnotations.restartAt]: new Date(atMs).toISOString() } };
@@ -110,7 +130,7 @@ export const restart: Operation = {
 export const stop: Operation = {
   verb: 'Stop all members of',
   edit(cluster) {
-    refuseIf(cluster, 'paused');
+    assertRuns(cluster, 'stop');
     return { spec: { stopped: true } };
   },
   result: ({ resource }) => holding(resource, 'Stopped') && done('Stopped. The PVCs and Secrets are kept.'),
@@ -119,7 +139,7 @@ export const stop: Operation = {
 export const start: Operation = {
   verb: 'Start',
   edit(cluster) {
-    refuseIf(cluster, 'paused');
+    assertRuns(cluster, 'stop');
     return { spec: { stopped: null } };
   },
   result: (cluster) => (isSettled(cluster) ? done(`Started ${cluster.pods.length} members.`) : undefined),
@@ -128,7 +148,7 @@ export const start: Operation = {
 export const maintenance = (lengthMs: number): Operation => ({
   verb: 'Open a maintenance window for',
   edit(cluster, nowMs) {
-    refuseIf(cluster, 'paused', 'stopped');
+    assertRuns(cluster, 'planned');
     if (!specOf(cluster).maintenance)
       throw new QuorateError(
         'COMMAND_REFUSED',

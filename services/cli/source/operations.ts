@@ -6,7 +6,7 @@ import type { SourceSpec } from '../../../libs/members/source/spec.ts';
 import { isReadOnly, type SourceState } from '../../../libs/members/source/state.ts';
 import type { SourceStatus } from '../../../libs/members/source/status.ts';
 import { parseState, stateAnnotation } from '../../../libs/members/state.ts';
-import { holding, type Operation, refuseIf } from '../daily/operations.ts';
+import { assertRuns, holding, type Operation } from '../daily/operations.ts';
 
 /** Promotion and demotion as edits of the resource, and what the CLI checks before them. Pure. */
 
@@ -30,8 +30,7 @@ function request(command: 'promote' | 'demote', value: string, source?: SourceSp
   return {
     verb,
     edit(cluster) {
-      // A stopped cluster can be demoted, and then starts read-only.
-      refuseIf(cluster, 'paused', ...(command === 'promote' ? (['stopped'] as const) : []));
+      assertRuns(cluster, command);
       return {
         annotations: { [commandAnnotations[command]]: value, [sourceResultAnnotation]: null },
         ...(source && {

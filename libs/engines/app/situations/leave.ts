@@ -17,7 +17,8 @@ export function memberStoppedBy(
   { pods }: Pick<World, 'pods'>,
   steps: Decided['steps'] = [],
 ): string | undefined {
-  const subject = steps.find(({ disruptive }) => disruptive)?.subject;
+  // A dry run takes the place of the stop that it precedes.
+  const subject = steps.find(({ step, disruptive }) => disruptive || step === 'tryPod')?.subject;
   return pods.find((pod) => pod.name === subject && runs(pod))?.name;
 }
 

@@ -5,11 +5,12 @@ import { minorOf } from '../../../members/spec/versions.ts';
 import type { Evidence } from '../../../members/steps/builder.ts';
 import { highestNumber } from '../../../members/world.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
+import type { Decided } from '../../../sdk/plan.ts';
 import { minIsrOf } from '../config.ts';
 import { lacksMetadataVersion, metadataVersion, whyNeeded } from '../facts.ts';
 import { type KafkaActions, kafkaStep } from '../steps/builder.ts';
 import type { RaiseFeatures, SetLeastInSync } from '../steps/index.ts';
-import { numberIn, numbersIn, type World } from '../topology.ts';
+import { numberIn, numbersIn, type Overview, type World } from '../topology.ts';
 import { whyWrongSubject } from './users.ts';
 
 /** Rolling updates for version and spec changes, and the delayed feature upgrade. */
@@ -37,13 +38,21 @@ export const rolling: Situation<World> = {
         about: [restart.subject],
         requeueAfterMs: 1000,
       };
-    const evidence: Evidence<KafkaActions, 'setImage' | 'deletePod'> = {
-      spared: { ...overview.place, number, forGood: false },
-    };
-    const withEvidence = { ...restart, args: { ...(restart.args as object), ...evidence } };
-    return { ...decided, steps: steps.map((step) => (step === restart ? withEvidence : step)) };
+    return withSparedEvidence(world, overview, decided);
   },
 };
+
+/** The step that restarts a member checks again that no partition needs it. */
+export function withSparedEvidence(world: World, { place }: Overview, decided: Decided): Decided {
+  const steps = (decided.steps ?? []).map((step) => {
+    if (!step.disruptive || step.subject === undefined) return step;
+    const evidence: Evidence<KafkaActions, 'deletePod' | 'setImage'> = {
+      spared: { ...place, number: numberIn(world, { name: step.subject }), forGood: false },
+    };
+    return { ...step, args: { ...(step.args as object), ...evidence } };
+  });
+  return { ...decided, steps };
+}
 
 /** The time left until the feature upgrade. */
 const featuresInMs = ({ notes, spec, nowMs }: World): number =>

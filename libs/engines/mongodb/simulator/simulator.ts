@@ -103,7 +103,9 @@ export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map(
     for (const server of up()) {
       const { config } = server.data;
       const isLed = config && selfIn(server) && isMajority(votersUp(config), config);
-      if (server.isPrimary && !isLed) server.isPrimary = false;
+      // A primary that wakes up learns of a later term from any voter.
+      const isDeposed = config && votersUp(config).some(({ data }) => data.votedIn > server.data.votedIn);
+      if (server.isPrimary && (!isLed || isDeposed)) server.isPrimary = false;
     }
     const isLed = ({ data: { config } }: Server) => config && votersUp(config).some((each) => each.isPrimary);
     for (const server of up()) server.ticksAlone = isLed(server) ? 0 : server.ticksAlone + 1;

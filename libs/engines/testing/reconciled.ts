@@ -1,0 +1,86 @@
+import assert from 'node:assert/strict';
+import { resourceTypeOf } from '../../kube/definition.ts';
+import { labels, resourceTypes } from '../../kube/object.ts';
+import { flawsIn } from '../../members/testing/flaws.ts';
+import { addNodes } from '../../members/testing/node-loss.ts';
+import type { Decision } from '../../reconciler/decision.ts';
+import { nextStatus, type WrittenStatus } from '../../reconciler/next-status.ts';
+import { runReconcile } from '../../reconciler/reconcile.ts';
+import { everything } from '../../reconciler/scope.ts';
+import { type Simulated, simulated } from './simulated.ts';
+
+/** A healthy simulated cluster on four nodes. It gets a worker's whole reconciles, and the status that an observer would write. */
+export async function reconciled(name: Simulated, spec: object = {}) {
+  const { engine, node, pods, secret } = simulated(name, spec);
+  const { kube } = node;
+  addNodes(node, true);
+  node.disturbances.flawOf = flawsIn(node);
+  const key = { engine: engine.name, namespace: 'default', name: 'example' };
+  const names = { id: 'pass', traceId: 'trace', worker: 'test', wokenBy: [], digestKey: 'a key' };
+  const { signal } = new AbortController();
+  const patch = (change: object) =>
+    kube.patch(resourceTypeOf(engine.resource), key.namespace, key.name, change);
+  const cluster = {
+    ...{ engine, node, key, pods, secret },
+    status: {} as WrittenStatus,
+    decisions: [] as Decision[],
+    resource: () => kube.kept(resourceTypeOf(engine.resource))[0] ?? assert.fail(),
+    /** With a merge patch. */
+    edit: (change: object) => patch({ spec: change }),
+    annotate: (annotation: string, value: string | undefined) =>
+      patch({ metadata: { annotations: { [`quorate.io/${annotation}`]: value } } }),
+    annotation: (annotation: string): string | undefined =>
+      cluster.resource().metadata.annotations?.[`quorate.io/${annotation}`],
+    uids: () => pods().map(({ metadata }) => metadata.uid),
+    primary: () => pods().find(({ metadata }) => metadata.labels?.[labels.role] === 'primary')?.metadata.name,
+    /** The names of the pods whose spec has this text. */
+    having: (text: string) =>
+      pods()
+        .filter((pod) => JSON.stringify(pod['spec']).includes(text))
+        .map(({ metadata }) => metadata.name),
+    /** As in "False PodsOlder". */
+    condition(type: string): string {
+      const found = cluster.status.conditions?.find((each) => each.type === type);
+      return `${found?.status} ${found?.reason}`;
+    },
+    /** Kills and deletes these pods, or all. */
+    async lose(...lost: (string | undefined)[]): Promise<void> {
+      for (const { metadata } of pods().filter(
+        (pod) => lost.length === 0 || lost.includes(pod.metadata.name),
+      )) {
+        node.kill(metadata.name);
+        await kube.delete(resourceTypes.pod, key.namespace, metadata.name, { uid: metadata.uid ?? '' });
+      }
+    },
+    async pass(): Promise<Decision> {
+      node.tick();
+      const decision = await runReconcile({
+        engine,
+        kube,
+        key,
+        scope: everything,
+        now: node.nowMs,
+        signal,
+        ...names,
+      });
+      cluster.status = nextStatus(cluster.status, [decision], '2026-01-01T00:00:00Z') ?? cluster.status;
+      cluster.decisions.push(decision);
+      return decision;
+    },
+    async until(isSo: (decision: Decision) => unknown): Promise<Decision> {
+      for (let count = 0; ; count++) {
+        const decision = await cluster.pass();
+        if (isSo(decision)) return decision;
+        assert.ok(
+          count < 400,
+          `${isSo} never holds; ${decision.plan?.reason}: ${decision.error?.message ?? decision.plan?.message}`,
+        );
+      }
+    },
+    /** Until it has this reason, and nothing to do. */
+    rest: (reason = 'Healthy'): Promise<Decision> =>
+      cluster.until(({ plan, steps }) => plan?.reason === reason && steps.length === 0),
+  };
+  await cluster.rest();
+  return cluster;
+}
