@@ -754,6 +754,25 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                operations:
+                  description: What is in progress, and what waits. Unset while there is nothing to do.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      reason:
+                        type: string
+                        description: The situation, as in a condition.
+                      class:
+                        type: string
+                        description: guard, repair, finish, request, change or planned.
+                      waitsFor:
+                        description: paused, stopped, restore, repair, finish, window, approval or user. Unset while it is in
+                          progress.
+                        type: string
+                    required:
+                      - reason
+                      - class
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array

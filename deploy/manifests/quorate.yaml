@@ -977,6 +977,25 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                operations:
+                  description: What is in progress, and what waits. Unset while there is nothing to do.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      reason:
+                        type: string
+                        description: The situation, as in a condition.
+                      class:
+                        type: string
+                        description: guard, repair, finish, request, change or planned.
+                      waitsFor:
+                        description: paused, stopped, restore, repair, finish, window, approval or user. Unset while it is in
+                          progress.
+                        type: string
+                    required:
+                      - reason
+                      - class
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array
@@ -2318,6 +2337,25 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                operations:
+                  description: What is in progress, and what waits. Unset while there is nothing to do.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      reason:
+                        type: string
+                        description: The situation, as in a condition.
+                      class:
+                        type: string
+                        description: guard, repair, finish, request, change or planned.
+                      waitsFor:
+                        description: paused, stopped, restore, repair, finish, window, approval or user. Unset while it is in
+                          progress.
+                        type: string
+                    required:
+                      - reason
+                      - class
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array
@@ -3647,6 +3685,25 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                operations:
+                  description: What is in progress, and what waits. Unset while there is nothing to do.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      reason:
+                        type: string
+                        description: The situation, as in a condition.
+                      class:
+                        type: string
+                        description: guard, repair, finish, request, change or planned.
+                      waitsFor:
+                        description: paused, stopped, restore, repair, finish, window, approval or user. Unset while it is in
+                          progress.
+                        type: string
+                    required:
+                      - reason
+                      - class
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array
@@ -5112,6 +5169,25 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                operations:
+                  description: What is in progress, and what waits. Unset while there is nothing to do.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      reason:
+                        type: string
+                        description: The situation, as in a condition.
+                      class:
+                        type: string
+                        description: guard, repair, finish, request, change or planned.
+                      waitsFor:
+                        description: paused, stopped, restore, repair, finish, window, approval or user. Unset while it is in
+                          progress.
+                        type: string
+                    required:
+                      - reason
+                      - class
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array
@@ -6188,6 +6264,25 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                operations:
+                  description: What is in progress, and what waits. Unset while there is nothing to do.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      reason:
+                        type: string
+                        description: The situation, as in a condition.
+                      class:
+                        type: string
+                        description: guard, repair, finish, request, change or planned.
+                      waitsFor:
+                        description: paused, stopped, restore, repair, finish, window, approval or user. Unset while it is in
+                          progress.
+                        type: string
+                    required:
+                      - reason
+                      - class
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array
@@ -7893,6 +7988,25 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                operations:
+                  description: What is in progress, and what waits. Unset while there is nothing to do.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      reason:
+                        type: string
+                        description: The situation, as in a condition.
+                      class:
+                        type: string
+                        description: guard, repair, finish, request, change or planned.
+                      waitsFor:
+                        description: paused, stopped, restore, repair, finish, window, approval or user. Unset while it is in
+                          progress.
+                        type: string
+                    required:
+                      - reason
+                      - class
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array
@@ -9047,6 +9161,25 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                operations:
+                  description: What is in progress, and what waits. Unset while there is nothing to do.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      reason:
+                        type: string
+                        description: The situation, as in a condition.
+                      class:
+                        type: string
+                        description: guard, repair, finish, request, change or planned.
+                      waitsFor:
+                        description: paused, stopped, restore, repair, finish, window, approval or user. Unset while it is in
+                          progress.
+                        type: string
+                    required:
+                      - reason
+                      - class
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array
@@ -10298,6 +10431,25 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                operations:
+                  description: What is in progress, and what waits. Unset while there is nothing to do.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      reason:
+                        type: string
+                        description: The situation, as in a condition.
+                      class:
+                        type: string
+                        description: guard, repair, finish, request, change or planned.
+                      waitsFor:
+                        description: paused, stopped, restore, repair, finish, window, approval or user. Unset while it is in
+                          progress.
+                        type: string
+                    required:
+                      - reason
+                      - class
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array
@@ -11505,6 +11657,25 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                operations:
+                  description: What is in progress, and what waits. Unset while there is nothing to do.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      reason:
+                        type: string
+                        description: The situation, as in a condition.
+                      class:
+                        type: string
+                        description: guard, repair, finish, request, change or planned.
+                      waitsFor:
+                        description: paused, stopped, restore, repair, finish, window, approval or user. Unset while it is in
+                          progress.
+                        type: string
+                    required:
+                      - reason
+                      - class
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array
@@ -13001,6 +13172,25 @@ spec:
                     - nodes
                     - zones
                   description: Member placement, and the effect of losing each node and zone.
+                operations:
+                  description: What is in progress, and what waits. Unset while there is nothing to do.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      reason:
+                        type: string
+                        description: The situation, as in a condition.
+                      class:
+                        type: string
+                        description: guard, repair, finish, request, change or planned.
+                      waitsFor:
+                        description: paused, stopped, restore, repair, finish, window, approval or user. Unset while it is in
+                          progress.
+                        type: string
+                    required:
+                      - reason
+                      - class
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array

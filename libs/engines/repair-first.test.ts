@@ -82,11 +82,12 @@ describe('Secrets', () => {
     assert.deepEqual(cluster.pods(), []);
   });
 
-  for (const name of allSimulated.filter((each) => each !== 'app'))
+  // Kafka generates a new one.
+  for (const name of allSimulated.filter((each) => each !== 'app' && each !== 'kafka'))
     test(`${name}: a deleted <name>-password is looked for, and restored without a restart`, async () => {
       const cluster = await reconciled(name, {
         password: {},
-        ...(name === 'kafka' && { tls: {}, users: [] }),
+        
       });
       const [secret = assert.fail(), uids] = [cluster.secret('example-password'), cluster.uids()];
       assert.equal(cluster.engine.look?.isUnwatched?.((await cluster.pass()).facts), true);

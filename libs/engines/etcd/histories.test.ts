@@ -212,7 +212,8 @@ const scenarios: HistoryOptions<EtcdSpec, EtcdScenario> = {
       const isSeen = simulator.members() && simulator.live().every((name) => members[name]?.status.ok);
       if (looks % looksPerForecast === 0 && isSeen) {
         const { resource } = context;
-        const objects = [...engine.owned, resourceTypes.secret].flatMap((type) => node.kube.kept(type));
+        const { secret, node: nodes, volume, event } = resourceTypes;
+        const objects = [...engine.owned, secret, nodes, volume, event].flatMap((type) => node.kube.kept(type));
         const observed = { resource, spec: resource?.['spec'], facts, objects, nowMs: node.nowMs() };
         broken.push(...(await unlikeAhead(engine, observed)));
       }

@@ -36,10 +36,9 @@ export function ensurePasswordCopy(world: World): Step[] {
 
 export function passwordRestored(world: World): Choice | undefined {
   const { facts, template, pods, cluster, notes } = world;
-  // Deleting the Secret is how a password that only members use is rotated.
-  const isNeeded = template.password
-    ? template.password.members !== 'only'
-    : pods.some(({ config }) => config?.includes(passwordLine));
+  // Where members can do without the old password, deleting the Secret is a way to rotate it.
+  const isHeld = pods.length === 0 || !template.config ? template.password !== undefined : pods.some(({ config }) => config?.includes(passwordLine));
+  const isNeeded = isHeld && template.password?.members !== 'only';
   if (facts.passwordCopy !== 'alone' || !isNeeded || !notes) return undefined;
   const copy = passwordCopyName(cluster.name);
   const step = copying(

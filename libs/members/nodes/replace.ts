@@ -142,10 +142,11 @@ function answers({ facts, rules }: World, { name }: PodFact): boolean {
   return answer !== undefined && (answer.ok === true || rules.role?.(answer) !== undefined);
 }
 
-/** An available member is removed only from a cluster at full strength. */
+/** An available member is removed only from a cluster at full strength. No request adds to another member's loss of data. */
 function whyNotNow(world: World, pod: PodFact): string | undefined {
-  if (!servesIn(world, pod)) return undefined;
-  if (servingWithout(world, []).length < Math.max(world.template.members, world.pods.length))
+  const serves = servesIn(world, pod);
+  if (!serves && world.resource.replace !== pod.name) return undefined;
+  if (serves && servingWithout(world, []).length < Math.max(world.template.members, world.pods.length))
     return 'not all other members are available';
   const going = world.pods.find((other) => other.name !== pod.name && isGivenUp(world, other));
   return going && `the PVC of ${going.name} is being deleted`;

@@ -58,7 +58,7 @@ export function admitting({ state, trial, updated }: Rollout, name?: string): Ro
   const { refusal: _refusal, retryAtMs: _retry, ...rest } = trial;
   return {
     ...state,
-    trial: { ...rest, members: [...new Set([...updated, ...(name ? [name] : [])])].sort() },
+    trial: { ...rest, members: [...new Set([...trial.members, ...updated, ...(name ? [name] : [])])].sort() },
   };
 }
 

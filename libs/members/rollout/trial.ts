@@ -1,3 +1,5 @@
+import { type PodFact } from '../facts/facts.ts';
+import { mayRun } from '../arbiter/in-force.ts';
 import { isDeepStrictEqual } from 'node:util';
 import type { Blocked, Condition, Step } from '../../reconciler/contract.ts';
 import { isFinished } from '../facts/facts.ts';
@@ -44,35 +46,21 @@ function dryRun(world: World, rollout: Rollout, name: string, isNext: boolean): 
 
 /** Takes the place of a decision that deletes or resizes a pod for the edit, until the intent is recorded. */
 export function podSpecTried(world: World, [reason, decided]: Choice): Choice | undefined {
-  const { rollout, pods, resource, shared } = world;
-  if (!rollout || resource.replacement || (shared?.stopped && decided.class === 'guard')) return undefined;
-  const has = (name: string, subject: string): boolean =>
-    decided.steps?.some((each) => each.step === name && each.subject === subject) === true;
+  const { rollout, pods } = world;
+  const { steps = [], about = [] } = decided;
+  if (!rollout || !mayRun(world, 'repair')) return undefined;
+  const isUpdated = ({ name, ready, hasRun }: PodFact): boolean => {
+    const own = steps.filter(({ subject }) => subject === name);
+    const isRemoved = !wantedNames(world).includes(name) || (hasRun && own.some(({ step }) => step === 'deleteClaim'));
+    // A repair may restart ready pods too, but not as a disruptive step.
+    return !isRemoved && own.some(({ step, disruptive }) => step === 'resizePod' || (step === 'deletePod' && (disruptive || !ready)));
+  };
   const pod = pods
-    .filter(
-      ({ name }) =>
-        wantedNames(world).includes(name) &&
-        rollout.outdated.includes(name) &&
-        !rollout.trial.members.includes(name),
-    )
-    .filter(
-      (each) =>
-        (has('deletePod', each.name) || has('resizePod', each.name)) &&
-        !isFinished(each) &&
-        (!has('deleteClaim', each.name) || !each.hasRun),
-    )
-    .find((each) => targetFor(world, each) === world && pendingUpdateOf(world, each));
-  return (
-    pod && [
-      reason,
-      {
-        ...decided,
-        about: [...(decided.about ?? []), ...(decided.steps ?? []).flatMap(({ subject }) => subject ?? [])],
-        steps: [dryRun(world, rollout, pod.name, true)],
-        requeueAfterMs: 100,
-      },
-    ]
-  );
+    .filter(({ name }) => rollout.outdated.includes(name) && !rollout.trial.members.includes(name))
+    .find((each) => isUpdated(each) && !isFinished(each) && targetFor(world, each) === world);
+  if (!pod) return undefined;
+  const subjects = steps.flatMap(({ subject }) => subject ?? []);
+  return [reason, { ...decided, about: [...about, ...subjects], steps: [dryRun(world, rollout, pod.name, true)], requeueAfterMs: 100 }];
 }
 
 /** A member that fails with the edit falls back. It does so sooner if the cluster needs it. */

@@ -20,7 +20,7 @@ export function podStatus(
   const sidecar =
     flaw === 'sidecarsFailing'
       ? { ready: false, state: { waiting: { reason: 'CrashLoopBackOff' } } }
-      : { ready: true };
+      : { ready: true, state: { running: { startedAt: pod.metadata.creationTimestamp } } };
   const containerStatuses = [
     member,
     ...pod.spec.containers

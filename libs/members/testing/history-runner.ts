@@ -270,7 +270,7 @@ export class HistoryRunner<Spec, Actions extends Scenario<Spec>> {
     await meanwhile?.();
     const { hasAllData = this.scenario.isRecoverable } = this.scenario;
     const mustStayWhole = plan.reason === 'MemberReplaced' && !meanwhile && hasAllData?.();
-    for (const { step, subject, why, args } of plan.steps.slice(0, steps)) {
+    for (const { step, subject, why, args, independent } of plan.steps.slice(0, steps)) {
       const action = engine.steps[step];
       assert.ok(action, `there is no step ${step}`);
       const others = ending.filter((name) => name !== subject);
@@ -291,7 +291,7 @@ export class HistoryRunner<Spec, Actions extends Scenario<Spec>> {
           !(meanwhile && error instanceof QuorateError)
         )
           this.fail(`${step} ${subject ?? ''} has failed: ${messageOf(error)}`);
-        return { outcome: 'moved', detail: messageOf(error) };
+        return { outcome: independent && error !== death ? 'failed' : 'moved', detail: messageOf(error) };
       });
       ending.push(...node.ending().filter((name) => !before.includes(name)));
       this.trace.push(`  ${step} ${outcome}: ${why} ${detail}`);

@@ -80,7 +80,7 @@ async function run(
   await withCluster(text, options, async (cluster) => {
     const { switchesOver, resource } = cluster.engine;
     if (needsPrimary && !switchesOver)
-      throw new QuorateError('KUBE_REFUSED', `${resource.kind} has no primary that can be chosen`);
+      throw new QuorateError('COMMAND_REFUSED', `${resource.kind} has no primary that can be chosen`);
     process.exitCode = await runOperation(cluster, operation, options);
   });
 }

@@ -67,7 +67,7 @@ async function demote(text: string, options: DemoteOptions, command: Command): P
     const source = given ?? askedSourceOf(existing(cluster));
     if (!source?.standby)
       throw new QuorateError(
-        'KUBE_REFUSED',
+        'COMMAND_REFUSED',
         `${key} has no spec.source with standby: true; name the other side with --source`,
       );
     const screen = openScreen(process.stdout);

@@ -47,10 +47,10 @@ async function replace(member: string, options: ReplaceOptions): Promise<void> {
     const { [labels.engine]: engineName = '', [labels.member]: number } = pod?.metadata.labels ?? {};
     const [engine, owner] = [engineOf(engineName), pod && controllerOf(pod)];
     if (!engine || !owner || number === undefined)
-      throw new QuorateError('KUBE_REFUSED', `there is no member ${member} in namespace ${namespace}`);
+      throw new QuorateError('NOT_FOUND', `there is no member ${member} in namespace ${namespace}`);
     if (!canReplace(engine))
       throw new QuorateError(
-        'KUBE_REFUSED',
+        'COMMAND_REFUSED',
         `no other member is known to have the data of ${member}. To discard it: kubectl delete pvc,pod ${member} -n ${namespace}`,
       );
     const question = `Replace ${member} of ${engine.resource.kind} ${namespace}/${owner.name}?`;

@@ -23,7 +23,7 @@ export function sourceStateOf({ metadata }: KubeObject): SourceState | undefined
 }
 
 const refusal = (text: string): QuorateError =>
-  new QuorateError('KUBE_REFUSED', `nothing was changed: ${text}`);
+  new QuorateError('COMMAND_REFUSED', `nothing was changed: ${text}`);
 
 function request(command: 'promote' | 'demote', value: string, source?: SourceSpec): Operation {
   const [verb, noun] = command === 'promote' ? ['Promote', 'Promotion'] : ['Demote', 'Demotion'];

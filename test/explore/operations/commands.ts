@@ -41,8 +41,6 @@ export const commands: Record<string, Operation> = {
             run.attempt(place.kubectl.run('exec', metadata.name, '-c', 'sidecar', '--', ...command)),
           ),
         );
-      // Most Services drop unready pods.
-      run.round.mayStopWrites = true;
       run.round.remedies.push(() => inAll('rm', '-f', unreadyFile));
       await inAll('touch', unreadyFile);
       await run.sleep(15_000);

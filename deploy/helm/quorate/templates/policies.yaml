@@ -39,6 +39,12 @@
       expression: {{ printf "(%s).filter(i, !(i in variables.imagesBefore) && !%s.exists(p, i.startsWith(p)))" (include "quorate.imagesIn" "object.spec") (toJson .) | quote }}
     {{- end }}
   validations:
+    # Quorate builds pods from these copies of earlier specs, so forging one would get round every rule.
+    - expression: >-
+        ['quorate.io/accepted-spec', 'quorate.io/rollout'].all(a, !object.metadata.?annotations[?a].hasValue()
+        || (oldObject != null && oldObject.metadata.?annotations[?a].orValue('') == object.metadata.annotations[a]))
+        || authorizer.group('').resource('pods').namespace(request.namespace).check('create').allowed()
+      message: "policies: only Quorate writes the annotations quorate.io/accepted-spec and quorate.io/rollout. Remove them from your manifest"
     {{- range $refusals }}
     {{- include "quorate.refusal" . | nindent 4 }}
     {{- end }}

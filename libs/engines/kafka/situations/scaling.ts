@@ -173,6 +173,8 @@ export const voteTaken: Situation<World> = {
     const { overview, facts } = world;
     const wanted = controllersWanted(world);
     if (!overview || overview.voters.length <= votersFor(wanted)) return undefined;
+    // A scale-in that waits for its window may remove the active controller. The others must keep their votes for that.
+    if (controllersIn(world).length > wanted) return undefined;
     const leads = ({ number }: Voter) => {
       const answer = facts.members[nameIn(world, number)];
       return answer?.ok === true && answer.value.role === 'leader';

@@ -1,6 +1,5 @@
 about: A bad edit waits for a window, and the pod is lost. Its successor has the edit, and stays after the revert.
 engine: redis
-knownFailure: never-ready
 start: { shards: 1, replicas: 0 }
 steps:
   - { do: close-window }

@@ -1,6 +1,5 @@
 about: In a Redis Cluster, a new pod fits no node. It stays Pending after the revert.
 engine: redis
-knownFailure: never-ready
 start: { tls: null, password: null }
 steps:
   - { do: edit, spec: { monitoring: { image: "localhost:1/missing:1", resources: { requests: { cpu: "500" } } } }, bad: true }

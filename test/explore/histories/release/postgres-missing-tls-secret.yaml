@@ -1,6 +1,5 @@
 about: tls.secret does not exist. Clients have no TLS, and SpecApplied is true.
 engine: postgres
-knownFailure: spec-applied-untrue
 start: { tls: null }
 steps:
   - { do: edit, spec: { tls: { secret: missing } }, bad: true }

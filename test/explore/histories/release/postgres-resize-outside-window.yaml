@@ -1,6 +1,5 @@
 about: An in-place resize switches the primary over while the window is closed.
 engine: postgres
-knownFailure: outside-window
 start: { pod: { resources: { requests: { cpu: 10m } } } }
 steps:
   - { do: close-window }

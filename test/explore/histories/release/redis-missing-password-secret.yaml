@@ -1,6 +1,5 @@
 about: password.secret does not exist yet, and that holds up the failover.
 engine: redis
-knownFailure: writes-stopped
 start: { shards: 1, replicas: 2, tls: null, password: null }
 steps:
   - { do: edit, spec: { password: { secret: missing } }, bad: true }

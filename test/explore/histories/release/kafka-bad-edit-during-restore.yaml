@@ -1,6 +1,5 @@
 about: The pods of a restore in place get an image that is missing. They stay after the revert.
 engine: kafka
-knownFailure: never-ready
 steps:
   - { do: backup }
   - { do: restore }

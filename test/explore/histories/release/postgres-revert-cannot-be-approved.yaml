@@ -1,6 +1,5 @@
 about: The API server refuses the pods of an approved edit. Blocked has no command to approve the revert.
 engine: postgres
-knownFailure: never-ready
 steps:
   - { do: require-approval }
   - { do: edit, spec: { pod: { runtimeClassName: missing } }, bad: true }

@@ -1,6 +1,5 @@
 about: Without the Secret <name>-password there is no failover.
 engine: postgres
-knownFailure: writes-stopped
 steps:
   - { do: delete-secret, name: password }
   - { do: delete-pod, member: leader }
