@@ -4,7 +4,7 @@ import { resourceTypes } from '../kube/object.ts';
 import { flawedPods } from '../members/testing/flaws.ts';
 import { planHash } from '../reconciler/approval.ts';
 import { reconciled } from './testing/reconciled.ts';
-import { allSimulated } from './testing/simulated.ts';
+import { allSimulated, simulated } from './testing/simulated.ts';
 
 /** No edit, request, window, approval or missing Secret holds up a repair. For edits of the pods, see pod-trial.test.ts. */
 
@@ -87,7 +87,6 @@ describe('Secrets', () => {
     test(`${name}: a deleted <name>-password is looked for, and restored without a restart`, async () => {
       const cluster = await reconciled(name, {
         password: {},
-        
       });
       const [secret = assert.fail(), uids] = [cluster.secret('example-password'), cluster.uids()];
       assert.equal(cluster.engine.look?.isUnwatched?.((await cluster.pass()).facts), true);
@@ -248,4 +247,20 @@ test('the status says what is in progress, and what waits for what', async () =>
     { reason: 'PrimaryLost', class: 'repair' },
     { reason: 'Rolling', class: 'planned', waitsFor: 'repair' },
   ]);
+});
+
+test('a new cluster passes over the name of a retained PVC that has lost its labels', async () => {
+  const earlier = await reconciled('nats');
+  await earlier.annotate('replace', 'example-2');
+  await earlier.rest();
+  const retained =
+    earlier.node.kube.kept(resourceTypes.claim).find(({ metadata }) => metadata.name === 'example-2') ??
+    assert.fail();
+  const { node, settle, pods } = simulated('nats');
+  node.kube.put(resourceTypes.claim, { ...retained, metadata: { ...retained.metadata, labels: {} } });
+  await settle();
+  assert.deepEqual(
+    pods().map(({ metadata }) => metadata.name),
+    ['example-3', 'example-4', 'example-5'],
+  );
 });

@@ -194,7 +194,12 @@ export function highestNumber(world: World): number {
   const { pods, facts, listed, cluster, notes, rules } = world;
   // Retained PVCs still occupy their names.
   const claims = facts.claims.ok ? facts.claims.value : [];
-  const names = [...pods.map(({ name }) => name), ...claims.map(({ name }) => name), ...listed];
+  const names = [
+    ...pods.map(({ name }) => name),
+    ...claims.map(({ name }) => name),
+    ...listed,
+    ...(facts.retained ?? []),
+  ];
   const numbers = names.flatMap((name) => memberNumber(cluster.name, name) ?? []);
   return Math.max(rules.firstNumber - 1, notes?.lastNumber ?? -1, lastNumberOfServices(world), ...numbers);
 }

@@ -213,7 +213,9 @@ const scenarios: HistoryOptions<EtcdSpec, EtcdScenario> = {
       if (looks % looksPerForecast === 0 && isSeen) {
         const { resource } = context;
         const { secret, node: nodes, volume, event } = resourceTypes;
-        const objects = [...engine.owned, secret, nodes, volume, event].flatMap((type) => node.kube.kept(type));
+        const objects = [...engine.owned, secret, nodes, volume, event].flatMap((type) =>
+          node.kube.kept(type),
+        );
         const observed = { resource, spec: resource?.['spec'], facts, objects, nowMs: node.nowMs() };
         broken.push(...(await unlikeAhead(engine, observed)));
       }

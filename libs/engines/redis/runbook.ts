@@ -1,4 +1,3 @@
-import { scaleOutReverted } from '../../sdk/plan.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
 import { configReloaded } from '../../members/situations/config.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
@@ -17,6 +16,7 @@ import {
   repair,
   repairOrChange,
   repairOrRequest,
+  scaleOutReverted,
   specCorrected,
   versionCorrected,
 } from '../../sdk/plan.ts';

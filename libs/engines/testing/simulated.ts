@@ -40,7 +40,8 @@ const recipes = {
   postgres(node) {
     const pods = () => node().kube.kept(resourceTypes.pod);
     const podOf = (name: string) => pods().find(({ metadata }) => metadata.name === name);
-    const found = () => pods().find(({ metadata }) => metadata.labels?.[labels.role] === 'primary')?.metadata.name;
+    const found = () =>
+      pods().find(({ metadata }) => metadata.labels?.[labels.role] === 'primary')?.metadata.name;
     return joined(postgres.connectedTo, postgresSimulator({ podOf, found }));
   },
   redis: (node) => joined((connect) => redis.connectedTo(connect, () => node().nowMs()), redisSimulator()),

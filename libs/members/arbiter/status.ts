@@ -35,14 +35,12 @@ export function sharedWaiting<Where extends World>(
     ...world.pods.flatMap((pod) => {
       const update = !pod.deleting && updateOf(world, pod, pod.version);
       return update
-        ? waits(
-            'Rolling',
-            update.class ?? 'planned',
-            `a rolling update, because ${update.because}`,
-          )
+        ? waits('Rolling', update.class ?? 'planned', `a rolling update, because ${update.because}`)
         : [];
     }),
-    ...(world.rollout?.outdated.length && world.rollout.trial.refusal === undefined ? waits('Rolling', 'planned', 'a rolling update') : []),
+    ...(world.rollout?.outdated.length && world.rollout.trial.refusal === undefined
+      ? waits('Rolling', 'planned', 'a rolling update')
+      : []),
     ...(migration?.next || migration?.blocked
       ? waits(migration.reason, 'planned', migration.message, migration.blocked)
       : []),

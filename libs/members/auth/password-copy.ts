@@ -37,7 +37,10 @@ export function ensurePasswordCopy(world: World): Step[] {
 export function passwordRestored(world: World): Choice | undefined {
   const { facts, template, pods, cluster, notes } = world;
   // Where members can do without the old password, deleting the Secret is a way to rotate it.
-  const isHeld = pods.length === 0 || !template.config ? template.password !== undefined : pods.some(({ config }) => config?.includes(passwordLine));
+  const isHeld =
+    pods.length === 0 || !template.config
+      ? template.password !== undefined
+      : pods.some(({ config }) => config?.includes(passwordLine));
   const isNeeded = isHeld && template.password?.members !== 'only';
   if (facts.passwordCopy !== 'alone' || !isNeeded || !notes) return undefined;
   const copy = passwordCopyName(cluster.name);

@@ -56,6 +56,8 @@ export interface Facts<MemberStatus = unknown> {
   certificates?: Answer<CertificatesFact>;
   /** Pods that another operator created for this resource. Looked up only until bootstrap is recorded. */
   formerPods?: Answer<string[]>;
+  /** Before the bootstrap: the names of retained PVCs that have lost their labels. */
+  retained?: string[];
   /** Each running member's answer, by name. */
   members: Record<string, MemberStatus>;
   /** The nodes of its pods and local volumes, by name. `null` if the node does not exist. */

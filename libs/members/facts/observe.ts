@@ -14,6 +14,7 @@ import { type Facts, isFinished, type OwnedFact, type PodFact, type PvcFact } fr
 import { ownInstallation } from './installation.ts';
 import { pvcFact, resourceFact, serviceFact, shapedFact } from './objects.ts';
 import { podFact } from './pod.ts';
+import { findRetained } from './retained.ts';
 import { queryUnlessUnresponsive } from './silence.ts';
 
 export { answer };
@@ -94,6 +95,7 @@ export async function observe<MemberStatus>(
     installation: ownInstallation(),
     ...(await readNetworkPolicy(rules, context)),
     ...(formerPods && { formerPods }),
+    ...(isNew && (await findRetained(rules, context, left))),
     ...ofNodes,
     ...(await readWarnings(context, waitingOf(factsIn(pods), factsIn(claims)))),
   };

@@ -39,7 +39,15 @@ export function awaitingItsWindow(world: World, ruling: Ruling): Choice | undefi
   const [reason, { message, blocked, about }] = held;
   // A refusal is reported now, and not in the middle of the night.
   if (blocked) return [reason, { ...idle, message, blocked }];
-  return [awaitingWindow, { ...idle, ...(about && world.resource.rollout && { about }), message: waitingFor(world, held), waitsFor: 'window' }];
+  return [
+    awaitingWindow,
+    {
+      ...idle,
+      ...(about && world.resource.rollout && { about }),
+      message: waitingFor(world, held),
+      waitsFor: 'window',
+    },
+  ];
 }
 
 /** The condition MaintenancePending, for the final choice. */

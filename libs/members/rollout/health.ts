@@ -8,7 +8,8 @@ import type { World } from '../world.ts';
 /** A container that is about to crash is ready for a moment. */
 const steadyMs = 10_000;
 
-export const failingSidecars = (pods: PodFact[]): string[] => pods.flatMap(({ sidecar }) => sidecar?.name ?? []);
+export const failingSidecars = (pods: PodFact[]): string[] =>
+  pods.flatMap(({ sidecar }) => sidecar?.name ?? []);
 
 /** `excused`: the sidecars that may fail. */
 export function works(world: World, pod: PodFact, excused: string[]): boolean {

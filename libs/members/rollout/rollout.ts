@@ -58,7 +58,9 @@ export function withRollout<Where extends World>(world: Where, worldFor: (spec: 
   const lacks = (where: World) => (pod: PodFact) => hasOtherPodSpec(where, pod, 'config' in fields);
   const outdated = pods.filter(lacks(world));
   const updated = pods.filter((pod) => !outdated.includes(pod) && lacks(before)(pod));
-  const excused = [...new Set([...(recorded?.excused ?? []), ...failingSidecars(pods.filter((pod) => !lacks(before)(pod)))])];
+  const excused = [
+    ...new Set([...(recorded?.excused ?? []), ...failingSidecars(pods.filter((pod) => !lacks(before)(pod)))]),
+  ];
   const trial: PodTrial = { fields, members: [], ...(restartAtMs && { restartAtMs }), ...recorded, excused };
   const rollout: Rollout = {
     state,

@@ -1,10 +1,8 @@
-import { type PodFact } from '../facts/facts.ts';
-import { mayRun } from '../arbiter/in-force.ts';
 import { isDeepStrictEqual } from 'node:util';
 import type { Blocked, Condition, Step } from '../../reconciler/contract.ts';
-import { isFinished } from '../facts/facts.ts';
+import { mayRun } from '../arbiter/in-force.ts';
+import { isFinished, type PodFact } from '../facts/facts.ts';
 import { memberNumber } from '../names.ts';
-import { pendingUpdateOf } from '../situations/rolling-update.ts';
 import { isOpen } from '../state.ts';
 import { sharedStep } from '../steps/builder.ts';
 import { podFor } from '../steps/plan.ts';
@@ -51,16 +49,30 @@ export function podSpecTried(world: World, [reason, decided]: Choice): Choice | 
   if (!rollout || !mayRun(world, 'repair')) return undefined;
   const isUpdated = ({ name, ready, hasRun }: PodFact): boolean => {
     const own = steps.filter(({ subject }) => subject === name);
-    const isRemoved = !wantedNames(world).includes(name) || (hasRun && own.some(({ step }) => step === 'deleteClaim'));
+    const isRemoved =
+      !wantedNames(world).includes(name) || (hasRun && own.some(({ step }) => step === 'deleteClaim'));
     // A repair may restart ready pods too, but not as a disruptive step.
-    return !isRemoved && own.some(({ step, disruptive }) => step === 'resizePod' || (step === 'deletePod' && (disruptive || !ready)));
+    return (
+      !isRemoved &&
+      own.some(
+        ({ step, disruptive }) => step === 'resizePod' || (step === 'deletePod' && (disruptive || !ready)),
+      )
+    );
   };
   const pod = pods
     .filter(({ name }) => rollout.outdated.includes(name) && !rollout.trial.members.includes(name))
     .find((each) => isUpdated(each) && !isFinished(each) && targetFor(world, each) === world);
   if (!pod) return undefined;
   const subjects = steps.flatMap(({ subject }) => subject ?? []);
-  return [reason, { ...decided, about: [...about, ...subjects], steps: [dryRun(world, rollout, pod.name, true)], requeueAfterMs: 100 }];
+  return [
+    reason,
+    {
+      ...decided,
+      about: [...about, ...subjects],
+      steps: [dryRun(world, rollout, pod.name, true)],
+      requeueAfterMs: 100,
+    },
+  ];
 }
 
 /** A member that fails with the edit falls back. It does so sooner if the cluster needs it. */
@@ -117,7 +129,10 @@ export function podSpecRefused(world: World, [, idle]: Choice): Choice | undefin
   if (!rollout || !blocked) return undefined;
   const [{ retryAtMs }, [name]] = [rollout.trial, rollout.outdated];
   const isDue = retryAtMs !== undefined && name !== undefined && retryAtMs <= nowMs;
-  const steps = [...(idle.steps ?? []), ...(isDue ? [{ ...dryRun(world, rollout, name, false), isBookkeeping: true as const }] : [])];
+  const steps = [
+    ...(idle.steps ?? []),
+    ...(isDue ? [{ ...dryRun(world, rollout, name, false), isBookkeeping: true as const }] : []),
+  ];
   const message = `${pathsOf(rollout)} is not in force, because a pod does not work with it`;
   return [
     'PodSpecRefused',

@@ -118,6 +118,14 @@ test('each policy refuses with its name, and a cluster from before it can still 
   assert.equal(await edited({ replicas: 2 }), '');
   assert.match(await edited({ pod: { sidecars } }), /example.org\/agent:1 is not allowed/);
 
+  await stage.kubectl('create', 'role', 'owner', '--verb=get,patch', '--resource=redises.quorate.io');
+  await stage.kubectl('create', 'rolebinding', 'owner', '--role=owner', '--user=owner');
+  const annotate = (...more: string[]) =>
+    stage.kubectl('annotate', 'redises.quorate.io', 'earlier', '--overwrite', '--dry-run=server', ...more);
+  await until('the role is bound', () => annotate('team=shop', '--as=owner').catch(() => false));
+  await assert.rejects(annotate('quorate.io/rollout={}', '--as=owner'), /only Quorate writes/);
+  await annotate('quorate.io/rollout={}');
+
   // Quorate's write of a Preset's values is validated like any other.
   const taken = { name: 'shop', annotations: { 'quorate.io/preset': '{}' } };
   assert.match(
