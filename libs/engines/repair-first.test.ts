@@ -264,3 +264,18 @@ test('a new cluster passes over the name of a retained PVC that has lost its lab
     ['example-3', 'example-4', 'example-5'],
   );
 });
+
+for (const [name, edit, blocked] of [
+  ['kafka', { controllers: {} }, 'GroupsChanged'],
+  ['cassandra', { racks: ['a', 'b', 'c'].map((name) => ({ name })) }, 'GroupsChanged'],
+  ['mysql', { config: { name: 'later' } }, 'SettingsMissing'],
+] as const)
+  test(`${name}: lost pods return while ${JSON.stringify(edit)} is refused`, async () => {
+    const cluster = await reconciled(name);
+    await cluster.edit(edit);
+    await cluster.lose();
+    await cluster.until(
+      () => cluster.node.running().length === 3 && cluster.condition('Blocked') === `True ${blocked}`,
+    );
+    await cluster.until(() => cluster.condition('Available').startsWith('True'));
+  });

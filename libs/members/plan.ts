@@ -59,7 +59,7 @@ export const planBy =
     }
     // A cluster is deleted because its resource is, never because its spec is missing.
     if (spec === undefined) throw new Error('the resource exists, but there is no spec to plan for');
-    const { rules, runbook, see, survives = enoughServe } = operation;
+    const { rules, runbook, see, whyIrreplaceable, survives = enoughServe } = operation;
     const { resource } = facts;
     const seenWith = (given: unknown): World<Spec, MemberStatus> => {
       const plain = withWindow(worldOf(rules, given as Spec, facts, resource, nowMs));
@@ -72,7 +72,12 @@ export const planBy =
     const tooSmall = sizeRefused(seen);
     if (tooSmall) return complete('InvalidSpec', tooSmall, undefined);
     const config = tryConfig(understand(seen), worldFor);
-    const world = { ...withRollout(config.world, worldFor), drainable: drainable(config.world, survives) };
+    const world = {
+      ...withRollout(config.world, worldFor),
+      drainable: drainable(config.world, survives),
+      isReplaceable: (name: string) =>
+        whyIrreplaceable !== undefined && !whyIrreplaceable(config.world, name),
+    };
     const conflict = sharedFieldsRefused(world);
     if (conflict) return complete('InvalidSpec', conflict, undefined);
     // Every kind has `spec.stopped`, also one whose runbook does not start with `opening`.
@@ -81,6 +86,7 @@ export const planBy =
       stops ? runbook : [guard(stopped), ...runbook],
       withOutgoing(world, operation),
     );
+    if (choice[1].refusesSpec && resource.rollout) return complete(...choice, undefined);
     const ruling = { choice, waiting: [...waiting, ...sharedWaiting(world, operation, choice)] };
     return planOf(
       { ...seen, ...(world.rollout && { rollout: world.rollout }) },

@@ -43,6 +43,8 @@ export interface World<Spec = any, MemberStatus = any, Stored extends StoredStat
   listed: string[];
   /** The members that the PDB does not cover, so that the drain of their node can end. */
   drainable?: string[];
+  /** Whether the other members provably hold all data of this one. */
+  isReplaceable?(name: string): boolean;
   /** The member that is replaced next for its storage, see storage/migration.ts. */
   outgoing?: string;
   /** Planned disruptions must wait for a maintenance window, see maintenance/hold.ts. */
@@ -70,6 +72,8 @@ export interface Decided {
   waitsFor?: Obstacle | 'user';
   /** All its steps were added by `amending`. */
   hasOnlyUpkeep?: boolean;
+  /** An edit has caused it, and no repair is possible with that edit. So the last accepted spec is reconciled instead. */
+  refusesSpec?: boolean;
   /** It records the first members of a new cluster. */
   bootstraps?: true;
 }

@@ -5,6 +5,7 @@ import { resourceTypes } from '../../kube/object.ts';
 import { externalFact } from '../../members/objects/services.ts';
 import { type Process, type SimulatedNode, simulatedNode } from '../../members/simulator/node.ts';
 import { awaitingClients } from '../../members/situations/tls.ts';
+import { stateAnnotation } from '../../members/state.ts';
 import { runsAsAsked } from '../../members/testing/default-history.ts';
 import { testInterruptions } from '../../members/testing/interruptions.ts';
 import { endsAll } from '../../members/testing/operations.ts';
@@ -83,7 +84,12 @@ const scenarios: HistoryOptions<KafkaSpec> = {
     podChanged: (spec, pick) => ({ ...spec, pod: { labels: { team: String(pick % 3) } } }),
   },
   begin(spec) {
-    const simulator = kafkaSimulator(() => node.disks());
+    // No client reaches a cluster before it has formed.
+    const hasClients = () =>
+      !node.kube
+        .kept(resourceTypeOf(kafkaResource))[0]
+        ?.metadata.annotations?.[stateAnnotation]?.includes('"formed":false');
+    const simulator = kafkaSimulator(() => node.disks(), {}, hasClients);
     const node = simulatedNode('kafka', simulator);
     putSecrets(node.kube);
     const isRunning = runsAsAsked(kafkaRules, node);

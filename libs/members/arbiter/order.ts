@@ -13,7 +13,7 @@ import { replicationBroken, sourceCheck, sourceRequest } from '../source/plan.ts
 import { storageMove } from '../storage/migration.ts';
 import type { Choice, World } from '../world.ts';
 import { mayRun } from './in-force.ts';
-import { isIdle, type Ruling } from './runbook.ts';
+import { awaitingUser, isIdle, type Ruling } from './runbook.ts';
 import type { WorkClass } from './table.ts';
 
 export interface Turn<Where extends World> {
@@ -33,7 +33,7 @@ export function arbitrate<Where extends World>({
   replacements,
   config,
 }: Turn<Where>): Choice {
-  const { choice: found, waiting } = ruling;
+  const { choice: found } = ruling;
   const mayRepair = mayRun(world, 'repair');
   return (
     // Each of these is one write, which records a failed edit or answers a request.
@@ -60,7 +60,7 @@ export function arbitrate<Where extends World>({
     as('request', stopRefused(world, found)) ??
     as('change', settingsRefused(config, found)) ??
     as('planned', podSpecRefused(world, found)) ??
-    waiting.find(([, { waitsFor }]) => waitsFor === 'user') ??
+    awaitingUser(ruling) ??
     as('planned', awaitingItsWindow(world, ruling)) ??
     found
   );

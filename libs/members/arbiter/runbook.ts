@@ -12,6 +12,12 @@ export interface Ruling {
 
 export const isIdle = ([, decided]: Choice): boolean => decided.class === 'idle';
 
+/** For an idle cluster, whose upkeep goes on. */
+export function awaitingUser({ choice: [, idle], waiting }: Ruling): Choice | undefined {
+  const found = waiting.find(([, { waitsFor }]) => waitsFor === 'user');
+  return found && [found[0], { ...idle, ...found[1], steps: idle.steps ?? [] }];
+}
+
 /** A runbook written for 0.2.0 declares no classes. */
 export const declaresClasses = <Where>(runbook: Situation<Where>[]): boolean =>
   runbook.every((each) => each.class);

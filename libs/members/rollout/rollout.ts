@@ -88,10 +88,16 @@ function fallbackOf({ rules, template, wantedVersion }: World, before: World): R
     ...(isReloaded ? [] : (['config'] as const)),
   ] as const;
   const differing = parts.filter((part) => !isDeepStrictEqual(template[part], before.template[part]));
-  const own = Object.entries(template.groups?.own ?? {}).map(([group, overrides]) => [
-    group,
-    { ...overrides, ...(groups?.own[group] && { pod: groups.own[group].pod ?? before.template.pod }) },
-  ]);
+  const own = Object.entries(template.groups?.own ?? {}).map(([group, overrides]) => {
+    // A new group keeps what sets it apart, such as its zone.
+    const apart = Object.entries(overrides.pod ?? {}).filter(
+      ([field, value]) => !isDeepStrictEqual(value, Object(template.pod)[field]),
+    );
+    const { pod = before.template.pod } = groups?.own[group] ?? {
+      pod: { ...before.template.pod, ...Object.fromEntries(apart) },
+    };
+    return [group, { ...overrides, pod }];
+  });
   return {
     spec: before.spec,
     ...(before.wantedVersion !== wantedVersion && { wantedVersion: before.wantedVersion }),

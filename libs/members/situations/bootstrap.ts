@@ -33,6 +33,7 @@ export const badName: Situation = {
     if (problem === undefined) return undefined;
     return {
       message: problem,
+      refusesSpec: true,
       blocked: {
         rule: "a cluster's name must be a DNS label, because its Services and hosts are named after it",
         evidence: problem,

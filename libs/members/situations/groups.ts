@@ -20,6 +20,7 @@ export const groupsChanged = (path: string): Situation => ({
     const evidence = `${name} was created ${group === undefined ? `without ${path}` : `for "${group}", which is no longer in ${path}`}`;
     return {
       message: evidence,
+      refusesSpec: true,
       about: strays.map((each) => each.name),
       blocked: {
         rule: 'a member cannot move to another group',

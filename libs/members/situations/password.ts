@@ -82,14 +82,15 @@ export const passwordMissing: Situation = {
   decide(world) {
     const fact = factOf(world);
     const holders = world.pods.filter(({ config }) => config?.includes(passwordLine)).map(({ name }) => name);
+    const refusesSpec = world.resource.rollout?.hasPassword === false;
     if (fact && !fact.keptFor && world.template.password?.members === true && holders.length === 0) {
       const blocked = taken(world);
-      return { message: blocked.evidence, blocked, requeueAfterMs: 2000 };
+      return { message: blocked.evidence, blocked, refusesSpec, requeueAfterMs: 2000 };
     }
     // Clients may use it as it is, but Quorate must generate the members' key.
     const isMisused =
       fact?.isOutdated || (world.template.password?.members === 'only' && !world.notes?.formed);
-    if (fact?.isForeign && isMisused && holders.length === 0) return foreign(world);
+    if (fact?.isForeign && isMisused && holders.length === 0) return { ...foreign(world), refusesSpec };
     if (fact !== null) return undefined;
     // If no client uses the password, members get a new one like any settings change.
     const isNeeded = world.template.password?.members !== 'only';

@@ -121,12 +121,19 @@ function recreateUnstarted(world: World): Decided | undefined {
     if (hasRun)
       return hasPvc && startingSinceMs !== undefined && isStuck(world, each) && hasAbandonedSpec(world, each);
     // A download of hours is not begun again for an edit that can wait.
-    const losesNothing = (hasPvc || claimName === null) && (!restores || failureOf(world, each));
+    const losesNothing =
+      (hasPvc || claimName === null || isDispensable(world, each)) && (!restores || failureOf(world, each));
     return losesNothing && hasOtherPodSpec(targetFor(world, each), each);
   });
   const step =
     pod && deleteUnused('pod', pod, 'it does not start, and its spec is outdated, so it is recreated');
   return step && { message: step.why, steps: [step], requeueAfterMs: 300 };
+}
+
+/** Its PVC is being deleted, and ends with the pod. It was created with that pod and is empty, or other members have the data. */
+function isDispensable(world: World, pod: PodFact): boolean {
+  const isEmpty = (pvcOfPod(world, pod)?.createdAtMs ?? 0) >= (pod.createdAtMs ?? Number.POSITIVE_INFINITY);
+  return isEmpty || world.isReplaceable?.(pod.name) === true;
 }
 
 /** PVCs that were deleted before their pods were scheduled. Each pod waits for a PVC of that name. */

@@ -54,6 +54,7 @@ const namesOf = (listeners: Listener[]): string[] => listeners.map(({ name }) =>
 export function kafkaSimulator(
   disks: () => Map<string, Disk> = () => new Map(),
   there: { topics?: TopicsFact; users?: UsersStatus } = {},
+  hasClients: () => boolean = () => true,
 ): KafkaSimulator {
   let asked = there.topics ?? {};
   const users = usersSimulator(there.users);
@@ -158,7 +159,7 @@ export function kafkaSimulator(
   }
 
   function write(partition: Partition, least: number): void {
-    if (partition.leader === undefined || partition.inSync.length < least) return;
+    if (partition.leader === undefined || partition.inSync.length < least || !hasClients()) return;
     const name = nameOf(partition);
     for (const number of partition.inSync) {
       const logs = byNumber(number)?.data.logs;

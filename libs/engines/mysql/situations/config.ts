@@ -51,10 +51,13 @@ export const withSettings = ({ reason, decide }: Situation): Situation<World> =>
   decide: (world) => (settingsMissing.decide(world) ? undefined : decide(world)),
 });
 
-/** A pod records the settings that it was created with, so the first pods wait for them. */
+/** A pod records the settings that it was created with, so the first pods wait for them, unless they can fall back to another ConfigMap. */
 export const settingsAwaited: Situation<World> = {
   reason: settingsMissing.reason,
-  decide: (world) => (world.pods.length === 0 ? settingsMissing.decide(world) : undefined),
+  decide: (world) =>
+    world.pods.length === 0 && world.rollout?.fallback.template.settings === undefined
+      ? settingsMissing.decide(world)
+      : undefined,
 };
 
 /**
