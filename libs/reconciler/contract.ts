@@ -198,7 +198,7 @@ export interface Step {
   disruptive?: true;
   /** Later steps run even if this one fails. */
   independent?: true;
-  /** It only records what is there, so a forecast does not list it. */
+  /** It only records what is there, so it is in no forecast, and gets no Event unless it fails. */
   isBookkeeping?: true;
 }
 

@@ -33,6 +33,12 @@ const plannedStep = z.object({
     .optional()
     .describe('The step removes a member, a vote or data. A plan has at most one such step.'),
   independent: z.literal(true).optional().describe('Later steps run even if this one fails.'),
+  isBookkeeping: z
+    .literal(true)
+    .optional()
+    .describe(
+      'The step only records what is there. It is in no forecast, and gets no Event unless it fails.',
+    ),
 });
 
 const plan = z.object({

@@ -63,9 +63,11 @@ function eventName(cluster: string, { id, nowMs }: Decision, index: number): str
 
 const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-function stepNotes({ steps }: Decision): Note[] {
-  return steps.flatMap(({ step, why, outcome, detail }): Note[] => {
+function stepNotes({ steps, plan }: Decision): Note[] {
+  return steps.flatMap(({ step, why, outcome, detail }, index): Note[] => {
     const reason = capitalized(step);
+    const planned = plan?.steps[index];
+    if (outcome === 'done' && planned?.step === step && planned.isBookkeeping) return [];
     if (outcome === 'done') return [{ type: 'Normal', reason, message: detail ? `${why} (${detail})` : why }];
     if (outcome === 'failed')
       return [{ type: 'Warning', reason: `${reason}Failed`, message: `${why}: ${detail}` }];

@@ -79,7 +79,7 @@ const onMembership = new Set(['addMember', 'promoteMember', 'removeMember', 'mov
 function compare(forecast: readonly Step[], done: readonly Step[]): void {
   const reported = ({ step, subject }: Step) => `${step} ${subject ?? ''}`.trim();
   const counted = (steps: readonly Step[]) =>
-    steps.filter(({ step }) => step !== 'applyBudget' && step !== 'noteBegun');
+    steps.filter(({ step }) => !['applyBudget', 'noteBegun', 'recordRollout'].includes(step));
   const membership = (steps: readonly Step[]) =>
     steps.filter(({ step }) => onMembership.has(step)).map(reported);
   const bySubject = (steps: readonly Step[]) =>

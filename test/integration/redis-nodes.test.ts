@@ -195,6 +195,11 @@ test('a password is generated and rotated while clients connect', async () => {
     .find(({ metadata: { name } }) => name === 'example-password');
   assert.ok(secret);
   kube.remove(resourceTypes.secret, secret);
+  assert.equal((await pass()).reason, 'PasswordRestored');
+  await passUntil(async (plan) => isHealthy(plan) && (await greet(second)) === 'PONG');
+
+  for (const each of kube.kept(resourceTypes.secret))
+    if (each.metadata.name.startsWith('example-password')) kube.remove(resourceTypes.secret, each);
   assert.match((await pass()).blocked?.action ?? '', /recreate it/);
   const again = { namespace: 'default', name: 'example-password' };
   kube.put(resourceTypes.secret, { ...secret, metadata: again });

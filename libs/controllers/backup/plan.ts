@@ -1,12 +1,14 @@
 import type { ResourceDefinition } from '../../kube/definition.ts';
 import { type BackupSpec, type BackupState, backupResource } from '../../members/backup/backup-resource.ts';
 import type { BackupFacts, BackupPodFact, ClusterFact, MemberVolume } from '../../members/backup/facts.ts';
+import { inheritedDigest } from '../../members/backup/inherited.ts';
 import { type BackupJob, clusterFolder, type Failed, type Taken } from '../../members/backup/job.ts';
 import type { Outcome } from '../../members/backup/last-outcome.ts';
 import { deletePods, jobPod } from '../../members/backup/pod.ts';
 import { sizeText } from '../../members/backup/size.ts';
 import type { StoredBackup } from '../../members/backup/state.ts';
 import { isoSeconds, timeName } from '../../members/backup/time-name.ts';
+import { madeForAnnotation } from '../../members/objects/made-with.ts';
 import type { CreateObject } from '../../members/steps/objects.ts';
 import type { RecordState } from '../../members/steps/state.ts';
 import {
@@ -78,6 +80,8 @@ export function plan(
   if (notes && !notes.ended) {
     const pod = pods.value.find(({ name }) => name === podName(asking, facts.name, notes.attempt));
     if (pod?.taken) return completed(facts, notes, pod, pod.taken, nowMs);
+    if (pod && isOutdated(pod, facts) && notes.attempt < maxAttempts)
+      return begin(spec, facts, nowMs, asking);
     if (pod && !pod.deleting && !['Failed', 'Succeeded'].includes(pod.phase) && !isStuck(pod, nowMs))
       return running(notes, pod, facts);
     const over = afterFailure(facts, notes, pod, nowMs);
@@ -89,6 +93,13 @@ export function plan(
 
 const isStuck = ({ phase, createdAtMs }: BackupPodFact, nowMs: number): boolean =>
   phase === 'Pending' && nowMs - createdAtMs > longestStartMs;
+
+/** It does not start, and the cluster's `spec.pod` has changed since it was made. */
+const isOutdated = ({ phase, trouble, madeFor }: BackupPodFact, { cluster }: BackupFacts): boolean =>
+  phase === 'Pending' &&
+  Boolean(
+    trouble && madeFor && cluster.ok && cluster.value && madeFor !== inheritedDigest(cluster.value.inherited),
+  );
 
 const podName = ({ engine }: Asking, name: string, attempt: number): string => `${name}-${engine}-${attempt}`;
 
@@ -152,6 +163,7 @@ function begin(spec: BackupSpec, facts: BackupFacts, nowMs: number, asking: Aski
       name: podName(asking, name, attempt),
       namespace,
       labels: labelsOf({ engine: asking.engine, namespace, name }),
+      annotations: { [madeForAnnotation]: inheritedDigest(cluster.inherited) },
       ownerReferences: [ownerOf(asking, name, resource.uid)],
     },
   });

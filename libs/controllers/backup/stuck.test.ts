@@ -90,3 +90,14 @@ test('dollar signs reach the pod as typed', async () => {
   const expanded = env[0].value.replace(/\$\$|\$\(HOME\)/g, (match) => (match === '$$' ? '$' : '/root'));
   assert.deepEqual(JSON.parse(expanded).to, to);
 });
+
+test('a pod that does not start with an edit of spec.pod is replaced after the revert', async () => {
+  const { kube, pass, pod } = backupTo(pvc);
+  const edit = (spec: object) => kube.patch(resourceTypeOf(resource), namespace, name, { spec });
+  await edit({ pod: { volumes: [{ name: 'extra', secret: { secretName: 'missing' } }] } });
+  await pass();
+  assert.equal((await pass()).reason, 'PodWaiting');
+  await edit({ pod: null });
+  assert.equal((await pass()).reason, 'Beginning');
+  assert.doesNotMatch(JSON.stringify(pod()), /missing/);
+});

@@ -1,7 +1,8 @@
 import type { BackupPodFact } from '../../members/backup/facts.ts';
+import { neverStarts } from '../../members/backup/facts.ts';
 import type { LoadJob } from '../../members/backup/job.ts';
 import type { Origin } from '../../members/backup/origin.ts';
-import { type JobPod, jobPod, sourceOf, tryAgain } from '../../members/backup/pod.ts';
+import { deletePods, type JobPod, jobPod, sourceOf, tryAgain } from '../../members/backup/pod.ts';
 import { type Asking, ownerOf } from '../../members/backup/restore-resource.ts';
 import { amountOf } from '../../members/spec/quantity.ts';
 import { sharedStep } from '../../members/steps/builder.ts';
@@ -63,7 +64,8 @@ export function verified(
   if (pod.isVerified) return { pod };
   if (isAtWork) {
     const message = pod.trouble ?? `verifying the backup${wanted.into ? ', then loading it' : ''}`;
-    return plan({ ...waiting('Verifying', message, 'Running'), about: [pod.name] });
+    const steps = neverStarts(pod, nowMs) ? deletePods([pod], 'it does not start, so it is recreated') : [];
+    return plan({ ...waiting('Verifying', message, 'Running'), about: [pod.name], steps });
   }
   const { message, retryable } = pod.failed ?? {
     message: `pod ${pod.name} exited without a termination message`,

@@ -9,6 +9,7 @@ import type { Operation } from '../operation.ts';
 import { podSpecFailed, podSpecProving, podSpecRefused, podSpecTried } from '../rollout/trial.ts';
 import { versionFailed } from '../rollout/version.ts';
 import { settingsRefused, type Trial } from '../situations/config-rollback.ts';
+import { lastCopyHeld } from '../situations/pod-repair.ts';
 import { replicationBroken, sourceCheck, sourceRequest } from '../source/plan.ts';
 import { storageMove } from '../storage/migration.ts';
 import type { Choice, World } from '../world.ts';
@@ -51,6 +52,7 @@ export function arbitrate<Where extends World>({
     // The engine's runbook, see runbook.ts. A pod is deleted for a new spec only after a dry run.
     podSpecTried(world, found) ??
     starting(world, found, operation) ??
+    lastCopyHeld(world, found) ??
     (isIdle(found) ? undefined : found) ??
     // Only on an idle cluster.
     as('planned', podSpecProving(world, found)) ??

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { amending, type Decided, type Situation, type World } from '../world.ts';
 import { change, finish, guard, idle, planned, repair } from './classes.ts';
-import { consult } from './runbook.ts';
+import { consult, declaresClasses } from './runbook.ts';
 
 const steps = [{ step: 'any', why: '', args: {} }];
 const waits = (message: string, more: Partial<Decided> = {}): Situation => ({
@@ -57,4 +57,8 @@ test('what waits for the window or for a user lets later work go on', () => {
 test('a runbook without classes keeps its order and its windows, also if it rebuilds its situations', () => {
   const runbook = [planned(acts('roll')), acts('later')].map(({ reason, decide }) => ({ reason, decide }));
   assert.deepEqual([ruled(runbook)[0], ruled(runbook, { isHeld: true })[0]], ['roll', 'later']);
+});
+
+test('a forgotten class is an error', () => {
+  assert.throws(() => declaresClasses([acts('roll'), idle(waits('idle'))]), /Joining has no class/);
 });

@@ -18,9 +18,15 @@ export function awaitingUser({ choice: [, idle], waiting }: Ruling): Choice | un
   return found && [found[0], { ...idle, ...found[1], steps: idle.steps ?? [] }];
 }
 
-/** A runbook written for 0.2.0 declares no classes. */
-export const declaresClasses = <Where>(runbook: Situation<Where>[]): boolean =>
-  runbook.every((each) => each.class);
+/** A runbook written for 0.2.0 declares no classes of its own. One that declares its idle situation must declare all. */
+export function declaresClasses<Where>(runbook: Situation<Where>[]): boolean {
+  const undeclared = runbook.find((each) => each.class === undefined);
+  if (undeclared && runbook.some((each) => each.class === 'idle'))
+    throw new Error(
+      `the situation ${undeclared.reason} has no class: wrap it in repair(), change() or another`,
+    );
+  return undeclared === undefined;
+}
 
 function choiceOf<Where>(
   { reason, class: declared, decide }: Situation<Where>,

@@ -1,6 +1,9 @@
 import type { KubeObject } from '../../kube/object.ts';
+import { digest } from '../../reconciler/digest.ts';
 import { type InheritedMetadata, inheritedMetadata } from '../../reconciler/inherited-metadata.ts';
+import { namesOf } from '../objects/made-with.ts';
 import { nonRootAnnotation } from '../objects/security.ts';
+import { parseRollout } from '../rollout/state.ts';
 import { fallenBack } from '../rollout/target.ts';
 import { type PodSpec, podSpec } from '../spec/pod.ts';
 import type { World } from '../world.ts';
@@ -55,9 +58,15 @@ export const inheritedIn = (world: World): Inherited => ({
 export function inheritedFrom(cluster: Pick<KubeObject, 'metadata'> & { spec?: unknown }): Inherited {
   const spec = (cluster.spec ?? {}) as { pod?: unknown; inheritedMetadata?: unknown };
   const metadata = inheritedMetadata.safeParse(spec.inheritedMetadata).data;
+  const rollout = parseRollout(cluster.metadata);
+  const pod = rollout?.trial?.refusal === undefined ? spec.pod : rollout.working['pod'];
   return {
-    pod: inheritedPod(podSpec().safeParse(spec.pod).data ?? {}),
+    pod: inheritedPod(podSpec().safeParse(pod).data ?? {}),
     ...(metadata && { metadata }),
     ...(cluster.metadata.annotations?.[nonRootAnnotation] !== undefined && { isNonRoot: true }),
   };
 }
+
+/** Without the values of variables, which are secret. */
+export const inheritedDigest = ({ pod }: Inherited = { pod: {} }): string =>
+  digest({ ...pod, env: namesOf(pod.env) });

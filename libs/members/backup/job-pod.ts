@@ -1,7 +1,8 @@
-import { type KubeCondition, type KubeObject, resourceTypes } from '../../kube/object.ts';
+import { type KubeCondition, type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import { readWarnings } from '../facts/events.ts';
 import { timeOf } from '../facts/objects.ts';
+import { madeForAnnotation } from '../objects/made-with.ts';
 import type { BackupPodFact } from './facts.ts';
 import { dataRead, failed, found, taken, verified } from './job.ts';
 import { ownContainer } from './pod.ts';
@@ -37,7 +38,8 @@ const specOf = (pod: KubeObject): PodSpec => (pod['spec'] ?? {}) as PodSpec;
 const conditionOf = (pod: KubeObject, wanted: string): KubeCondition | undefined =>
   statusOf(pod).conditions?.find(({ type }) => type === wanted);
 
-export const isReady = (pod: KubeObject): boolean => conditionOf(pod, 'Ready')?.status === 'True';
+export const isReady = (pod: KubeObject): boolean =>
+  conditionOf(pod, 'Ready')?.status === 'True' || pod.metadata.labels?.[labels.serving] !== undefined;
 
 /** A member's PVC has the name of its pod. */
 export const hasOwnPvc = (pod: KubeObject): boolean =>
@@ -63,6 +65,7 @@ function podFact(pod: KubeObject): BackupPodFact {
   const { name, uid = '', deletionTimestamp, creationTimestamp } = pod.metadata;
   const { phase: ofPod = 'Pending', podIP, containerStatuses = [] } = statusOf(pod);
   const { waiting, terminated } = containerStatuses.find((each) => each.name === ownContainer)?.state ?? {};
+  const madeFor = pod.metadata.annotations?.[madeForAnnotation];
   const isOver = terminated && specOf(pod).restartPolicy === 'Never';
   const phase = isOver ? (terminated.exitCode === 0 ? 'Succeeded' : 'Failed') : ofPod;
   const words = terminated?.message?.trim().split('\n').at(-1) ?? '';
@@ -86,5 +89,6 @@ function podFact(pod: KubeObject): BackupPodFact {
     ...(newest && { found: newest }),
     failed: phase === 'Failed' ? readAs(failed, words) : null,
     trouble: unscheduled ?? held ?? null,
+    ...(madeFor !== undefined && { madeFor }),
   };
 }

@@ -2,12 +2,13 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Blocked, Condition, Step } from '../../reconciler/contract.ts';
 import { mayRun } from '../arbiter/in-force.ts';
 import { isFinished, type PodFact } from '../facts/facts.ts';
+import { servesIn } from '../facts/serving.ts';
 import { memberNumber } from '../names.ts';
 import { isOpen } from '../state.ts';
 import { sharedStep } from '../steps/builder.ts';
 import { podFor } from '../steps/plan.ts';
 import { type Choice, type World, wantedNames } from '../world.ts';
-import { failingSidecars, failureOf, graceMs, works } from './health.ts';
+import { failureOf, graceMs, works } from './health.ts';
 import { hasOtherPodSpec, podFieldsIn } from './rollout.ts';
 import type { RolloutState } from './state.ts';
 import { admitting, type Rollout, refusing, targetFor } from './target.ts';
@@ -160,16 +161,12 @@ export function recordWorking(world: World): Step[] {
   if (resource.rollout === undefined || pods.length === 0) return [];
   const { trial, ...before } = resource.rollout ?? { uid: resource.uid, revision: 0 };
   const names = wantedNames(world);
-  const isProven =
-    (notes ? isOpen(notes) : true) &&
-    names.length === pods.length &&
-    // Without an edit, a failing sidecar says nothing new.
-    pods.every(
-      (pod) =>
-        works(world, pod, rollout?.trial.excused ?? failingSidecars(pods)) &&
-        !hasOtherPodSpec(world, pod) &&
-        (!rollout || pod.config === template.config?.text),
-    );
+  const isAsAsked = (pod: PodFact): boolean =>
+    !hasOtherPodSpec(world, pod) &&
+    (rollout
+      ? works(world, pod, rollout.trial.excused) && pod.config === template.config?.text
+      : servesIn(world, pod));
+  const isProven = (notes ? isOpen(notes) : true) && names.length === pods.length && pods.every(isAsAsked);
   const known = resource.rollout;
   if (!known && !isProven) return [];
   const state: RolloutState = {

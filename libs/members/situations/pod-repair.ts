@@ -10,9 +10,9 @@ import { isSameAmount } from '../spec/quantity.ts';
 import { lowestVersion } from '../spec/versions.ts';
 import { createPvc, deletePod, deleteUnused, recordState, setImage } from '../steps/plan.ts';
 import { newPvcOf } from '../storage/size.ts';
-import { type Decided, pvcOfPod, type Situation, type World } from '../world.ts';
+import { type Choice, type Decided, hasOwnSteps, pvcOfPod, type Situation, type World } from '../world.ts';
 import { hasExited } from './config.ts';
-import { hasAbandonedSpec, pendingUpdateOf } from './rolling-update.ts';
+import { hasAbandonedSpec, lossBy, pendingUpdateOf } from './rolling-update.ts';
 
 /**
  * Repairs pods that could not start, after the spec was corrected. A pod that never ran has no data or membership, so
@@ -134,6 +134,17 @@ function recreateUnstarted(world: World): Decided | undefined {
 function isDispensable(world: World, pod: PodFact): boolean {
   const isEmpty = (pvcOfPod(world, pod)?.createdAtMs ?? 0) >= (pod.createdAtMs ?? Number.POSITIVE_INFINITY);
   return isEmpty || world.isReplaceable?.(pod.name) === true;
+}
+
+/** The runbook waits for a pod that will never start, and whose end would take the last copy of its data. */
+export function lastCopyHeld(world: World, [reason, decided]: Choice): Choice | undefined {
+  if (decided.class !== 'repair' || decided.blocked || hasOwnSteps(decided) || !world.resource.rollout)
+    return undefined;
+  const [blocked] = world.pods.flatMap((pod) => {
+    const update = isStuck(world, pod) && !pod.deleting && pendingUpdateOf(world, pod, pod.version);
+    return (update && lossBy(world, pod, update)) || [];
+  });
+  return blocked && [reason, { ...decided, blocked }];
 }
 
 /** PVCs that were deleted before their pods were scheduled. Each pod waits for a PVC of that name. */

@@ -1,5 +1,6 @@
 import { labelsOf, type Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
+import { neverStarts } from '../backup/facts.ts';
 import { inheritedIn } from '../backup/inherited.ts';
 import type { FillJob, FillProgress } from '../backup/job.ts';
 import type { Origin } from '../backup/origin.ts';
@@ -32,8 +33,6 @@ export const loaderKey = ({ namespace, name }: ClusterName) => ({
 const loaderName = ({ cluster, claims }: World): string =>
   `${cluster.name}-load-${digest(claims.map(({ uid }) => uid)).slice(0, 8)}`;
 
-const startMs = 2 * 60_000;
-
 /** `receiversOf`: the ordinals of the members that clients connect to. */
 export const loadingInto = <Where extends World>(
   receiversOf: (world: Where) => number[],
@@ -61,8 +60,7 @@ export const loadingInto = <Where extends World>(
         steps: loaders.value.length > 0 ? [] : [createLoader(world, origin, receiversOf(world), message)],
         ...waits,
       };
-    // It has loaded nothing yet, and the spec that it was made from may have been corrected since.
-    if (pod.phase === 'Pending' && pod.trouble && !pod.deleting && nowMs - pod.createdAtMs > startMs)
+    if (neverStarts(pod, nowMs))
       return {
         message: `${message}: ${pod.trouble}`,
         steps: [deletePod(pod, 'it does not start, so it is recreated')],

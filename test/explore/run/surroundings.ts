@@ -35,7 +35,9 @@ export async function createSurroundings({
     setPassword: (secret) =>
       surroundings.setSecret(secret, { password: `it's\\ $"${randomBytes(8).toString('hex')}` }),
     async issueCertificate(validMs) {
-      const names = ['*', `*.${name}`, `*.${copyName}`].map((each) => `${each}.${namespace}.svc`);
+      const names = ['*', name, copyName, `*.${name}`, `*.${copyName}`].map(
+        (each) => `${each}.${namespace}.svc`,
+      );
       const validity = {
         ...yearFrom(new Date()),
         ...(validMs && { notAfter: new Date(Date.now() + validMs) }),
