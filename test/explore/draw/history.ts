@@ -114,7 +114,13 @@ function drawOperation(drawing: Drawing): Step[] {
     [4, () => [command(commandLines.changing)]],
     [2, () => [command(commandLines.reading)]],
     // An App cannot be restored in place.
-    [2, () => [{ do: 'backup' }, ...sometimes(random, 2, { do: 'restore' }).filter(() => engine !== 'app')]],
+    [
+      2,
+      () => [
+        { do: 'backup' },
+        ...sometimes(random, 2, { do: 'restore' }).filter(() => engine.name !== 'app'),
+      ],
+    ],
     [byHand.length > 0 && 4, () => [{ do: 'by-hand', name: random.pick(byHand), member: memberOf(random) }]],
     [3, () => [{ do: 'delete-secret', name: random.pick(secrets) }]],
     [hasOwnSecrets && 4, () => [{ do: 'renew-secret', name: random.pick(['own-tls', 'own-password']) }]],
