@@ -40,7 +40,7 @@ export function starting<Where extends World>(
   const { stop, ...rest } = notes;
   if (isOver(world, status(world, ...choice))) {
     const step = recordState(world, rest, 'the start after a stop has ended');
-    return [reason, { ...choice[1], steps: [step], requeueAfterMs: 100 }];
+    return [reason, { ...choice[1], message: step.why, steps: [step], requeueAfterMs: 100 }];
   }
   const begun = { ...rest, stop: { startedAtMs: nowMs } };
   const noting = stop?.startedAtMs

@@ -37,7 +37,11 @@ export function switchoverRequest<Where extends World>(
       reason,
       {
         message,
-        about: [to ?? accepted?.to ?? '', ...(current.about ?? [])],
+        about: [
+          to ?? accepted?.to ?? '',
+          ...(current.about ?? []),
+          ...(current.steps ?? []).flatMap(({ subject }) => subject ?? []),
+        ],
         steps: [recordState(world, rest, message, annotations)],
         requeueAfterMs: 100,
       },

@@ -121,7 +121,8 @@ export class HistoryRunner<Spec, Actions extends Scenario<Spec>> {
     const isUnused = claims.some(({ metadata }) =>
       metadata.annotations?.[stateAnnotation]?.includes('"formed":false'),
     );
-    const isUsed = claims.length > 0 && !isUnused;
+    const isUsed =
+      claims.some((claim) => controllerOf(claim) && Object(claim['status']).phase === 'Bound') && !isUnused;
     this.delete();
     await this.live(ticks - 1);
     const isThere = ({ metadata, status }: KubeObject) =>

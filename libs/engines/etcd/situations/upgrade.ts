@@ -248,6 +248,14 @@ function nextMember(world: QuorateWorld, behind: OutdatedMember[]): Decided | un
     );
     return added && { ...added, class: update.class ?? 'planned' };
   }
+  // A removed member may still have clients. One on a lost node is not ready, and may never end.
+  const ending = world.pods.find(({ deleting, ready }) => deleting && ready);
+  if (ending)
+    return {
+      message: `${goal}: ${ending.name} is still terminating`,
+      about: [ending.name],
+      requeueAfterMs: 500,
+    };
   if (member.isLeader && update.by !== 'resources') {
     const candidate = membership.healthy.find(({ id }) => behind.every((each) => each.member.id !== id));
     if (!candidate)
