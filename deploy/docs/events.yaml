@@ -34,9 +34,10 @@ steps:
   awaitVoice: Gives a member's peers time to hear it, before it is restarted.
   beginAnew: Rewinds or re-clones a member from the primary.
   beginGroup: Bootstraps the replication group.
-  bringRest: Applies the last changes to the target of a major upgrade.
+  bringRest: Checks that the old primary of a major upgrade is still fenced.
   cancelMoves: Cancels running partition reassignments.
   changeAccess: Creates or updates users and databases.
+  closeToClients: Fences the primary for the cutover of a major upgrade, and ends its clients' sessions.
   changeIssuer: Switches the certificate to another issuer.
   changeMode: Switches between single-primary and multi-primary mode.
   changePassword: Advances a password rotation by one phase.

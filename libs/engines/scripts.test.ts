@@ -18,7 +18,7 @@ import * as nats from './nats/rules.ts';
 import { forAnyRole, ownRole, restoreRole } from './postgres/account.ts';
 import { segmentBytes } from './postgres/backup/wal-files.ts';
 import * as postgres from './postgres/pod/files.ts';
-import { changedCode, obstaclesIn, upgradeName } from './postgres/pod/major-upgrade.ts';
+import { upgradeName } from './postgres/pod/major-upgrade.ts';
 import { ownUser } from './redis/account.ts';
 import { tlsPort } from './redis/ports.ts';
 import { noPrimary } from './redis/primary/facts.ts';
@@ -98,9 +98,9 @@ const literals: Record<string, string[]> = {
     `[ -e ${postgres.restoredFile} ]`,
     `'${postgres.passedOver}'`,
     `OWNER app\n${postgresRole}\n`,
-    `'$quoted'\n${postgresRole}\n`,
-    `CREATE SUBSCRIPTION ${upgradeName}_`,
-    obstaclesIn,
+    postgresRole,
+    postgres.migrationLine,
+    `--slot=${upgradeName} `,
   ],
   'postgres/pod/restore.sh': [
     postgres.programs,
@@ -109,11 +109,6 @@ const literals: Record<string, string[]> = {
   ],
   'postgres/pod/pre-stop.sh': [postgres.programs, `--username=${ownRole} `],
   'postgres/pod/readiness.sh': [postgres.programs, `as ${ownRole} `, postgresRole, `'${upgradeName}%'`],
-  'postgres/pod/upgrade-finish.sh': [
-    `touch ${postgres.restartFile}\n`,
-    `exit ${changedCode}\n`,
-    `''${upgradeName}''`,
-  ],
   'redis/pod/start.sh': [
     `*'${passwordLine}'*`,
     `-p ${tlsPort} --tls --cacert ${redis.tlsFolder}/ca.crt`,

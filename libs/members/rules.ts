@@ -7,12 +7,14 @@ import type { MetricsSource } from './monitoring/source.ts';
 import type { Monitoring } from './monitoring/spec.ts';
 import type { Cluster, ClusterName } from './names.ts';
 import type { PvcSpec } from './objects/made-with.ts';
+import type { SourceTask } from './source/pod.ts';
 import type { Durability } from './spec/durability.ts';
 import type { ExternalAccess, ServiceAccess } from './spec/external-access.ts';
 import type { PodSpec } from './spec/pod.ts';
 import type { Versions } from './spec/version-support.ts';
 import type { StoredState } from './state.ts';
 import type { MemberTls } from './tls/certificates.ts';
+import type { World } from './world.ts';
 
 /**
  * The member definition: how to build and read the Kubernetes objects of a database's members. Operational logic
@@ -96,6 +98,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
     program?: string;
     /** What the source pod must know of the spec. No secrets. A change restarts that pod. */
     settings?(spec: Spec): Record<string, unknown>;
+    /** Work for that pod while it follows no source. The engine then observes it with `observeSourcePod`. */
+    ownTask?(world: World): SourceTask | undefined;
   };
   /** A new cluster starts from a backup of `spec.source`, which `copying.copy` takes with `access.foreign`. */
   copiesSource?: true;
@@ -259,6 +263,8 @@ export interface MemberProcess {
    * image. Omit it if `copying.settle` does everything.
    */
   restore?: string[];
+  /** An init container of another image, with the data volume. */
+  prepare?: { image: string; command: string[] };
   /** The `preStop` hook. */
   beforeEnd?: string[];
   /** The termination grace period. */

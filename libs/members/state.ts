@@ -38,6 +38,8 @@ const stateSchema = z.object({
   refusedConfig: z.object({ attempt: z.string(), why: z.string(), pod: z.string().optional() }).optional(),
   /** Scheduled time of the last requested backup, in Unix milliseconds. */
   backedUpAtMs: z.number().int().optional(),
+  /** Since then the log does not continue the earlier one, as after a major upgrade. */
+  newLogAtMs: z.number().int().optional(),
   /** When the last drill was requested. */
   drilledAtMs: z.number().int().optional(),
   /** The members were stopped on request, and have not all started since `startedAtMs`. */

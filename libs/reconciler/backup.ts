@@ -1,4 +1,5 @@
 import type { Readable } from 'node:stream';
+import type { ContentsDriver } from './contents.ts';
 import type { SourceDriver } from './source.ts';
 
 /**
@@ -63,6 +64,10 @@ export interface BackupDriver {
   log?: LogArchiving;
   /** Replication from `spec.source`. Loaded only by the pod that needs it. */
   source?(): Promise<SourceDriver>;
+  /** Reads the data for comparisons. Loaded only where one runs. */
+  contents?(): Promise<ContentsDriver>;
+  /** Whether a server of the version `running` can restore a backup of the version `taken`. By default it can. */
+  canRestore?(taken: string, running: string): boolean;
   /** For a backup that is one file in a format that other tools use: its name and integrity check. */
   file?: { name: string; check(): IntegrityCheck };
   /** Backup of selected databases in that format, and their restore into a running cluster. */
@@ -110,6 +115,8 @@ export interface BackupAccess {
   tls?: { authority: string; certificate: string; key: string } | undefined;
   /** Set if the host is that of `spec.source`. The password and the certificates then are from its Secret. */
   foreign?: { port: number; username: string | undefined } | undefined;
+  /** Where to connect for a member's port, from outside Kubernetes. Only `contents` must follow it. */
+  route?: ((host: string, port: number) => Promise<{ host: string; port: number }>) | undefined;
   signal: AbortSignal;
 }
 

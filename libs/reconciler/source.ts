@@ -1,4 +1,5 @@
 import type { BackupAccess, LogBlock, LogPosition } from './backup.ts';
+import type { Pair } from './contents.ts';
 
 /**
  * Replication from a database that runs elsewhere, for `spec.source`. This code runs in the pod `<cluster>-source`, so
@@ -16,7 +17,9 @@ export interface SourceServer {
   username: string | undefined;
   password: string | undefined;
   /** Without `authority`, the server's certificate must be from a public CA. */
-  tls: { authority: string | undefined } | undefined;
+  tls:
+    | { authority: string | undefined; mode?: 'verify-full' | 'verify-ca' | 'require' | undefined }
+    | undefined;
 }
 
 export interface SourceLink {
@@ -43,6 +46,8 @@ export interface SourceLink {
 
 /** What the plan tells the pod. */
 export interface SourceOrder {
+  /** When the phase began. */
+  sinceMs?: number;
   /** The DNS name of the primary, if the cluster has one. */
   primary?: string | undefined;
   /** The DNS names of all members. */
@@ -55,6 +60,8 @@ export interface SourceOrder {
   position?: string | undefined;
   /** What `demote` returned. The cluster may hold writes up to there that its source lacks. */
   demotedAt?: string | undefined;
+  /** The cluster took no writes before this demotion, so it has nothing to hand over. */
+  wasReadOnly?: true | undefined;
 }
 
 /**
@@ -66,8 +73,19 @@ export interface SourceSession {
   check(): Promise<SourceCheck>;
   /** Starts or repairs the copy and the replication, keeps the cluster read-only, and reports the lag. */
   follow(): Promise<Following>;
-  /** The differences between both sides. It is called when the cluster has caught up. */
-  compare(): Promise<string[]>;
+  /**
+   * Copies what replication leaves out, and returns the differences that only this engine can see. It runs before each use
+   * of `contents`. `isAtRest`: the source has stopped, and the cluster has caught up.
+   */
+  compare(isAtRest: boolean): Promise<string[]>;
+  /** Both sides, for the shared comparison. The signal closes them. */
+  contents?(isAtRest: boolean, signal: AbortSignal): Promise<Pair | undefined>;
+  /** What a user can do about a difference. */
+  remedy?: string;
+  /** What the promotion leaves behind, as of now. */
+  skipped?(): Promise<string[]>;
+  /** For standbys, as the last act before a planned promotion: why it is refused. See libs/members/source/handover.ts. */
+  claim?(): Promise<string | undefined>;
   /** Ends the replication, and resolves once the cluster takes writes. */
   detach(): Promise<void>;
   /**

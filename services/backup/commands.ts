@@ -180,7 +180,7 @@ async function sourceOf(signal: AbortSignal): Promise<undefined> {
   const { engine, kind, source, id, version, roomBytes, settings } = job;
   const driver = await (await backupDriverOf(engine)).source?.();
   if (!driver) throw new QuorateError('CONFIG_INVALID', `${engine} cannot follow a source`);
-  const { host, port = 0, tls, archive, standby: isStandby = false } = source;
+  const { host, port = 0, tls, tlsMode: mode, archive, standby: isStandby = false } = source;
   const place =
     archive &&
     (await placeOf({ ...archive, isEncrypted: archive.encryption !== undefined }, { followsRotation: true }));
@@ -193,7 +193,7 @@ async function sourceOf(signal: AbortSignal): Promise<undefined> {
       const { username, password, 'ca.crt': authority } = entriesIn(folders.source);
       return host === undefined
         ? undefined
-        : { host, port, username, password, tls: tls ? { authority } : undefined };
+        : { host, port, username, password, tls: tls ? { authority, mode } : undefined };
     },
     archive:
       place &&

@@ -1,8 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../libs/errors/catalogue.ts';
 import { sizeText } from '../../libs/members/backup/size.ts';
-import type { Order, SourceReport } from '../../libs/members/source/job.ts';
+import { awaiting, type Order, type SourceReport } from '../../libs/members/source/job.ts';
 import type { Following, SourceDriver, SourceLink, SourceSession } from '../../libs/reconciler/source.ts';
+import { type SourceComparison, sourceComparison, type Tending } from './source-comparison.ts';
 
 /** The loop of the pod `<cluster>-source`: it does the work of the ordered phase, and reports on it. */
 
@@ -27,24 +28,44 @@ export async function runSource({ driver, link, report }: Running): Promise<neve
     report({ ...found, phase: order.phase, sinceMs: order.sinceMs });
   };
   const progress = (activity: string): void =>
-    show(order.phase === 'Following' ? { activity, isCopying: true } : { ...findings, activity });
+    show(
+      ['Following', 'Draining'].includes(order.phase)
+        ? { activity, isCopying: true }
+        : { ...findings, activity },
+    );
   const session = driver.open(Object.assign(link, { progress }));
   const writes = writeWatch();
   const isReplaced = (): boolean => link.order().sinceMs !== order.sinceMs;
+  const { isStandby, signal } = link;
+  const working: Working = {
+    session,
+    writes,
+    show,
+    isStandby,
+    isReplaced,
+    signal,
+    comparison: sourceComparison(session),
+  };
   for (;;) {
+    // Each promotion compares anew. What a failed one has found is reported until it is mended.
+    if (isReplaced() && link.order().phase !== 'Following') working.comparison = sourceComparison(session);
     if (isReplaced()) findings = {};
     order = link.order();
     try {
       // A finished check is repeated, because the plan may read it much later.
-      if (!findings.isDone || order.phase === 'Checking')
-        show(await work(order, { session, writes, show, isStandby: link.isStandby }));
+      if (!findings.isDone || order.phase === 'Checking') show(await work(order, working));
     } catch (error) {
       link.signal.throwIfAborted();
       const trouble = messageOf(error).slice(0, maxCharacters);
       if (trouble !== findings.trouble) console.error(trouble);
-      show({ trouble, ...(findings.isCopying && { isCopying: true }) });
+      show({ trouble, comparedMs: findings.comparedMs, ...(findings.isCopying && { isCopying: true }) });
     }
-    const ticks = order.phase === 'Draining' && !findings.trouble ? 2 : order.phase === 'Checking' ? 60 : 20;
+    const ticks =
+      order.phase === 'Draining' && !findings.trouble && !findings.problems
+        ? 2
+        : order.phase === 'Checking'
+          ? 60
+          : 20;
     for (let tick = 0; tick < ticks && !isReplaced(); tick++)
       await sleep(50, undefined, { signal: link.signal });
   }
@@ -54,11 +75,14 @@ interface Working {
   session: SourceSession;
   writes: ReturnType<typeof writeWatch>;
   isStandby: boolean;
+  comparison: SourceComparison;
+  signal: AbortSignal;
+  isReplaced(): boolean;
   show(findings: Findings): void;
 }
 
 async function work({ phase }: Order, working: Working): Promise<Findings> {
-  const { session, writes } = working;
+  const { session } = working;
   const isDone = true;
   switch (phase) {
     case 'Checking': {
@@ -66,7 +90,7 @@ async function work({ phase }: Order, working: Working): Promise<Findings> {
       return { isDone, problems: shortened(problems), skipped: shortened(skipped) };
     }
     case 'Following':
-      return findingsOf(writes.see(await session.follow()));
+      return follow(working);
     case 'Draining':
       return drain(working);
     case 'Detaching':
@@ -81,24 +105,76 @@ async function work({ phase }: Order, working: Working): Promise<Findings> {
   }
 }
 
+async function look(working: Working): Promise<Following> {
+  const following = working.writes.see(await working.session.follow());
+  if (following.copying !== undefined) working.comparison = sourceComparison(working.session);
+  return following;
+}
+
+const isStreaming = ({ problems, trouble, isCopying }: Findings): boolean =>
+  !problems && !trouble && !isCopying;
+
+function tending(working: Working, show: (activity: string) => void): Tending {
+  const { isReplaced, writes, signal } = working;
+  async function tend(activity: string): Promise<boolean> {
+    const { problem, copying } = isReplaced()
+      ? ({ problem: 'the order has changed' } as Following)
+      : await look(working);
+    if (problem ?? copying) throw new Error(`the comparison has ended: ${problem ?? copying}`);
+    show(activity);
+    return writes.quietForMs() < quietMs;
+  }
+  return { tend, signal };
+}
+
+async function follow(working: Working): Promise<Findings> {
+  const found = findingsOf(await look(working));
+  const { comparison } = working;
+  if (!isStreaming(found) || comparison.differences.length === 0) return found;
+  const withDifferences = (): Findings =>
+    comparison.differences.length > 0 ? { ...found, problems: shortened(comparison.differences) } : found;
+  working.show(withDifferences());
+  await comparison.beforePause(tending(working, () => undefined));
+  return withDifferences();
+}
+
 /** Done once the source has stopped, the cluster has all of it, and both sides are equal. */
-async function drain({ session, writes, isStandby, show }: Working): Promise<Findings> {
-  const before = writes.see(await session.follow());
-  const found = findingsOf(before);
-  if (found.problems || found.trouble || found.isCopying) return found;
-  if (isStandby && before.isSourceWritable)
-    return { ...found, activity: 'the source takes writes: demote it' };
-  if (!isStandby && writes.quietForMs() < quietMs)
-    return { ...found, activity: 'the source takes writes: stop its clients' };
+async function drain(working: Working): Promise<Findings> {
+  const { session, writes, isStandby, show } = working;
+  const before = await look(working);
+  const { comparison } = working;
+  const found = { ...findingsOf(before), comparedMs: comparison.comparedMs };
+  if (!isStreaming(found)) return found;
+  const problems = (): Findings =>
+    comparison.differences.length > 0 ? { problems: shortened(comparison.differences) } : {};
+  const comparing = (activity = 'comparing both sides'): Findings => ({
+    ...found,
+    ...problems(),
+    activity,
+    isComparing: true,
+  });
+  const tended = tending(working, (activity) => show(comparing(activity)));
+  if (comparison.comparedMs === undefined) {
+    if (session.contents) show(comparing());
+    await comparison.beforePause(tended);
+    if (session.contents || comparison.comparedMs === undefined) return comparing();
+  }
+  if (isStandby && before.isSourceWritable) return { ...found, activity: awaiting.demotion };
+  if (!isStandby && writes.quietForMs() < quietMs) return { ...found, activity: awaiting.clients };
   if (!before.isCaughtUp) return { ...found, activity: 'waiting for zero lag' };
-  show({ ...found, activity: 'comparing both sides', isComparing: true });
-  const differences = await session.compare();
+  show(comparing());
+  const takeBack = await comparison.atRest(tended);
+  const skipped = session.skipped && shortened([...(await session.skipped()), ...comparison.skipped]);
   // A write during the comparison makes it worthless.
-  const after = writes.see(await session.follow());
-  if (after.position !== before.position || !after.isCaughtUp || (isStandby && after.isSourceWritable))
-    return { ...findingsOf(after), activity: 'the source was written to during the comparison' };
-  if (differences.length > 0) return { ...found, problems: shortened(differences) };
-  return { ...found, isDone: true, position: after.position, lastWriteMs: writes.lastMs() };
+  const after = await look(working);
+  if (after.position !== before.position || !after.isCaughtUp || (isStandby && after.isSourceWritable)) {
+    takeBack();
+    return { ...found, activity: 'the source was written to during the comparison' };
+  }
+  if (comparison.differences.length > 0) return { ...found, ...problems() };
+  const refusal = await session.claim?.();
+  if (refusal !== undefined) return { ...found, problems: [refusal] };
+  return { ...found, isDone: true, position: after.position, lastWriteMs: writes.lastMs(), skipped };
 }
 
 /** Notes when the source's position changes. */

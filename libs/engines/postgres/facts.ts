@@ -9,7 +9,13 @@ import type { SlotSync } from './slots.ts';
 /** The status of a PostgreSQL server. Omits values that change in steady state. Pure. */
 
 export type PostgresStatus = Answer<ServerFact>;
-export type PostgresFacts = Facts<PostgresStatus> & { poolers?: Answer<PoolerFact[]> };
+export type PostgresFacts = Facts<PostgresStatus> & {
+  poolers?: Answer<PoolerFact[]>;
+  /** For `quorate plan`, which runs before the primary reports them. */
+  upgradeBlockers?: UpgradeBlockers;
+};
+
+export type UpgradeBlockers = Required<Pick<ServerFact, 'obstacles' | 'physicalObstacles'>>;
 
 export interface Position {
   timeline: number;
@@ -63,9 +69,10 @@ export interface ServerFact {
   slotSync?: SlotSync;
   /** Settings that are pending a restart. */
   restartFor: string[];
-  /** Source of a major upgrade: what blocks the upgrade. */
+  /** Source of a major upgrade: what blocks logical replication, and what blocks pg_upgrade. */
   obstacles?: string[];
-  /** Target of a major upgrade: the number of tables left to copy. */
+  physicalObstacles?: string[];
+  /** Set on the target of a major upgrade. In the records of earlier releases, the number of tables left to copy. */
   uncopied?: number;
 }
 

@@ -5,6 +5,7 @@ import { backupDriver } from './backup/index.ts';
 import { connectPostgres } from './client/client.ts';
 import { example } from './example.ts';
 import type { PostgresFacts } from './facts.ts';
+import { observeUpgrade } from './observe-upgrade.ts';
 import { planner } from './planner.ts';
 import { observePoolers } from './pooler/observe.ts';
 import { postgresRules } from './rules.ts';
@@ -18,10 +19,15 @@ export const engine = defineEngine({
   client: timedClient(connectPostgres),
   credentials: 'password',
   checksDrift: true,
-  async observe(context, { observeMembers, isSimulated }): Promise<PostgresFacts> {
+  async observe(context, { observeMembers, connect, isSimulated }): Promise<PostgresFacts> {
     const log = observeArchiver(isSimulated ? undefined : pollArchiver, context);
     const facts = await observeMembers();
-    return { ...facts, ...(await observePoolers(context, facts, isSimulated)), log: await log };
+    return {
+      ...facts,
+      ...(await observePoolers(context, facts, isSimulated)),
+      ...(await observeUpgrade(context, facts, connect, isSimulated)),
+      log: await log,
+    };
   },
   look(defaults) {
     const poll = pollMembers({ ...defaults, watchesPrimary: true });
@@ -32,7 +38,7 @@ export const engine = defineEngine({
     return { ...poll, answers: (facts) => (isPaused(facts) ? undefined : poll.answers(facts)) };
   },
   steps: postgresSteps,
-  simulator: () => postgresSimulator(),
+  simulator: ({ facts }) => postgresSimulator({ blockers: facts.upgradeBlockers }),
   copying: backupDriver,
   example,
   shell: { script: script('libs/engines/postgres/pod/shell.sh') },

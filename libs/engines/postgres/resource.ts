@@ -10,8 +10,10 @@ import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
 import { pgHba } from './hba.ts';
+import { upgradeMethods } from './pod/major-upgrade.ts';
 import { pooler } from './pooler/spec.ts';
 import { setupFields } from './setup.ts';
+import { excluded } from './source/settings.ts';
 
 /** More replicas only slow down commits, which wait for a share of them. */
 export const maxMembers = 9;
@@ -65,7 +67,17 @@ const fields = z.object({
   pooler: pooler.optional(),
   tls,
   backup: continuousBackup.optional(),
-  source: standbySource.optional(),
+  source: standbySource
+    .safeExtend({ exclude: excluded.optional() })
+    .describe(standbySource.description ?? '')
+    .optional(),
+  majorUpgrade: z
+    .enum(upgradeMethods)
+    .optional()
+    .describe(
+      'How a new major version gets the data. logical, the default, pauses clients for seconds, and cannot copy everything. ' +
+        'pg_upgrade converts a replica, and pauses clients while it runs.',
+    ),
   pod: podSpec().optional(),
   preset,
   replaceAfter,

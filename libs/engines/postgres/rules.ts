@@ -10,12 +10,14 @@ import type { PostgresStatus } from './facts.ts';
 import { hbaLines } from './hba.ts';
 import { metrics } from './metrics.ts';
 import { clientPort, dataFolder, passwordFile, sourceFolder, tlsFolder } from './pod/files.ts';
+import { keepPrograms } from './pod/major-upgrade.ts';
 import { livenessProbe, preStop, readinessProbe } from './pod/probes.ts';
 import { asPostgres, startScript, unpack } from './pod/start.ts';
 import { tie } from './replication.ts';
 import { maxMembers, type PostgresSpec, postgresResource } from './resource.ts';
 import { standbyConninfo } from './source/conninfo.ts';
 import { sourceSettings } from './source/settings.ts';
+import { upgradeTask } from './source/upgrade-task.ts';
 import { postgresState } from './state.ts';
 
 /** Values of the role label, and suffixes of the Service names. */
@@ -23,9 +25,9 @@ export const roles = { primary: 'primary', replica: 'replica' };
 
 /**
  * How an empty volume is initialized: `first` creates an empty database, `later` clones the primary, and `successor`
- * subscribes to it for a major upgrade. `standby` clones `spec.source`.
+ * is the target of a major upgrade. For pg_upgrade, that needs `oldImage`. `standby` clones `spec.source`.
  */
-export type Start = 'first' | 'later' | 'successor' | 'standby';
+export type Start = 'first' | 'later' | 'successor' | 'standby' | { oldImage: string };
 
 /** Responds, and is not the target of an unfinished major upgrade. */
 const isMember = (report: PostgresStatus): report is Extract<PostgresStatus, { ok: true }> =>
@@ -54,7 +56,7 @@ export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   restoreLogin: `allow the role postgres to log in on the primary; the readiness probe then restores the role ${ownRole}. As any superuser, run: ALTER ROLE postgres LOGIN`,
   // The server itself reports which settings need a restart.
   takes: () => true,
-  source: { settings: sourceSettings },
+  source: { settings: sourceSettings, ownTask: upgradeTask },
   process,
 };
 
@@ -106,7 +108,10 @@ function process({ cluster, spec, start, template: { tls } }: NewMember<Postgres
     ...(host && isSecured && authority && { [sourceFolder]: authority }),
   };
   return {
-    command: ['sh', '-c', asPostgres, startScript, start],
+    command: ['sh', '-c', asPostgres, startScript, typeof start === 'object' ? 'successor' : start],
+    ...(typeof start === 'object' && {
+      prepare: { image: start.oldImage, command: ['sh', '-c', keepPrograms] },
+    }),
     variables: [
       // Lets psql connect to the local server.
       { name: 'PGHOST', value: dataFolder },

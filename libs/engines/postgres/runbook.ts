@@ -46,6 +46,7 @@ import {
   scalingOut,
   settingsReloaded,
 } from './situations/bootstrap.ts';
+import { formerLeaving, unsubscribing, upgradeSwitchover } from './situations/cutover.ts';
 import { rollingBack, versionRefused } from './situations/downgrade.ts';
 import { failingOver, leaderOutdated, switchingOver } from './situations/failover.ts';
 import { accountMissing, deposed, joining, syncStandbysChanged, unready } from './situations/replication.ts';
@@ -59,14 +60,7 @@ import {
   resyncingFromSource,
   supersededCauses,
 } from './situations/standby.ts';
-import {
-  formerLeaving,
-  unsubscribing,
-  upgradeSourceLines,
-  upgradeSwitchover,
-  upgradeTargetOutdated,
-  upgrading,
-} from './situations/upgrade.ts';
+import { upgradeSourceLines, upgradeTargetOutdated, upgrading } from './situations/upgrade.ts';
 import { sourceLines } from './source/mode.ts';
 import { statusOf } from './status.ts';
 import type { PostgresActions } from './steps/builder.ts';

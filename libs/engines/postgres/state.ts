@@ -1,16 +1,27 @@
 import { z } from 'zod';
 import type { StoredState as SharedNotes } from '../../members/index.ts';
 import { storedNumber } from '../../members/state.ts';
+import { upgradeMethods } from './pod/major-upgrade.ts';
 
 /** What PostgreSQL persists in the annotation `quorate.io/notes`, beside the shared fields. */
 export const postgresState = z.object({
-  /** In a major upgrade: the logical replica that will become the primary. It is not a member yet. */
+  /** In a major upgrade: the server that will become the primary. It is not a member yet. */
   successor: z
     .object({
       number: storedNumber,
       version: z.string(),
       /** The uid of the PVC of the primary that it subscribes to. */
       of: z.string(),
+      /** The order of the source pod. It compares in the phase Draining. Earlier releases copied without that pod. */
+      copy: z
+        .object({
+          method: z.enum(upgradeMethods),
+          phase: z.enum(['Following', 'Draining']),
+          sinceMs: z.number().int(),
+        })
+        .optional(),
+      /** The fence is proven. */
+      isFenced: z.literal(true).optional(),
       /** When the old primary was fenced. From then on, either may be the primary. */
       takingAtMs: z.number().int().optional(),
       /** When a switchover was last abandoned. */

@@ -23,9 +23,10 @@ import { isoSeconds } from './time-name.ts';
 
 export const archiverPodName = (cluster: string): string => `${cluster}-log`;
 
-/** A restore starts a new log history. So does a new encryption key, because a Restore has only its backup's key. */
-function lifeOf({ resource: { origin }, template: { backup } }: World): string {
-  const begun = origin && origin !== 'damaged' ? origin.restore.slice(0, 8) : 'first';
+/** A restore or a major upgrade starts a new log history. So does a new encryption key, because a Restore has only its backup's key. */
+function lifeOf({ resource: { origin }, template: { backup }, notes }: World): string {
+  const restored = origin && origin !== 'damaged' ? origin.restore.slice(0, 8) : 'first';
+  const begun = `${restored}${notes?.newLogAtMs?.toString(16) ?? ''}`;
   return backup?.encryption ? `${begun}${digest(backup.encryption).slice(0, 8)}` : begun;
 }
 

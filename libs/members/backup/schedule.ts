@@ -64,7 +64,8 @@ function dueBackup(
   const { origin, lastBackup } = resource;
   const restoredMs = origin && origin !== 'damaged' ? origin.askedAtMs : 0;
   // An archive that keeps breaking must not cause constant backups, whose load may be what breaks it.
-  const isFirst = askedMs === undefined || askedMs <= Math.max(scheduledMs, restoredMs);
+  const isFirst =
+    askedMs === undefined || askedMs <= Math.max(scheduledMs, restoredMs, notes?.newLogAtMs ?? 0);
   const isUnderWay = askedMs !== undefined && !(lastBackup && Date.parse(lastBackup.at) >= askedMs);
   return isFirst && !isUnderWay ? { dueMs, isExtra: true } : undefined;
 }

@@ -115,6 +115,7 @@ export function memberPod<Spec, Start>(
   const {
     command,
     restore,
+    prepare,
     variables: own = [],
     dataFolder,
     beforeEnd,
@@ -148,6 +149,16 @@ export function memberPod<Spec, Start>(
     // A proxy that runs as a native sidecar must be there for the download.
     ...(pod.initContainers ?? []).map(secured),
     ...metrics.initContainers.map(secured),
+    ...(prepare
+      ? [
+          secured({
+            name: 'prepare',
+            ...prepare,
+            volumeMounts: [data],
+            ...(pod.resources && { resources: pod.resources }),
+          }),
+        ]
+      : []),
     ...(beginning
       ? restoringContainers({
           engine: rules.name,

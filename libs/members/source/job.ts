@@ -38,6 +38,7 @@ export const order = z.object({
   mayDiscard: z.literal(true).optional(),
   position: z.string().optional(),
   demotedAt: z.string().optional(),
+  wasReadOnly: z.literal(true).optional(),
 });
 
 export type Order = z.infer<typeof order>;
@@ -49,6 +50,8 @@ export const sourceReport = order.pick({ phase: true, sinceMs: true }).extend({
   activity: z.string().optional(),
   isCopying: z.literal(true).optional(),
   isComparing: z.literal(true).optional(),
+  /** When the bulk of the data was found equal. From then on, the source may stop. */
+  comparedMs: z.number().optional(),
   /** They need a person. */
   problems: z.array(z.string()).optional(),
   /** The last error. The pod retries. */
@@ -61,5 +64,11 @@ export const sourceReport = order.pick({ phase: true, sinceMs: true }).extend({
   lastWriteMs: z.number().optional(),
   warning: z.string().optional(),
 });
+
+/** Activities that the CLI waits for. */
+export const awaiting = {
+  demotion: 'the source takes writes: demote it',
+  clients: 'the source takes writes: stop its clients',
+};
 
 export type SourceReport = z.infer<typeof sourceReport>;

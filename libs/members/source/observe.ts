@@ -6,7 +6,7 @@ import { answer } from '../facts/answer.ts';
 import type { Facts } from '../facts/facts.ts';
 import { madeForAnnotation } from '../objects/made-with.ts';
 import type { Rules } from '../rules.ts';
-import { orderAnnotation, sourcePodName, sourceReport } from './job.ts';
+import { type Order, orderAnnotation, type SourceReport, sourcePodName, sourceReport } from './job.ts';
 
 /** Reads the source pod of a cluster that has or had a source. A simulated pod is not queried. */
 export async function observeSource(
@@ -15,10 +15,19 @@ export async function observeSource(
   context: ObserveContext,
   isSimulated: boolean,
 ): Promise<Pick<Facts, 'source'>> {
-  const { key, kube, signal } = context;
   const isRecorded = resource?.notes.state === 'recorded' && resource.notes.notes.source !== undefined;
   const { source: asked } = (context.resource?.['spec'] ?? {}) as { source?: unknown };
-  if (!rules.source || (!asked && !isRecorded)) return {};
+  return rules.source && (asked || isRecorded)
+    ? observeSourcePod(context, isSimulated ? () => null : undefined)
+    : {};
+}
+
+/** `simulated` stands in for the report of a running pod. */
+export async function observeSourcePod(
+  context: ObserveContext,
+  simulated: ((order: Order) => SourceReport | null) | undefined,
+): Promise<Pick<Facts, 'source'>> {
+  const { key, kube, signal } = context;
   const source = await answer(async () => {
     const image = ownImage();
     const pod = await kube.get(resourceTypes.pod, key.namespace, sourcePodName(key.name), signal);
@@ -26,7 +35,11 @@ export async function observeSource(
     const fact = await readJobPod(pod, context);
     const { [madeForAnnotation]: madeFor = null, [orderAnnotation]: order = null } =
       pod.metadata.annotations ?? {};
-    const report = fact.ip === null || isSimulated ? null : await pollJobPod(fact.ip, sourceReport, signal);
+    const report = simulated
+      ? simulated(JSON.parse(order ?? '{}'))
+      : fact.ip === null
+        ? null
+        : await pollJobPod(fact.ip, sourceReport, signal);
     const lost = report === null && isOnLostNode(pod) && { isOnLostNode: true as const };
     return {
       pod: {

@@ -140,6 +140,7 @@ function demotion(world: World, notes: StoredState): Choice | undefined {
     sinceMs: nowMs,
     spec,
     ...(asked === 'discard' && { mayDiscard: true }),
+    ...(isReadOnly(source) && resource.rollout !== undefined && { wasReadOnly: true }),
   };
   const annotations = { [sourceResultAnnotation]: null, [commandAnnotations.promote]: null };
   const message = `demotion was requested: ${cluster.name} stops taking writes`;
@@ -237,11 +238,16 @@ function promotion(world: World, notes: StoredState): Choice | undefined {
   }
   if (report.problems?.length) return failed(`failed: ${report.problems.join('; ')}`);
   if (report.isDone) {
-    const { position: reached, lastWriteMs = source.sinceMs } = report;
+    const { position: reached, lastWriteMs = source.sinceMs, skipped } = report;
     const message = `${cluster.name} has all writes of ${sourceName(spec)}, up to ${reached}`;
-    return enter('Promoting', { ...source, phase: 'Detaching', position: reached, lastWriteMs }, message);
+    return enter(
+      'Promoting',
+      { ...source, phase: 'Detaching', position: reached, lastWriteMs, ...(skipped && { skipped }) },
+      message,
+    );
   }
-  const isLate = !report.isComparing && Math.abs(nowMs - source.sinceMs) > drainTimeoutMs;
+  const isLate =
+    !report.isComparing && Math.abs(nowMs - (report.comparedMs ?? source.sinceMs)) > drainTimeoutMs;
   return isLate
     ? failed(`failed after ${drainTimeoutMs / 60_000} minutes: ${report.trouble ?? report.activity}`)
     : undefined;

@@ -48,19 +48,42 @@ function orderOf(world: World): Order | undefined {
   if (!sourceIn(world) || isStopped(world) || resource.replacement) return undefined;
   if (!notes?.source)
     return hasBootstrapped(notes) ? undefined : { phase: 'Checking', sinceMs: 0, members: [] };
-  const { phase, sinceMs, isForced, mayDiscard, position, demotedAt } = notes.source;
+  const { phase, sinceMs, isForced, mayDiscard, position, demotedAt, wasReadOnly } = notes.source;
   if (!notes.formed || phase === 'Promoted') return undefined;
   const leading = pods.filter((pod) => leads(world, pod)).map(({ name }) => name);
   const number = memberNumber(cluster.name, notes.leader?.name ?? leading[0] ?? '');
   return {
-    ...{ phase, sinceMs, isForced, mayDiscard, position, demotedAt },
+    ...{ phase, sinceMs, isForced, mayDiscard, position, demotedAt, wasReadOnly },
     primary: number === undefined ? undefined : memberHost(cluster, number),
     members: memberNumbers(world).map((each) => memberHost(cluster, each)),
   };
 }
 
-function sourcePod(world: World, source: SourceSpec, order: Order, image: string): KubeObject {
-  const { rules, cluster, template, pods, spec } = world;
+/** The pod's work: for `spec.source`, or a copy within the cluster, as in a major upgrade. */
+export interface SourceTask extends Pick<SourceJob, 'source' | 'id' | 'version' | 'settings'> {
+  order: Order;
+}
+
+function taskOf(world: World): SourceTask | undefined {
+  const { rules, template, spec, resource } = world;
+  const [source, order] = [sourceIn(world), orderOf(world)];
+  if (!source || !order)
+    return isStopped(world) || resource.replacement ? undefined : rules.source?.ownTask?.(world);
+  return {
+    source,
+    order,
+    id: sourceId(world),
+    version: template.version,
+    settings: rules.source?.settings?.(spec) ?? {},
+  };
+}
+
+function sourcePod(
+  world: World,
+  { source, order, id, version, settings }: SourceTask,
+  image: string,
+): KubeObject {
+  const { rules, cluster, template, pods } = world;
   const { name, namespace } = cluster;
   const isCheck = order.phase === 'Checking';
   const tls = isCheck ? undefined : clientFiles(pods, template.tls?.clients?.own);
@@ -68,9 +91,7 @@ function sourcePod(world: World, source: SourceSpec, order: Order, image: string
     engine: rules.name,
     kind: rules.resource.kind,
     source: { ...source, port: source.port ?? template.ports.client },
-    id: sourceId(world),
-    version: template.version,
-    settings: rules.source?.settings?.(spec) ?? {},
+    ...{ id, version, settings },
     // Its text must not depend on the order of what was read.
     ...(tls && { tls: certificateFiles.parse(tls) }),
     ...(isCheck && { isCheck, roomBytes: amountOf(pvcSizeOf(template) ?? '') }),
@@ -96,8 +117,8 @@ function sourcePod(world: World, source: SourceSpec, order: Order, image: string
 }
 
 function wantedPod(world: World, { image }: SourcePodFact): KubeObject | undefined {
-  const [source, order] = [sourceIn(world), orderOf(world)];
-  return source && order && sourcePod(world, source, order, image);
+  const task = taskOf(world);
+  return task && sourcePod(world, task, image);
 }
 
 const isCurrent = (wanted: KubeObject | undefined, pod: NonNullable<SourcePodFact['pod']>): boolean =>
@@ -115,7 +136,13 @@ export function sourceSteps(world: World): Step[] {
   if (!pod) {
     const args: CreateObject | undefined = wanted && { type: 'pod', object: wanted };
     return args
-      ? [sharedStep('createPod', { ...own, why: `pod ${subject}: connects to spec.source`, args })]
+      ? [
+          sharedStep('createPod', {
+            ...own,
+            why: `pod ${subject}: ${orderOf(world) ? 'connects to spec.source' : 'copies and compares the data'}`,
+            args,
+          }),
+        ]
       : [];
   }
   if (pod.ownerUid !== world.cluster.uid) return [];
@@ -143,7 +170,7 @@ export function reportOf(world: World): Omit<SourceReport, 'phase' | 'sinceMs'> 
   const isPending = true;
   if (pod && pod.ownerUid !== world.cluster.uid)
     return { isPending, problems: [`pod ${name} does not belong to this cluster: delete or rename it`] };
-  const order = orderOf(world);
+  const order = taskOf(world)?.order;
   const isOwn = pod && source?.ok && isCurrent(wantedPod(world, source.value), pod);
   if (isOwn && report && report.phase === order?.phase && report.sinceMs === order.sinceMs) return report;
   if (pod?.trouble) return { isPending, trouble: `pod ${name}: ${pod.trouble}` };

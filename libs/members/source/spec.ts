@@ -20,6 +20,13 @@ const server = {
   tls: z.boolean().optional().describe("Connects with TLS, and verifies the source's certificate."),
 };
 
+const tlsMode = z
+  .enum(['verify-full', 'verify-ca', 'require'])
+  .optional()
+  .describe(
+    'With tls: verify-full (the default) checks the CA and the host name, verify-ca only the CA, and require neither.',
+  );
+
 /** For databases that are copied once. */
 export const copiedSource = z
   .object(server)
@@ -27,7 +34,7 @@ export const copiedSource = z
 
 /** For databases that replicate from their source. */
 export const followedSource = z
-  .object(server)
+  .object({ ...server, tlsMode })
   .describe('A database that a new cluster copies and then follows, read-only, until "quorate promote".');
 
 const archive = backupDestination
@@ -42,6 +49,7 @@ const archive = backupDestination
 const anySource = z.object({
   ...server,
   host: server.host.optional(),
+  tlsMode,
   standby: z
     .boolean()
     .optional()

@@ -16,7 +16,7 @@ export const sourceState = z.object({
   spec: storedSource,
   /** See `SourceLink`. It outlives the resource's uid, which changes when a deleted cluster returns from its PVCs. */
   id: z.string().optional(),
-  /** What the check said will not be copied. */
+  /** What is not copied, as of the check and then of the promotion. */
   skipped: z.array(z.string()).optional(),
   isForced: z.literal(true).optional(),
   mayDiscard: z.literal(true).optional(),
@@ -24,6 +24,8 @@ export const sourceState = z.object({
   position: z.string().optional(),
   /** The cluster's own last position, after a demotion. */
   demotedAt: z.string().optional(),
+  /** See `SourceOrder`. */
+  wasReadOnly: z.literal(true).optional(),
   /** When the source took its last write. */
   lastWriteMs: z.number().optional(),
   /** From then until this cluster took writes. */

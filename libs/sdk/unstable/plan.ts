@@ -13,6 +13,7 @@ export {
   repairOrRequest,
 } from '../../members/arbiter/classes.ts';
 export { passwordLine, passwordVariables } from '../../members/auth/password.ts';
+export { listed } from '../../members/contents/differences.ts';
 export { isFrozen, isStalling, whyUnfit, withDoubtfulDisks } from '../../members/disks/fence.ts';
 export { type DiskReading, diskErrorIn } from '../../members/disks/reading.ts';
 export { diskFaultOf } from '../../members/disks/state.ts';
@@ -46,12 +47,14 @@ export { scaleOutReverted } from '../../members/situations/quorum.ts';
 export { resizing } from '../../members/situations/rolling-update.ts';
 export { votersRecordedBy } from '../../members/situations/state.ts';
 export { awaitingClients } from '../../members/situations/tls.ts';
+export type { Order, SourceReport } from '../../members/source/job.ts';
+export { reportOf, type SourceTask } from '../../members/source/pod.ts';
 export { copiedSource } from '../../members/source/spec.ts';
 export { type Durability, isStrict } from '../../members/spec/durability.ts';
 export { password, replaceAfter, repository } from '../../members/spec/fields.ts';
 export { propertyLine, propertyProblem } from '../../members/spec/properties.ts';
 export { wholeVersion } from '../../members/spec/version-support.ts';
-export { compareVersions } from '../../members/spec/versions.ts';
+export { compareVersions, partsOf } from '../../members/spec/versions.ts';
 export { seedNumbers } from '../../members/state.ts';
 export type { Cause } from '../../members/status/degraded.ts';
 export { statusOf } from '../../members/status/status.ts';
@@ -63,9 +66,26 @@ export { certificateExpiredUnless } from '../../members/tls/expired.ts';
 export { modeOf, onlyTls, tlsIn, withoutUnusedTlsOption, withTlsMode } from '../../members/tls/modes.ts';
 export { amending, byName, highestNumber, memberNumbers, onlyIf, wantedNames } from '../../members/world.ts';
 export { acceptLossAnnotation } from '../../reconciler/blocked.ts';
+export type {
+  Checksum,
+  Contents,
+  ContentsDriver,
+  Inventory,
+  Pair,
+  Range,
+} from '../../reconciler/contents.ts';
 export type { ConditionType, Reason, ReplicationLink } from '../../reconciler/contract.ts';
+export { digest, sortedJson } from '../../reconciler/digest.ts';
 export type { Example } from '../../reconciler/example.ts';
 export type { Downloads, Servers } from '../../reconciler/local-programs.ts';
 export type { ReasonList } from '../../reconciler/reasons.ts';
 export type { Shell } from '../../reconciler/shell.ts';
+export type {
+  Following,
+  SourceCheck,
+  SourceDriver,
+  SourceLink,
+  SourceServer,
+  SourceSession,
+} from '../../reconciler/source.ts';
 export { type ActionTable, stepBuilder } from '../../reconciler/step.ts';

@@ -11,7 +11,12 @@ export {
 export { type DriftCheck, refusesPassword } from '../../members/client/drift.ts';
 export { expiring } from '../../members/client/expiring.ts';
 export { framesOf, openSocket } from '../../members/client/socket.ts';
+export { type Bounds, checksumOf, type Field, hashOf, splitByKey } from '../../members/contents/checksum.ts';
+export { oneReplicaSet, primaryAmong, routeTo } from '../../members/contents/hosts.ts';
 export type { SeededSimulator } from '../../members/simulator/forecast.ts';
 export type { Disk } from '../../members/simulator/node.ts';
+export { type ClaimToken, whyNotCurrent } from '../../members/source/handover.ts';
+export { observeSourcePod } from '../../members/source/observe.ts';
+export { sourceTls } from '../../members/source/tls.ts';
 export { sharedSteps } from '../../members/steps/table.ts';
 export { coarse, ofFiles } from '../../members/storage/measure.ts';

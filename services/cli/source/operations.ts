@@ -34,7 +34,7 @@ function request(command: 'promote' | 'demote', value: string, source?: SourceSp
       return {
         annotations: { [commandAnnotations[command]]: value, [sourceResultAnnotation]: null },
         ...(source && {
-          spec: { source: { archive: null, port: null, secret: null, tls: null, ...source } },
+          spec: { source: { archive: null, port: null, secret: null, tls: null, tlsMode: null, ...source } },
         }),
       };
     },

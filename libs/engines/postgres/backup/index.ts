@@ -6,6 +6,7 @@ import { messageOf } from '../../../errors/catalogue.ts';
 import type { MemberOptions } from '../../../members/auth/credentials.ts';
 import { countLasting } from '../../../members/backup/counts.ts';
 import type { BackupAccess, BackupDriver } from '../../../reconciler/backup.ts';
+import { partsOf } from '../../../sdk/plan.ts';
 import { connectPostgres, type PostgresServer } from '../client/client.ts';
 import { sqlRunner } from '../client/connection.ts';
 import { postgresError } from '../errors.ts';
@@ -51,6 +52,10 @@ export const backupDriver: BackupDriver = {
   log,
 
   source: async () => (await import('../source/index.ts')).sourceDriver,
+
+  contents: async () => (await import('../contents/index.ts')).contentsDriver,
+
+  canRestore: (taken, running) => partsOf(taken).major === partsOf(running).major,
 
   // See pod/own-data.sh for the second name.
   hasBegun: (folder) => ['db', 'db.own'].some((name) => existsSync(join(folder, name))),

@@ -88,11 +88,18 @@ const clientOf = (host: string, { password, tls, signal }: BackupAccess, more: o
     signal,
   );
 
+/** By host. After a major upgrade the Service leads to other WAL, a moment before this pod is replaced. */
+const systems = new Map<string, string | undefined>();
+
 /** Where to resume, according to the server's timeline history. `history` is set when a new timeline starts there. */
 async function resumePosition(source: Client, last: LogPosition | undefined) {
   const ask = async <Row extends object>(text: string): Promise<Row | undefined> =>
     (await source.query<Row>({ text, query_timeout: queryTimeoutMs } as QueryConfig)).rows[0];
-  const report = await ask<{ timeline: number; xlogpos: string }>('IDENTIFY_SYSTEM');
+  const report = await ask<{ timeline: number; xlogpos: string; systemid: string }>('IDENTIFY_SYSTEM');
+  const before = systems.get(source.host) ?? report?.systemid;
+  systems.set(source.host, report?.systemid);
+  if (last && before !== report?.systemid)
+    throw new QuorateError('LOG_INTERRUPTED', 'the primary has another system identifier');
   const present = { timeline: Number(report?.timeline), bytes: numberOf(report?.xlogpos ?? '0/0') };
   const read = async (timeline: number): Promise<Buffer> => {
     const found = await ask<{ content: Buffer | string }>(`TIMELINE_HISTORY ${timeline}`);

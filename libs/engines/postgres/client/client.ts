@@ -16,6 +16,7 @@ import {
 } from '../facts.ts';
 import {
   clientPort,
+  closedHbaRules,
   databaseFolder,
   hbaFile,
   hbaRules,
@@ -31,9 +32,11 @@ import { diskOf } from './disk-probe.ts';
 import { hasFreeSpace, volumeOf } from './disk-space.ts';
 import { driftCheck } from './drift.ts';
 import { escapeLiteral } from './driver.ts';
-import { type UpgradeAdmin, uncopiedOf, upgradeAdmin, upgradeBlockersOf } from './major-upgrade.ts';
+import { type UpgradeAdmin, upgradeAdmin, upgradeBlockersOf } from './major-upgrade.ts';
 import {
+  clientSessions,
   factOf,
+  isClosed,
   isDetached,
   type MemberStatus,
   positionOf,
@@ -178,10 +181,24 @@ export const connectPostgres: Connect = (ip, options) => {
       AND flush_lsn >= '${reached}') >= ${count}`);
   }
 
-  const confirmNothing = async (): Promise<string | undefined> =>
-    (await setSyncStandbys(fencingStandbys)) && (await isCommitHeld())
-      ? queryValue<string>('pg_current_wal_flush_lsn()')
-      : undefined;
+  const settingsText = (): Promise<string> => queryValue(`pg_read_file(${escapeLiteral(settingsFile)})`);
+
+  /** A commit that waits is replicated but not visible, and an asynchronous one does not wait. So the clients must go too. */
+  async function closeToClients(): Promise<boolean> {
+    await ask(`${write(hbaFile, closedHbaRules(await settingsText()))}; SELECT pg_reload_conf()`);
+    const endSessions = () =>
+      awaitTrue(`(SELECT count(pg_terminate_backend(pid)) = 0 FROM (${clientSessions}) AS each)`);
+    // A login that was under way has arrived by the second time.
+    if (
+      !(await endSessions()
+        .then(() => sleep(reloadMs / 2))
+        .then(endSessions))
+    )
+      return false;
+    // This flushes the asynchronous commits. The source pod goes on once it sees the fence, which also outlasts a restart.
+    await ask(`SET synchronous_commit = local; SELECT pg_logical_emit_message(true, 'quorate', '')`);
+    return (await setSyncStandbys(fencingStandbys)) && (await endSessions()) && isCommitHeld();
+  }
 
   const server: PostgresServer = {
     async look() {
@@ -192,8 +209,7 @@ export const connectPostgres: Connect = (ip, options) => {
           ? { ...report, lacksRoom: true }
           : report;
       // These take one query per database, so they run only during an upgrade.
-      if (report.obstacles) return { ...report, obstacles: await upgradeBlockersOf(ask) };
-      return report.uncopied === undefined ? report : { ...report, uncopied: await uncopiedOf(ask) };
+      return report.obstacles ? { ...report, ...(await upgradeBlockersOf(ask)) } : report;
     },
 
     volume: () => volumeOf(ask),
@@ -248,12 +264,15 @@ export const connectPostgres: Connect = (ip, options) => {
         await ask(
           `SET synchronous_commit = local; ${restoreRole(escapeLiteral(verifierOf(options.password ?? '')))}`,
         );
-      await reloadAccess(await queryValue<string>(`pg_read_file(${escapeLiteral(settingsFile)})`));
+      await reloadAccess(await settingsText());
       // The server's environment has the password, so it is in no statement.
       await ask(`COPY (SELECT 1) TO PROGRAM 'echo "${forAnyRole}$MEMBERS_PASSWORD" >${passwordFile}'`);
     },
 
-    confirmBy: async (confirming) => (await setSyncStandbys(confirming)) && isReplicated(confirming),
+    async confirmBy(confirming) {
+      if (await queryValue<boolean>(isClosed)) await reloadAccess(await settingsText());
+      return (await setSyncStandbys(confirming)) && isReplicated(confirming);
+    },
 
     async beginAnew(how, isRestarted) {
       await ask(write(resyncFile, how));
@@ -271,7 +290,7 @@ export const connectPostgres: Connect = (ip, options) => {
     },
 
     async configure(text, clientPassword) {
-      const before = await queryValue<string>(`pg_read_file(${escapeLiteral(settingsFile)})`);
+      const before = await settingsText();
       await ask(write(settingsFile, text));
       const [refused] = await ask<{ name: string | null; error: string }>(refusedSettings);
       if (refused) {
@@ -300,7 +319,7 @@ export const connectPostgres: Connect = (ip, options) => {
       hasReplayed: () => awaitTrue(isDetached, terminateBlockingQueries),
       restart: () => server.restart(),
     }),
-    ...upgradeAdmin(ask, awaitTrue, confirmNothing),
+    ...upgradeAdmin(ask, awaitTrue, closeToClients),
   };
   return server;
 };

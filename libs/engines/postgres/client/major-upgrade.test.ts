@@ -10,7 +10,7 @@ test('a failed disk space check blocks a major upgrade, but does not make the se
       if (text.startsWith('COPY')) throw postgresError('POSTGRES_REFUSED', reason);
       return text.includes('pg_database') ? [] : [{ most: '2560 MB', bytes: '1' }];
     };
-    return upgradeBlockersOf(ask as RunSql);
+    return upgradeBlockersOf(ask as RunSql).then(({ obstacles }) => obstacles);
   };
   assert.match(
     String(await without('exit code 4')),

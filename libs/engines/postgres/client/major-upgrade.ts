@@ -1,15 +1,17 @@
 import { messageOf } from '../../../errors/catalogue.ts';
 import { isPostgresError } from '../errors.ts';
+import type { UpgradeBlockers } from '../facts.ts';
 import { dataFolder, settingsFile } from '../pod/files.ts';
+import { maxDatabases, upgradeLine, upgradeName } from '../pod/major-upgrade.ts';
 import {
-  changedCode,
-  finalSyncScript,
-  maxDatabases,
+  byKind,
+  hasTables,
   obstaclesIn,
-  uncopiedIn,
-  upgradeLine,
-  upgradeName,
-} from '../pod/major-upgrade.ts';
+  type Skipped,
+  unloggedRows,
+  unreplicatedIn,
+} from '../source/catalog.ts';
+import { forgetting } from '../source/copy.ts';
 import type { RunSql } from './connection.ts';
 import { hasFreeSpace } from './disk-space.ts';
 import { escapeLiteral } from './driver.ts';
@@ -17,19 +19,16 @@ import { escapeLiteral } from './driver.ts';
 /** Operations on the source and the target of a major upgrade. */
 
 export interface UpgradeAdmin {
-  /** Fences the primary. Returns its flush LSN, or `undefined` if it may still acknowledge writes. */
-  confirmNothing(): Promise<string | undefined>;
+  upgradeBlockers(): Promise<UpgradeBlockers>;
+  /** Fences the primary, and ends its clients' sessions. Returns false if it may still acknowledge writes. */
+  closeToClients(): Promise<boolean>;
   /** Whether the upgrade target has confirmed this LSN. */
   hasPassedOn(location: string): Promise<boolean>;
-  /** Runs the final sync on the target. Returns false if the schema has changed during the upgrade. */
-  bringRest(): Promise<boolean>;
   /** Drops the target's subscriptions. */
   release(): Promise<void>;
   /** Drops the publications and slots of an abandoned upgrade. They would prevent a start with the old settings. */
   forgetSuccessor(): Promise<void>;
 }
-
-const exitedWith = (error: unknown, code: number): boolean => messageOf(error).includes(`exit code ${code}`);
 
 const databasesOf = async (ask: RunSql): Promise<string[]> =>
   (
@@ -46,7 +45,7 @@ async function diskSpaceProblem(ask: RunSql): Promise<string | undefined> {
   const most = `pg_size_bytes(substring(pg_read_file('${settingsFile}') FROM '${upgradeLine}: ([0-9]+MB)'))`;
   const [lacking] = await ask<{ most: string; bytes: string }>(
     `SELECT pg_size_pretty(${most}) AS most, (${most} - (SELECT sum(size) FROM pg_ls_waldir()))::bigint AS bytes
-      WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE starts_with(slot_name, '${upgradeName}'))`,
+      WHERE ${most} IS NOT NULL AND NOT EXISTS (SELECT FROM pg_replication_slots WHERE starts_with(slot_name, '${upgradeName}'))`,
   );
   if (!lacking) return undefined;
   try {
@@ -59,56 +58,56 @@ async function diskSpaceProblem(ask: RunSql): Promise<string | undefined> {
   }
 }
 
-/** What blocks a major upgrade of this server. */
-export async function upgradeBlockersOf(ask: RunSql): Promise<string[]> {
-  const found: string[] = [];
-  let filled = 0;
-  for (const database of await databasesOf(ask)) {
-    const [report] = await ask<{ hasTables: boolean; obstacles: string[] }>(obstaclesIn, database);
-    if (report?.hasTables) filled += 1;
-    found.push(...(report?.obstacles ?? []).sort().map((obstacle) => `database ${database}: ${obstacle}`));
+export async function upgradeBlockersOf(ask: RunSql): Promise<UpgradeBlockers> {
+  let [logical, unreplicated, filled]: [string[], Skipped[], number] = [[], [], 0];
+  for (const name of await databasesOf(ask)) {
+    const database = { run: <Row extends object>(text: string) => ask<Row>(text, name) };
+    if (await hasTables(database)) filled += 1;
+    logical = logical.concat(
+      (await obstaclesIn(database))
+        .sort()
+        .slice(0, 5)
+        .map((text) => `database ${name}: ${text}`),
+    );
+    unreplicated = unreplicated.concat(await unreplicatedIn(database));
   }
+  if (filled > maxDatabases)
+    logical.push(`${filled} databases have tables, and the limit is ${maxDatabases}`);
   const closed = await ask<{ name: string }>(
     `SELECT quote_ident(datname) AS name FROM pg_database WHERE NOT datallowconn AND datname <> 'template0' ORDER BY 1`,
   );
-  found.push(
-    ...closed.map(
+  const { unlogged = [], others = [] } = Object.groupBy(unreplicated, ({ what }) =>
+    what === unloggedRows ? 'unlogged' : 'others',
+  );
+  const ofBoth = [
+    (await diskSpaceProblem(ask)) ?? [],
+    closed.map(
       ({ name }) => `database ${name} cannot be read: ALTER DATABASE ${name} ALLOW_CONNECTIONS true`,
     ),
-  );
-  if (filled > maxDatabases) found.push(`${filled} databases have tables, and the limit is ${maxDatabases}`);
-  const full = await diskSpaceProblem(ask);
-  return full === undefined ? found : [full, ...found];
-}
-
-export async function uncopiedOf(ask: RunSql): Promise<number> {
-  let uncopied = 0;
-  for (const database of await databasesOf(ask))
-    uncopied += (await ask<{ left: number }>(uncopiedIn, database))[0]?.left ?? 0;
-  return uncopied;
+    byKind(unlogged).map((text) => `no replica has ${text}. Run TRUNCATE, or ALTER TABLE … SET LOGGED`),
+  ].flat();
+  return {
+    obstacles: [
+      ...ofBoth,
+      ...logical,
+      ...byKind(others).map((text) => `logical replication leaves out ${text}`),
+    ],
+    physicalObstacles: ofBoth,
+  };
 }
 
 export const upgradeAdmin = (
   ask: RunSql,
   isTrue: (expression: string) => Promise<boolean>,
-  confirmNothing: UpgradeAdmin['confirmNothing'],
+  closeToClients: UpgradeAdmin['closeToClients'],
 ): UpgradeAdmin => ({
-  confirmNothing,
+  closeToClients,
+  upgradeBlockers: () => upgradeBlockersOf(ask),
 
   hasPassedOn: (location) =>
-    isTrue(`(SELECT count(*) > 0 AND bool_and(active AND confirmed_flush_lsn >= ${escapeLiteral(location)})
+    isTrue(`(SELECT bool_and(active AND coalesce(confirmed_flush_lsn, restart_lsn) >= ${escapeLiteral(location)}) IS NOT false
       FROM pg_replication_slots WHERE starts_with(slot_name, '${upgradeName}'))
       AND NOT EXISTS (SELECT FROM pg_prepared_xacts)`),
-
-  async bringRest() {
-    try {
-      await ask(`COPY (SELECT 1) TO PROGRAM ${escapeLiteral(finalSyncScript)}`);
-      return true;
-    } catch (error) {
-      if (exitedWith(error, changedCode)) return false;
-      throw error;
-    }
-  },
 
   async forgetSuccessor() {
     for (const database of await databasesOf(ask))
@@ -119,14 +118,19 @@ export const upgradeAdmin = (
   },
 
   async release() {
-    // Makes a late final sync a no-op.
-    await ask(`COPY (SELECT 1) TO PROGRAM 'cd ${dataFolder} && { [ -e released ] || mv source released; }'`);
+    // From here on, a source pod with an outdated order changes nothing.
+    await ask(
+      `COPY (SELECT 1) TO PROGRAM 'cd ${dataFolder} && { [ -e released ] || mv source released; } && sync . && rm -rf old'`,
+    );
+    await ask('ALTER SYSTEM RESET wal_receiver_timeout');
+    await ask('SELECT pg_reload_conf()');
     for (const database of await databasesOf(ask)) {
       const found = await ask<{ name: string }>(
         `SELECT subname AS name FROM pg_subscription JOIN pg_database ON pg_database.oid = subdbid
           WHERE datname = current_database() AND starts_with(subname, '${upgradeName}')`,
         database,
       );
+      await ask(forgetting(database));
       for (const { name } of found) {
         // The publisher may be gone.
         await ask(`ALTER SUBSCRIPTION ${name} DISABLE`, database);

@@ -2,8 +2,22 @@ import { noAccess } from '../../../members/auth/users.ts';
 import { behindByName } from '../../../reconciler/lag.ts';
 import { forAnyRole, ownRole } from '../account.ts';
 import { archiverName } from '../backup/wal-files.ts';
-import { bytesOf, noStandbys, type Position, parseSyncStandbys, type ServerFact } from '../facts.ts';
-import { onlyTlsOptions, passwordFile, settingsFile } from '../pod/files.ts';
+import {
+  bytesOf,
+  fencingStandbys,
+  noStandbys,
+  type Position,
+  parseSyncStandbys,
+  type ServerFact,
+} from '../facts.ts';
+import {
+  closedRule,
+  hbaFile,
+  onlyTlsOptions,
+  passwordFile,
+  settingsFile,
+  upgradeTargetFile,
+} from '../pod/files.ts';
 import { upgradeLine, upgradeName } from '../pod/major-upgrade.ts';
 import { type SlotSync, slotSyncQuery } from '../slots.ts';
 import { setups } from './setup.ts';
@@ -51,6 +65,11 @@ export const visibleLocation =
 /** A setting of the databases that a promoted standby has made read-only. */
 export const supersededSetting = 'quorate.superseded';
 
+/** For the cutover of a major upgrade, the server refuses all clients. */
+export const isClosed = `position('${closedRule}' IN pg_read_file('${hbaFile}')) > 0`;
+
+export const clientSessions = `SELECT pid FROM pg_stat_activity WHERE backend_type = 'client backend' AND usename <> '${ownRole}'`;
+
 export const statusQuery = `SELECT json_build_object(
   'version', split_part(current_setting('server_version'), ' ', 1),
   'id', extract(epoch FROM pg_postmaster_start_time())::text,
@@ -64,16 +83,18 @@ export const statusQuery = `SELECT json_build_object(
     THEN json_build_object('timeline', ${timeline}, 'location', pg_last_wal_replay_lsn()) END,
   'confirming', current_setting('synchronous_standby_names'),
   'copies', (SELECT json_agg(application_name) FROM pg_stat_replication
-    WHERE state = 'streaming' AND application_name <> '${archiverName}'),
+    WHERE state = 'streaming' AND application_name NOT IN ('${archiverName}', '${upgradeName}')),
   'lagSeconds', (SELECT json_object_agg(application_name, extract(epoch FROM replay_lag)) FROM pg_stat_replication
-    WHERE state = 'streaming' AND application_name <> '${archiverName}' AND replay_lag IS NOT NULL),
+    WHERE state = 'streaming' AND application_name NOT IN ('${archiverName}', '${upgradeName}') AND replay_lag IS NOT NULL),
   'isAwaited', EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep'
     AND query_start < clock_timestamp() - interval '${timeoutSeconds} s'),
   'users', ${managedUsers},
   'databases', ${managedDatabases},
   'setups', ${setups},
   'isGiving', position('${upgradeLine}' IN pg_read_file('${settingsFile}')) > 0,
-  'isGetting', EXISTS (SELECT FROM pg_subscription WHERE starts_with(subname, '${upgradeName}')),
+  'isClosed', ${isClosed},
+  'isGetting', pg_read_file('${upgradeTargetFile}', 0, 0, true) IS NOT NULL
+    OR EXISTS (SELECT FROM pg_subscription WHERE starts_with(subname, '${upgradeName}')),
   'lacksAccount', NOT starts_with(pg_read_file('${passwordFile}'), '${forAnyRole}')
     OR current_user <> '${ownRole}' AND NOT pg_is_in_recovery(),
   'slots', (SELECT json_agg(slot_name ORDER BY slot_name) FROM pg_replication_slots
@@ -110,6 +131,7 @@ export interface MemberStatus
   setups: Record<string, string> | null;
   isGiving: boolean;
   isGetting: boolean;
+  isClosed: boolean;
   conninfo: string;
   position: { timeline: string; location: string | null } | null;
   confirming: string;
@@ -125,6 +147,7 @@ export function factOf(answer: MemberStatus): ServerFact {
   const {
     isGiving,
     isGetting,
+    isClosed: refusesClients,
     lagSeconds,
     lacksAccount,
     slots,
@@ -152,9 +175,11 @@ export function factOf(answer: MemberStatus): ServerFact {
     ...(isPrimary && outcomes && { setups: outcomes }),
     ...(isPrimary && slots && { slots }),
     ...(Object.values(slotSync).some(({ length }) => length > 0) && { slotSync }),
-    // Placeholders: the client fills them in per database.
+    // Whatever has closed it, the plan then opens it by setting the synchronous standbys.
+    ...(isPrimary && refusesClients && { confirming: fencingStandbys, isAwaited: true }),
+    // A placeholder: the client fills it in per database.
     ...(isPrimary && isGiving && { obstacles: [] }),
-    ...(isPrimary && isGetting && { uncopied: 0 }),
+    ...(isGetting && { uncopied: 0 }),
   };
 }
 

@@ -1,5 +1,6 @@
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
 import type { UserAdmin } from '../../../members/steps/users.ts';
+import { progressSetting } from '../source/copy.ts';
 import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
 import { replaceGrants } from './grants.ts';
@@ -11,7 +12,7 @@ const isKept = `line LIKE '${managedSetting}=%'`;
 /** The last applied version of each user, as JSON. */
 export const managedUsers = `(SELECT json_object_agg(rolname, split_part(line, '=', 2)) FROM pg_db_role_setting
   JOIN pg_roles ON oid = setrole, unnest(setconfig) AS line WHERE setdatabase = 0 AND ${isKept})`;
-export const managedDatabases = `(SELECT json_object_agg(datname, pg_get_userbyid(datdba)) FROM pg_db_role_setting
+export const managedDatabases = `(SELECT json_object_agg(datname, CASE line WHEN '${managedSetting}=migrated' THEN 'app' ELSE pg_get_userbyid(datdba) END) FROM pg_db_role_setting
   JOIN pg_database ON pg_database.oid = setdatabase, unnest(setconfig) AS line WHERE setrole = 0 AND ${isKept})`;
 
 /**
@@ -45,6 +46,11 @@ export const userAdmin = (run: RunSql, isTrue: (expression: string) => Promise<b
   async keepDatabase(name, owner) {
     const [database, role] = [escapeIdentifier(name), escapeIdentifier(owner)];
     const isThere = await isTrue(`EXISTS (SELECT FROM pg_database WHERE datname = ${escapeLiteral(name)})`);
+    // A database is listed for its grants too, and app is only the default owner.
+    const isMigrated = `EXISTS (SELECT FROM pg_db_role_setting JOIN pg_database ON pg_database.oid = setdatabase
+      WHERE datname = ${escapeLiteral(name)} AND setconfig::text LIKE '%${progressSetting}=%' AND '${managedSetting}=yes' <> ALL (setconfig))`;
+    if (owner === 'app' && (await isTrue(isMigrated)))
+      return void (await run(`ALTER DATABASE ${database} SET ${managedSetting} = 'migrated'`));
     await run(
       isThere ? `ALTER DATABASE ${database} OWNER TO ${role}` : `CREATE DATABASE ${database} OWNER ${role}`,
     );

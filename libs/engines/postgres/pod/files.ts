@@ -75,3 +75,15 @@ export const promotingLine = '# promotion of the standby is under way';
 
 /** In the config while a migration may create and replace databases. */
 export const migrationLine = '# read-only migration from spec.source';
+
+/** Marks the target of a major upgrade until the cutover. */
+export const upgradeTargetFile = `${dataFolder}/source`;
+
+/** See pod/note-errors.sh. */
+export const replicationErrorFile = `${dataFolder}/replication-error`;
+
+/** In pg_hba.conf during the cutover of a major upgrade. */
+export const closedRule = 'host all all all reject # cutover';
+
+export const closedHbaRules = (settings: string): string =>
+  hbaRules(settings).replace(/^host\w* replication .*\n/m, `$&${closedRule}\n`);

@@ -5,6 +5,7 @@
 # reset fails, and the change arrives from the primary.
 
 PATH="$(printf %s: /usr/lib/postgresql/*/bin)$PATH"
+[ ! -e /data/source ] || exit 1
 as() { role=$1; shift; psql --username="$role" --dbname=postgres --no-psqlrc --quiet --tuples-only --no-align "$@" 2>&1; }
 case $(as quorate-admin --command "SELECT (NOT pg_is_in_recovery() OR current_setting('restore_command') = 'false' OR
   EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming')) AND NOT EXISTS (SELECT FROM pg_subscription WHERE subname LIKE 'quorate_upgrade%') WHERE current_setting('is_superuser')::bool") in

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Run by COPY TO PROGRAM on the primary during a migration. Dumps the schema of the database $FROM, and loads it into $INTO if
+# Run by COPY TO PROGRAM on the primary during a logical copy. Dumps the schema of the database $FROM, and loads it into $INTO if
 # that is set. The file $RESULT then has "ok" and the schema's digest, or the error.
 
 set -u
@@ -12,9 +12,10 @@ load() {
     psql --dbname="$INTO" --no-psqlrc --quiet --set=ON_ERROR_STOP=1 --file="$RESULT.sql" >/dev/null
 }
 
-# $CLEAN is for a database that cannot be dropped.
-if pg_dump --dbname="$FROM" --no-password --schema-only --no-publications --no-subscriptions --no-tablespaces \
-  --lock-wait-timeout=30s ${CLEAN:+--clean --if-exists} --file="$RESULT.sql" 2>"$RESULT.log" &&
+# $EXCLUDED matches the lines of excluded extensions, and those of Quorate's own publication.
+# shellcheck disable=SC2086 # $OPTIONS has several words
+if pg_dump --dbname="$FROM" --no-password --lock-wait-timeout=30s $OPTIONS --file="$RESULT.sql" 2>"$RESULT.log" &&
+  LC_ALL=C sed -i -E "/$EXCLUDED/d" "$RESULT.sql" &&
   { [ -z "$INTO" ] || load 2>"$RESULT.log"; }; then
   # Comments name versions, and each dump has another \restrict key.
   echo "ok $(LC_ALL=C sed -E -e '/^(--.*)?$/d' -e '/^\\(un)?restrict /d' "$RESULT.sql" | sha256sum | cut -c 1-16)"

@@ -77,6 +77,10 @@ host replication postgres,quorate-admin all scram-sha-256'
 } | sed "s/^host /$host /" >/data/pg_hba.conf
 
 quoted=$(printf %s "$PASSWORD" | sed "s/'/''/g")
+own_role=$(cat <<SQL
+DO 'BEGIN CREATE ROLE "quorate-admin"; EXCEPTION WHEN duplicate_object THEN NULL; END'; ALTER ROLE "quorate-admin" SUPERUSER LOGIN REPLICATION CONNECTION LIMIT -1 VALID UNTIL 'infinity' PASSWORD '$MEMBERS_PASSWORD'; ALTER ROLE "quorate-admin" RESET ALL
+SQL
+)
 asks() { psql "$primary" --no-psqlrc --tuples-only --no-align --command "$1"; }
 
 # The designated primary of a standby is in recovery, and only it has a restore_command.
@@ -119,7 +123,7 @@ if [ "$1" = first ] && [ ! -e db ]; then
   postgres --single -D new postgres >/dev/null <<SQL
 CREATE ROLE app LOGIN PASSWORD '$quoted'
 CREATE DATABASE app OWNER app
-DO 'BEGIN CREATE ROLE "quorate-admin"; EXCEPTION WHEN duplicate_object THEN NULL; END'; ALTER ROLE "quorate-admin" SUPERUSER LOGIN REPLICATION CONNECTION LIMIT -1 VALID UNTIL 'infinity' PASSWORD '$MEMBERS_PASSWORD'; ALTER ROLE "quorate-admin" RESET ALL
+$own_role
 SQL
   sync -f .
   mv new db
@@ -164,7 +168,7 @@ if [ -e other-passwords ]; then
     -c log_statement=none -c log_min_duration_statement=-1 -c log_min_error_statement=panic postgres >/dev/null <<SQL
 ALTER ROLE postgres PASSWORD '$MEMBERS_PASSWORD'
 ALTER ROLE app PASSWORD '$quoted'
-DO 'BEGIN CREATE ROLE "quorate-admin"; EXCEPTION WHEN duplicate_object THEN NULL; END'; ALTER ROLE "quorate-admin" SUPERUSER LOGIN REPLICATION CONNECTION LIMIT -1 VALID UNTIL 'infinity' PASSWORD '$MEMBERS_PASSWORD'; ALTER ROLE "quorate-admin" RESET ALL
+$own_role
 SQL
   sync -f .
   rm -f other-passwords moment
@@ -286,26 +290,12 @@ resync() {
   rm -f /data/anew resync-source
 }
 
-begin_as_upgrade_target() {
-  rm -rf db source outdated
-  find_primary
-  make_new
-  clear_tablespaces
-  # There is nothing to lose yet.
-  trap 'exit 0' TERM INT
-  
-  
-. libs/engines/postgres/pod/upgrade-subscribe.sh
-
-  # shellcheck disable=SC2064 # on_end holds the code
-  trap "$on_end" TERM INT
-  sync -f .
-  mv new db
-}
+. libs/engines/postgres/pod/upgrade-target.sh
+. libs/engines/postgres/pod/note-errors.sh
 
 # Planned restarts happen in this loop, to avoid CrashLoopBackOff.
 while :; do
-  if [ "$1" = successor ] && { [ ! -e db ] || [ -e outdated ]; }; then begin_as_upgrade_target; fi
+  if [ "$1" = successor ] && [ ! -e released ]; then as_upgrade_target; fi
   if [ ! -e db ] || [ -e /data/anew ]; then resync; fi
   # Left by a killed server. No other server runs on this volume.
   rm -f db/postmaster.pid /data/again

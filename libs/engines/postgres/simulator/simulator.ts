@@ -5,7 +5,13 @@ import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
 import type { Disk } from '../../../members/simulator/node.ts';
 import type { Connect, PostgresServer } from '../client/client.ts';
 import { postgresError } from '../errors.ts';
-import { fencingStandbys, locationOf, noStandbys, type PostgresStatus, type ServerFact } from '../facts.ts';
+import {
+  fencingStandbys,
+  noStandbys,
+  type PostgresStatus,
+  type ServerFact,
+  type UpgradeBlockers,
+} from '../facts.ts';
 import { standbyLine } from '../pod/files.ts';
 import { upgradeLine } from '../pod/major-upgrade.ts';
 import { acceptedConnectionsOf, type Data, dataOf, isOnlyTls, type Server } from './server.ts';
@@ -39,6 +45,7 @@ interface SimulatorOptions {
   /** The member behind the primary Service. Defaults to the actual primary. */
   found?(): string | undefined;
   podOf?(name: string): KubeObject | undefined;
+  blockers?: UpgradeBlockers | undefined;
 }
 
 export function postgresSimulator({
@@ -46,11 +53,12 @@ export function postgresSimulator({
   isOpen = () => false,
   found,
   podOf = () => undefined,
+  blockers,
 }: SimulatorOptions = {}): PostgresSimulator {
   const servers = new Map<string, Server>();
   const confirmed = new Set<number>();
   const violations: string[] = [];
-  const obstacles: string[] = [];
+  const { obstacles = [], physicalObstacles = [] } = structuredClone(blockers) ?? {};
   let given = 0;
 
   const all = () => [...servers.values()];
@@ -145,9 +153,11 @@ export function postgresSimulator({
   function factOf(server: Server): ServerFact {
     const { data, id, isLinked, process, awaitedTicks } = server;
     const isPrimary = !data.isReplica;
-    const isGiving = podOf(process.name)?.metadata.annotations?.[configAnnotation]?.includes(upgradeLine);
+    // A forecast has no pods to ask.
+    const isGiving =
+      podOf(process.name)?.metadata.annotations?.[configAnnotation]?.includes(upgradeLine) ?? blockers;
     return {
-      ...(isPrimary && isGiving && { obstacles: [...obstacles] }),
+      ...(isPrimary && isGiving && { obstacles: [...obstacles], physicalObstacles }),
       ...(data.isGetting && { uncopied: 0 }),
       ...(data.isDesignated && { standby: { timeline: data.timeline } }),
       id,
@@ -272,16 +282,15 @@ export function postgresSimulator({
       async endUser(name) {
         delete (await at()).data.access.users[name];
       },
-      async confirmNothing() {
-        const { data } = await at();
-        data.confirming = fencingStandbys;
-        return locationOf(positionOf(data).bytes);
-      },
-      hasPassedOn: async () => all().some((each) => isUp(each) && each.data.isGetting),
-      async bringRest() {
+      upgradeBlockers: async () => ({ obstacles: [...obstacles], physicalObstacles }),
+
+      async closeToClients() {
+        (await at()).data.confirming = fencingStandbys;
         link();
-        return (await at()).data.isGetting;
+        return true;
       },
+
+      hasPassedOn: async () => all().some((each) => isUp(each) && each.data.isGetting),
       async forgetSuccessor() {
         await at();
       },

@@ -97,6 +97,8 @@ export const syncStandbysChanged: Situation<World> = {
   decide(world) {
     const { primary, template, notes } = world;
     if (!isRunningPrimary(primary) || !notes?.leader || partition.causes(world).length > 0) return undefined;
+    // The fence of a cutover stays until that has ended or is given up.
+    if (notes.successor?.takingAtMs !== undefined) return undefined;
     const names = streamingReplicas(world).map(({ name }) => name);
     const { confirming: present, standby } = primary.report;
     // A standby has no commits, but its promotion waits for the same replicas.

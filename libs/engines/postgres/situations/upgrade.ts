@@ -1,45 +1,55 @@
-import {
-  type Decided,
-  giveRole,
-  memberName,
-  recordState,
-  type Situation,
-  takeRole,
-} from '../../../members/index.ts';
+import { type Decided, memberName, recordState, type Situation } from '../../../members/index.ts';
 import { partsOf } from '../../../members/spec/versions.ts';
 import { deletions } from '../../../members/steps/deletions.ts';
 import { createMember, deletePod } from '../../../members/steps/plan.ts';
-import { keepPvc } from '../../../members/storage/keep-until.ts';
 import { highestNumber } from '../../../members/world.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
-import { isStrict } from '../../../sdk/plan.ts';
+import { reportOf } from '../../../sdk/plan.ts';
 import { maxSlotWalSize } from '../config.ts';
 import { formedLine } from '../pod/files.ts';
 import { logicalLine, upgradeLine } from '../pod/major-upgrade.ts';
-import { roles } from '../rules.ts';
 import { followsSource } from '../source/mode.ts';
+import type { State } from '../state.ts';
 import { postgresStep } from '../steps/builder.ts';
-import type { FinalSync } from '../steps/index.ts';
-import { leaderAt, processOf } from '../steps/plan.ts';
-import { isResponding, isRunningPrimary, type World } from '../topology.ts';
+import { processOf } from '../steps/plan.ts';
+import { isRunningPrimary, type Responding, type World } from '../topology.ts';
 
 /**
- * Major upgrade by logical replication. A member on the new version (the target) copies all data while the primary
- * still accepts writes. Then the primary is fenced, and the target runs a final sync and becomes primary. The old PVCs
- * are retained until the user deletes them.
+ * A major upgrade. A member on the new version (the target) gets all data while the primary still serves, and the source pod
+ * compares the two. cutover.ts then makes the target the primary. The old PVCs are retained until the user deletes them.
  */
 
-/** The longest time that writes are blocked during the switchover. */
-const switchoverTimeoutMs = 60_000;
-
-/** Backoff after a switchover has timed out. */
+/** Backoff after a cutover was given up. */
 const pauseMs = 10 * 60_000;
+
+const methodOf = ({ spec }: Pick<World, 'spec'>) => spec.majorUpgrade ?? 'logical';
+
+export const obstaclesOf = (world: Pick<World, 'spec' | 'primary'>): string[] | undefined =>
+  world.primary?.report?.[methodOf(world) === 'logical' ? 'obstacles' : 'physicalObstacles'];
+
+const costs = {
+  logical:
+    'by logical replication: it takes a rolling restart and one more volume, and clients pause for seconds',
+  pg_upgrade:
+    'by pg_upgrade: it takes one more volume, and clients pause while it runs, which grows with the number of tables',
+};
+
+/** Why the target is of no more use. An earlier release made one that cannot be compared. */
+export function whyOutdated(world: World): string | undefined {
+  const { notes, askedVersion, resource } = world;
+  const { version = '', of, copy } = notes?.successor ?? {};
+  if (majorOf(askedVersion) !== majorOf(version)) return `spec.version is now ${askedVersion}`;
+  if (notes?.leader?.claim !== of) return 'the primary has changed';
+  return resource.rollout === undefined || copy?.method === methodOf(world)
+    ? undefined
+    : 'the method has changed';
+}
 
 export const majorOf = (version: string): number => partsOf(version).major;
 
-/** Config lines that prepare the old members for logical replication. */
+/** Config lines that prepare the old members. */
 export function upgradeSourceLines(
-  { notes, pods, askedVersion, template, primary, isHeld }: Omit<World, 'keptLimits'>,
+  { notes, pods, askedVersion, template, primary, isHeld, spec }: Omit<World, 'keptLimits'>,
   sizes: readonly string[],
 ): string[] {
   if (!notes?.formed || (!notes.successor && majorOf(askedVersion) <= majorOf(template.version))) return [];
@@ -48,9 +58,9 @@ export function upgradeSourceLines(
   // Setting `wal_level` takes a restart, so skip it while the upgrade is blocked. Once set, keep it: reverting takes
   // another restart, and blockers can be intermittent.
   const isLogical =
-    notes.successor !== undefined ||
+    (notes.successor !== undefined && notes.successor.copy?.method !== 'pg_upgrade') ||
     pods.some(({ config }) => config?.includes(logicalLine)) ||
-    (!isHeld && primary?.report?.obstacles?.length === 0);
+    (!isHeld && methodOf({ spec }) === 'logical' && primary?.report?.obstacles?.length === 0);
   return [
     `${upgradeLine}: ${most}`,
     ...(isLogical ? [logicalLine] : []),
@@ -59,97 +69,10 @@ export function upgradeSourceLines(
   ];
 }
 
-const withoutTarget = ({ notes }: World) => {
+export const withoutTarget = ({ notes }: World) => {
   if (!notes) throw new Error('there is no stored state');
   const { successor: _successor, ...rest } = notes;
   return rest;
-};
-
-/** The new primary is still subscribed to the old one. Clients must not connect until that ends. */
-export const unsubscribing: Situation<World> = {
-  reason: 'Upgrading',
-  decide({ primary }) {
-    if (!isRunningPrimary(primary) || primary.report.uncopied === undefined) return undefined;
-    if (primary.report.uncopied > 0)
-      return { message: `${primary.name} is primary, but has not copied all tables`, requeueAfterMs: 1000 };
-    const why = `${primary.name} is primary; dropping the upgrade subscription`;
-    const step = postgresStep('release', { subject: primary.name, why, args: processOf(primary) });
-    return { message: why, steps: [step], requeueAfterMs: 50 };
-  },
-};
-
-/** Fences the primary, runs the final sync and switches over. */
-export const upgradeSwitchover: Situation<World> = {
-  reason: 'Upgrading',
-  decide(world) {
-    const { notes, primary, successor, servers, template, askedVersion, nowMs } = world;
-    const noted = notes?.successor;
-    if (noted?.takingAtMs === undefined || !notes?.leader) return undefined;
-    const isLate = Math.abs(nowMs - noted.takingAtMs) > switchoverTimeoutMs;
-    const isAsked = majorOf(askedVersion) === majorOf(noted.version);
-    if (
-      isLate ||
-      !isAsked ||
-      !isRunningPrimary(primary) ||
-      !isResponding(successor) ||
-      successor.report.uncopied !== 0
-    ) {
-      const { takingAtMs: _takingAtMs, ...waits } = noted;
-      const why = `${notes.leader.name} stays primary: cannot switch over to the upgrade target now`;
-      // A stalled reconcile that still tries to promote the target fails on the changed state.
-      const successor = { ...waits, ...(isLate && { triedAtMs: nowMs }) };
-      const steps = [recordState(world, { ...notes, successor }, why)];
-      return { message: why, steps, requeueAfterMs: 100 };
-    }
-    const why = `switchover from ${primary.name} to ${successor.name} on version ${noted.version}`;
-    const args: FinalSync = { ...processOf(successor), primary: processOf(primary) };
-    const { name, claim, timeline = 1 } = notes.leader;
-    const { upgradingFrom: _from, ...rest } = withoutTarget(world);
-    const after = {
-      ...rest,
-      version: noted.version,
-      leader: leaderAt(successor, 1),
-      before: {
-        members: servers.map(({ number }) => number),
-        version: template.version,
-        atMs: nowMs,
-        leader: { name, claim, timeline },
-      },
-    };
-    return {
-      message: why,
-      steps: [
-        postgresStep('bringRest', { subject: successor.name, why, args, disruptive: true }),
-        recordState(world, after, why),
-        // Until the switchover is recorded, the target finds the old primary through this label.
-        ...takeRole(world, roles.primary),
-        postgresStep('release', { subject: successor.name, why, args: processOf(successor) }),
-        ...(isStrict(world.spec) ? [] : giveRole(roles.primary, successor.pod)),
-      ],
-      requeueAfterMs: 50,
-    };
-  },
-};
-
-/** Stops the old version's members and retains their PVCs. */
-export const formerLeaving: Situation<World> = {
-  reason: 'Upgrading',
-  decide({ former, notes, primary }) {
-    const { pods, claims } = former;
-    // They hold the only complete copy until the switchover is final.
-    if (!isRunningPrimary(primary) || primary.report.uncopied !== undefined) return undefined;
-    const why = `it has the data of version ${notes?.before?.version}`;
-    const steps =
-      pods.length > 0
-        ? pods.filter(({ deleting }) => !deleting).map((pod) => deletePod(pod, `pod ${pod.name}: ${why}`))
-        : claims.filter(({ deleting }) => !deleting).map((claim) => keepPvc(claim, null, why, true));
-    if (steps.length === 0) return undefined;
-    return {
-      message: "stopping the old version's members and retaining their PVCs",
-      steps,
-      requeueAfterMs: 300,
-    };
-  },
 };
 
 /**
@@ -174,17 +97,18 @@ function withOtherImage(world: World): Decided | undefined {
 export const upgradeTargetOutdated: Situation<World> = {
   reason: 'Upgrading',
   decide(world) {
-    const { notes, askedVersion, successor, primary } = world;
+    const { notes, facts, successor, primary } = world;
     const noted = notes?.successor;
     if (!noted || !notes) return undefined;
-    const isAsked = majorOf(askedVersion) === majorOf(noted.version);
-    if (isAsked && notes.leader?.claim === noted.of) return withOtherImage(world);
-    const why = isAsked ? 'the primary has changed' : `spec.version is now ${askedVersion}`;
+    const why = whyOutdated(world);
+    if (why === undefined) return withOtherImage(world);
+    // It would create its slots again.
+    const isCopied = noted.copy && facts.source?.ok && facts.source.value.pod?.ownerUid === world.cluster.uid;
     const { pod, claim } = successor ?? {};
     const steps = [
       ...(pod && !pod.deleting ? deletions({ type: 'pod', objects: [pod] }, why) : []),
       ...(claim && !claim.deleting ? deletions({ type: 'claim', objects: [claim] }, why) : []),
-      ...(pod || claim || !isRunningPrimary(primary)
+      ...(pod || claim || isCopied || !isRunningPrimary(primary)
         ? []
         : [
             postgresStep('forgetSuccessor', { subject: primary.name, why, args: processOf(primary) }),
@@ -216,27 +140,36 @@ export const upgrading: Situation<World> = {
     const { notes, primary, successor, askedVersion, template } = world;
     if (majorOf(askedVersion) <= majorOf(template.version) || !notes?.leader) return undefined;
     if (!isRunningPrimary(primary)) return undefined;
-    if (followsSource(world))
+    if (followsSource(world) || notes.source?.phase === 'CleaningUp')
       return refused(
         'the cluster follows spec.source',
         'revert spec.version, and upgrade after the promotion',
       );
     if (!template.claim)
       return refused('the members have no PVCs', 'revert spec.version, and restore a backup');
-    if (template.backup?.continuous)
+    const isEarlier = world.resource.rollout === undefined;
+    if (isEarlier && template.backup?.continuous)
       return refused(
         'backup.continuous archives WAL, and another major version cannot continue that archive',
         'remove backup.continuous; after the upgrade, enable it again with a new destination in backup.to',
       );
-    const { obstacles } = primary.report;
+    const [obstacles, method] = [obstaclesOf(world), methodOf(world)];
+    const other =
+      primary.report.physicalObstacles?.length === 0
+        ? `set spec.majorUpgrade to pg_upgrade, to upgrade ${costs.pg_upgrade}; or `
+        : '';
     if (obstacles?.length)
-      return refused(obstacles.slice(0, 5).join('; '), 'fix each listed problem, or revert spec.version');
+      return refused(
+        obstacles.slice(0, 5).join('; '),
+        `${other}fix each listed problem, or revert spec.version`,
+      );
     if (!notes.successor) {
       const waits = { about: [primary.name], requeueAfterMs: 500 };
       if (!obstacles) return { message: `running the upgrade prechecks on ${primary.name}`, ...waits };
       const number = highestNumber(world) + 1;
-      const why = `${memberName(world.cluster.name, number)} will copy all data and become primary on version ${askedVersion}`;
-      const noted = { number, version: askedVersion, of: notes.leader.claim };
+      const why = `${memberName(world.cluster.name, number)} will copy all data and become primary on version ${askedVersion}${isEarlier ? '' : `, ${costs[method]}`}`;
+      const copy = { method, phase: 'Following', sinceMs: world.nowMs } as const;
+      const noted = { number, version: askedVersion, of: notes.leader.claim, ...(!isEarlier && { copy }) };
       const steps = [recordState(world, { ...notes, lastNumber: number, successor: noted }, why)];
       return { message: why, steps, requeueAfterMs: 100 };
     }
@@ -259,42 +192,78 @@ export const upgrading: Situation<World> = {
       return {
         message: `${name}: ${why}`,
         class: 'change',
-        steps: createMember(as, number, 'successor', why),
+        steps: createMember(
+          as,
+          number,
+          method === 'logical' ? 'successor' : { oldImage: template.imageOf(template.version) },
+          why,
+        ),
         requeueAfterMs: 500,
       };
     }
-    // The copy disrupts nothing, so it goes on outside the window. The switchover does not.
-    const waits = { about: [name], requeueAfterMs: 1000, class: 'change' as const };
-    const { pod, report } = successor;
-    if (!isResponding(successor) || report?.uncopied === undefined) {
-      if (pod.hindrance?.reason !== 'ContainerFailing')
-        return {
-          message: `${name} is copying the schema${pod.trouble ? ` (${pod.trouble})` : ''}`,
-          ...waits,
-        };
-      return refused(
-        `${name} cannot copy the data: ${pod.hindrance.words}`,
-        `see kubectl logs ${name}, or revert spec.version`,
-      );
-    }
-    if (report.uncopied > 0)
-      return { message: `${name} has ${report.uncopied} tables left to copy`, ...waits };
-    const againMs = (notes.successor.triedAtMs ?? 0) + pauseMs - world.nowMs;
-    if (againMs > 0)
-      return {
-        message: `switchover to ${name} timed out after ${switchoverTimeoutMs / 1000} s; retrying in ${Math.ceil(againMs / 60_000)} min`,
-        ...waits,
-        requeueAfterMs: againMs,
-      };
-    const why = `${name} has copied all tables; starting the switchover`;
-    const taking = { ...notes, successor: { ...notes.successor, takingAtMs: world.nowMs } };
-    return {
-      message: why,
-      steps: [
-        postgresStep('awaitPassedOn', { subject: primary.name, why, args: processOf(primary) }),
-        recordState(world, taking, why),
-      ],
-      requeueAfterMs: 50,
-    };
+    return copying(world, { ...notes, successor: notes.successor }, primary);
   },
 };
+
+export type Upgrading = State & Required<Pick<State, 'successor'>> & { successor: object };
+
+/** The copy and its comparison disrupt nothing, so they go on outside the window. The comparison begins in one, to be recent. */
+function copying(world: World, notes: Upgrading, primary: Responding): Decided {
+  const { successor, nowMs } = world;
+  const { name = '', pod, report } = successor ?? {};
+  const { copy, triedAtMs = 0 } = notes.successor;
+  const waits = (message: string): Decided => ({
+    message,
+    about: [name],
+    requeueAfterMs: 1000,
+    class: 'change',
+  });
+  const noting = (changed: Partial<Upgrading['successor']>, why: string) =>
+    recordState(world, { ...notes, successor: { ...notes.successor, ...changed } }, why);
+  if (report?.uncopied === undefined)
+    return pod?.hindrance?.reason === 'ContainerFailing'
+      ? refused(
+          `${name} cannot copy the data: ${pod.hindrance.words}`,
+          `see kubectl logs ${name}, or revert spec.version`,
+        )
+      : waits(
+          `${name} is copying the ${copy ? 'primary' : 'schema'}${pod?.trouble ? ` (${pod.trouble})` : ''}`,
+        );
+  if (report.uncopied > 0) return waits(`${name} has ${report.uncopied} tables left to copy`);
+  const { problems, trouble, activity, isCopying, isPending, comparedMs } = copy ? reportOf(world) : {};
+  if (problems?.length) {
+    const rule = 'a copy is compared before it serves';
+    return {
+      ...refused(`${name}: ${problems.join('; ')}`, 'fix that, or revert spec.version', rule),
+      class: 'change',
+      requeueAfterMs: 3000,
+    };
+  }
+  if (trouble || isCopying || isPending || (copy?.phase === 'Draining' && !comparedMs))
+    return waits(`${name}: ${trouble ?? activity}`);
+  const againMs = triedAtMs + pauseMs - nowMs;
+  if (againMs > 0) {
+    const ended = copy ? 'was given up' : 'timed out after 60 s';
+    return {
+      ...waits(`switchover to ${name} ${ended}; retrying in ${Math.ceil(againMs / 60_000)} min`),
+      requeueAfterMs: againMs,
+    };
+  }
+  if (copy?.phase === 'Following') {
+    const why = `${name} has all data; comparing it with ${primary.name}`;
+    return {
+      message: why,
+      steps: [noting({ copy: { ...copy, phase: 'Draining', sinceMs: nowMs } }, why)],
+      requeueAfterMs: 100,
+    };
+  }
+  const why = `${name} has copied all tables; starting the switchover`;
+  return {
+    message: why,
+    steps: [
+      postgresStep('awaitPassedOn', { subject: primary.name, why, args: processOf(primary) }),
+      noting({ takingAtMs: nowMs }, why),
+    ],
+    requeueAfterMs: 50,
+  };
+}

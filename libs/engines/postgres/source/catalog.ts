@@ -1,6 +1,7 @@
+import { listed } from '../../../sdk/plan.ts';
 import type { Database } from './connections.ts';
 
-/** What a migration reads from the source's catalogs. The queries run on PostgreSQL 10 and later. */
+/** What a logical copy reads from the source's catalogs. The queries run on PostgreSQL 10 and later. */
 
 export const relations = 'pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace';
 
@@ -25,6 +26,7 @@ export interface SourceDatabase {
   /** From PostgreSQL 15: `c` for libc, `i` for ICU, `b` for builtin, and the locale of the last two. */
   provider: string | null;
   locale: string | null;
+  tablespace: string;
 }
 
 /** Managed services keep these for themselves. */
@@ -35,12 +37,17 @@ export const databasesOf = (server: Database): Promise<SourceDatabase[]> =>
     `SELECT datname AS name, datallowconn AND has_database_privilege(oid, 'CONNECT') AS "isReadable", pg_get_userbyid(datdba) AS owner,
       pg_encoding_to_char(encoding) AS encoding, datcollate AS collate, datctype AS ctype,
       to_jsonb(each) ->> 'datlocprovider' AS provider,
-      coalesce(to_jsonb(each) ->> 'datlocale', to_jsonb(each) ->> 'daticulocale') AS locale
+      coalesce(to_jsonb(each) ->> 'datlocale', to_jsonb(each) ->> 'daticulocale') AS locale,
+      (SELECT spcname FROM pg_tablespace WHERE oid = dattablespace) AS tablespace
       FROM pg_database AS each WHERE datname NOT IN ('template0', 'template1') AND datname <> ALL ($1) ORDER BY datname`,
     [ofProviders],
   );
 
-export const textsOf = async (database: Database, query: string, values?: unknown[]): Promise<string[]> =>
+export const textsOf = async (
+  database: Pick<Database, 'run'>,
+  query: string,
+  values?: unknown[],
+): Promise<string[]> =>
   (await database.run<Record<string, string>>(query, values)).flatMap((row) => Object.values(row));
 
 /** The replicated tables that are not in this publication. */
@@ -53,22 +60,36 @@ export const unpublishedIn = (database: Database, publication: string): Promise<
     [publication],
   );
 
-export const hasTables = async (database: Database): Promise<boolean> =>
-  (await database.ask(`SELECT FROM ${relations} WHERE ${isReplicated} LIMIT 1`)).length > 0;
+export const hasTables = async (database: Pick<Database, 'run'>): Promise<boolean> =>
+  (await database.run(`SELECT FROM ${relations} WHERE ${isReplicated} LIMIT 1`)).length > 0;
 
 const about = (text: string, condition: string): string =>
   `SELECT format('${text}', ${relationName}, current_user) FROM ${relations} WHERE ${condition}`;
 
-/** What prevents the migration of a database, each with its remedy. */
-export const obstaclesIn = (database: Database): Promise<string[]> =>
+const identityIndex = `FROM pg_index WHERE indrelid = pg_class.oid AND indimmediate AND indisvalid
+  AND (relreplident = 'd' AND indisprimary OR relreplident = 'i' AND indisreplident)`;
+
+const lacksIdentity = `relreplident <> 'f' AND NOT EXISTS (SELECT ${identityIndex})`;
+
+const hasGeneratedIdentity = `current_setting('server_version_num')::int >= 180000 AND EXISTS (
+  SELECT FROM pg_attribute WHERE attrelid = pg_class.oid AND atthasdef AND to_jsonb(pg_attribute) ->> 'attgenerated' <> ''
+    AND (relreplident = 'f' OR EXISTS (SELECT ${identityIndex} AND attnum = ANY (indkey))))`;
+
+/** While such a table is published, its UPDATEs and DELETEs fail on the source. */
+export const isUnpublishable = `(${lacksIdentity} OR ${hasGeneratedIdentity})`;
+
+/** What prevents the logical copy of a database, each with its remedy. */
+export const obstaclesIn = (database: Pick<Database, 'run'>): Promise<string[]> =>
   textsOf(
     database,
     [
-      // Once such a table is published, its UPDATEs and DELETEs fail on the source.
       about(
-        '%s has no replica identity: add a primary key, or run ALTER TABLE %1$s REPLICA IDENTITY FULL',
-        `${isReplicated} AND relreplident <> 'f' AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = pg_class.oid
-          AND indimmediate AND indisvalid AND (relreplident = 'd' AND indisprimary OR relreplident = 'i' AND indisreplident))`,
+        '%s has no replica identity: add a primary key that is not deferrable, or run ALTER TABLE %1$s REPLICA IDENTITY FULL',
+        `${isReplicated} AND ${lacksIdentity}`,
+      ),
+      about(
+        '%s has a generated column in its replica identity: use a key without one',
+        `${isReplicated} AND ${hasGeneratedIdentity}`,
       ),
       `SELECT DISTINCT format('only the owner of a table can publish it: GRANT %I TO %I', pg_get_userbyid(relowner), current_user)
         FROM ${relations} WHERE ${isReplicated} AND NOT pg_has_role(relowner, 'USAGE')`,
@@ -86,20 +107,35 @@ export const obstaclesIn = (database: Database): Promise<string[]> =>
     ].join(' UNION ALL '),
   );
 
-/** What logical replication leaves out of a database. */
-export const skippedIn = (database: Database): Promise<string[]> =>
-  textsOf(
-    database,
+export interface Skipped {
+  what: string;
+  name: string;
+}
+
+export const unloggedRows = 'the rows of unlogged tables';
+
+const relationsAs = (what: string, condition: string): string =>
+  `SELECT '${what}', current_database() || '.' || ${relationName} FROM ${relations} WHERE ${condition} AND ${isUsers}`;
+
+/** The data of a database that logical replication leaves out. */
+export const unreplicatedIn = (database: Pick<Database, 'run'>): Promise<Skipped[]> =>
+  database.run(
     [
-      `SELECT 'its large objects' WHERE EXISTS (SELECT FROM pg_largeobject_metadata)`,
-      `SELECT format('the rows that the extension %s keeps in its own tables', extname) FROM pg_extension WHERE extconfig IS NOT NULL`,
-      about('the rows of the unlogged table %s', `relkind = 'r' AND relpersistence = 'u' AND ${isUsers}`),
-      about(
-        'the rows of %s: after the promotion, run REFRESH MATERIALIZED VIEW %1$s',
-        `relkind = 'm' AND ${isUsers}`,
+      `SELECT 'the large objects of databases' AS what, current_database()::text AS name WHERE EXISTS (SELECT FROM pg_largeobject_metadata)`,
+      `SELECT 'the rows that extensions keep in their own tables', current_database() || '.' || extname FROM pg_extension WHERE extconfig IS NOT NULL`,
+      relationsAs(
+        unloggedRows,
+        `CASE WHEN relkind = 'r' AND relpersistence = 'u' THEN pg_relation_size(pg_class.oid) > 0 END`,
       ),
-      `SELECT format('the publication %I', pubname) FROM pg_publication WHERE pubname !~ '^quorate_'`,
-      `SELECT format('the subscription %I', subname) FROM pg_subscription
-        WHERE subdbid = (SELECT oid FROM pg_database WHERE datname = current_database())`,
+      relationsAs(
+        'the rows of materialized views, until REFRESH MATERIALIZED VIEW',
+        `relkind = 'm' AND relispopulated`,
+      ),
     ].join(' UNION ALL '),
+  );
+
+/** One line for each kind, so that many of one kind hide no other. */
+export const byKind = (skipped: Skipped[]): string[] =>
+  [...Map.groupBy(skipped, ({ what }) => what)].map(
+    ([what, some]) => `${what}: ${listed(some.map(({ name }) => name).sort(), 330)}`,
   );

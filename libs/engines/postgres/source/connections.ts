@@ -3,9 +3,11 @@ import { dirname } from 'node:path';
 import type { Client, ClientConfig, QueryConfig } from 'pg';
 import { messageOf } from '../../../errors/catalogue.ts';
 import type { SourceLink, SourceServer } from '../../../reconciler/source.ts';
+import { type BackupAccess, sourceTls } from '../../../sdk/engine.ts';
 import { ownRole } from '../account.ts';
 import { tlsOptions } from '../client/connection.ts';
 import { driver, escapeLiteral } from '../client/driver.ts';
+import { clientSessions } from '../client/query.ts';
 import { clientPort } from '../pod/files.ts';
 
 /** The source pod's connections to both sides. They are reused, because it asks up to ten times a second. */
@@ -33,9 +35,10 @@ interface Connection {
   idle?: NodeJS.Timeout;
 }
 
-const [connectTimeoutMs, queryTimeoutMs, idleMs] = [3000, 10_000, 10_000];
+/** DROP DATABASE waits five seconds for other sessions to end. */
+const [connectTimeoutMs, queryTimeoutMs, idleMs] = [3000, 10_000, 3000];
 
-/** Both sides must print equal values as equal text, whatever their versions and settings. */
+/** Both sides must print equal values as equal text, whatever their versions and settings. These are set after the login, which leaves the defaults in `reset_val`. */
 const shared = {
   ...{
     search_path: 'pg_catalog',
@@ -55,7 +58,6 @@ const shared = {
 
 /** Statements and their parameters may hold passwords, and must reach neither a log nor a statistics view. */
 const own = {
-  ...shared,
   ...{
     synchronous_commit: 'on',
     log_statement: 'none',
@@ -71,21 +73,34 @@ const optionsOf = (settings: object): string =>
     .map(([name, value]) => `-c ${name}=${value}`)
     .join(' ');
 
-export function serverOf({ server }: SourceLink): SourceServer {
+const sharedSettings = `${Object.entries(shared)
+  .map(([name, value]) => `SET ${name} = '${value}'`)
+  .join('; ')};
+  SELECT set_config(name, '0', false) FROM pg_settings WHERE name IN ('jit', 'max_parallel_workers_per_gather')`;
+
+export function serverOf({ server, settings, access }: SourceLink): SourceServer {
   if (!server) throw new Error('spec.source has no host');
-  return server;
+  if (!settings['upgrade']) return server;
+  const { password, tls } = access();
+  return {
+    ...server,
+    username: ownRole,
+    password,
+    tls: tls && { authority: tls.authority, mode: 'verify-ca' },
+  };
 }
 
 /** The SQLSTATE, or the system's error code. */
 export const codeOf = (error: unknown): string => (error as { cause?: { code?: string } }).cause?.code ?? '';
 
-export function connect(link: SourceLink): Connections {
+/** Returns a function that makes a server of a config. The signal closes all connections. */
+export function openPool(signal: AbortSignal): (configOf: () => ClientConfig) => Server {
   const open = new Map<string, Connection>();
   const close = (key: string, client: Client): void => {
     if (open.get(key)?.client === client) open.delete(key);
     client.end().catch(() => undefined);
   };
-  link.signal.addEventListener('abort', () => {
+  signal.addEventListener('abort', () => {
     for (const [key, { client }] of open) close(key, client);
   });
 
@@ -95,13 +110,13 @@ export function connect(link: SourceLink): Connections {
       ...{ keepAlive: true, keepAliveInitialDelayMillis: 5000, ...config },
     });
     client.on('error', () => close(key, client));
-    const connection = { client, connected: client.connect() };
+    const connection = { client, connected: client.connect().then(() => client.query(sharedSettings)) };
     open.set(key, connection);
     return connection;
   }
 
   async function query<Row extends object>(config: ClientConfig, request: QueryConfig): Promise<Row[]> {
-    link.signal.throwIfAborted();
+    signal.throwIfAborted();
     const key = JSON.stringify([config.host, config.port, config.user, config.database]);
     const connection = open.get(key) ?? connectionTo(key, config);
     const { client, connected } = connection;
@@ -117,22 +132,30 @@ export function connect(link: SourceLink): Connections {
     }
   }
 
-  const serverWith =
-    (configOf: () => ClientConfig): Server =>
+  return (configOf) =>
     (database = 'postgres') => ({
       ask: (text, values = []) =>
         query({ ...configOf(), database }, { text, values, query_timeout: queryTimeoutMs } as QueryConfig),
       run: (text, values = []) => query({ ...configOf(), database }, { text, values }),
     });
+}
+
+export const memberConfig = (host: string, { password, tls }: BackupAccess): ClientConfig => ({
+  ...{ host, port: clientPort, user: ownRole, password, options: optionsOf(own) },
+  ...tlsOptions(tls && { authority: tls.authority, name: host }),
+});
+
+export function connect(link: SourceLink, signal = link.signal): Connections {
+  const serverWith = openPool(signal);
 
   function sourceConfig(): ClientConfig {
     const { host, port, username = 'postgres', password = '', tls } = serverOf(link);
     // See conninfo.ts: members verify the source in the same way.
-    const ssl = tls && { ca: tls.authority, ...(link.isStandby && { checkServerIdentity: () => undefined }) };
+    const ssl = tls && sourceTls({ ...tls, ...(link.isStandby && { mode: 'verify-ca' }) });
     const login = link.isStandby
       ? { user: ownRole, password: link.access().password }
       : { user: username, password };
-    return { host, port, ...login, ...(ssl && { ssl }), options: optionsOf(shared) };
+    return { host, port, ...login, ...(ssl && { ssl }) };
   }
 
   return {
@@ -140,11 +163,7 @@ export function connect(link: SourceLink): Connections {
     primary() {
       const { primary: host } = link.order();
       if (host === undefined) throw new Error('the cluster has no primary');
-      return serverWith(() => {
-        const { password, tls } = link.access();
-        const secured = tlsOptions(tls && { authority: tls.authority, name: host });
-        return { host, port: clientPort, user: ownRole, password, ...secured, options: optionsOf(own) };
-      });
+      return serverWith(() => memberConfig(host, link.access()));
     },
   };
 }
@@ -194,5 +213,4 @@ export async function alterSystem(member: Database, name: string, value: string 
 }
 
 /** A session keeps its database's settings from when it connected. */
-export const endClientSessions = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity
-  WHERE backend_type = 'client backend' AND usename <> '${ownRole}'`;
+export const endClientSessions = `SELECT pg_terminate_backend(pid) FROM (${clientSessions}) AS each`;

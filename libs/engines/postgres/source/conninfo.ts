@@ -19,7 +19,7 @@ export const standbyConninfo = (host: string, port: number, isSecured: boolean):
 export const temporaryFile = (name: string): string =>
   `${databaseFolder}/base/pgsql_tmp/pgsql_tmp_quorate_${name}`;
 
-/** Only the primary has it, and only until it restarts. See `admit` in migration.ts. */
+/** Only the primary has it, and only until it restarts. See `admit` in logical.ts. */
 export const migrationPasswordFile = temporaryFile('source');
 
 export const conninfoOf = (fields: Record<string, string | number>): string =>
@@ -36,7 +36,11 @@ export const migrationConninfo = (
     ...{ keepalives_idle: 10, keepalives_interval: 5, keepalives_count: 4 },
     // The copy must fail rather than omit rows, and must not be cancelled for its length.
     options: '-c row_security=off -c statement_timeout=0 -c idle_in_transaction_session_timeout=0',
-    ...(tls && { sslmode: 'verify-full', sslrootcert: sourceAuthorityFile }),
+    // With a CA file, libpq would verify in the mode require too.
+    ...(tls && {
+      sslmode: tls.mode ?? 'verify-full',
+      ...(tls.mode !== 'require' && { sslrootcert: sourceAuthorityFile }),
+    }),
   });
 
 export const passwordEntry = (password: string): string => `*:*:*:*:${password.replace(/[:\\]/g, '\\$&')}\n`;

@@ -1,70 +1,57 @@
 import { randomBytes } from 'node:crypto';
 import { script } from '../../../members/scripts/load.ts';
 import { partsOf } from '../../../members/spec/versions.ts';
-import { digest } from '../../../reconciler/digest.ts';
-import type { SourceLink } from '../../../reconciler/source.ts';
 import { escapeIdentifier, escapeLiteral } from '../client/driver.ts';
-import { hasTables, type SourceDatabase, textsOf, unpublishedIn } from './catalog.ts';
-import { type Database, rowOf, runProgram, type Server, serverOf } from './connections.ts';
+import { managedSetting } from '../client/users.ts';
+import { schemaDigest } from '../contents/inventory.ts';
+import {
+  hasTables,
+  isUnpublishable,
+  relationName,
+  relations,
+  type SourceDatabase,
+  textsOf,
+  unpublishedIn,
+} from './catalog.ts';
+import { type Database, rowOf, runProgram, serverOf } from './connections.ts';
 import { conninfoOf, migrationConninfo, shellWord, temporaryFile } from './conninfo.ts';
-import { copyAccess, renewingGrants } from './roles.ts';
+import {
+  assertIsTarget,
+  type Copy,
+  forgetting,
+  type Progress,
+  progressSetting,
+  publicationOf,
+  recording,
+  slotOf,
+} from './copy.ts';
+import { copyAccess, copyRoles, copyTablespaces, renewingGrants } from './roles.ts';
 
-/** The steps that migrate one database. Each can be repeated. */
-
-export interface Migration {
-  link: SourceLink;
-  source: Server;
-  target: Server;
-}
-
-/**
- * How far a database is. It is a setting of that database on the target, so it survives a failover. `loaded`: it has
- * the schema. `subscribed`, or `empty` if there are no tables: it follows. `promoted`: it belongs to its clients.
- */
-export interface Progress {
-  stage: 'loaded' | 'subscribed' | 'empty' | 'promoted';
-  /** The digest of the source's schema when it was copied. */
-  schema: string;
-}
-
-export const progressSetting = 'quorate.source';
-
-export async function progressOn(target: Database): Promise<Map<string, Progress>> {
-  const rows = await target.ask<{ name: string; line: string }>(
-    `SELECT datname AS name, split_part(line, '=', 2) AS line FROM pg_db_role_setting
-      JOIN pg_database ON pg_database.oid = setdatabase, unnest(setconfig) AS line
-      WHERE setrole = 0 AND starts_with(line, '${progressSetting}=')`,
-  );
-  return new Map(
-    rows.map(({ name, line }) => {
-      const [stage, schema = ''] = line.split(' ');
-      return [name, { stage: stage as Progress['stage'], schema }];
-    }),
-  );
-}
-
-export const recording = (name: string, { stage, schema }: Progress): string =>
-  `ALTER DATABASE ${escapeIdentifier(name)} SET ${progressSetting} = ${escapeLiteral(`${stage} ${schema}`)}`;
-
-export const publicationOf = ({ id }: SourceLink): string => `quorate_${id}`;
-
-/** Also the name of the subscription. */
-export const slotOf = (link: SourceLink, database: string): string =>
-  `${publicationOf(link)}_${digest(database).slice(0, 8)}`;
+/** The steps that copy one database. Each can be repeated. */
 
 const schemaScript = script('libs/engines/postgres/pod/source-schema.sh');
 
+/** Quorate connects to the first, and a session in the second would make CREATE DATABASE fail. Neither is dropped. */
+const isLasting = (name: string): boolean => ['postgres', 'template1'].includes(name);
+
 /** pg_dump runs on the primary, whose version can read any source. Returns the schema's digest, or the error. */
 export async function dumpSchema(
-  { link, target }: Migration,
+  { link, target, settings, isUpgrade }: Copy,
   name: string,
   isLoaded: boolean,
 ): Promise<{ schema: string } | { error: string }> {
   const result = temporaryFile(randomBytes(4).toString('hex'));
+  const options = [
+    ...(name === 'template1' ? [] : ['--schema-only']),
+    ...(isUpgrade ? [] : ['--no-publications --no-subscriptions --no-tablespaces']),
+    ...(isLasting(name) ? ['--clean --if-exists'] : []),
+  ];
+  const excluded = [publicationOf(link), ...(settings.exclude?.extensions ?? [])].join('|');
   const variables = {
     FROM: migrationConninfo(serverOf(link), name),
     INTO: isLoaded ? conninfoOf({ dbname: name }) : '',
-    CLEAN: name === 'postgres' ? 'yes' : '',
+    OPTIONS: options.join(' '),
+    EXCLUDED: `^(CREATE|ALTER|DROP|COMMENT ON) (EXTENSION|PUBLICATION) (IF (NOT )?EXISTS )?"?(${excluded})[" ;]`,
     RESULT: result,
   };
   const assignments = Object.entries(variables).map(([variable, value]) => `${variable}=${shellWord(value)}`);
@@ -88,54 +75,103 @@ function creation({ name, encoding, collate, ctype, provider, locale }: SourceDa
   return `CREATE DATABASE ${escapeIdentifier(name)} TEMPLATE template0 ${words.join(' ')}`;
 }
 
+/** What belongs to no database. Returns the roles that it has locked. */
+export async function copyGlobals(copy: Copy): Promise<string[]> {
+  const locked = await copyRoles(copy);
+  if (copy.isUpgrade)
+    await copyTablespaces(copy, (path) => runProgram(copy.target(), `mkdir -p ${shellWord(path)}`));
+  return locked;
+}
+
+/** Ends the replication of a database, and drops it on the target. */
+export async function dropDatabase(copy: Copy, name: string): Promise<void> {
+  const { link, source, target } = copy;
+  const isThere = (await target().ask('SELECT FROM pg_database WHERE datname = $1', [name])).length > 0;
+  await assertIsTarget(copy);
+  const subscriptions = isThere ? await unsubscribe(copy, name) : [];
+  // PostgreSQL names the slots of an unfinished first copy after the subscription.
+  const { system } = await rowOf<{ system: string }>(
+    target(),
+    'SELECT system_identifier::text AS system FROM pg_control_system()',
+  );
+  await dropSlots(
+    source(),
+    `slot_name ~ '^(${slotOf(link, name)}|pg_(${subscriptions.join('|')})_sync_[0-9]+_${system})$'`,
+  );
+  if (!isThere) return;
+  await target().run(`ALTER DATABASE ${escapeIdentifier(name)} IS_TEMPLATE false; ${forgetting(name)}`);
+  if (!isLasting(name)) await target().run(`DROP DATABASE ${escapeIdentifier(name)} WITH (FORCE)`);
+}
+
 /** Replaces the target's database with one that has the source's schema. Returns the error of the dump or the load. */
-export async function loadSchema(
-  migration: Migration,
-  database: SourceDatabase,
-): Promise<string | undefined> {
-  const { link, source, target } = migration;
-  const { name } = database;
-  const quoted = escapeIdentifier(name);
-  if ((await target().ask('SELECT FROM pg_database WHERE datname = $1', [name])).length > 0)
-    await unsubscribe(migration, name);
-  await dropSlots(source(), `slot_name = '${slotOf(link, name)}'`);
-  if (name !== 'postgres') {
-    await target().run(`DROP DATABASE IF EXISTS ${quoted} WITH (FORCE)`);
-    await target().run(creation(database));
-  }
-  const dumped = await dumpSchema(migration, name, true);
+export async function loadSchema(copy: Copy, database: SourceDatabase): Promise<string | undefined> {
+  const { target, isUpgrade } = copy;
+  const { name, tablespace } = database;
+  await dropDatabase(copy, name);
+  if (!isLasting(name))
+    await target().run(
+      `${creation(database)}${isUpgrade ? ` TABLESPACE ${escapeIdentifier(tablespace)}` : ''}`,
+    );
+  // From here on, the plan leaves its owner alone. It may have taken it a moment ago.
+  await target().run(
+    `ALTER DATABASE ${escapeIdentifier(name)} SET ${progressSetting} = ''; ALTER DATABASE ${escapeIdentifier(name)} RESET ${managedSetting}`,
+  );
+  const template = isUpgrade && name === 'postgres' && (await dumpSchema(copy, 'template1', true));
+  const dumped = template && 'error' in template ? template : await dumpSchema(copy, name, true);
   if ('error' in dumped) return dumped.error;
-  await copyAccess(source(), target(), name);
+  await copyAccess(copy, name);
+  const loaded = await schemaDigest(target(name));
+  await target().run(
+    [
+      ...(isUpgrade ? [] : await closing(copy, name)),
+      recording(name, { stage: 'loaded', ...dumped, loaded }),
+    ].join('; '),
+  );
+  return undefined;
+}
+
+/** Statements for the target of a migration, which has clients and a spec of its own. */
+async function closing({ source, target }: Copy, name: string): Promise<string[]> {
   const settings = [
     // The server's own setting ends when the promotion begins, and this one when the sequences are set.
     'default_transaction_read_only = on',
     // As after a restore, initSql does not run on data.
     ...((await hasTables(source(name))) ? [`quorate.initialized = 'yes'`] : []),
-  ].map((setting) => `ALTER DATABASE ${quoted} SET ${setting}`);
-  const renewing = await renewingGrants(target());
-  await target().run([...settings, ...renewing, recording(name, { stage: 'loaded', ...dumped })].join('; '));
-  return undefined;
+  ];
+  return [
+    ...settings.map((setting) => `ALTER DATABASE ${escapeIdentifier(name)} SET ${setting}`),
+    ...(await renewingGrants(target())),
+  ];
 }
 
-/** Each takes a lock until its transaction ends. */
-const tablesPerTransaction = 100;
+/** Takes the tables that have lost their replica identity out of the publication. Returns whether there were any. */
+export async function withdrawKeyless({ link, source }: Copy, name: string): Promise<boolean> {
+  const tables = await textsOf(
+    source(name),
+    `SELECT ${relationName} FROM ${relations} JOIN pg_publication_rel ON prrelid = pg_class.oid
+      JOIN pg_publication ON pg_publication.oid = prpubid WHERE pubname = $1 AND ${isUnpublishable}`,
+    [publicationOf(link)],
+  );
+  for (const table of tables)
+    await source(name).ask(`ALTER PUBLICATION ${publicationOf(link)} DROP TABLE ONLY ${table}`);
+  return tables.length > 0;
+}
 
 /** FOR ALL TABLES would need a superuser, and would break the UPDATEs of a later table without a key. */
 async function publish(database: Database, publication: string): Promise<void> {
   if ((await database.ask('SELECT FROM pg_publication WHERE pubname = $1', [publication])).length === 0)
     await database.ask(`CREATE PUBLICATION ${publication}`);
   const tables = (await unpublishedIn(database, publication)).map((table) => `ONLY ${table}`);
-  while (tables.length > 0)
-    await database.run(
-      `SET LOCAL lock_timeout = '10s'; ALTER PUBLICATION ${publication} ADD TABLE ${tables.splice(0, tablesPerTransaction).join(', ')}`,
-    );
+  // One lock at a time cannot deadlock with the users' DDL.
+  for (const table of tables)
+    await database.run(`SET LOCAL lock_timeout = '10s'; ALTER PUBLICATION ${publication} ADD TABLE ${table}`);
 }
 
-export async function subscribe(migration: Migration, name: string, { schema }: Progress): Promise<void> {
-  const { link, source, target } = migration;
+export async function subscribe(copy: Copy, name: string, progress: Progress): Promise<void> {
+  const { link, source, target } = copy;
   const [slot, publication] = [slotOf(link, name), publicationOf(link)];
   if (!(await hasTables(source(name))))
-    return void (await target().run(recording(name, { stage: 'empty', schema })));
+    return void (await target().run(recording(name, { ...progress, stage: 'empty' })));
   await publish(source(name), publication);
   await source(name).run(
     `SELECT pg_create_logical_replication_slot($1, 'pgoutput') WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = $1)`,
@@ -144,31 +180,37 @@ export async function subscribe(migration: Migration, name: string, { schema }: 
   const options = [
     'create_slot = false',
     // The source forgets what is confirmed, so the replicas must have it first. Otherwise a failover would lose it.
-    'synchronous_commit = on',
+    `synchronous_commit = ${copy.isUpgrade ? 'off' : 'on'}`,
     // As a table's owner, the worker would be subject to its row security policies.
     ...(partsOf(link.version).major >= 16 ? ['run_as_owner = true'] : []),
   ];
   const conninfo = escapeLiteral(migrationConninfo(serverOf(link), name));
   await target(name).run(
     `CREATE SUBSCRIPTION ${slot} CONNECTION ${conninfo} PUBLICATION ${publication} WITH (${options.join(', ')});
-    ${recording(name, { stage: 'subscribed', schema })}`,
+    ${recording(name, { ...progress, stage: 'subscribed' })}`,
   );
 }
 
-/** Needs no connection to the source, and leaves the slot there. */
-export async function unsubscribe({ link, target }: Migration, name: string): Promise<void> {
-  const slot = slotOf(link, name);
-  if ((await target().ask('SELECT FROM pg_subscription WHERE subname = $1', [slot])).length === 0) return;
+/** Needs no connection to the source, and leaves the slot there. An upgrade's dump has the users' subscriptions too. Returns the OIDs. */
+export async function unsubscribe({ link, target, isUpgrade }: Copy, database: string): Promise<number[]> {
+  const found = await target().ask<{ oid: number; name: string }>(
+    `SELECT oid, quote_ident(subname) AS name FROM pg_subscription
+      WHERE subdbid = (SELECT oid FROM pg_database WHERE datname = $1) AND (subname = $2 OR ${isUpgrade})`,
+    [database, slotOf(link, database)],
+  );
   // During the first copy, DROP would try to connect, and wait for a source that is gone.
   const changes = ['DISABLE', 'SET (slot_name = NONE)', `CONNECTION 'host=/nonexistent'`];
-  await target(name).run(changes.map((change) => `ALTER SUBSCRIPTION ${slot} ${change}`).join('; '));
-  await target(name).run(`DROP SUBSCRIPTION ${slot}`);
+  for (const { name } of found) {
+    await target(database).run(changes.map((change) => `ALTER SUBSCRIPTION ${name} ${change}`).join('; '));
+    await target(database).run(`DROP SUBSCRIPTION ${name}`);
+  }
+  return found.map(({ oid }) => oid);
 }
 
 /** A WAL sender whose subscriber is gone holds its slot until it times out. Throws while one does. */
 export async function releaseSlots(source: Database, condition: string): Promise<void> {
   await source.ask(
-    `SELECT pg_terminate_backend(active_pid) FROM pg_replication_slots WHERE active AND ${condition}`,
+    `SELECT pg_terminate_backend(active_pid), pg_sleep(0.2) FROM pg_replication_slots WHERE active AND ${condition}`,
   );
   const held = await textsOf(
     source,

@@ -1,8 +1,10 @@
 import type { SourceDriver } from '../../../reconciler/source.ts';
 import { migrationSession } from './migration.ts';
 import { standbySession } from './standby.ts';
+import { upgradeSession } from './upgrade.ts';
 
 /** A migration uses logical replication, and a standby streams WAL. */
 export const sourceDriver: SourceDriver = {
-  open: (link) => (link.isStandby ? standbySession(link) : migrationSession(link)),
+  open: (link) =>
+    (link.settings['upgrade'] ? upgradeSession : link.isStandby ? standbySession : migrationSession)(link),
 };

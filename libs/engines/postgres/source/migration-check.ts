@@ -1,7 +1,7 @@
 import { messageOf } from '../../../errors/catalogue.ts';
 import { partsOf } from '../../../members/spec/versions.ts';
 import type { SourceCheck, SourceLink } from '../../../reconciler/source.ts';
-import { databasesOf, hasTables, obstaclesIn, skippedIn } from './catalog.ts';
+import { byKind, databasesOf, hasTables, obstaclesIn, type Skipped, unreplicatedIn } from './catalog.ts';
 import { codeOf, rowOf, type Server, serverOf } from './connections.ts';
 import { skippedOfRoles } from './roles.ts';
 import { settingsSchema } from './settings.ts';
@@ -17,7 +17,6 @@ interface Found {
   user: string;
   freeSlots: number;
   freeSenders: number;
-  hasTablespaces: boolean;
 }
 
 /** Amazon RDS has a role in place of the attribute. */
@@ -26,8 +25,7 @@ const serverQuery = `SELECT current_setting('server_version_num')::int / 10000 A
   EXISTS (SELECT FROM pg_roles WHERE rolname = current_user AND (rolsuper OR rolreplication)
     OR rolname = 'rds_replication' AND pg_has_role(oid, 'USAGE')) AS "mayReplicate",
   current_setting('max_replication_slots')::int - (SELECT count(*)::int FROM pg_replication_slots) AS "freeSlots",
-  current_setting('max_wal_senders')::int - (SELECT count(*)::int FROM pg_stat_replication) AS "freeSenders",
-  EXISTS (SELECT FROM pg_tablespace WHERE spcname !~ '^pg_') AS "hasTablespaces"`;
+  current_setting('max_wal_senders')::int - (SELECT count(*)::int FROM pg_stat_replication) AS "freeSenders"`;
 
 /** The first copy takes this many more slots and WAL senders (`max_sync_workers_per_subscription`). */
 const copyWorkers = 2;
@@ -63,17 +61,13 @@ async function check(link: SourceLink, source: Server): Promise<SourceCheck> {
     ),
     ...when(!found.mayReplicate, `${user} may not replicate: ALTER ROLE ${user} REPLICATION`),
   ];
-  const skipped = when(found.hasTablespaces, 'tablespaces: their tables go into the default one');
+  const { maxDatabases, exclude } = settingsSchema.parse(link.settings);
   let [subscribed, bytes] = [0, 0];
-  for (const { name, isReadable, encoding, collate } of await databasesOf(source())) {
-    if (!isReadable) {
-      skipped.push(`database ${name}: ${user} may not connect to it`);
-      continue;
-    }
+  for (const { name, isReadable, encoding } of await databasesOf(source())) {
+    if (!isReadable || exclude?.databases?.includes(name)) continue;
     const database = source(name);
     const named = (texts: string[]): string[] => texts.map((text) => `database ${name}: ${text}`);
     problems.push(...named(await obstaclesIn(database)));
-    skipped.push(...named(await skippedIn(database)));
     if (!(await hasTables(database))) continue;
     subscribed += 1;
     const [size] = await database.run<{ bytes: string }>(
@@ -90,11 +84,7 @@ async function check(link: SourceLink, source: Server): Promise<SourceCheck> {
         ),
       ),
     );
-    skipped.push(
-      ...named(when(!/^C(\.utf-?8)?$/i.test(collate), `its locale ${collate}: text sorts as in C.UTF-8`)),
-    );
   }
-  const { maxDatabases } = settingsSchema.parse(link.settings);
   const needed = subscribed + copyWorkers;
   problems.push(
     ...when(
@@ -111,5 +101,34 @@ async function check(link: SourceLink, source: Server): Promise<SourceCheck> {
     ),
     ...roomProblems(bytes, link),
   );
-  return { problems, skipped: [...skipped, ...(await skippedOfRoles(source()))] };
+  return { problems, skipped: await skippedOf(link, source) };
+}
+
+const unmigrated = `SELECT 'publications' AS what, current_database() || '.' || pubname AS name FROM pg_publication WHERE pubname !~ '^quorate_'
+  UNION ALL SELECT 'subscriptions', current_database() || '.' || subname FROM pg_subscription
+    WHERE subdbid = (SELECT oid FROM pg_database WHERE datname = current_database())`;
+
+export async function skippedOf(link: SourceLink, source: Server): Promise<string[]> {
+  const { databases = [], extensions = [] } = settingsSchema.parse(link.settings).exclude ?? {};
+  let skipped: Skipped[] = [
+    ...[...databases, ...extensions].map((name) => ({ what: 'what source.exclude names', name })),
+    ...(await source().ask<Skipped>(
+      `SELECT 'tablespaces, whose tables go into the default one' AS what, spcname AS name FROM pg_tablespace WHERE spcname !~ '^pg_'`,
+    )),
+  ];
+  for (const { name, isReadable, collate } of await databasesOf(source())) {
+    if (databases.includes(name)) continue;
+    if (!isReadable) skipped.push({ what: "databases that the source's user may not connect to", name });
+    else
+      skipped = skipped.concat(
+        await unreplicatedIn(source(name)),
+        await source(name).run<Skipped>(unmigrated),
+      );
+    if (name === 'postgres' && !/^C(\.utf-?8)?$/i.test(collate) && (await hasTables(source())))
+      skipped.push({
+        what: 'the locale of the database postgres, whose text sorts as in C.UTF-8',
+        name: collate,
+      });
+  }
+  return byKind([...skipped, ...(await skippedOfRoles(source()))]);
 }

@@ -5,22 +5,15 @@ import { migrationLine, settingsFile } from '../pod/files.ts';
 import { databasesOf, textsOf } from './catalog.ts';
 import { alterSystem, endClientSessions, rowOf, runProgram, type Server } from './connections.ts';
 import { migrationPasswordFile } from './conninfo.ts';
-import {
-  dropSlots,
-  type Migration,
-  progressOn,
-  publicationOf,
-  recording,
-  releaseSlots,
-  unsubscribe,
-} from './database.ts';
+import { type Copy, progressOn, publicationOf, recording } from './copy.ts';
+import { dropSlots, releaseSlots, unsubscribe } from './database.ts';
 import { advanceSequences, copySequences } from './sequences.ts';
 
 /** The end of a migration, on the cluster and on the source. */
 
 const [reloadAttempts, reloadPollMs] = [200, 50];
 
-export async function detachTarget(migration: Migration): Promise<void> {
+export async function detachTarget(migration: Copy): Promise<void> {
   const { link, source, target } = migration;
   // Once clients write to a database, its sequences must not be set again.
   const names = [...(await progressOn(target()))]

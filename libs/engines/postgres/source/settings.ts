@@ -1,14 +1,52 @@
 import { z } from 'zod';
 import { limits } from '../config.ts';
+import { upgradeMethods } from '../pod/major-upgrade.ts';
 import type { PostgresSpec } from '../resource.ts';
 
 /** What the source pod must know of the spec. Pure. */
+
+export const excluded = z
+  .object({
+    databases: z.array(z.string().min(1).max(63)).optional().describe('Databases that are not copied.'),
+    extensions: z
+      .array(z.string().regex(/^[\w-]{1,63}$/, 'must be the name of an extension'))
+      .optional()
+      .describe('Extensions that are not created. Nothing else may depend on them.'),
+  })
+  .describe('What a migration leaves out.');
+
+/** Settings that change the result of a statement. */
+export const resultSettings = [
+  ...[
+    'TimeZone',
+    'DateStyle',
+    'IntervalStyle',
+    'default_text_search_config',
+    'search_path',
+    'lc_monetary',
+    'lc_numeric',
+    'lc_time',
+  ],
+  ...[
+    'standard_conforming_strings',
+    'bytea_output',
+    'default_transaction_isolation',
+    'transform_null_equals',
+    'array_nulls',
+    'xmloption',
+  ],
+];
 
 export const settingsSchema = z.object({
   /** A standby needs at least its source's values. */
   limits: z.record(z.string(), z.number()),
   /** How many databases a migration can subscribe to. */
   maxDatabases: z.number(),
+  /** The settings that change results, and that `spec.config` sets. In lower case. */
+  configured: z.array(z.string()).optional(),
+  exclude: excluded.optional(),
+  /** The pod works for a major upgrade by this method. */
+  upgrade: z.enum(upgradeMethods).optional(),
 });
 
 export type SourceSettings = z.infer<typeof settingsSchema>;
@@ -23,11 +61,14 @@ const workerLimits = {
 /** One for the launcher, and one to copy tables. */
 const reservedWorkers = 2;
 
-export function sourceSettings({ config = {} }: PostgresSpec): SourceSettings {
+export function sourceSettings({ config = {}, source }: PostgresSpec): SourceSettings {
   const given = new Map(Object.entries(config).map(([name, value]) => [name.toLowerCase(), Number(value)]));
   const inForce = (defaults: Record<string, number>): [string, number][] =>
     Object.entries(defaults).map(([name, usual]) => [name, given.get(name) || usual]);
+  const configured = resultSettings.map((name) => name.toLowerCase()).filter((name) => given.has(name));
   return {
+    ...(configured.length > 0 && { configured }),
+    ...(source?.exclude && { exclude: source.exclude }),
     limits: Object.fromEntries(inForce(limits)),
     maxDatabases: Math.min(...inForce(workerLimits).map(([, value]) => value)) - reservedWorkers,
   };

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../errors/catalogue.ts';
 import type { Following, SourceLink, SourceSession } from '../../../reconciler/source.ts';
+import { whyNotCurrent } from '../../../sdk/engine.ts';
 import { escapeIdentifier } from '../client/driver.ts';
 import { supersededSetting } from '../client/query.ts';
 import {
@@ -23,6 +24,7 @@ import {
   writeFile,
 } from './connections.ts';
 import { standbyConninfo } from './conninfo.ts';
+import { leaveToken, tokenAt } from './handover.ts';
 import { courseOf, formatPosition, includes, parsePosition } from './history.ts';
 import { type Side, sideOf } from './side.ts';
 import { checkStandby } from './standby-check.ts';
@@ -93,6 +95,8 @@ export function standbySession(link: SourceLink): SourceSession {
 
   async function repair(member: Database, own: Side, other: Side): Promise<Partial<Following>> {
     const { demotedAt = '', mayDiscard = false } = link.order();
+    // After a forced promotion of the source, this side may stay at its position for long.
+    if (!other.isInRecovery && formatPosition(own) === demotedAt) await tokenAt(member)('source');
     const course = courseOf({ own, source: other, demotedAt: parsePosition(demotedAt), mayDiscard });
     if (course === 'rewind' || (course === 'copy' && !own.isStreaming))
       return resyncFromSource(member, own, course);
@@ -195,6 +199,13 @@ export function standbySession(link: SourceLink): SourceSession {
     // Equal WAL means equal data.
     compare: async () => [],
 
+    async claim() {
+      // With a position, the user vouches for a source that cannot be asked.
+      if (feed || (link.order().position !== undefined && !(await sideOf(source()).catch(() => undefined))))
+        return undefined;
+      return whyNotCurrent(link.id, tokenAt(source()), tokenAt(primary()()));
+    },
+
     async detach() {
       await until('waiting for the promotion of the designated primary', async (own, member) => {
         const { position = '', isForced } = link.order();
@@ -216,7 +227,7 @@ export function standbySession(link: SourceLink): SourceSession {
       if (own.system !== other.system || own.isInRecovery) return undefined;
       if (other.isInRecovery && !other.isDesignated)
         throw new Error('the former source answers from a replica');
-      if (!other.isInRecovery) await makeReadOnly(source());
+      await (other.isInRecovery ? tokenAt(source())(link.id) : makeReadOnly(source()));
       if (includes(own, other)) return undefined;
       return (
         `the former source is at ${formatPosition(other)}, and may have writes that this cluster lacks. ` +
@@ -229,6 +240,7 @@ export function standbySession(link: SourceLink): SourceSession {
         if (side.isDesignated && side.conninfo !== '') await alterSystem(member, 'primary_conninfo', '');
         return side.isDesignated && side.isDetached;
       });
+      if (!link.order().wasReadOnly) await leaveToken(primary()(), own);
       return formatPosition(own);
     },
   };

@@ -57,9 +57,6 @@ const done: StepOutcome = { outcome: 'done' };
 
 const timeoutMs = 5000;
 
-/** Timeout for comparing the schemas of all databases. Writes are blocked meanwhile. */
-const comparingMs = 60_000;
-
 export function postgresSteps(connect: Connect, passwordsOf: (ip: string) => Passwords | undefined) {
   /** Runs only if the server has not restarted since it was observed. */
   async function atSeen(
@@ -134,21 +131,18 @@ export function postgresSteps(connect: Connect, passwordsOf: (ip: string) => Pas
           : moved('the upgrade target has not caught up'),
       ),
 
+    closeToClients: (args: Process, context) =>
+      atPrimary(args, context, async (server) =>
+        (await server.closeToClients()) ? done : moved(`${args.name} may still acknowledge writes`),
+      ),
+
+    // The comparison holds only for these two processes, and while the fence does.
     bringRest: ({ primary, ...args }: FinalSync, context) =>
-      atPrimary(primary, context, async (leader) => {
-        const location = await leader.confirmNothing();
-        if (location === undefined) return moved(`${primary.name} may still acknowledge writes`);
-        if (!(await leader.hasPassedOn(location))) return moved('the upgrade target has not caught up');
-        if ((await leader.look()).obstacles?.length) return moved('an upgrade precheck now fails');
-        return atSeen(args, context, async () => {
-          const target = connect(args.ip, { timeoutMs: comparingMs, signal: context.signal });
-          if (!(await target.bringRest())) return moved('the schema has changed; the copy starts over');
-          const { confirming } = await leader.look();
-          return isDeepStrictEqual(confirming, fencingStandbys)
-            ? done
-            : moved('the old primary is no longer fenced');
-        });
-      }),
+      atSeen(primary, context, async (_leader, { confirming }) =>
+        isDeepStrictEqual(confirming, fencingStandbys)
+          ? atPrimary(args, context, async () => done)
+          : moved('the old primary is no longer fenced'),
+      ),
 
     release: (args: Process, context) =>
       atSeen(args, context, async (server) => {

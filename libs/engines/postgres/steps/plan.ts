@@ -3,7 +3,7 @@ import { type Decided, memberHost, recordState } from '../../../members/index.ts
 import type { Step } from '../../../reconciler/contract.ts';
 import { isStrict } from '../../../sdk/plan.ts';
 import type { Position, SyncStandbys } from '../facts.ts';
-import { awaitedStandby } from '../facts.ts';
+import { awaitedStandby, fencingStandbys } from '../facts.ts';
 import { pausePoolers } from '../pooler/plan.ts';
 import {
   isRunningPrimary,
@@ -155,7 +155,9 @@ function requireStandby(primary: Responding): Step[] {
   const { confirming: seen } = primary.report;
   const why = `commits on ${primary.name} wait for a replica, because spec.durability is strict`;
   const args: SetSyncStandbys = { ...processOf(primary), confirming: awaitedStandby, seen };
-  return seen.count > 0 ? [] : [postgresStep('confirm', { subject: primary.name, why, args })];
+  return seen.count > 0 && !isDeepStrictEqual(seen, fencingStandbys)
+    ? []
+    : [postgresStep('confirm', { subject: primary.name, why, args })];
 }
 
 /** Steps before a replica is stopped, so that neither commits nor a failover depend on it. */

@@ -1,0 +1,127 @@
+import {
+  type BackupAccess,
+  type Bounds,
+  type Checksum,
+  type Contents,
+  type ContentsDriver,
+  oneReplicaSet,
+  primaryAmong,
+  type Range,
+  routeTo,
+  splitByKey,
+} from '../../../sdk/engine.ts';
+import { escapeLiteral } from '../client/driver.ts';
+import { isDesignated } from '../client/query.ts';
+import { clientPort } from '../pod/files.ts';
+import { databasesOf, isReplicated, relationName, relations } from '../source/catalog.ts';
+import { memberConfig, openPool, type Server } from '../source/connections.ts';
+import { inventoryOf } from './inventory.ts';
+
+/** The server computes the checksums. No statement reads more than one range, so no lock or snapshot is held for long. */
+
+/** The names are quoted. */
+interface Rows extends Range, Bounds<string[]> {
+  database: string;
+  table: string;
+  /** Sorted by name, because their order can differ. */
+  columns: string | null;
+  /** The primary key, if its types are built in, so that its index is used whatever the search path. */
+  key: string[] | null;
+  /** ALTER COLUMN ... USING rewrites rows, which is neither replicated nor seen in a dump. */
+  file: string;
+}
+
+const hasRows = `relkind IN ('r', 'm') AND relispopulated AND relpersistence <> 't' AND pg_class.oid >= 16384`;
+
+const tablesWhere = (
+  condition: string,
+): string => `SELECT ${relationName} AS table, pg_table_size(pg_class.oid)::float8 AS bytes,
+  relfilenode::text AS file, CASE relpersistence WHEN 'u' THEN 'it is unlogged' END AS skipped, key.*,
+  (SELECT string_agg(quote_ident(attname), ', ' ORDER BY attname) FROM pg_attribute
+    WHERE attrelid = pg_class.oid AND attnum > 0 AND NOT attisdropped) AS columns
+  FROM ${relations} LEFT JOIN LATERAL (
+    SELECT json_agg(quote_ident(attname) ORDER BY place) AS key, bool_or(attcollation <> 0) AS "isCollated"
+    FROM pg_constraint, unnest(conkey) WITH ORDINALITY AS part (number, place), pg_attribute, pg_type
+    WHERE conrelid = pg_class.oid AND contype = 'p' AND attrelid = conrelid AND attnum = number AND pg_type.oid = atttypid
+    HAVING bool_and(typnamespace = 'pg_catalog'::regnamespace)) AS key ON true WHERE ${condition}`;
+
+const largeObjects = `SELECT 'pg_catalog.pg_largeobject' AS table, pg_table_size('pg_largeobject')::float8 AS bytes,
+  'loid, pageno, data' AS columns, '["loid", "pageno"]'::json AS key WHERE EXISTS (SELECT FROM pg_largeobject_metadata)`;
+
+function rowsIn({ table, key, from, to }: Rows): string {
+  const bound = (sign: string, values: string[] | undefined): string =>
+    values ? `(${key?.join()}) ${sign} (${values.map(escapeLiteral).join()})` : 'true';
+  return `FROM ONLY ${table} AS each WHERE ${bound('>=', from)} AND ${bound('<', to)}`;
+}
+
+export interface Scope {
+  /** By default all. */
+  databases?: string[];
+  /** Leaves out the rows that logical replication does not carry. */
+  isLogical?: boolean;
+  hasCounters?: boolean;
+}
+
+export function contentsOf(
+  server: Server,
+  { databases, isLogical = false, hasCounters = true }: Scope = {},
+): Contents<Rows> {
+  const names = async (): Promise<string[]> =>
+    databases ?? (await databasesOf(server())).map(({ name }) => name);
+  return {
+    inventory: async () => inventoryOf(server, await names(), hasCounters),
+
+    async tables() {
+      const found: Rows[] = [];
+      for (const database of await names())
+        for (const query of isLogical ? [tablesWhere(isReplicated)] : [tablesWhere(hasRows), largeObjects])
+          for (const row of await server(database).run<Rows>(query))
+            found.push({ ...row, database, name: `table ${database}.${row.table}` });
+      return found;
+    },
+
+    split: (range, items) =>
+      splitByKey(range, async (rest) => {
+        const { key, database } = rest;
+        if (!key) return undefined;
+        const [row] = await server(database).run<{ next: string[] }>(
+          `SELECT ARRAY[${key.map((name) => `${name}::text`).join()}] AS next
+            FROM (SELECT ${key.join()} ${rowsIn(rest)} ORDER BY ${key.join()} OFFSET ${items} LIMIT 1) AS each`,
+        );
+        return row?.next;
+      }),
+
+    async checksum(range) {
+      const [row] = await server(range.database).run<Checksum>(
+        `SELECT count(*)::float8 AS count, sum(hashint4(xmin::text::oid::int)) AS stamp,
+          coalesce(sum(('x' || left(md5(ROW(${range.columns ?? ''})::text), 15))::bit(60)::bigint), 0) AS sum ${rowsIn(range)}`,
+      );
+      return row as Checksum;
+    },
+
+    async holds(query, database = 'app') {
+      const [row = {}] = await server(database).run(
+        `SET LOCAL search_path TO DEFAULT; SET LOCAL TimeZone TO DEFAULT; SET TRANSACTION READ ONLY; ${query}`,
+      );
+      return Object.values(row)[0] === true;
+    },
+  };
+}
+
+async function serverAt(host: string, access: BackupAccess): Promise<Server> {
+  const address = await routeTo(access, host, clientPort);
+  return openPool(access.signal)(() => ({ ...memberConfig(host, access), ...address }));
+}
+
+const primaryOf = (hosts: string[], access: BackupAccess): Promise<string> =>
+  primaryAmong(
+    hosts,
+    async (host) =>
+      (await (await serverAt(host, access))().ask(`SELECT WHERE NOT pg_is_in_recovery() OR ${isDesignated}`))
+        .length > 0,
+  );
+
+export const contentsDriver: ContentsDriver = {
+  open: async (hosts, access) => contentsOf(await serverAt(await primaryOf(hosts, access), access)),
+  replicaSets: async (hosts, access) => oneReplicaSet(await primaryOf(hosts, access), hosts),
+};

@@ -1,0 +1,70 @@
+# shellcheck shell=sh disable=SC2154
+# For start.sh: prepares the target of a major upgrade. The file "source" marks it until the cutover. The pod <cluster>-source fills
+# it, and asks for pg_upgrade with the file "convert", or for a new beginning with "outdated".
+
+. libs/engines/postgres/pod/pg-upgrade.sh
+
+# The old programs get only those libraries of their own image that this one lacks.
+with_old_programs() {
+  for library in old/libraries/*; do
+    for own in /lib /usr/lib /lib/*-linux-* /usr/lib/*-linux-*; do [ ! -e "$own/${library##*/}" ] || rm -f "$library"; done
+  done
+  NEW_PROGRAMS=$(dirname "$(command -v pg_upgrade)")
+  export NEW_PROGRAMS LD_LIBRARY_PATH=/data/old/libraries
+}
+
+use_empty() {
+  make_new
+  echo "$own_role" | postgres --single -D new postgres >/dev/null
+  sync -f .
+  mv new db
+}
+
+clone_old() {
+  make_new
+  asks "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = 'quorate_upgrade'"
+  run old/programs/pg_basebackup --pgdata=copy --dbname="$primary" --create-slot --slot=quorate_upgrade --checkpoint=fast || exit 1
+  printf '%s\n' "primary_conninfo = '$primary application_name=quorate_upgrade'" "primary_slot_name = 'quorate_upgrade'" >copy/postgresql.auto.conf
+  touch copy/standby.signal
+  sync -f .
+  mv copy db
+}
+
+# After a failure an empty server runs, which can tell why.
+convert() {
+  touch outdated
+  sync -f .
+  rm db/standby.signal
+  : >db/postgresql.auto.conf
+  old/programs/postgres --single -D db -c config_file=/data/postgresql.conf postgres </dev/null
+  if pg_upgrade_with --jobs=2; then
+    rm -rf db/pg_tblspc/*/PG_"$(cat db/PG_VERSION)"_* db
+    mv new db
+  else
+    rm -rf db convert
+    use_empty
+  fi
+  rm outdated
+}
+
+as_upgrade_target() {
+  [ ! -e old ] || with_old_programs
+  while [ ! -e db ] || [ -e outdated ] || [ -e db/standby.signal ]; do
+    # It tells the liveness probe that no server is expected.
+    touch source anew
+    rm -f db/postmaster.pid again
+    if [ ! -e db ] || [ -e outdated ]; then
+      rm -rf db copy convert upgrade-error outdated
+      find_primary
+      clear_tablespaces
+      if [ -e old ]; then clone_old; else use_empty; fi
+    elif [ -e convert ]; then
+      convert
+    else
+      chmod 700 db new
+      run old/programs/postgres -D db -c config_file=/data/postgresql.conf -c hba_file=/data/pg_hba.conf || exit $?
+    fi
+  done
+  rm -f anew
+  sync -f .
+}

@@ -1,0 +1,135 @@
+import { keepPvc } from '../../../members/storage/keep-until.ts';
+import {
+  type Decided,
+  deletePod,
+  giveRole,
+  isStrict,
+  recordState,
+  reportOf,
+  type Situation,
+  takeRole,
+} from '../../../sdk/plan.ts';
+import { roles } from '../rules.ts';
+import { postgresStep } from '../steps/builder.ts';
+import type { FinalSync } from '../steps/index.ts';
+import { leaderAt, processOf } from '../steps/plan.ts';
+import { isResponding, isRunningPrimary, type Responding, type World } from '../topology.ts';
+import { obstaclesOf, type Upgrading, whyOutdated, withoutTarget } from './upgrade.ts';
+
+/** The end of a major upgrade: the primary is fenced, and the target becomes the primary if it is equal. */
+
+/** The longest time that clients are refused. */
+const timeoutsMs = { logical: 60_000, pg_upgrade: 30 * 60_000 };
+
+/** The new primary is still subscribed to the old one. Clients must not connect until that ends. */
+export const unsubscribing: Situation<World> = {
+  reason: 'Upgrading',
+  decide({ primary }) {
+    if (!isRunningPrimary(primary) || primary.report.uncopied === undefined) return undefined;
+    if (primary.report.uncopied > 0)
+      return { message: `${primary.name} is primary, but has not copied all tables`, requeueAfterMs: 1000 };
+    const why = `${primary.name} is primary; dropping the upgrade subscription`;
+    const step = postgresStep('release', { subject: primary.name, why, args: processOf(primary) });
+    return { message: why, steps: [step], requeueAfterMs: 50 };
+  },
+};
+
+/** A stalled reconcile that still tries to promote the target fails on the changed state. */
+function givingUp(world: World, notes: Upgrading, backsOff: boolean): Decided {
+  const { takingAtMs: _takingAtMs, isFenced: _isFenced, ...waits } = notes.successor;
+  const why = `${notes.leader?.name} stays primary: cannot switch over to the upgrade target now`;
+  const copy = waits.copy && ({ ...waits.copy, phase: 'Following', sinceMs: world.nowMs } as const);
+  const successor = { ...waits, ...(copy && { copy }), ...(backsOff && { triedAtMs: world.nowMs }) };
+  return { message: why, steps: [recordState(world, { ...notes, successor }, why)], requeueAfterMs: 100 };
+}
+
+/** `undefined` once the primary is fenced, and the source pod has found both sides equal. */
+function untilCompared(world: World, notes: Upgrading, primary: Responding): Decided | undefined {
+  const { successor } = world;
+  const { isFenced, copy } = notes.successor;
+  const { isDone, problems, isPending, comparedMs, trouble, activity } = reportOf(world);
+  const isPhysical = copy?.method === 'pg_upgrade';
+  // No server answers while pg_upgrade runs.
+  const isLost = !successor?.pod || successor.pod.deleting || (!isPhysical && !successor.report);
+  if (isLost || problems?.length || obstaclesOf(world)?.length || (!isPending && !comparedMs))
+    return givingUp(world, notes, isPhysical);
+  if (isFenced)
+    return isDone && successor.report
+      ? undefined
+      : { message: `${primary.name} is fenced: ${trouble ?? activity}`, requeueAfterMs: 100 };
+  const why = `${primary.name} stops serving, for the last comparison with ${successor.name}`;
+  const steps = [
+    postgresStep('closeToClients', {
+      subject: primary.name,
+      why,
+      args: processOf(primary),
+      disruptive: true,
+    }),
+    recordState(world, { ...notes, successor: { ...notes.successor, isFenced: true } }, why),
+  ];
+  return { message: why, steps, requeueAfterMs: 50 };
+}
+
+export const upgradeSwitchover: Situation<World> = {
+  reason: 'Upgrading',
+  decide(world) {
+    const { notes, primary, successor, servers, template, nowMs } = world;
+    const noted = notes?.successor;
+    if (noted?.takingAtMs === undefined || !notes?.leader) return undefined;
+    const upgrading = { ...notes, successor: noted };
+    const isLate = Math.abs(nowMs - noted.takingAtMs) > timeoutsMs[noted.copy?.method ?? 'logical'];
+    if (isLate || whyOutdated(world) || !isRunningPrimary(primary)) return givingUp(world, upgrading, isLate);
+    const unfinished = noted.copy && untilCompared(world, upgrading, primary);
+    if (unfinished) return unfinished;
+    if (!isResponding(successor) || successor.report.uncopied !== 0) return givingUp(world, upgrading, false);
+    const why = `switchover from ${primary.name} to ${successor.name} on version ${noted.version}`;
+    const args: FinalSync = { ...processOf(successor), primary: processOf(primary) };
+    const { name, claim, timeline = 1 } = notes.leader;
+    const { upgradingFrom: _from, ...rest } = withoutTarget(world);
+    const after = {
+      ...rest,
+      version: noted.version,
+      ...(noted.copy && { newLogAtMs: nowMs }),
+      leader: leaderAt(successor, 1),
+      before: {
+        members: servers.map(({ number }) => number),
+        version: template.version,
+        atMs: nowMs,
+        leader: { name, claim, timeline },
+      },
+    };
+    return {
+      message: why,
+      steps: [
+        postgresStep('bringRest', { subject: successor.name, why, args, disruptive: true }),
+        recordState(world, after, why),
+        // Until the switchover is recorded, the target finds the old primary through this label.
+        ...takeRole(world, roles.primary),
+        postgresStep('release', { subject: successor.name, why, args: processOf(successor) }),
+        ...(isStrict(world.spec) ? [] : giveRole(roles.primary, successor.pod)),
+      ],
+      requeueAfterMs: 50,
+    };
+  },
+};
+
+/** Stops the old version's members and retains their PVCs. */
+export const formerLeaving: Situation<World> = {
+  reason: 'Upgrading',
+  decide({ former, notes, primary }) {
+    const { pods, claims } = former;
+    // They hold the only complete copy until the switchover is final.
+    if (!isRunningPrimary(primary) || primary.report.uncopied !== undefined) return undefined;
+    const why = `it has the data of version ${notes?.before?.version}`;
+    const steps =
+      pods.length > 0
+        ? pods.filter(({ deleting }) => !deleting).map((pod) => deletePod(pod, `pod ${pod.name}: ${why}`))
+        : claims.filter(({ deleting }) => !deleting).map((claim) => keepPvc(claim, null, why, true));
+    if (steps.length === 0) return undefined;
+    return {
+      message: "stopping the old version's members and retaining their PVCs",
+      steps,
+      requeueAfterMs: 300,
+    };
+  },
+};
