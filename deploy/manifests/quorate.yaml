@@ -508,13 +508,32 @@ spec:
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
-                        the data and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
+                        replays the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
                         - weekly
                         - monthly
+                    drillQueries:
+                      description: Your own checks, which each drill runs on the restored data.
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          query:
+                            type: string
+                            minLength: 1
+                            maxLength: 2000
+                            description: In the database's own language. Its result must be true.
+                          database:
+                            description: The database that it runs in.
+                            type: string
+                            minLength: 1
+                            maxLength: 255
+                        required:
+                          - query
                   required:
                     - to
                   description: Backup settings.
@@ -1936,13 +1955,32 @@ spec:
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
-                        the data and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
+                        replays the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
                         - weekly
                         - monthly
+                    drillQueries:
+                      description: Your own checks, which each drill runs on the restored data.
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          query:
+                            type: string
+                            minLength: 1
+                            maxLength: 2000
+                            description: In the database's own language. Its result must be true.
+                          database:
+                            description: The database that it runs in.
+                            type: string
+                            minLength: 1
+                            maxLength: 255
+                        required:
+                          - query
                   required:
                     - to
                   description: Backup settings.
@@ -3195,13 +3233,32 @@ spec:
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
-                        the data and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
+                        replays the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
                         - weekly
                         - monthly
+                    drillQueries:
+                      description: Your own checks, which each drill runs on the restored data.
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          query:
+                            type: string
+                            minLength: 1
+                            maxLength: 2000
+                            description: In the database's own language. Its result must be true.
+                          database:
+                            description: The database that it runs in.
+                            type: string
+                            minLength: 1
+                            maxLength: 255
+                        required:
+                          - query
                   required:
                     - to
                   description: Backup settings.
@@ -4907,13 +4964,32 @@ spec:
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
-                        the data and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
+                        replays the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
                         - weekly
                         - monthly
+                    drillQueries:
+                      description: Your own checks, which each drill runs on the restored data.
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          query:
+                            type: string
+                            minLength: 1
+                            maxLength: 2000
+                            description: In the database's own language. Its result must be true.
+                          database:
+                            description: The database that it runs in.
+                            type: string
+                            minLength: 1
+                            maxLength: 255
+                        required:
+                          - query
                   required:
                     - to
                   description: Backup settings.
@@ -6023,13 +6099,32 @@ spec:
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
-                        the data and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
+                        replays the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
                         - weekly
                         - monthly
+                    drillQueries:
+                      description: Your own checks, which each drill runs on the restored data.
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          query:
+                            type: string
+                            minLength: 1
+                            maxLength: 2000
+                            description: In the database's own language. Its result must be true.
+                          database:
+                            description: The database that it runs in.
+                            type: string
+                            minLength: 1
+                            maxLength: 255
+                        required:
+                          - query
                     continuous:
                       default: false
                       description: Archives every write within seconds. This enables point-in-time recovery (PITR) with a Restore's
@@ -7574,6 +7669,14 @@ spec:
                     tls:
                       description: Connects with TLS, and verifies the source's certificate.
                       type: boolean
+                    tlsMode:
+                      description: "With tls: verify-full (the default) checks the CA and the host name, verify-ca only the CA, and
+                        require neither."
+                      type: string
+                      enum:
+                        - verify-full
+                        - verify-ca
+                        - require
                     standby:
                       description: The source is another cluster of Quorate, and the two can switch roles. Otherwise this is a
                         migration.
@@ -7841,13 +7944,32 @@ spec:
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
-                        the data and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
+                        replays the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
                         - weekly
                         - monthly
+                    drillQueries:
+                      description: Your own checks, which each drill runs on the restored data.
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          query:
+                            type: string
+                            minLength: 1
+                            maxLength: 2000
+                            description: In the database's own language. Its result must be true.
+                          database:
+                            description: The database that it runs in.
+                            type: string
+                            minLength: 1
+                            maxLength: 255
+                        required:
+                          - query
                     continuous:
                       default: false
                       description: Archives every write within seconds. This enables point-in-time recovery (PITR) with a Restore's
@@ -9087,13 +9209,32 @@ spec:
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
-                        the data and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
+                        replays the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
                         - weekly
                         - monthly
+                    drillQueries:
+                      description: Your own checks, which each drill runs on the restored data.
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          query:
+                            type: string
+                            minLength: 1
+                            maxLength: 2000
+                            description: In the database's own language. Its result must be true.
+                          database:
+                            description: The database that it runs in.
+                            type: string
+                            minLength: 1
+                            maxLength: 255
+                        required:
+                          - query
                   required:
                     - to
                   description: Backup settings.
@@ -10299,13 +10440,32 @@ spec:
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
-                        the data and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
+                        replays the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
                         - weekly
                         - monthly
+                    drillQueries:
+                      description: Your own checks, which each drill runs on the restored data.
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          query:
+                            type: string
+                            minLength: 1
+                            maxLength: 2000
+                            description: In the database's own language. Its result must be true.
+                          database:
+                            description: The database that it runs in.
+                            type: string
+                            minLength: 1
+                            maxLength: 255
+                        required:
+                          - query
                     continuous:
                       default: false
                       description: Archives every write within seconds. This enables point-in-time recovery (PITR) with a Restore's
@@ -10335,6 +10495,14 @@ spec:
                     tls:
                       description: Connects with TLS, and verifies the source's certificate.
                       type: boolean
+                    tlsMode:
+                      description: "With tls: verify-full (the default) checks the CA and the host name, verify-ca only the CA, and
+                        require neither."
+                      type: string
+                      enum:
+                        - verify-full
+                        - verify-ca
+                        - require
                     standby:
                       description: The source is another cluster of Quorate, and the two can switch roles. Otherwise this is a
                         migration.
@@ -10448,7 +10616,31 @@ spec:
                         - to
                         - cluster
                       description: The source's backups and archived log, for a standby without a route to it.
+                    exclude:
+                      type: object
+                      properties:
+                        databases:
+                          description: Databases that are not copied.
+                          type: array
+                          items:
+                            type: string
+                            minLength: 1
+                            maxLength: 63
+                        extensions:
+                          description: Extensions that are not created. Nothing else may depend on them.
+                          type: array
+                          items:
+                            type: string
+                            pattern: ^[\w-]{1,63}$
+                      description: What a migration leaves out.
                   description: A database that a new cluster copies and then follows, read-only, until "quorate promote".
+                majorUpgrade:
+                  description: How a new major version gets the data. logical, the default, pauses clients for seconds, and
+                    cannot copy everything. pg_upgrade converts a replica, and pauses clients while it runs.
+                  type: string
+                  enum:
+                    - logical
+                    - pg_upgrade
                 pod:
                   type: object
                   properties:
@@ -11711,13 +11903,32 @@ spec:
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
-                        the data and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
+                        replays the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
                         - weekly
                         - monthly
+                    drillQueries:
+                      description: Your own checks, which each drill runs on the restored data.
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          query:
+                            type: string
+                            minLength: 1
+                            maxLength: 2000
+                            description: In the database's own language. Its result must be true.
+                          database:
+                            description: The database that it runs in.
+                            type: string
+                            minLength: 1
+                            maxLength: 255
+                        required:
+                          - query
                   required:
                     - to
                   description: Backup settings.
@@ -11742,6 +11953,14 @@ spec:
                     tls:
                       description: Connects with TLS, and verifies the source's certificate.
                       type: boolean
+                    tlsMode:
+                      description: "With tls: verify-full (the default) checks the CA and the host name, verify-ca only the CA, and
+                        require neither."
+                      type: string
+                      enum:
+                        - verify-full
+                        - verify-ca
+                        - require
                   required:
                     - host
                   description: A database that a new cluster copies and then follows, read-only, until "quorate promote".
@@ -13310,13 +13529,32 @@ spec:
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
-                        the data and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
+                        replays the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
                         - weekly
                         - monthly
+                    drillQueries:
+                      description: Your own checks, which each drill runs on the restored data.
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          query:
+                            type: string
+                            minLength: 1
+                            maxLength: 2000
+                            description: In the database's own language. Its result must be true.
+                          database:
+                            description: The database that it runs in.
+                            type: string
+                            minLength: 1
+                            maxLength: 255
+                        required:
+                          - query
                   required:
                     - to
                   description: Backup settings.

@@ -248,6 +248,21 @@ export const catalogue = {
     'recovery would pass over newer data',
     'Delete this cluster, which is still empty. Then choose a backup with `from` and `at` of a Restore.',
   ),
+  BACKUP_MEMBER_DAMAGED: entry(
+    false,
+    'a member has damaged data',
+    'Replace that member, or restore an earlier backup.',
+  ),
+  BACKUP_VERSION_UNFIT: entry(
+    false,
+    'this version cannot restore the backup',
+    "Restore it into a new cluster of the backup's version.",
+  ),
+  COPY_DIFFERS: entry(
+    false,
+    'the copy differs from its source',
+    'Do not rely on the copy until the difference is explained.',
+  ),
   LOG_MISSING: entry(
     false,
     'the WAL/binlog archive does not cover the recovery target',

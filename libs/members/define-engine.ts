@@ -130,7 +130,8 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
         isSimulated,
         nowMs,
       });
-      return { ...(await (own ?? (observeMembers() as Promise<All>))), ...(await observeFinders(context)) };
+      const facts = await (own ?? (observeMembers() as Promise<All>));
+      return { ...facts, ...(await observeFinders(context, facts)) };
     },
     look:
       definition.look?.(defaults) ??

@@ -38,6 +38,8 @@ const stateSchema = z.object({
   refusedConfig: z.object({ attempt: z.string(), why: z.string(), pod: z.string().optional() }).optional(),
   /** Scheduled time of the last requested backup, in Unix milliseconds. */
   backedUpAtMs: z.number().int().optional(),
+  /** The data is a one-time copy that has yet to be compared with its source. */
+  copyCheck: z.literal('due').optional(),
   /** Since then the log does not continue the earlier one, as after a major upgrade. */
   newLogAtMs: z.number().int().optional(),
   /** When the last drill was requested. */
@@ -121,3 +123,9 @@ export const hasBootstrapped = (notes: StoredState | undefined): boolean =>
 export const isOpen = (notes: StoredState | undefined): boolean => notes?.formed === true && !notes.loading;
 
 export const formatState = (notes: StoredState): string => sortedJson(notes);
+
+/** What was recorded before the bootstrap, and outlasts it. */
+export const beforeBootstrap = ({ source, copyCheck }: Partial<StoredState> = {}): Partial<StoredState> => ({
+  ...(source && { source }),
+  ...(copyCheck && { copyCheck }),
+});

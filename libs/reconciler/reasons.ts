@@ -76,6 +76,7 @@ export const sharedReasons = {
     ClaimTerminating: 'The PVC of a running member was deleted. Its data disappears when the pod ends.',
     ContainerFailing: 'A container keeps exiting. The message quotes its termination message.',
     DiskFailed: "A member's volume returns I/O errors, or has turned read-only.",
+    MemberDamaged: 'The last backup found a page of this member that fails its checksum.',
     MemberHung:
       'A member accepts connections, but has been stuck for 12 s. Its disk may hang, or its process be frozen.',
     DiskStalled: "A member's volume has completed no write for 12 s, and the member has not recovered since.",
@@ -297,6 +298,8 @@ export const sharedReasons = {
       'A pod looks for the backup that a new cluster starts from, or takes it of `spec.source`.',
     InitialDataFound: 'The new cluster starts from that backup.',
     InitialDataFailed: 'That pod has failed, so the cluster does not start. Quorate retries.',
+    ComparingCopy: 'A one-time copy is being compared with `spec.source`.',
+    CopyDiffers: 'A one-time copy differs from `spec.source`, or one of them cannot be read.',
     CheckingSource: 'The source is being checked. No member exists yet.',
     SourceRefused: 'The source has failed the check. The message names each problem and its fix.',
     CopyingSource: 'The first copy of the source is in progress.',

@@ -5,7 +5,6 @@ import { QuorateError } from '../../libs/errors/catalogue.ts';
 import {
   type BackupJob,
   backupJob,
-  type dataRead,
   type FetchJob,
   type FillProgress,
   fetchJob,
@@ -17,13 +16,13 @@ import {
   loadJob,
   logJob,
   type Progress,
-  readJob,
   type verified,
   verifyJob,
 } from '../../libs/members/backup/job.ts';
 import { order, orderFolder, type SourceReport, sourceJob } from '../../libs/members/source/job.ts';
 import type { LogPosition } from '../../libs/reconciler/backup.ts';
 import { archiveLog, reportedProgress } from './archive-log.ts';
+import { chooseDrillTime, compareWithSource, readRestored } from './comparisons.ts';
 import { accessFor, jobAs, placeOf, sourceAccess, storeOf } from './environment.ts';
 import { fetchBackup } from './fetch.ts';
 import { fill } from './fill.ts';
@@ -32,8 +31,7 @@ import { followArchive } from './follow-archive.ts';
 import { readManifest } from './manifests.ts';
 import { markNeeded } from './needed.ts';
 import { serveProgress } from './progress.ts';
-import { verifyBackup } from './read.ts';
-import { readData } from './read-data.ts';
+import { type Reading, verifyBackup } from './read.ts';
 import { fetchLog, findLog, verifyLog } from './read-log.ts';
 import { checkDiskSpace } from './room.ts';
 import { entriesIn } from './secrets.ts';
@@ -56,7 +54,7 @@ export const commands: Record<string, Command> = {
   /** Turns that into the member's data directory. */
   settle: () => unlessStalled(settle()),
   /** Reads a restored cluster. */
-  read: readCounts,
+  read: readRestored,
   /** Restores some databases into a running cluster. */
   load: loadDatabases,
   /** Restores a whole backup into a new, running cluster. */
@@ -65,6 +63,8 @@ export const commands: Record<string, Command> = {
   log: logOf,
   /** Replicates from `spec.source`. */
   source: sourceOf,
+  /** Compares a one-time copy with its source. */
+  compare: compareWithSource,
   /** Looks for the newest backup. */
   find,
 };
@@ -77,10 +77,27 @@ async function verify(readsAll: boolean, signal: AbortSignal): Promise<typeof wh
   const place = await placeOf(job);
   await markNeeded(job, place.store, new Date(), signal);
   const reading = { ...place, job, ...(file && { file }), signal };
-  if (job.at) await (readsAll ? verifyLog : findLog)(reading, job.at);
+  await assertRestorable(reading);
+  const chosen = await chooseDrillTime(reading);
+  const at = job.at ?? chosen;
+  if (at) await (readsAll ? verifyLog : findLog)(reading, at);
   else if (!job.fileOf) checkDiskSpace(job, await readManifest(place.store, job.folder, signal), []);
   if (readsAll) await verifyBackup(reading);
-  return whole;
+  return { ...whole, at: chosen };
+}
+
+async function assertRestorable({
+  job: { restorer, folder, fileOf },
+  store,
+  signal,
+}: Reading): Promise<void> {
+  if (!restorer || fileOf) return;
+  const { version } = await readManifest(store, folder, signal);
+  if ((await backupDriverOf(restorer.engine)).canRestore?.(version, restorer.version) === false)
+    throw new QuorateError(
+      'BACKUP_VERSION_UNFIT',
+      `it is of version ${version}, and the cluster has ${restorer.version}`,
+    );
 }
 
 async function fetchShare(signal: AbortSignal): Promise<undefined> {
@@ -107,11 +124,6 @@ const shareWithGroup = (): number => process.umask(0o002);
 async function find(signal: AbortSignal): Promise<object> {
   const job = jobAs(findJob);
   return findNewest(job, await storeOf(job), signal);
-}
-
-async function readCounts(signal: AbortSignal): Promise<z.infer<typeof dataRead>> {
-  const job = jobAs(readJob);
-  return { counts: await readData(job, await backupDriverOf(job.engine), accessFor(job, signal)) };
 }
 
 async function loadDatabases(signal: AbortSignal): Promise<typeof whole> {

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import { type BackupJob, type BackupSource, folders, jobVariable } from '../../libs/members/backup/job.ts';
-import type { CertificateFiles } from '../../libs/members/tls/certificates.ts';
+import { certificatesIn } from '../../libs/members/tls/certificates.ts';
 import type { BackupAccess } from '../../libs/reconciler/backup.ts';
 import { openStore } from '../../libs/store/open.ts';
 import type { Store } from '../../libs/store/store.ts';
@@ -14,7 +14,7 @@ export function accessFor({ tls }: Pick<BackupJob, 'tls'>, signal: AbortSignal):
   return {
     // Backups use the members' password, if there is one.
     password: passwords['members'] ?? passwords['password'],
-    tls: tls && tlsIn(entriesIn(folders.tls), tls),
+    tls: tls && certificatesIn(entriesIn(folders.tls), tls),
     signal,
   };
 }
@@ -26,18 +26,13 @@ export function sourceAccess(
   const entries = entriesIn(folders.source);
   const files = { authority: 'ca.crt', certificate: 'tls.crt', key: 'tls.key' };
   const foreign = { port, username: entries['username'] };
-  return { password: entries['password'], tls: tls ? tlsIn(entries, files) : undefined, foreign, signal };
+  return {
+    password: entries['password'],
+    tls: tls ? certificatesIn(entries, files) : undefined,
+    foreign,
+    signal,
+  };
 }
-
-const tlsIn = (
-  entries: Record<string, string>,
-  files: Omit<CertificateFiles, 'secret'>,
-): BackupAccess['tls'] => {
-  const [authority = '', certificate = '', key = ''] = [files.authority, files.certificate, files.key].map(
-    (name) => entries[name],
-  );
-  return { authority, certificate, key };
-};
 
 export const placeOf = async (
   job: Pick<BackupSource, 'to' | 'isEncrypted'> & { folder?: string | undefined },

@@ -11,6 +11,7 @@ import { similarChunks, writeParts } from './chunks/write.ts';
 import { inBatches } from './concurrency.ts';
 import { datedName, deleteOldFiles } from './dated.ts';
 import { deleteOld, type Tidied } from './delete-old.ts';
+import { contentsAt, noteContents } from './known-contents.ts';
 import { writeManifest } from './manifests.ts';
 import type { Cipher } from './read-object.ts';
 import { survey } from './scrub.ts';
@@ -49,8 +50,22 @@ function copyFor({ job, copying, password, tls, foreign, signal }: Taking): Prom
   throw new QuorateError('CONFIG_INVALID', why);
 }
 
-/** Streams a backup to the storage in constant memory, and reads it back. Retention is applied only after that. */
+/** If a member turns out to have damaged data, the others are used, and it is named. */
 export async function take(taking: Taking): Promise<Taken> {
+  try {
+    return await takeOnce(taking);
+  } catch (error) {
+    if (!isError(error, 'BACKUP_MEMBER_DAMAGED')) throw error;
+    const { job } = taking;
+    const hosts = job.hosts.filter((host) => host !== error.fields['host']);
+    if (hosts.length === 0 || hosts.length === job.hosts.length) throw error;
+    const taken = await take({ ...taking, job: { ...job, hosts } }).catch(() => Promise.reject(error));
+    return { ...taken, damagedMember: String(error.fields['host']).split('.')[0] };
+  }
+}
+
+/** Streams a backup to the storage in constant memory, and reads it back. Retention is applied only after that. */
+async function takeOnce(taking: Taking): Promise<Taken> {
   const { job, store, signal } = taking;
   await abortAbandoned(job, store, signal);
   if (job.fileOf) return takeFile(taking);
@@ -115,12 +130,14 @@ async function takeChunks(
   let copy: OpenBackup | undefined;
   try {
     const similar = lease && (await similarChunks(place));
+    const noted = await noting(taking);
     const takenAt = now().toISOString();
     copy = await copyFor(taking);
     const written = await writeParts(place, copy.parts, similar, progressOf(taking, copy));
     await copy.close?.();
     const endedAt = now().toISOString();
     const counts = await countsOf(copy);
+    await noted?.().catch(notNoted);
     const { version, logFile } = copy;
     const manifest: ChunkedManifest = {
       ...{ format: 2, cluster, version, takenAt, endedAt, isEncrypted, ...written },
@@ -154,6 +171,17 @@ async function takeFile(taking: Taking): Promise<Taken> {
   const summary = summaryOf(copy, await countsOf(copy));
   const tidied = job.isDated && (await deleteOldFiles({ job, newest: folder, store, signal }));
   return { ...summary, sizeBytes, deleted: [], ...tidied };
+}
+
+const notNoted = (error: unknown): undefined =>
+  void console.error(`no checksums were noted for drills: ${messageOf(error)}`);
+
+/** A backup is worth more than its checksums. The drill says if they are missing. */
+async function noting(taking: Taking): Promise<(() => Promise<void>) | undefined> {
+  const { job, copying, password, tls, signal } = taking;
+  const read =
+    job.notesContents && !job.isAlone ? contentsAt(copying, job.hosts, { password, tls, signal }) : undefined;
+  return read && noteContents(read, { ...taking, folder: job.folder }).catch(notNoted);
 }
 
 /** Counting is optional. */

@@ -25,6 +25,7 @@ import { addUi } from './commands/ui.ts';
 import { addUp } from './commands/up.ts';
 import { addUpgrade } from './commands/upgrade.ts';
 import { addUsage } from './commands/usage.ts';
+import { addVerify } from './commands/verify.ts';
 import { addWhy } from './commands/why.ts';
 import { addKubectlFlags, commandFirst } from './kubectl-flags.ts';
 import { printable } from './show/screen.ts';
@@ -59,6 +60,7 @@ export function createProgram(isPlugin = false): Command {
   addBackup(program);
   addRestore(program);
   addShell(program);
+  addVerify(program);
   addLogs(program);
   addReport(program);
   addReplay(program);

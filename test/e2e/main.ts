@@ -83,6 +83,7 @@ const isLong = (file: string): boolean => ['pages', 'life'].includes(nameOf(file
 /** These test forecasts or database internals, not Kubernetes. On a real Kubernetes they run only when named. */
 const sandboxOnly = [
   ...['plan', 'pitr', 'major-version', 'mysql-settings', 'waves'],
+  ...['pg-upgrade', 'postgres-cutover', 'postgres-workload'],
   ...['kafka', 'mongodb', 'cassandra', 'cassandra-backups'],
 ];
 

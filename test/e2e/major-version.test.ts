@@ -87,7 +87,7 @@ test('upgrades to another major version while clients write, and rolls back on r
   await until('clients write', () => writer.acknowledged() > 10);
 
   await ask(newer);
-  await isBlocked(/public\.notes has no key/);
+  await isBlocked(/public\.notes has no replica identity/);
   const [create, fill] = [
     'CREATE TABLE prices (id int PRIMARY KEY, amount int)',
     'INSERT INTO prices SELECT generate_series(1, 1000), 1',

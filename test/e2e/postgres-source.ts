@@ -16,7 +16,10 @@ import { conditionOf, statusOf } from './stage.ts';
 /** That of the role `app`, which the writers know. */
 export const password = 'known to the test';
 
-const limitMs = 150_000;
+export const backupsClaim = {
+  ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' } },
+  spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '4Gi' } } },
+};
 
 export const secretOf = (name: string, stringData: Record<string, string>): object => ({
   ...{ apiVersion: 'v1', kind: 'Secret' },
@@ -41,7 +44,9 @@ export async function sqlAt(address: string, login: object, text: string): Promi
 export type Side = ReturnType<typeof sideOf>;
 
 /** One Postgres resource. */
-export function sideOf({ stage, watched }: Seen, name: string) {
+export function sideOf({ stage, watched }: Seen, name: string, limitMs = 150_000) {
+  const patch = (spec: object) =>
+    stage.kubectl('patch', 'postgres', name, '--type=merge', '-p', JSON.stringify({ spec }));
   const resource = () => watched.resource(name);
   const source = () => statusOf(resource())['source'] as SourceStatus | undefined;
   const primaries = (): KubeObject[] =>
@@ -79,6 +84,30 @@ export function sideOf({ stage, watched }: Seen, name: string) {
         ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Postgres', metadata: { name } },
         spec: { storage: { size: '1Gi' }, password: { secret: 'known-password' }, ...spec },
       }),
+    patch,
+    async restore(from: object, spec = {}): Promise<void> {
+      await stage.apply({
+        apiVersion: 'quorate.io/v1alpha1',
+        kind: 'Restore',
+        metadata: { name },
+        spec: { ...from, cluster: { name, spec } },
+      });
+      await waitFor(
+        'it is restored',
+        async () =>
+          isWhole() && statusOf(await stage.get('restores.quorate.io', name))['state'] === 'Complete',
+      );
+    },
+    /** Begins a major upgrade, whose cutover then waits for a window. Returns the target's name. */
+    async holdUpgrade(spec: object): Promise<string> {
+      const names = () => watched.pods(name).map(({ metadata }) => metadata.name);
+      const before = names();
+      await patch(spec);
+      await waitFor('there is a target', () => names().length > before.length);
+      await patch({ maintenance: { windows: [] } });
+      await waitFor('it has all data', () => JSON.stringify(statusOf(resource())).includes('has all data'));
+      return names().find((each) => !before.includes(each)) ?? '';
+    },
     isHealthy: () => waitFor('it is healthy', isWhole),
     follows: () => waitFor('it follows its source', () => isWhole() && holds('Replicating')),
     /** As a superuser, in a member's pod. */

@@ -8,7 +8,12 @@ import { hasOwnPvc, isReady, statusOf } from '../../members/backup/job-pod.ts';
 import { jobPodsOf, ownImage, pollJobPod } from '../../members/backup/observe.ts';
 import { type RestoreSpec, restoreType } from '../../members/backup/restore-resource.ts';
 import { roundedDown } from '../../members/backup/size.ts';
-import { backupDestination, backupMethod, clusterBackup } from '../../members/backup/spec.ts';
+import {
+  backupDestination,
+  backupMethod,
+  type ClusterBackup,
+  clusterBackup,
+} from '../../members/backup/spec.ts';
 import { backupStateOf } from '../../members/backup/state.ts';
 import { answer } from '../../members/facts/observe.ts';
 import { isOpen, parseState, stateAnnotation } from '../../members/state.ts';
@@ -135,7 +140,12 @@ export async function clusterFact(
 
 function upkeepOf(backup: unknown): Upkeep {
   const { schedule, keep, ...rest } = clusterBackup.safeParse(backup).data ?? {};
-  return upkeep.parse({ ...rest, ...(schedule !== undefined && { keep }) });
+  const { continuous, drill } = (backup ?? {}) as Partial<ClusterBackup>;
+  return upkeep.parse({
+    ...rest,
+    ...(drill && !continuous && { notesContents: true }),
+    ...(schedule !== undefined && { keep }),
+  });
 }
 
 /** The oldest member is the most likely primary. */

@@ -285,6 +285,7 @@ function closing(facts: BackupFacts, notes: StoredBackup, why: string): Plan {
       message: end.message,
       ...(damage !== undefined && { damage }),
       ...(pitrSince && { pitrSince }),
+      ...(complete?.damagedMember && { damagedMember: complete.damagedMember }),
     };
     const args: AnnotateCluster = { kind, name: subject, uid, of: 'backup', last };
     steps.push(

@@ -1,7 +1,8 @@
 import type { BackupPodFact } from '../../members/backup/facts.ts';
 import type { Outcome } from '../../members/backup/last-outcome.ts';
-import { jobPod, tryAgain } from '../../members/backup/pod.ts';
+import { jobPod, sourceOf, tryAgain } from '../../members/backup/pod.ts';
 import { drillTimeoutMs, engineName, ownerOf } from '../../members/backup/restore-resource.ts';
+import type { ClusterBackup } from '../../members/backup/spec.ts';
 import { sharedStep } from '../../members/steps/builder.ts';
 import type { CreateObject } from '../../members/steps/objects.ts';
 import type { Counts } from '../../reconciler/backup.ts';
@@ -55,14 +56,16 @@ export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
       : undefined;
   const reader = pods.value.find(({ name }) => name === readerName(resource));
   if (reader?.counts) {
-    const lost = lostOf(source.value.counts, reader.counts);
+    // The counts are of the backup, and PITR may replay a DROP.
+    const lost = found.restored?.at ? undefined : lostOf(source.value.counts, reader.counts);
     if (lost) return refuted(lost);
     const servedSeconds = Math.round((reader.createdAtMs - found.createdAtMs) / 1000);
     const all = textOf(reader.counts);
-    const message = `the backup was restored, served within ${servedSeconds} s, and was read${all && `: ${all}`}`;
+    const message = `the backup was restored, served within ${servedSeconds} s, and was read${all && `: ${all}`}${reader.checked ? `; ${reader.checked}` : ''}`;
     return end({ isComplete: true, message, servedSeconds });
   }
   const trouble = reader?.failed?.message ?? reader?.trouble ?? 'no member is ready';
+  if (reader?.failed?.code === 'COPY_DIFFERS') return refuted(`the backup was restored, but ${trouble}`);
   if (isLate || reader?.failed?.retryable === false)
     return refuted(`the backup was restored, and could not be read: ${trouble}`);
   return reading({ ...facts, resource }, found, source.value, reader, nowMs);
@@ -90,8 +93,8 @@ const readerName = ({ name }: { name: string }): string => `${name}-read`;
 /** Runs a pod that reads all data of the restored member, as a backup would. */
 function reading(
   { resource, namespace }: Asked,
-  { members }: Target,
-  { origin: { image } }: FoundSource,
+  { members, restored, mountsBackup }: Target,
+  { origin: { image }, clusterSpec }: FoundSource,
   reader: BackupPodFact | undefined,
   nowMs: number,
 ): Plan {
@@ -108,6 +111,7 @@ function reading(
     return waiting('NoMember', 'no member is ready to be read', 'Running');
   const { engine, hosts, tls, program, imagePullSecrets, inherited, name: clusterName } = members;
   const subject = readerName(resource);
+  const { backup } = (clusterSpec ?? {}) as { backup?: ClusterBackup };
   const object = jobPod({
     image,
     command: 'read',
@@ -115,9 +119,14 @@ function reading(
     program,
     imagePullSecrets,
     inherited,
-    job: { engine, hosts, ...(tls && { tls }) },
-    // No destination is needed. A PVC could be attached to the member on another node.
-    place: { to: {} },
+    job: {
+      engine,
+      hosts,
+      ...(tls && { tls }),
+      ...(restored && { backup: sourceOf(restored), queries: backup?.drillQueries }),
+    },
+    place: restored ?? { to: {} },
+    beside: mountsBackup && labelsOf({ engine, namespace, name: clusterName }),
     metadata: {
       name: subject,
       namespace,

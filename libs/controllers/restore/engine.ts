@@ -43,6 +43,7 @@ import { lastBackupOf } from './last-backup.ts';
 import { type CreateCluster, type RestoreFacts, type Source, sizeIn, type Target } from './plan.ts';
 import { planner } from './planner.ts';
 import type { ReplaceData } from './replace.ts';
+import { fromCluster } from './source-cluster.ts';
 import { ownFacts } from './state.ts';
 
 /** A Restore has its own reconciles, like a Backup. They only create the target cluster's resource. */
@@ -96,8 +97,15 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     const { cluster, member } = backup['spec'] as BackupSpec;
     const found = await withCluster(origin, cluster.kind, cluster.name, context);
     if (!('origin' in found)) return found;
-    const { counts } = notes.ended.complete ?? {};
-    return { ...found, ...(member !== undefined && { member }), ...(counts && { counts }) };
+    const { counts, version } = notes.ended.complete ?? {};
+    const database = databaseOf(cluster.kind);
+    return {
+      ...found,
+      ...(database &&
+        (await fromCluster({ database, found, version, isDrilled: spec.drill && !at }, context))),
+      ...(member !== undefined && { member }),
+      ...(counts && { counts }),
+    };
   }
 
   async function withCluster(
@@ -198,7 +206,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     });
     // For PITR the base backup does not matter, and older ones expire.
     const isWanted = ({ folder, at }: Origin) =>
-      !wanted || (at === wanted.at && (spec.of !== undefined || folder === wanted.folder));
+      !wanted || ((at === wanted.at || spec.drill) && (spec.of !== undefined || folder === wanted.folder));
     const isOurs = (origin: Origin | undefined) => {
       if (!origin || !isWanted(origin)) return false;
       if (origin.restore === asked.restore) return true;
@@ -211,6 +219,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     const notes = parseState(annotations[stateAnnotation], Number.POSITIVE_INFINITY);
     const warning = database.copying?.warning?.(cluster['spec'] ?? {});
     const { phase = 'Promoted' } = (notes.state === 'recorded' && notes.notes.source) || {};
+    const { version } = (cluster['spec'] ?? {}) as { version?: string };
     const serves = isAvailable(cluster);
     const formed = notes.state === 'recorded' && isOpen(notes.notes);
     return {
@@ -228,7 +237,11 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       ...(phase !== 'Promoted' && { follows: true }),
       mayEnd: claims?.items.length !== 0 || !serves,
       formed,
-      ...(begun?.releasesClaim &&
+      ...(spec.drill && begun && { restored: begun }),
+      ...(replace &&
+        database.copying?.canRestore &&
+        version && { restorer: { engine: database.name, version } }),
+      ...((begun?.releasesClaim || spec.drill) &&
         claims?.items.length &&
         pods?.items.some(restores) && { mountsBackup: true }),
       createdAtMs: timeOf(cluster.metadata.creationTimestamp),

@@ -1,6 +1,7 @@
 import type { KubeObject } from '../../kube/object.ts';
 import type { BackupPodFact, ClusterFact } from '../../members/backup/facts.ts';
 import { type Inherited, inheritedFrom } from '../../members/backup/inherited.ts';
+import type { VerifyJob } from '../../members/backup/job.ts';
 import { formatOrigin, type Origin, originAnnotation } from '../../members/backup/origin.ts';
 import { deletePod, deletePods } from '../../members/backup/pod.ts';
 import {
@@ -67,6 +68,8 @@ export interface FoundSource {
   member?: string;
   /** Lower bounds of its content, if counted. */
   counts?: Counts;
+  /** For a drill with PITR: the source's members. */
+  archived?: ClusterFact;
 }
 
 export interface Target {
@@ -100,6 +103,10 @@ export interface Target {
   warning?: string;
   /** How to connect to the members, for a drill. */
   members?: ClusterFact | null;
+  /** For a drill: what it was restored from. Absent in the records of earlier releases. */
+  restored?: Origin;
+  /** Set if its version cannot restore every backup. */
+  restorer?: VerifyJob['restorer'];
 }
 
 export interface CreateCluster {
@@ -178,7 +185,7 @@ function decide(spec: RestoreSpec | undefined, facts: RestoreFacts, nowMs: numbe
 function created(
   spec: RestoreSpec,
   facts: Asked,
-  { origin, apiVersion, kind, clusterSpec, smallest }: FoundSource,
+  { origin: asked, apiVersion, kind, clusterSpec, smallest, archived }: FoundSource,
   nowMs: number,
   asking: Asking,
 ): Plan {
@@ -201,8 +208,8 @@ function created(
   const looking = {
     // A member retries a corrupt backup forever, and a drill's members are not monitored.
     command: spec.drill ? ('verify' as const) : ('reach' as const),
-    origin,
-    size: origin.at === undefined ? undefined : sizeIn(wanted),
+    origin: asked,
+    size: asked.at === undefined ? undefined : sizeIn(wanted),
     untouched: `${name} was not created`,
   };
   const inherited: Inherited = { ...inheritedFrom({ metadata: { name }, spec: wanted }), isNonRoot: true };
@@ -210,9 +217,11 @@ function created(
     ...looking,
     clusterName: name,
     inherited,
+    archived,
   };
-  const found = spec.drill || origin.at !== undefined ? verified(facts, reader, nowMs, asking) : undefined;
+  const found = spec.drill || asked.at !== undefined ? verified(facts, reader, nowMs, asking) : undefined;
   if (found && 'plan' in found) return found.plan;
+  const origin = found?.pod.at ? { ...asked, at: found.pod.at } : asked;
   const until = origin.at === undefined ? '' : `, with PITR to ${origin.at}`;
   const why = `${kind} ${name}: restoring the backup in ${origin.folder}${until}`;
   const args: CreateCluster = {

@@ -22,7 +22,18 @@ export function replaced(
   spec: RestoreSpec,
   facts: Asked,
   { origin, kind, of, member, isEachAlone, isUnpacked, isSpread }: FoundSource,
-  { uid, resourceVersion, mayEnd, serves, follows, size, laterBackup, imagePullSecrets, inherited }: Target,
+  {
+    uid,
+    resourceVersion,
+    mayEnd,
+    serves,
+    follows,
+    size,
+    laterBackup,
+    imagePullSecrets,
+    inherited,
+    restorer,
+  }: Target,
   nowMs: number,
   asking: Asking,
 ): Plan {
@@ -62,6 +73,7 @@ export function replaced(
     origin,
     size: isUnpacked || isSpread || origin.at !== undefined ? size : undefined,
     isSpread,
+    restorer,
     untouched: `${name} is unchanged`,
   };
   const found = verified(

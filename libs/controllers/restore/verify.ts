@@ -1,5 +1,5 @@
 import type { BackupPodFact } from '../../members/backup/facts.ts';
-import { neverStarts } from '../../members/backup/facts.ts';
+import { type ClusterFact, neverStarts } from '../../members/backup/facts.ts';
 import type { LoadJob } from '../../members/backup/job.ts';
 import type { Origin } from '../../members/backup/origin.ts';
 import { deletePods, type JobPod, jobPod, sourceOf, tryAgain } from '../../members/backup/pod.ts';
@@ -30,6 +30,8 @@ export interface Verifying
   size: string | undefined;
   /** See `verifyJob`. */
   isSpread?: true | undefined;
+  restorer?: LoadJob['restorer'];
+  archived?: ClusterFact | undefined;
   /** One sentence on the cluster's state if verification fails. */
   untouched: string;
 }
@@ -92,13 +94,15 @@ export const loaderName = ({ name, uid, generation }: Asked['resource']): string
 
 function verify(
   { resource, namespace }: Asked,
-  { origin, size, isSpread, into, ...wanted }: Omit<Verifying, 'untouched'>,
+  { origin, size, isSpread, into, restorer, archived, ...wanted }: Omit<Verifying, 'untouched'>,
   subject: string,
   asking: Asking,
 ): Plan {
   const roomBytes = amountOf(size ?? '');
   const job = {
     ...sourceOf(origin),
+    ...(restorer && { restorer }),
+    ...(archived && { engine: archived.engine, hosts: archived.hosts, tls: archived.tls }),
     ...(into && { into, notAfterMs: resource.createdAtMs + longestWaitMs }),
     ...(roomBytes !== undefined && { roomBytes, ...(isSpread && { isSpread }) }),
   };
@@ -107,6 +111,7 @@ function verify(
     job,
     place: origin,
     ...wanted,
+    ...(archived && { clusterName: archived.name, inherited: archived.inherited }),
     metadata: {
       name: subject,
       namespace,

@@ -1,4 +1,5 @@
 import { passwordRestored } from '../auth/password-copy.ts';
+import { copyCheck } from '../backup/copy-check.ts';
 import { initialData } from '../backup/initial-data.ts';
 import { starting } from '../commands/start.ts';
 import { stopRefused } from '../commands/stop.ts';
@@ -60,6 +61,7 @@ export function arbitrate<Where extends World>({
     lastCopyHeld(world, found) ??
     (isIdle(found) ? undefined : found) ??
     // Only on an idle cluster.
+    as('finish', copyCheck(world, found)) ??
     as('planned', podSpecProving(world, found)) ??
     as('planned', mayRun(world, 'planned') && storageMove(world, found, operation)) ??
     // Nothing is left to do, so report what waits.

@@ -92,6 +92,10 @@ export interface BackupPodFact {
   isVerified: boolean;
   /** The counts from reading all of a cluster's data. */
   counts?: Counts;
+  /** What a comparison has found equal, and what it has left out. */
+  checked?: string | undefined;
+  /** The target time that it has chosen for a drill. */
+  at?: string;
   /** The newest backup at a destination. */
   found?: Found;
   failed: Failed | null;

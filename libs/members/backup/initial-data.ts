@@ -37,6 +37,21 @@ const placeOf = ({ to, encryption }: BackupDestination): BackupDestination => ({
 const sourceOf = ({ rules, spec }: Pick<World, 'rules' | 'spec'>): SourceSpec | undefined =>
   rules.source || rules.copiesSource ? (spec as { source?: SourceSpec }).source : undefined;
 
+/** How a pod reaches the source of a one-time copy. */
+export function foreignOf(
+  world: World,
+):
+  | (Required<Pick<JobPod, 'mounted'>> & { host: string; foreign: { port: number; tls: boolean } })
+  | undefined {
+  const { host, port = world.template.ports.client, secret, tls = false } = sourceOf(world) ?? {};
+  if (!world.rules.copiesSource || host === undefined) return undefined;
+  return {
+    host,
+    foreign: { port, tls },
+    mounted: secret ? { [folders.source]: { name: 'source', secret: { secretName: secret } } } : {},
+  };
+}
+
 function askedIn(world: World): Asked | undefined {
   const { rules, template, cluster, resource } = world;
   const [{ backup }, source, { kind }] = [template, sourceOf(world), rules.resource];
@@ -48,8 +63,9 @@ function askedIn(world: World): Asked | undefined {
   if (source?.archive) return finding(source.archive, source.archive.cluster, false);
   if (backup?.recover && !source)
     return { ...finding(backup, `${cluster.namespace}/${cluster.name}`, true), mayBeEmpty: true };
-  if (!rules.copiesSource || source?.host === undefined || !backup) return undefined;
-  const { host, port = template.ports.client, secret, tls = false } = source;
+  const reached = foreignOf(world);
+  if (!reached || !backup) return undefined;
+  const { host, foreign, mounted } = reached;
   const job: BackupJob = {
     to: backup.to,
     folder: `${clusterFolder({ kind, ...cluster })}/${timeName(resource.createdAtMs)}-source-1`,
@@ -57,17 +73,16 @@ function askedIn(world: World): Asked | undefined {
     engine: rules.name,
     cluster: { kind, namespace: cluster.namespace, name: cluster.name, uid: cluster.uid },
     hosts: [host],
-    foreign: { port, tls },
+    foreign,
     keep: backup.keep,
     ...(backup.incremental === false && { isFull: true }),
   };
-  const mounted = secret && { [folders.source]: { name: 'source', secret: { secretName: secret } } };
   return {
     command: 'take',
     job,
     place: placeOf(backup),
     task: `copying ${host}`,
-    ...(mounted && { mounted }),
+    ...(source?.secret && { mounted }),
   };
 }
 
@@ -149,12 +164,17 @@ function restoring(
   };
   const message = `starting from the backup in ${found.folder}${found.at ? `, with PITR to ${found.at}` : ''}`;
   const empty = { seeds: 0, lastNumber: Math.max(0, highestNumber(world)), formed: false, version };
-  const steps = [recordState(world, notes ?? empty, message, { [originAnnotation]: formatOrigin(origin) })];
+  const check = foreignOf(world) && resource.rollout !== undefined && { copyCheck: 'due' as const };
+  const steps = [
+    recordState(world, { ...(notes ?? empty), ...check }, message, {
+      [originAnnotation]: formatOrigin(origin),
+    }),
+  ];
   return ['InitialDataFound', { message, steps, requeueAfterMs: 100 }];
 }
 
 /** The pod is the evidence that there is no backup, so it stays until the bootstrap is recorded. */
 export const finderSteps = ({ facts: { finders }, notes, resource }: World): Step[] =>
-  finders?.ok && (hasBootstrapped(notes) || resource.origin)
+  finders?.ok && !(notes?.copyCheck && notes.formed) && (hasBootstrapped(notes) || resource.origin)
     ? deletePods(finders.value.pods, 'it has finished').map((step) => ({ ...step, independent: true }))
     : [];

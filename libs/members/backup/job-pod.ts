@@ -74,6 +74,7 @@ function podFact(pod: KubeObject): BackupPodFact {
   const unscheduled = scheduled?.status === 'False' ? scheduled.message : undefined;
   const held = waiting && !isBeginning ? `${waiting.reason}: ${waiting.message ?? ''}` : undefined;
   const read = phase === 'Succeeded' ? readAs(dataRead, words) : null;
+  const { isWhole = false, at } = (phase === 'Succeeded' && readAs(verified, words)) || {};
   const newest = phase === 'Succeeded' ? readAs(found, words) : null;
   return {
     name,
@@ -84,7 +85,8 @@ function podFact(pod: KubeObject): BackupPodFact {
     ip: podIP || null,
     endedAtMs: terminated?.finishedAt === undefined ? null : Date.parse(terminated.finishedAt),
     taken: phase === 'Succeeded' ? readAs(taken, words) : null,
-    isVerified: phase === 'Succeeded' && readAs(verified, words) !== null,
+    isVerified: isWhole,
+    ...(at && { at }),
     ...read,
     ...(newest && { found: newest }),
     failed: phase === 'Failed' ? readAs(failed, words) : null,

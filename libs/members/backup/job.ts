@@ -61,6 +61,8 @@ export const upkeep = z.object({
   alsoKeep: alsoKeep.optional(),
   timeZone: z.string().optional(),
   scrub: interval.optional(),
+  /** A drill will restore it without the archive, and needs checksums from this time. */
+  notesContents: z.literal(true).optional(),
 });
 
 export type Upkeep = z.infer<typeof upkeep>;
@@ -116,12 +118,18 @@ export const backupJob = backupSource.extend({
 
 export type BackupJob = z.infer<typeof backupJob>;
 
+const members = backupJob.pick({ engine: true, hosts: true, tls: true });
+
 /** Reads a backup only to verify it. */
 export const verifyJob = backupSource.extend({
   /** Disk space of each member that will restore it. */
   roomBytes: z.number().optional(),
   /** The members share the backup's files, and need no second copy of them. */
   isSpread: z.literal(true).optional(),
+  /** The server that must be able to restore it. */
+  restorer: z.object({ engine: z.string(), version: z.string() }).optional(),
+  /** For a drill with PITR: it notes the checksums of these members, and chooses the target time. */
+  ...members.partial().shape,
 });
 
 export type VerifyJob = z.infer<typeof verifyJob>;
@@ -136,13 +144,30 @@ export const loadJob = verifyJob.extend({
 
 export type LoadJob = z.infer<typeof loadJob>;
 
-/** Reads and discards all data of a cluster. */
-export const readJob = backupJob.pick({ engine: true, hosts: true, tls: true });
+export const drillQuery = z.object({
+  query: z.string().min(1).max(2000).describe("In the database's own language. Its result must be true."),
+  database: z.string().min(1).max(255).optional().describe('The database that it runs in.'),
+});
+
+export type DrillQuery = z.infer<typeof drillQuery>;
+
+/** Compares a cluster with `spec.source`, whose Secret is mounted. */
+export const compareJob = members.extend({
+  source: z.object({ host: z.string(), port: z.number(), tls: z.boolean() }),
+});
+
+export type CompareJob = z.infer<typeof compareJob>;
+
+/** Reads all data of a cluster, and checks it against the checksums beside its backup. */
+export const readJob = members.extend({
+  backup: backupSource.optional(),
+  queries: z.array(drillQuery).optional(),
+});
 
 export type ReadJob = z.infer<typeof readJob>;
 
 /** A logical restore into a new cluster whose members are available. */
-export const fillJob = backupSource.extend(readJob.shape);
+export const fillJob = backupSource.extend(members.shape);
 
 export type FillJob = z.infer<typeof fillJob>;
 
@@ -206,6 +231,8 @@ export const taken = z.object({
   trouble: z.string().optional(),
   /** What a scrub has found broken. Empty if nothing, and absent without a scrub. */
   damage: z.string().optional(),
+  /** A member whose data could not be backed up. */
+  damagedMember: z.string().optional(),
   /** The earliest time from which PITR is possible up to now. */
   pitrSince: z.string().optional(),
 });
@@ -213,10 +240,10 @@ export const taken = z.object({
 export type Taken = z.infer<typeof taken>;
 
 /** The termination message of a completed verification. An interrupted pod writes none, whatever its exit code. */
-export const verified = z.object({ isWhole: z.literal(true) });
+export const verified = z.object({ isWhole: z.literal(true), at: z.string().optional() });
 
 /** The termination message after reading all of a cluster's data. */
-export const dataRead = z.object({ counts });
+export const dataRead = z.object({ counts, checked: z.string().optional() });
 
 /** The termination message of a failed pod. */
 export const failed = z.object({

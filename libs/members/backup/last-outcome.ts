@@ -23,6 +23,7 @@ const outcome = end.extend({
   lastComplete: end.optional(),
   /** Of the cluster's own destination, see `taken`. */
   damage: z.string().optional(),
+  damagedMember: z.string().optional(),
   pitrSince: z.string().optional(),
 });
 

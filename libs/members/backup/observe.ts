@@ -47,13 +47,17 @@ export const observeLoaders =
     return { loaders: await answer(async () => Promise.all((await pods()).map(asked))) };
   };
 
-/** The pods that find or take the backup that a new cluster starts from. */
-export async function observeFinders(context: ObserveContext): Promise<Pick<Facts, 'finders'>> {
+/** The pods that find or take the backup that a new cluster starts from, or compare it with its source. */
+export async function observeFinders(
+  context: ObserveContext,
+  { resource }: Pick<Facts, 'resource'>,
+): Promise<Pick<Facts, 'finders'>> {
   const { source, backup } = (context.resource?.['spec'] ?? {}) as {
     source?: unknown;
     backup?: { recover?: unknown };
   };
-  if (!source && !backup?.recover) return {};
+  const isCompared = resource?.notes.state === 'recorded' && resource.notes.notes.copyCheck;
+  if (!source && !backup?.recover && !isCompared) return {};
   const pods = () => jobPodsOf({ ...context, key: finderKey(context.key) });
   return { finders: await answer(async () => ({ pods: await pods(), image: ownImage() })) };
 }

@@ -45,7 +45,7 @@ export interface JobPod {
   metadata: ObjectMeta;
   image: string;
   /** What is done, see services/backup. */
-  command: 'take' | 'verify' | 'reach' | 'load' | 'fill' | 'read' | 'log' | 'source' | 'find';
+  command: 'take' | 'verify' | 'reach' | 'load' | 'fill' | 'read' | 'log' | 'source' | 'find' | 'compare';
   job: BackupJob | VerifyJob | LoadJob | FillJob | ReadJob | LogJob | SourceJob | FindJob;
   place: BackupDestination;
   /** Empty where it has no resource. */
@@ -55,6 +55,8 @@ export interface JobPod {
   inherited?: Inherited | undefined;
   /** A member's PVC to read, on that member's node. */
   volume?: MemberVolume | undefined;
+  /** The labels of pods that have the destination's PVC attached. It runs beside one. */
+  beside?: Record<string, string> | undefined;
   /** More volumes, by mount path. */
   mounted?: Record<string, { name: string; [source: string]: unknown }>;
 }
@@ -88,6 +90,7 @@ export function jobPod(asked: JobPod): KubeObject {
       enableServiceLinks: false,
       securityContext: securityContextOf(inherited, place, volume),
       ...(volume && { affinity: onNode(volume) }),
+      ...(asked.beside && isMounted(place) && { affinity: besidePods(asked.beside) }),
       ...passedOn,
       // The PVC may be on another node.
       ...(nodeSelector && !isMounted(place) && { nodeSelector }),
@@ -118,6 +121,14 @@ const onNode = ({ node }: MemberVolume): object => ({
     requiredDuringSchedulingIgnoredDuringExecution: {
       nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: [node] }] }],
     },
+  },
+});
+
+const besidePods = (matchLabels: Record<string, string>): object => ({
+  podAffinity: {
+    requiredDuringSchedulingIgnoredDuringExecution: [
+      { labelSelector: { matchLabels }, topologyKey: 'kubernetes.io/hostname' },
+    ],
   },
 });
 

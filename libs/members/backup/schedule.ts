@@ -4,11 +4,12 @@ import type { KubeObject } from '../../kube/object.ts';
 import type { Condition, ConditionType, Reason, Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
 import type { ClusterName } from '../names.ts';
+import { isFollowing } from '../source/state.ts';
 import { isOpen } from '../state.ts';
 import { sharedStep } from '../steps/builder.ts';
 import { recordState } from '../steps/plan.ts';
 import type { Decided, World } from '../world.ts';
-import { logSinceMs } from './archiving.ts';
+import { archivingCondition, logSinceMs } from './archiving.ts';
 import { backupResource } from './backup-resource.ts';
 import { intervalMs } from './job.ts';
 import type { Outcome } from './last-outcome.ts';
@@ -94,6 +95,11 @@ function drillSteps(world: World): Step[] | undefined {
   const { lastBackup } = resource;
   const dueMs = drillDueMs(world);
   if (!notes || dueMs === undefined || dueMs > nowMs || !lastBackup?.isComplete) return undefined;
+  // It replays the archive, so it waits for a backup that the archive continues.
+  const isEarly = archivingCondition(world).some(
+    ({ reason }) => reason === 'NoBackup' || (reason === 'Starting' && !isFollowing(notes.source)),
+  );
+  if (isEarly && resource.rollout !== undefined) return undefined;
   const spec = { backup: lastBackup.name, cluster: { name: drillName(cluster.name) }, drill: true };
   const object = requestFor(restoreResource, { ...cluster, ...spec.cluster }, nowMs, spec);
   const why = `a restore drill of ${lastBackup.name} is due`;

@@ -1,7 +1,7 @@
 import { Cron } from 'croner';
 import { z } from 'zod';
 import { storeDestination } from '../../store/destination.ts';
-import { alsoKeep, interval, keepSchema } from './job.ts';
+import { alsoKeep, drillQuery, interval, keepSchema } from './job.ts';
 
 /** The backup settings in the specs of clusters and Backups. */
 
@@ -93,9 +93,14 @@ export const clusterBackup = backupDestination
     drill: interval
       .optional()
       .describe(
-        'Interval between restore tests. Each restores the latest backup into a one-member cluster, reads the data ' +
-          'and deletes that cluster.',
+        'Interval between restore tests. Each restores the latest backup into a one-member cluster, replays the archive, ' +
+          "compares the data with the source's, and deletes that cluster.",
       ),
+    drillQueries: z
+      .array(drillQuery)
+      .max(20)
+      .optional()
+      .describe('Your own checks, which each drill runs on the restored data.'),
   })
   .describe('Backup settings.');
 

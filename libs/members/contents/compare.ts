@@ -25,6 +25,8 @@ export interface Comparing extends Pair {
   compared: Compared;
   /** No client writes to the source. */
   isAtRest: boolean;
+  /** The copy's own spec may have added objects, such as users and topics. */
+  mayHaveMore?: true;
   /** Called between reads. It may throttle, or throw to end the comparison. */
   pace(activity: string): Promise<void>;
 }
@@ -89,7 +91,10 @@ async function compareInventories(comparing: Comparing): Promise<Omit<Comparison
     const before = lasting;
     lasting = new Map(
       [...inventoryDifferences(there, here)].filter(
-        ([name]) => !ignores?.(name) && (before?.has(name) ?? true),
+        ([name]) =>
+          !ignores?.(name) &&
+          (!comparing.mayHaveMore || name in there.objects) &&
+          (before?.has(name) ?? true),
       ),
     );
     if (lasting.size > 0 && attempt < confirmations) continue;

@@ -2,6 +2,7 @@ import type { Blocked, ClusterStatus, Condition } from '../../reconciler/contrac
 import type { OperationStatus } from '../../reconciler/operations.ts';
 import { bindingSecretName } from '../auth/binding.ts';
 import { archivingCondition } from '../backup/archiving.ts';
+import { withCopyCheck } from '../backup/copy-check.ts';
 import { backedUp } from '../backup/schedule.ts';
 import { startingStatus } from '../commands/start.ts';
 import { stopped, stoppedStatus } from '../commands/stop.ts';
@@ -63,7 +64,7 @@ export function composeStatus<Where extends World>(
         world,
         operation,
         choice,
-        withDiskFaults(world, operation.survives, withDrift(world, report.conditions)),
+        withDiskFaults(world, operation.survives, withDrift(world, withCopyCheck(world, report.conditions))),
       ).map((each) => (each.type === 'SpecApplied' ? applied(each) : each)),
       degraded,
       ...maintenance,

@@ -61,6 +61,7 @@ export function degraded(world: World, own: Cause[] = []): { condition: Conditio
     ...causesOf(world),
     ...certificateCauses(world),
     ...accessCauses(world),
+    ...damageCauses(world),
   ];
   const lasting = found.filter(({ sinceMs }) => world.nowMs - sinceMs >= timeoutMs);
   const early = found.filter((cause) => !lasting.includes(cause));
@@ -277,4 +278,17 @@ function actionFor({ template, rules, cluster }: World, reason: Problem['reason'
       'free capacity on the node, correct spec.pod.resources, or delete the pod so that it is scheduled again',
   };
   return actions[reason];
+}
+
+function damageCauses({ resource: { lastBackup }, pods, cluster }: World): Cause[] {
+  const { damagedMember, name: backup } = lastBackup ?? {};
+  return pods
+    .filter(({ name }) => name === damagedMember)
+    .map(({ name }) => ({
+      reason: 'MemberDamaged',
+      object: name,
+      sinceMs: 0,
+      problem: `has damaged data, so the backup ${backup} is of another member`,
+      action: `quorate replace POD -n ${cluster.namespace}`,
+    }));
 }

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
+import type { BackupAccess } from '../../reconciler/backup.ts';
 import type { Step } from '../../reconciler/contract.ts';
 import type { CertificateFact, PeriodFact, PodFact } from '../facts/facts.ts';
 import { roleServiceName } from '../names.ts';
@@ -367,3 +368,14 @@ export function certificateCauses(world: World): Cause[] {
 
 export const clusterDomainOf = ({ facts }: Pick<World, 'facts'>): string =>
   facts.installation?.clusterDomain ?? 'cluster.local';
+
+/** The PEM texts, from the entries of their Secret. */
+export const certificatesIn = (
+  entries: Record<string, string | undefined>,
+  files: Omit<CertificateFiles, 'secret'>,
+): BackupAccess['tls'] => {
+  const [authority = '', certificate = '', key = ''] = [files.authority, files.certificate, files.key].map(
+    (name) => entries[name],
+  );
+  return { authority, certificate, key };
+};

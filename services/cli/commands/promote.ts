@@ -7,6 +7,7 @@ import { connectKube } from '../../../libs/kube/client.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { formatKey } from '../../../libs/kube/key.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
+import { isReadOnly } from '../../../libs/members/source/state.ts';
 import type { Operation } from '../daily/operations.ts';
 import { applyOperation, exitCodes } from '../daily/run.ts';
 import { keysFrom } from '../records/keys.ts';
@@ -22,12 +23,14 @@ import { openScreen, type Screen } from '../show/screen.ts';
 import { isConfirmed } from '../source/confirm.ts';
 import {
   assertFollows,
+  begunPromotion,
   demotion,
   forcedLoss,
   promotion,
   sourceForOther,
   sourceStateOf,
   sourceStatusOf,
+  untilCompared,
 } from '../source/operations.ts';
 
 interface PromoteOptions extends ClusterOptions {
@@ -41,7 +44,7 @@ interface PromoteOptions extends ClusterOptions {
 }
 
 const help = `
-Waits until the source takes no more writes and the lag is zero, compares both sides, and prints how
+Compares both sides, waits until the source takes no more writes and the lag is zero, and prints how
 long writes paused. For a migration, stop the source's clients. For a standby, --demote stops the
 other side, which then follows this one. With --force, nothing is awaited and writes may be lost.
 Ctrl-C stops only the output. Exit code: 0 done, 1 not done, 3 blocked.
@@ -118,7 +121,7 @@ async function reread(cluster: NamedCluster): Promise<KubeObject> {
 /** The other side and its demotion. */
 type Demoted = [NamedCluster, Operation];
 
-/** `undefined` if a forced promotion cannot reach the other side's API server. */
+/** `undefined` if a forced promotion cannot reach the other side's API server, or a planned one finds it demoted. */
 async function demotionOf(
   cluster: NamedCluster,
   other: NamedCluster,
@@ -133,6 +136,8 @@ async function demotionOf(
   if (!resource) return undefined;
   const sides = { standby: existing(cluster), other: resource, isSameKube: isSameKube(options) };
   const source = sourceForOther({ ...sides, isForced, host: options.demoteSource });
+  // Whether it was demoted for this standby is for the promotion to find out.
+  if (!isForced && isReadOnly(sourceStateOf(resource))) return undefined;
   screen.line(`${formatKey(other.key)} stops taking writes, and follows ${formatKey(cluster.key)}.`);
   return [{ ...other, resource }, demotion(false, source)];
 }
@@ -165,7 +170,8 @@ async function promote(
   for (const line of status ? sourceLines(status) : []) screen.line(line);
   const demoted = other && (await demotionOf(cluster, other, options, screen));
   if (force) screen.line(forcedLoss(resource));
-  else if (!spec.standby) screen.line("The promotion waits until you stop the source's clients.");
+  else if (!spec.standby)
+    screen.line("Both sides are compared first. Stop the source's clients when it asks for that.");
   if (!(await isConfirmed(command, `Promote ${key}?`, force && cluster.key.name))) {
     screen.line('Nothing was changed.');
     return exitCodes.failed;
@@ -174,10 +180,17 @@ async function promote(
   if (!demoted || force)
     return applyOperation(cluster, promotion(force === true, options.after), wait, screen);
 
-  const stopped = await applyOperation(...demoted, true, screen);
+  // Both sides are compared while the other one still serves.
+  const compared = spec.archive ? exitCodes.done : await applyOperation(cluster, untilCompared, true, screen);
+  const stopped = compared === exitCodes.done ? await applyOperation(...demoted, true, screen) : compared;
   if (stopped !== exitCodes.done) return stopped;
   const { demotedAt } = sourceStateOf(await reread(demoted[0])) ?? {};
-  const code = await applyOperation(cluster, promotion(false, demotedAt), wait, screen);
+  const code = await applyOperation(
+    cluster,
+    spec.archive ? promotion(false, demotedAt) : begunPromotion,
+    wait,
+    screen,
+  );
   if (code !== exitCodes.done)
     screen.line(
       `Neither side takes writes. Repeat "quorate promote ${key}", or go back: quorate promote ${formatKey(demoted[0].key)}`,

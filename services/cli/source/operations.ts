@@ -1,6 +1,7 @@
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { commandAnnotations, sourceResultAnnotation } from '../../../libs/members/commands/annotations.ts';
+import { awaiting } from '../../../libs/members/source/job.ts';
 import { sourceDone } from '../../../libs/members/source/plan.ts';
 import type { SourceSpec } from '../../../libs/members/source/spec.ts';
 import { isReadOnly, type SourceState } from '../../../libs/members/source/state.ts';
@@ -38,18 +39,35 @@ function request(command: 'promote' | 'demote', value: string, source?: SourceSp
         }),
       };
     },
-    result({ resource: { metadata } }) {
+    result({ resource }) {
+      const { metadata } = resource;
       const { [commandAnnotations[command]]: asked, [sourceResultAnnotation]: result = 'was cancelled' } =
         metadata.annotations ?? {};
-      return asked === undefined
-        ? { isDone: result.startsWith(`${sourceDone}:`), message: `${noun} ${result}` }
-        : undefined;
+      const isDone = result.startsWith(`${sourceDone}:`);
+      const skipped = ((isDone && sourceStateOf(resource)?.skipped) || []).map(
+        (text) => `\n  Left out: ${text}`,
+      );
+      return asked === undefined ? { isDone, message: `${noun} ${result}${skipped.join('')}` } : undefined;
     },
   };
 }
 
 export const promotion = (isForced: boolean, after: string | undefined): Operation =>
   request('promote', isForced ? 'forced' : after === undefined ? 'planned' : `after:${after}`);
+
+const planned = promotion(false, undefined);
+
+/** Requests a promotion, and ends when that waits only for the source's demotion. */
+export const untilCompared: Operation = {
+  ...planned,
+  result: (cluster, nowMs) =>
+    planned.result(cluster, nowMs) ??
+    (sourceStatusOf(cluster.resource)?.message === awaiting.demotion
+      ? { isDone: true, message: 'The standby is ready.' }
+      : undefined),
+};
+
+export const begunPromotion: Operation = { ...planned, edit: () => ({ annotations: {} }) };
 
 /** `source` replaces `spec.source`. */
 export const demotion = (mayDiscard: boolean, source: SourceSpec | undefined): Operation =>

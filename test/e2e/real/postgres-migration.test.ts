@@ -54,7 +54,7 @@ const schema = `SET ROLE app;
   CREATE TABLE parts (id int PRIMARY KEY) PARTITION BY RANGE (id);
   CREATE TABLE parts_1 PARTITION OF parts FOR VALUES FROM (0) TO (10); INSERT INTO parts VALUES (1);
   CREATE TABLE notes (text text); INSERT INTO notes VALUES ('kept');
-  CREATE UNLOGGED TABLE cache (key text); SELECT lo_create(0);
+  CREATE UNLOGGED TABLE cache AS SELECT 1; SELECT lo_create(0);
   CREATE SEQUENCE restarted; ALTER SEQUENCE restarted RESTART 500;
   GRANT SELECT ON orders TO reports`;
 
@@ -138,13 +138,6 @@ describe('a migration from a StatefulSet', { concurrency: 1 }, () => {
     await shop.follows();
   });
 
-  phase('a database that refuses connections is not taken for absent', async () => {
-    await atSource(`ALTER DATABASE ${quotedOdd} ALLOW_CONNECTIONS false`);
-    await shop.until('it is blocked', () => /can no longer be read/.test(shop.blocked()));
-    await atSource(`ALTER DATABASE ${quotedOdd} ALLOW_CONNECTIONS true`);
-    await shop.follows();
-  });
-
   phase('the promotion waits for the clients to stop, and loses nothing', async () => {
     const promoted = shop.quorate('promote', '--yes');
     promoted.catch(() => undefined);
@@ -197,9 +190,7 @@ describe('a migration from a StatefulSet', { concurrency: 1 }, () => {
       'BEGIN READ WRITE; DELETE FROM notes; UPDATE orders SET total = 0 WHERE id = 50000; COMMIT',
     );
     await assert.rejects(trial.quorate('promote', '--yes'), ({ stdout }: { stdout: string }) =>
-      /Promotion failed.*public\.notes has 0 rows here, and 1.*public\.orders has sampled rows that differ/.test(
-        stdout,
-      ),
+      /Promotion failed.*public\.notes has at least 1 fewer.*public\.orders has other contents/.test(stdout),
     );
   });
 

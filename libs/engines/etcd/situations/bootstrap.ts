@@ -5,7 +5,7 @@ import { certificateMissing } from '../../../members/situations/certificates.ts'
 import { hasExited } from '../../../members/situations/config.ts';
 import { pendingUpdateOf } from '../../../members/situations/rolling-update.ts';
 import { stateOutdated } from '../../../members/situations/state.ts';
-import { hasBootstrapped, seedNumbers } from '../../../members/state.ts';
+import { beforeBootstrap, hasBootstrapped, seedNumbers } from '../../../members/state.ts';
 import { createMember, createPvc, deletePod } from '../../../members/steps/plan.ts';
 import { certificateSteps } from '../../../members/tls/certificates.ts';
 import { highestNumber, onlyIf } from '../../../members/world.ts';
@@ -47,7 +47,14 @@ const notBootstrapped: Situation = {
     const { version, tls } = world.template;
     const listed = tls?.members && { tls: tls.members.files, onlyTls: true as const };
     const lastNumber = highestNumber(world) + size;
-    const notes: State = { seeds: size, lastNumber, formed: false, version, ...listed };
+    const notes: State = {
+      ...beforeBootstrap(world.notes),
+      seeds: size,
+      lastNumber,
+      formed: false,
+      version,
+      ...listed,
+    };
     const seeds = seedNumbers(notes);
     return {
       message: `bootstrapping a new cluster of ${size} member(s)`,

@@ -1,10 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { Readable } from 'node:stream';
 import type { ClientConfig, Connection, Submittable } from 'pg';
-import { messageOf } from '../../../errors/catalogue.ts';
+import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
 import { partsOf } from '../../../members/spec/versions.ts';
 import type { BackupAccess, BackupFile } from '../../../reconciler/backup.ts';
-import { openClient, tlsOptions } from '../client/connection.ts';
+import { openClient, type RunSql, tlsOptions } from '../client/connection.ts';
+import { hasFreeSpace } from '../client/disk-space.ts';
+import { visibleLocation } from '../client/query.ts';
 import { postgresError } from '../errors.ts';
 import { backupName } from '../pod/files.ts';
 
@@ -22,6 +24,14 @@ const slotName = (): string => `quorate_backup_${randomBytes(4).toString('hex')}
 /** See PostgreSQL 15, "Streaming Replication Protocol", BASE_BACKUP. */
 const messageTypes = { archive: 'n'.charCodeAt(0), data: 'd'.charCodeAt(0) };
 
+/** The slot may retain as much as is still free. */
+async function isFillingVolume(ask: RunSql, slot: string): Promise<boolean> {
+  const [held] = await ask<{ bytes: string }>(
+    `SELECT ${visibleLocation} - restart_lsn - pg_size_bytes(current_setting('wal_keep_size')) AS bytes FROM pg_replication_slots WHERE slot_name = '${slot}'`,
+  );
+  return held !== undefined && Number(held.bytes) > 0 && !(await hasFreeSpace(ask, held.bytes));
+}
+
 /** Older servers use a different BASE_BACKUP syntax and message format, and would return a syntax error. */
 export function assertCanBackUp(version: string): void {
   if (partsOf(version).major >= 15) return;
@@ -36,8 +46,15 @@ export function assertCanBackUp(version: string): void {
 export async function baseBackupOf(
   host: string,
   { password, tls, signal }: BackupAccess,
+  ask: RunSql,
 ): Promise<BackupFile[]> {
-  const failure = (error: unknown) => postgresError('POSTGRES_UNREACHABLE', `${host}: ${messageOf(error)}`);
+  // data_corrupted: a page has failed its checksum.
+  const failure = (error: unknown) =>
+    (error as { code?: string }).code === 'XX001'
+      ? new QuorateError('BACKUP_MEMBER_DAMAGED', `${host.split('.')[0]}: ${messageOf(error)}`, {
+          host,
+        })
+      : postgresError('POSTGRES_UNREACHABLE', `${host}: ${messageOf(error)}`);
   const config = {
     host,
     password,
@@ -72,6 +89,13 @@ export async function baseBackupOf(
     end();
   }
   client.on('error', fail).once('end', () => fail('the connection was closed'));
+
+  const slot = slotName();
+  const watch = setInterval(async () => {
+    if (await isFillingVolume(ask, slot).catch(() => false))
+      fail('the WAL that this backup retains would fill the volume: raise spec.storage.size');
+  }, 5000).unref();
+  client.once('end', () => clearInterval(watch));
 
   const query = {
     submit(connection: Connection) {
@@ -113,7 +137,7 @@ export async function baseBackupOf(
     },
   };
   client
-    .query(`CREATE_REPLICATION_SLOT ${slotName()} TEMPORARY PHYSICAL RESERVE_WAL`)
+    .query(`CREATE_REPLICATION_SLOT ${slot} TEMPORARY PHYSICAL RESERVE_WAL`)
     .then(() => client.query(query as unknown as Submittable), fail);
   return listed;
 }

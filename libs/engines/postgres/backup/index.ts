@@ -79,11 +79,12 @@ const nameOf = (host: string): string => host.split('.')[0] ?? host;
 
 async function copyOf({ host, report }: Server, access: BackupAccess) {
   assertCanBackUp(report.version);
-  const counting = await countLasting(() => tablesOf(sqlRunner(host, optionsFor(host, access))));
+  const ask = sqlRunner(host, optionsFor(host, access));
+  const counting = await countLasting(() => tablesOf(ask));
   return {
     version: report.version,
     from: nameOf(host),
-    parts: await baseBackupOf(host, access),
+    parts: await baseBackupOf(host, access, ask),
     ...counting,
   };
 }

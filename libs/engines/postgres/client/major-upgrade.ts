@@ -2,7 +2,7 @@ import { messageOf } from '../../../errors/catalogue.ts';
 import { isPostgresError } from '../errors.ts';
 import type { UpgradeBlockers } from '../facts.ts';
 import { dataFolder, settingsFile } from '../pod/files.ts';
-import { maxDatabases, upgradeLine, upgradeName } from '../pod/major-upgrade.ts';
+import { upgradeLine, upgradeName } from '../pod/major-upgrade.ts';
 import {
   byKind,
   hasTables,
@@ -12,6 +12,7 @@ import {
   unreplicatedIn,
 } from '../source/catalog.ts';
 import { forgetting } from '../source/copy.ts';
+import { reservedWorkers, workerLimits } from '../source/settings.ts';
 import type { RunSql } from './connection.ts';
 import { hasFreeSpace } from './disk-space.ts';
 import { escapeLiteral } from './driver.ts';
@@ -71,8 +72,13 @@ export async function upgradeBlockersOf(ask: RunSql): Promise<UpgradeBlockers> {
     );
     unreplicated = unreplicated.concat(await unreplicatedIn(database));
   }
-  if (filled > maxDatabases)
-    logical.push(`${filled} databases have tables, and the limit is ${maxDatabases}`);
+  const limits = await ask<{ name: string }>(
+    `SELECT name FROM pg_settings WHERE name IN ('${Object.keys(workerLimits).join("', '")}') AND setting::int < ${filled + reservedWorkers}`,
+  );
+  if (filled > 0 && limits.length > 0)
+    logical.push(
+      `${filled} databases have tables: in spec.config, set ${limits.map(({ name }) => name).join(', ')} to ${filled + reservedWorkers} or more`,
+    );
   const closed = await ask<{ name: string }>(
     `SELECT quote_ident(datname) AS name FROM pg_database WHERE NOT datallowconn AND datname <> 'template0' ORDER BY 1`,
   );

@@ -13,9 +13,6 @@ export const upgradeLine = '# another major version is to come';
 
 export const logicalLine = `wal_level = 'logical'`;
 
-/** Each subscribed database takes a worker, and one more worker copies tables. */
-export const maxDatabases = 6;
-
 export const upgradeMethods = ['logical', 'pg_upgrade'] as const;
 
 export const keepPrograms = script('libs/engines/postgres/pod/keep-programs.sh');

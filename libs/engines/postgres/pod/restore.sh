@@ -52,19 +52,44 @@ for file in *; do
   esac
 done
 cd ../../restored/pg_wal
-# The replay of CREATE TABLESPACE is fatal if its directory is missing. pg_waldump reads one timeline at a time, and always
-# ends in an error at the end of the WAL.
-for prefix in $(printf '%s\n' ???????????????????????? | cut -c 1-8 | uniq); do
-  set -- "$prefix"????????????????
-  pg_waldump --rmgr=Tablespace "$1" "$(printf '%s\n' "$@" | tail -n 1)" 2>/dev/null || true
-done | sed -n 's|.* desc: CREATE [0-9]* "\(/data/.*\)"$|\1|p' | while IFS= read -r location; do
+# pg_waldump reads one timeline at a time, and always ends in an error at the end of the WAL.
+records() {
+  for prefix in $(printf '%s\n' ???????????????????????? | cut -c 1-8 | uniq); do
+    segments=$(printf '%s\n' "$prefix"????????????????)
+    TZ=UTC pg_waldump "$@" "$(echo "$segments" | head -n 1)" "$(echo "$segments" | tail -n 1)" 2>/dev/null || true
+  done
+}
+# A target time stops before the next commit, and DROP DATABASE deletes its files before it commits. It begins with an INPLACE
+# record in pg_database. This prints that record's LSN, if no commit lies between it and the target time.
+start_of_drop() {
+  until=$(tr -dc 0-9 <../../backup/until)
+  start='' found='' is_late=''
+  while IFS= read -r record; do
+    case $record in
+      *'desc: INPLACE'*) [ -n "$is_late$found" ] || start=$(echo "$record" | sed 's/.* lsn: \([^,]*\),.*/\1/') ;;
+      *'desc: DROP'*) found=$start ;;
+      *'desc: COMMIT'*)
+        [ "$(echo "$record" | grep -oE '[0-9-]{10} [0-9:.]{12}' | head -n 1 | tr -dc 0-9)" -le "$until" ] || is_late=yes
+        [ -n "$is_late" ] || start='' found=''
+        ;;
+    esac
+  done
+  echo "$found"
+}
+target="recovery_target_time = '$(sed 's/Z$/+00/' ../../backup/until)'"
+if records --rmgr=Database | grep -q 'desc: DROP'; then
+  lsn=$(records | grep -E 'desc: (COMMIT|DROP dir|INPLACE.* rel 1664/0/)' | grep -C 1 -v 'desc: COMMIT' | start_of_drop)
+  [ -z "$lsn" ] || target=$(printf '%s\n' "recovery_target_lsn = '$lsn'" 'recovery_target_inclusive = off')
+fi
+# The replay of CREATE TABLESPACE is fatal if its directory is missing.
+records --rmgr=Tablespace | sed -n 's|.* desc: CREATE [0-9]* "\(/data/.*\)"$|\1|p' | while IFS= read -r location; do
   mkdir -p "$location"
 done
 cd ../..
 cat >restored/recovery.signal <<CONF
 restore_command = 'false'
 recovery_target_timeline = '$timeline'
-recovery_target_time = '$(sed 's/Z$/+00/' backup/until)'
+$target
 recovery_target_action = 'promote'
 hot_standby = off
 CONF

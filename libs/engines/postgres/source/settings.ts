@@ -52,14 +52,14 @@ export const settingsSchema = z.object({
 export type SourceSettings = z.infer<typeof settingsSchema>;
 
 /** With the values that members have by default. Each subscription takes one of each. */
-const workerLimits = {
+export const workerLimits = {
   max_logical_replication_workers: 8,
   max_worker_processes: 8,
   max_replication_slots: 10,
 };
 
 /** One for the launcher, and one to copy tables. */
-const reservedWorkers = 2;
+export const reservedWorkers = 2;
 
 export function sourceSettings({ config = {}, source }: PostgresSpec): SourceSettings {
   const given = new Map(Object.entries(config).map(([name, value]) => [name.toLowerCase(), Number(value)]));

@@ -5,7 +5,7 @@ import { escapeLiteral } from '../client/driver.ts';
 import { replicationErrorFile } from '../pod/files.ts';
 import { rowOf, serverOf } from './connections.ts';
 import { migrationConninfo } from './conninfo.ts';
-import { type Copy, publicationOf, slotOf, startOver } from './copy.ts';
+import { type Copy, forgetting, publicationOf, slotOf, startOver } from './copy.ts';
 
 /** How the subscriptions of a logical copy are doing. */
 
@@ -117,6 +117,10 @@ export async function lagOf(copy: Copy, names: string[], isCopied: boolean): Pro
     );
     const lags = names.map((name) => slots.find((slot) => slot.name === slotOf(link, name))?.bytes);
     const lost = names.find((_, index) => lags[index] === undefined);
+    if (lost !== undefined && copy.isUpgrade) {
+      await copy.target().run(forgetting(lost));
+      return { isCaughtUp: false, copying: `database ${lost} is copied again, because its slot was lost` };
+    }
     if (lost !== undefined)
       return {
         isCaughtUp: false,

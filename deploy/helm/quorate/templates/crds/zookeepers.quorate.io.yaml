@@ -279,13 +279,32 @@ spec:
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
-                        the data and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
+                        replays the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
                         - weekly
                         - monthly
+                    drillQueries:
+                      description: Your own checks, which each drill runs on the restored data.
+                      maxItems: 20
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          query:
+                            type: string
+                            minLength: 1
+                            maxLength: 2000
+                            description: In the database's own language. Its result must be true.
+                          database:
+                            description: The database that it runs in.
+                            type: string
+                            minLength: 1
+                            maxLength: 255
+                        required:
+                          - query
                   required:
                     - to
                   description: Backup settings.

@@ -1,0 +1,100 @@
+import { type Condition, labelsOf, type Step } from '../../reconciler/contract.ts';
+import { digest } from '../../reconciler/digest.ts';
+import { memberHost } from '../names.ts';
+import { ownerReference } from '../objects/owned.ts';
+import { isOpen } from '../state.ts';
+import { sharedStep } from '../steps/builder.ts';
+import type { CreateObject } from '../steps/objects.ts';
+import { recordState } from '../steps/plan.ts';
+import { clientFiles } from '../tls/certificates.ts';
+import { type Choice, memberNumbers, type World } from '../world.ts';
+import { inheritedIn } from './inherited.ts';
+import { finderKey, foreignOf } from './initial-data.ts';
+import type { CompareJob } from './job.ts';
+import { deletePods, jobPod } from './pod.ts';
+
+/** A one-time copy is compared with its source, and is not Available until they are equal. Pure. */
+
+/** Each comparison reads all of both sides. */
+const [againMs, retryMs] = [10 * 60_000, 10_000];
+
+/** For an idle cluster. */
+export function copyCheck(world: World, [, idle]: Choice): Choice | undefined {
+  const { notes, facts, cluster, nowMs } = world;
+  if (notes?.copyCheck !== 'due' || !isOpen(notes)) return undefined;
+  const comparing = (message: string, steps: Step[] = []): Choice => [
+    'ComparingCopy',
+    { message, steps: steps.length > 0 ? steps : (idle.steps ?? []), requeueAfterMs: 2000 },
+  ];
+  const foreign = foreignOf(world);
+  if (!facts.finders?.ok) return comparing('listing the pods');
+  const { pods, image } = facts.finders.value;
+  const ending = (message: string): Choice =>
+    comparing(message, [
+      recordState(world, { ...notes, copyCheck: undefined }, message),
+      ...deletePods(pods, 'it has finished'),
+    ]);
+  if (!foreign) return ending('the copy is accepted as it is, because spec.source was removed');
+  const name = `${cluster.name}-compare-${digest([cluster.uid, foreign]).slice(0, 8)}`;
+  const pod = pods.find((each) => each.name === name);
+  const message = `pod ${name}: comparing the copy with ${foreign.host}`;
+  if (pod?.checked !== undefined) return ending(`the copy equals ${foreign.host}: ${pod.checked}`);
+  if (!pod)
+    return comparing(message, [
+      ...deletePods(pods, 'it has finished'),
+      comparerPod(world, foreign, { name, image, why: message }),
+    ]);
+  if (!['Succeeded', 'Failed'].includes(pod.phase))
+    return comparing(pod.trouble ? `${message}: ${pod.trouble}` : message);
+  const { message: evidence = `pod ${name} exited without a termination message`, retryable = true } =
+    pod.failed ?? {};
+  const isDue = nowMs > (pod.endedAtMs ?? 0) + (retryable ? retryMs : againMs);
+  const action = `to accept the copy as it is, remove spec.source. To copy again, stop the source's clients, and delete ${cluster.name} and its PVCs`;
+  const [, decided] = comparing(evidence, isDue ? deletePods([pod], 'comparing again') : []);
+  return [
+    'CopyDiffers',
+    { ...decided, blocked: { rule: 'a copy is compared before it serves', evidence, action } },
+  ];
+}
+
+function comparerPod(
+  world: World,
+  { host, foreign, mounted }: NonNullable<ReturnType<typeof foreignOf>>,
+  { name, image, why }: { name: string; image: string; why: string },
+): Step {
+  const { rules, cluster, template, pods } = world;
+  const tls = clientFiles(pods, template.tls?.clients?.own);
+  const hosts = memberNumbers(world).map((number) => memberHost(cluster, number));
+  const job: CompareJob = { engine: rules.name, hosts, ...(tls && { tls }), source: { host, ...foreign } };
+  const metadata = {
+    name,
+    namespace: cluster.namespace,
+    labels: labelsOf(finderKey(cluster)),
+    ownerReferences: [ownerReference(rules, cluster)],
+  };
+  const object = jobPod({
+    command: 'compare',
+    job,
+    place: { to: {} },
+    mounted,
+    image,
+    clusterName: cluster.name,
+    inherited: inheritedIn(world),
+    metadata,
+  });
+  const args: CreateObject = { type: 'pod', object };
+  return sharedStep('createPod', { subject: name, why, args });
+}
+
+/** A client's write would be a difference. */
+export const withCopyCheck = ({ notes }: World, conditions: Condition[]): Condition[] =>
+  conditions.map((each) =>
+    notes?.copyCheck && each.type === 'Available' && each.status === 'True'
+      ? {
+          ...each,
+          status: 'False',
+          reason: 'ComparingCopy',
+          message: 'the copy is not yet known to equal spec.source',
+        }
+      : each,
+  );

@@ -1,0 +1,31 @@
+import { messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
+import type { DrillQuery } from '../../libs/members/backup/job.ts';
+import { listed } from '../../libs/members/contents/differences.ts';
+import { checkKnown, type Known } from '../../libs/members/contents/known.ts';
+import type { Contents } from '../../libs/reconciler/contents.ts';
+
+/** Checks the cluster that a drill has restored. Returns what was checked, or throws COPY_DIFFERS. */
+export async function checkRestored(
+  copy: Contents,
+  known: Known | undefined,
+  queries: DrillQuery[],
+): Promise<string> {
+  const { differences = [], equal = 0, unknown = [] } = known ? await checkKnown(known, copy) : {};
+  for (const [index, { query, database }] of queries.entries()) {
+    const result = (await copy.holds?.(query, database).catch(messageOf)) ?? 'this database has no queries';
+    if (result !== true)
+      differences.push(`backup.drillQueries[${index}]: ${result || 'its result is not true'}`);
+  }
+  if (differences.length > 0) {
+    // If the member has restarted, this throws an error that is retried.
+    await copy.tables();
+    throw new QuorateError('COPY_DIFFERS', listed(differences));
+  }
+  return [
+    known
+      ? `${Object.keys(known.inventory.objects).length} objects and ${equal} ranges equal the source's`
+      : 'not compared: the contents, of which this backup has no checksums',
+    ...(queries.length > 0 ? [`${queries.length} of ${queries.length} queries are true`] : []),
+    ...(unknown.length > 0 ? [`not wholly compared: ${listed(unknown, 400)}`] : []),
+  ].join('; ');
+}
