@@ -89,10 +89,23 @@ describe('initial data', { concurrency: 3, skip }, () => {
           host: `${cluster.pods()[0]?.metadata.name}.${name}.${stage.namespace}.svc`,
           secret: copy.name,
         };
+        // etcd's clients go on, so its copy is soon outdated.
+        if (name !== 'etcd') await cluster.writers.get('')?.stop();
         await copy.apply({ ...small, source, backup: { to: { s3 } } });
+        if (name === 'etcd') {
+          await copy.until(
+            'it is blocked',
+            () => conditionOf(copy.resource(), 'Blocked')?.reason === 'CopyDiffers',
+          );
+          assert.equal(conditionOf(copy.resource(), 'Available')?.status, 'False');
+          await copy.apply({ ...small, backup: { to: { s3 } } });
+        }
         await copy.until('it has copied its source', () => isHealthy(copy));
         await promised(endpointsOf(copy));
         await stage.kubectl('delete', copy.kind, copy.name, '--wait=false');
+        await cluster.writers.get('')?.stop();
+        cluster.writers.delete('');
+        await cluster.servesAll();
       }
 
       let promised = promisedBy(cluster);

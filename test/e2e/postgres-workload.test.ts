@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { randomInt } from 'node:crypto';
 import { describe } from 'node:test';
-import { drawStatement } from '../explore/workloads/postgres.ts';
+import { drawStatement, withIdentities } from '../explore/workloads/postgres.ts';
 import { createRandom } from '../support/random.ts';
 import { sequentialPhases } from './lifecycles/lifecycle.ts';
 import { backupsClaim, password, type Side, secretOf, sideOf } from './postgres-source.ts';
@@ -46,10 +46,6 @@ const shell = (side: Side, script: string, ...args: string[]) =>
     'sh',
     ...args,
   );
-
-/** What the check advises for a table without a key. */
-const withIdentities = `DO $$ DECLARE each regclass; BEGIN FOR each IN SELECT oid FROM pg_class WHERE relkind = 'r' AND oid > 16384 AND relreplident = 'd'
-  AND oid NOT IN (SELECT indrelid FROM pg_index WHERE indisprimary) LOOP EXECUTE format('ALTER TABLE %s REPLICA IDENTITY FULL', each); END LOOP; END $$`;
 
 const work = (side: Side, statements: number) =>
   shell(

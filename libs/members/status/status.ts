@@ -113,6 +113,8 @@ export function statusFor(world: World, reason: Reason, { message }: Decided, he
   const { isMoving = false, currentVersion, formed } = health;
   const targetVersion = heldVersion(world) === undefined ? health.targetVersion : undefined;
   const { serves, sentence, ready, unready, wanted, present } = health;
+  // A new cluster may serve before its last member has joined, and is not Ready until then.
+  const isGrowing = serves && ready.length < wanted && world.resource.rollout !== undefined;
   const sizeReached = `no scaling in progress, ${wanted} members wanted`;
   return {
     phase: !formed ? 'Creating' : serves ? 'Running' : 'Failed',
@@ -129,7 +131,7 @@ export function statusFor(world: World, reason: Reason, { message }: Decided, he
         ['MembersReady', formed ? 'all members are ready' : 'there is nothing to recover yet'],
       ),
       condition(
-        ...(['Scaling', formed && (present !== wanted || isMoving)] as const),
+        ...(['Scaling', formed ? present !== wanted || isMoving : isGrowing] as const),
         [reason, present === wanted || isMoving ? message : `${present} members, ${wanted} wanted`],
         ['SizeReached', sizeReached],
       ),

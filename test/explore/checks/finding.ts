@@ -2,6 +2,7 @@
 export const checkOf = {
   'write-lost': 1,
   'writes-conflict': 1,
+  'copy-differs': 1,
   'writes-stopped': 2,
   'available-untrue': 3,
   'spec-applied-untrue': 3,

@@ -1,3 +1,4 @@
+import type { Random } from '../../support/random.ts';
 /** What the explorer asks of a database, through its usual driver. */
 
 /** The entries of the Secret `<name>-app`. */
@@ -49,6 +50,10 @@ export interface Driver {
   byHand: Record<string, (access: Access) => Promise<void>>;
   /** Ends the action `read-only`, which Quorate reports and leaves alone. */
   allowWrites?(access: Access): Promise<void>;
+  /** Runs so many statements of workloads/ in the database `workload`. The server may refuse each. */
+  changeSchema?(access: Access, random: Random, count: number): Promise<void>;
+  /** That database on one member, if the workload has no `dumpScript`. */
+  dump?(access: Access): Promise<string>;
   /** That of the user `reports`. */
   changeUserPassword?(access: Access): Promise<void>;
 }

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { createRandom } from '../../support/random.ts';
 import { type Access, type Binding, type Connection, type Driver, lanes, type Receipt } from './driver.ts';
 
 /** `main.ts ENGINE`: an application. It is a process of its own, so that it can have the cluster's DNS, or run on a node. */
@@ -78,6 +79,9 @@ const calls = {
   prepare: () => connected(binding, (connection) => connection.prepare()),
   readAll: (from: Binding) => connected(from, (connection) => connection.readAll()),
   settings: (access: Access) => driver.settings(access),
+  changeSchema: async (seed: number, access: Access) =>
+    driver.changeSchema?.(access, createRandom(seed, 'workload'), 40),
+  dump: async (access: Access) => driver.dump?.(access),
   async byHand(name: string, access: Access): Promise<void> {
     const action = {
       ...driver.byHand,

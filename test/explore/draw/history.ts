@@ -18,6 +18,7 @@ interface Drawing {
   engine: Engine;
   start: Fields;
   byHand: string[];
+  hasWorkload: boolean;
   reaches: Reach[];
 }
 
@@ -37,8 +38,22 @@ export async function drawHistory(name: string, seed: number, reaches: Reach[]):
   const [engine, random] = [engineOf(name), createRandom(seed, name)];
   const { driver } = (await import(`../clients/drivers/${name}.ts`)) as { driver: Driver };
   const start = drawStart(random, engine);
-  const drawing = { random, engine, start, reaches, byHand: Object.keys(driver.byHand) };
-  return { engine: name, start, steps: [1, 2, 3].flatMap(() => drawRound(drawing)) };
+  const drawing = {
+    random,
+    engine,
+    start,
+    reaches,
+    byHand: Object.keys(driver.byHand),
+    hasWorkload: 'changeSchema' in driver,
+  };
+  return {
+    engine: name,
+    start,
+    steps: [
+      ...[1, 2, 3].flatMap(() => drawRound(drawing)),
+      ...sometimes(random, 5, { do: 'drill', name: String(seed) }),
+    ],
+  };
 }
 
 /** Some edits need another beginning than the example: TLS can only be enabled on a cluster that lacks it. */
@@ -94,6 +109,7 @@ function drawRound(drawing: Drawing): Step[] {
     { do: 'watch' },
     ...sometimes(random, 4, { do: 'settle' }),
     { do: 'compare' },
+    ...sometimes(random, has('change-schema') ? 1 : 4, { do: 'verify' }),
     ...(has('backup') && !has('restore') ? [{ do: 'restore-copy' }] : []),
   ];
 }
@@ -127,6 +143,7 @@ function drawOperation(drawing: Drawing): Step[] {
         { do: 'await-writes', seconds: 10 },
       ],
     ],
+    [drawing.hasWorkload && 6, () => [{ do: 'change-schema', name: String(random.below(1e6)) }]],
     [4, () => [command(commandLines.changing)]],
     [2, () => [command(commandLines.reading)]],
     // An App cannot be restored in place.
@@ -143,6 +160,12 @@ function drawOperation(drawing: Drawing): Step[] {
     [hasOwnSecrets && 1, () => [{ do: 'damage-certificate' }]],
     [hasOwnSecrets && 3, () => [{ do: 'expire-certificate' }]],
     ['pod' in start && 6, () => [{ do: 'fail-sidecars' }]],
+    [
+      'version' in start && engine.name === 'postgres' && 10,
+      () => [
+        { do: 'upgrade', spec: { version: '17.12', majorUpgrade: random.pick(['logical', 'pg_upgrade']) } },
+      ],
+    ],
     [('version' in start || 'image' in start) && 10, () => [{ do: 'upgrade', spec: engine.versions.newer }]],
   ])();
 }

@@ -1,5 +1,6 @@
 import { backups } from './backups.ts';
 import { commands } from './commands.ts';
+import { contents } from './contents.ts';
 import { edits } from './edits.ts';
 import { faults, shortStalls } from './faults.ts';
 import type { Operation } from './operation.ts';
@@ -12,6 +13,7 @@ export const operations: Record<string, Operation> = {
   ...edits,
   ...commands,
   ...backups,
+  ...contents,
   ...secrets,
   ...faults,
   'change-user-password': changeUserPassword,

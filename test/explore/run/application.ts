@@ -122,6 +122,14 @@ export class Application {
     return this.#client.call('byHand', action, this.#accessTo(member));
   }
 
+  changeSchema(seed: number, member: Seen): Promise<void> {
+    return this.#client.call('changeSchema', seed, this.#accessTo(member));
+  }
+
+  dump(member: Seen): Promise<string | undefined> {
+    return this.#client.call('dump', this.#accessTo(member));
+  }
+
   #accessTo({ metadata }: Seen): Access {
     const cluster = this.#cluster;
     const { members, password } = entriesOf(cluster.secret(cluster.secretName('password')));

@@ -43,6 +43,7 @@ export class Run {
   /** The cluster when it was new, and how many members it had. */
   fresh: Snapshot | undefined;
   size = 0;
+  hasWorkload = false;
 
   constructor(parts: Parts, spec: Fields) {
     Object.assign(this, parts);

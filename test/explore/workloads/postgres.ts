@@ -158,3 +158,7 @@ export function drawStatement({ pick, below }: Random): string {
 
 /** For a member's container. The order of rows is not kept by every copy, and a recovery moves sequences ahead. */
 export const dumpScript = `PATH="$(printf %s: /usr/lib/postgresql/*/bin)$PATH"; pg_dump --no-publications workload | grep -Ev '^(--|.(un)?restrict|SELECT pg_catalog.setval)' | sort`;
+
+/** What a logical copy advises for a table without a key. */
+export const withIdentities = `DO $$ DECLARE each regclass; BEGIN FOR each IN SELECT oid FROM pg_class WHERE relkind = 'r' AND oid > 16384 AND relreplident = 'd'
+  AND oid NOT IN (SELECT indrelid FROM pg_index WHERE indisprimary) LOOP EXECUTE format('ALTER TABLE %s REPLICA IDENTITY FULL', each); END LOOP; END $$`;

@@ -38,6 +38,11 @@ missed='repair -full system_auth'
   if [ -e "$file" ] && [ ! -s "$file" ]; then rm -- "${file%Statistics.db}"* && missed='repair -full'; fi
 done
 
+# Nor does it start with a commit log segment that has no header. The first sync writes that, so such a segment has no synced write.
+for file in commitlog/CommitLog-*.log; do
+  if header=$(od -A n -v -N 16 "$file" 2>/dev/null) && [ -z "${header//[0 ]/}" ]; then rm -- "$file"; fi
+done
+
 rm -rf conf
 cp -r /etc/cassandra conf
 rm -f conf/cassandra-topology.properties

@@ -1,4 +1,5 @@
 import pg from 'pg';
+import { drawStatement, withIdentities } from '../../workloads/postgres.ts';
 import type { Access, Binding, Driver } from '../driver.ts';
 import { asAdmin, loginOf, passwordByHand } from './support/login.ts';
 import { briefly, connector, ignore, onClose, timeoutMs } from './support/scope.ts';
@@ -69,6 +70,14 @@ export const driver: Driver = {
       );
     }),
   allowWrites: onMember('ALTER SYSTEM RESET default_transaction_read_only', 'SELECT pg_reload_conf()'),
+  changeSchema: (access, random, count) =>
+    briefly(async () => {
+      await (await openAsAdmin(access)).query('CREATE DATABASE workload').catch(ignore);
+      const client = await openAsAdmin({ ...access, binding: { ...access.binding, database: 'workload' } });
+      await client.query('SET ROLE postgres');
+      for (let left = count; left > 0; left--)
+        await client.query(`${drawStatement(random)}; ${withIdentities}`).catch(ignore);
+    }),
   changeUserPassword: onMember(`ALTER ROLE reports PASSWORD '${passwordByHand}'`),
   byHand: {
     'change-setting': alterSystem("work_mem = '1234kB'"),
