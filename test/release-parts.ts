@@ -109,6 +109,16 @@ export const releaseParts: Part[] = [
     ],
   },
   {
+    name: 'copies',
+    about:
+      "random schema changes and every data type in each way of copying, judged by the database's own tools",
+    commands: [
+      nodeTest(1, globSync('test/copies/*.test.ts').sort(), 3_600_000),
+      [node, 'test/e2e/main.ts', 'postgres-workload'],
+    ],
+    env: { SEEDS: '20' },
+  },
+  {
     name: 'faults',
     about: 'every fault plan, the sweep over all writes, and 2,000 bad inputs',
     commands: [[node, 'test/faults/main.ts']],

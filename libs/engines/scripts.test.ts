@@ -97,7 +97,6 @@ const literals: Record<string, string[]> = {
     `[ -e ${postgres.resyncFile} ] || [ -e ${postgres.restartFile} ]`,
     `[ -e ${postgres.restoredFile} ]`,
     `'${postgres.passedOver}'`,
-    `OWNER app\n${postgresRole}\n`,
     postgresRole,
     postgres.migrationLine,
     `--slot=${upgradeName} `,

@@ -10,6 +10,8 @@ import { type SourceComparison, sourceComparison, type Tending } from './source-
 /** A migration cannot stop the source's clients. It takes this long without a write to mean that they have stopped. */
 const quietMs = 2000;
 
+const handoverMs = 30_000;
+
 /** Reports end up in the status. */
 const [maxItems, maxCharacters] = [20, 500];
 
@@ -172,9 +174,27 @@ async function drain(working: Working): Promise<Findings> {
     return { ...found, activity: 'the source was written to during the comparison' };
   }
   if (comparison.differences.length > 0) return { ...found, ...problems() };
-  const refusal = await session.claim?.();
+  const refusal = await claim(working, () =>
+    show({ ...found, activity: 'waiting for the source to hand over' }),
+  );
   if (refusal !== undefined) return { ...found, problems: [refusal] };
+  // The token is for the source's position as of now.
+  if (session.claim && (await look(working)).position !== after.position)
+    return { ...found, activity: 'waiting for zero lag' };
   return { ...found, isDone: true, position: after.position, lastWriteMs: writes.lastMs(), skipped };
+}
+
+/** A source is read-only a moment before its own pod, which may have yet to start, leaves the token. */
+async function claim(
+  { session, isReplaced, signal }: Working,
+  onWait: () => void,
+): Promise<string | undefined> {
+  for (const endMs = Date.now() + handoverMs; !isReplaced(); await sleep(200, undefined, { signal })) {
+    const refusal = await session.claim?.();
+    if (refusal === undefined || Date.now() > endMs) return refusal;
+    onWait();
+  }
+  return 'the promotion was cancelled';
 }
 
 /** Notes when the source's position changes. */

@@ -104,7 +104,7 @@ describe('initial data', { concurrency: 3, skip }, () => {
         await promised(endpointsOf(copy));
         await stage.kubectl('delete', copy.kind, copy.name, '--wait=false');
         await cluster.writers.get('')?.stop();
-        cluster.writers.delete('');
+        cluster.write('');
         await cluster.servesAll();
       }
 

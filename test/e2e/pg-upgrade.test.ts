@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict';
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { describe } from 'node:test';
+import { quorate } from './command-line.ts';
 import { sequentialPhases } from './lifecycles/lifecycle.ts';
 import { backupsClaim, password, secretOf, sideOf, writerTo, writesGoOn } from './postgres-source.ts';
 import { conditionOf, openStage, statusOf } from './stage.ts';
@@ -35,6 +39,21 @@ describe('pg_upgrade', { concurrency: 1 }, () => {
       CREATE MATERIALIZED VIEW total AS SELECT count(*) FROM orders; SELECT lo_from_bytea(7, 'large'); CREATE TABLE refused (handler regproc)`);
     await shop.sql('CREATE DATABASE dropped');
     before = new Date().toISOString();
+    const file = join(mkdtempSync(join(tmpdir(), 'quorate-plan-')), 'shop.json');
+    const { apiVersion, kind, spec } = shop.resource() ?? assert.fail();
+    writeFileSync(
+      file,
+      JSON.stringify({
+        apiVersion,
+        kind,
+        metadata: { name: 'shop' },
+        spec: { ...(spec as object), version: '17.12' },
+      }),
+    );
+    assert.match(
+      await quorate(stage, 'plan', '--file', file).catch(({ stdout }) => stdout),
+      /majorUpgrade to pg_upgrade/,
+    );
     await shop.patch({ version: '17.12' });
     await says('Blocked', /large objects.*materialized views.*majorUpgrade to pg_upgrade/s);
   });

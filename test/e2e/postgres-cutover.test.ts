@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe } from 'node:test';
 import { sequentialPhases } from './lifecycles/lifecycle.ts';
-import { password, secretOf, sideOf, sqlAt } from './postgres-source.ts';
-import { openStage } from './stage.ts';
+import { backupsClaim, password, secretOf, sideOf, sqlAt } from './postgres-source.ts';
+import { conditionOf, openStage } from './stage.ts';
 
 /** What a promotion must carry over, name or refuse. */
 
@@ -147,13 +147,74 @@ describe('two standbys', { concurrency: 1 }, () => {
     assert.match(await b.quorate('promote', '--yes', '--demote', 'db'), /Promotion done/);
     for (const flags of [['--demote', 'db'], []]) {
       await c.follows();
-      await failsWith(
-        c.quorate('promote', '--yes', ...flags),
-        /cannot prove|already handed over|already read-only/,
-      );
+      await failsWith(c.quorate('promote', '--yes', ...flags), /cannot prove|already handed over/);
     }
     assert.equal(await c.sql('SELECT pg_is_in_recovery()'), 't');
     await b.quorate('demote', '--yes');
     assert.match(await b.quorate('promote', '--yes'), /Promotion done/, 'it takes back its own demotion');
+  });
+});
+
+describe('a major upgrade', { concurrency: 1 }, () => {
+  const [phase, shop] = [sequentialPhases(), sideOf(seen, 'shop', 300_000)];
+
+  phase(
+    'is Blocked by a changed row, index and grant, and by a rewritten column, while the old version serves',
+    async () => {
+      await shop.apply({ version: '15.18', members: 1, tls: {} });
+      await shop.isHealthy();
+      await shop.sql(`SET ROLE app; CREATE TABLE orders (id int PRIMARY KEY, amount int); CREATE INDEX by_amount ON orders (amount);
+      CREATE TABLE prices (LIKE orders INCLUDING ALL); INSERT INTO orders SELECT generate_series(1, 1000), 1; INSERT INTO prices TABLE orders;
+      ALTER TABLE orders ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY`);
+      const target = await shop.holdUpgrade({ version: '17.12' });
+      await shop.sql(
+        'DELETE FROM orders WHERE id = 500; DROP INDEX by_amount; GRANT SELECT ON orders TO PUBLIC',
+        'app',
+        target,
+      );
+      await shop.sql('ALTER TABLE prices ALTER amount TYPE int USING amount * 100');
+      await shop.patch({ maintenance: null });
+      const named = [
+        /by_amount is missing/,
+        /grant of app.public.orders/,
+        /orders has at least 1 fewer/,
+        /prices has other/,
+      ];
+      await shop.until('it is blocked', () => named.every((each) => each.test(shop.blocked())));
+      assert.ok(shop.holds('Available'));
+      await shop.sql('ALTER DATABASE app RESET quorate.source', 'postgres', target);
+      await shop.until('it is upgraded', () => shop.primary() === target);
+      assert.equal(
+        await shop.sql('SELECT sum(amount), (SELECT count(*) FROM orders) FROM prices'),
+        '100000|1000',
+      );
+    },
+  );
+
+  phase('a damaged page of a replica is named, and the backup is of another member', async () => {
+    await stage.apply(backupsClaim);
+    await shop.patch({ members: 2 });
+    await shop.until('it has a replica', () =>
+      seen.watched.pods('shop').some(({ metadata }) => metadata.labels?.['quorate.io/role'] === 'replica'),
+    );
+    await shop.isHealthy();
+    const file = `/data/db/${await shop.sql(`SELECT pg_relation_filepath('prices')`)}`;
+    await stage.kubectl(
+      'exec',
+      'shop-3',
+      '--',
+      'dd',
+      'if=/dev/zero',
+      `of=${file}`,
+      'bs=100',
+      'seek=70',
+      'count=1',
+      'conv=notrunc',
+    );
+    await shop.quorate('backup', '--claim', 'backups');
+    await shop.until('it is named', () =>
+      /shop-3.*damaged data/.test(conditionOf(shop.resource(), 'Degraded')?.message ?? ''),
+    );
+    await failsWith(shop.quorate('verify'), /prices cannot be read in the copy/);
   });
 });

@@ -27,6 +27,8 @@ export interface Comparing extends Pair {
   isAtRest: boolean;
   /** The copy's own spec may have added objects, such as users and topics. */
   mayHaveMore?: true;
+  /** A difference is known, so a further one needs less proof. */
+  hasFailed?: boolean;
   /** Called between reads. It may throttle, or throw to end the comparison. */
   pace(activity: string): Promise<void>;
 }
@@ -62,7 +64,11 @@ export async function compare(comparing: Comparing): Promise<Comparison> {
     bytes += table.bytes ?? small.bytes + 1;
     const isSmall = bytes <= small.bytes && index < small.tables;
     const pace = () => comparing.pace(`comparing ${index + 1} of ${tables.length}: ${table.name}`);
-    const outcome = await compareTable({ ...comparing, pace }, table, isAtRest && isSmall);
+    const outcome = await compareTable(
+      { ...comparing, pace, hasFailed: differing.size + found.differences.length > 0 },
+      table,
+      isAtRest && isSmall,
+    );
     compared.set(identityOf(table), outcome);
     if ('difference' in outcome) differing.set(identityOf(table), outcome.difference);
     else if (outcome.changing.length > 0)
@@ -175,7 +181,7 @@ async function judge(
   let [still, moves] = [0, 0];
   while (!matches(there, here)) {
     if (moves === 2) return 'changing';
-    if (still >= (performance.now() - beganMs > slowMs ? 2 : confirmations))
+    if (still >= (comparing.hasFailed ? 1 : performance.now() - beganMs > slowMs ? 2 : confirmations))
       return { difference: inWords(range, there, here) };
     await untilCaughtUp(comparing);
     const [nextThere, nextHere] = await Promise.all([read(source), read(copy)]);

@@ -103,6 +103,7 @@ export function runningCluster(seen: Seen, name: string, lifecycle: Lifecycle, h
     until: untilTrue,
     servesAll,
     writers,
+    write,
     /** The longest pause of writes since the last call, as a line for the report. */
     takePause(): string {
       const pausesMs = [...writers.values()].map((writer) => writer.takePauseMs());

@@ -22,33 +22,34 @@ async function untilTargetExists({ pods, node, pass }: Scenario): Promise<void> 
   }
 }
 
-test('a major upgrade copies all data and retains the old PVCs for a manual rollback', async () => {
-  const scenario = await scenarioOf(before);
-  const old = pvcsOf(scenario).map(({ uid }) => uid);
-  scenario.edit(after);
-  await scenario.untilHealthy();
-  assert.deepEqual(imagesOf(scenario), ['17.12', '17.12']);
-  const kept = pvcsOf(scenario).filter((claim) => claim.labels?.[labels.keepUntil] === 'forever');
-  assert.deepEqual(
-    kept.map(({ uid }) => uid),
-    old,
-  );
-  assert.deepEqual(scenario.simulator.violations(), []);
+for (const majorUpgrade of ['logical', 'pg_upgrade'] as const)
+  test(`a major upgrade (${majorUpgrade}) copies all data and retains the old PVCs for a manual rollback`, async () => {
+    const scenario = await scenarioOf(before);
+    const old = pvcsOf(scenario).map(({ uid }) => uid);
+    scenario.edit({ ...after, majorUpgrade });
+    await scenario.untilHealthy();
+    assert.deepEqual(imagesOf(scenario), ['17.12', '17.12']);
+    const kept = pvcsOf(scenario).filter((claim) => claim.labels?.[labels.keepUntil] === 'forever');
+    assert.deepEqual(
+      kept.map(({ uid }) => uid),
+      old,
+    );
+    assert.deepEqual(scenario.simulator.violations(), []);
 
-  scenario.edit(before);
-  await scenario.untilHealthy('VersionRefused');
-  const { blocked } = await scenario.pass();
-  assert.match(blocked?.action ?? '', /kubectl -n default annotate .*quorate.io\/back-to=15.18/);
-  assert.deepEqual(imagesOf(scenario), ['17.12', '17.12'], 'the rollback is not confirmed');
-  scenario.edit(before, { [backToAnnotation]: '15.18' });
-  await scenario.untilHealthy();
-  assert.deepEqual(imagesOf(scenario), ['15.18', '15.18']);
-  const used = pvcsOf(scenario).filter((claim) => claim.labels?.[labels.keepUntil] === undefined);
-  assert.deepEqual(
-    used.map(({ uid }) => uid),
-    old,
-  );
-});
+    scenario.edit(before);
+    await scenario.untilHealthy('VersionRefused');
+    const { blocked } = await scenario.pass();
+    assert.match(blocked?.action ?? '', /kubectl -n default annotate .*quorate.io\/back-to=15.18/);
+    assert.deepEqual(imagesOf(scenario), ['17.12', '17.12'], 'the rollback is not confirmed');
+    scenario.edit(before, { [backToAnnotation]: '15.18' });
+    await scenario.untilHealthy();
+    assert.deepEqual(imagesOf(scenario), ['15.18', '15.18']);
+    const used = pvcsOf(scenario).filter((claim) => claim.labels?.[labels.keepUntil] === undefined);
+    assert.deepEqual(
+      used.map(({ uid }) => uid),
+      old,
+    );
+  });
 
 test('an upgrade cancelled during the copy leaves the cluster unchanged', async () => {
   const scenario = await scenarioOf(before);
@@ -120,4 +121,23 @@ test('a blocked upgrade changes no settings, and intermittent blockers cause no 
   simulator.obstacles.pop();
   await untilTargetExists(scenario);
   assert.equal(having(limit), 2, "without the limit, the primary's volume could fill up");
+});
+
+test('the old primary serves again if the target is lost behind the fence', async () => {
+  const scenario = await scenarioOf(before);
+  const { node, pass, pods } = scenario;
+  const until = async (step: string) => {
+    for (let count = 0; !(await pass()).steps.some((each) => each.step === step); node.tick())
+      assert.ok(count++ < 100, step);
+  };
+  scenario.edit(after);
+  await until('closeToClients');
+  node.kube.remove(
+    resourceTypes.pod,
+    pods().find(({ metadata }) => metadata.name === 'example-3') ?? assert.fail(),
+  );
+  assert.match((await pass()).message, /stays primary/);
+  await until('confirm');
+  await scenario.untilHealthy();
+  assert.deepEqual([imagesOf(scenario), scenario.simulator.violations()], [['17.12', '17.12'], []]);
 });
