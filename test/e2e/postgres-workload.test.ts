@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { describe } from 'node:test';
+import { promisify } from 'node:util';
 import { drawStatement, withIdentities } from '../explore/workloads/postgres.ts';
 import { createRandom } from '../support/random.ts';
 import { sequentialPhases } from './lifecycles/lifecycle.ts';
@@ -33,37 +35,45 @@ const config = {
   ...Object.fromEntries(workers.map((name) => [name, count + 12])),
 };
 
-const shell = (side: Side, script: string, ...args: string[]) =>
-  stage.kubectl(
-    'exec',
-    side.primary(),
-    '-c',
-    'postgres',
-    '--',
+async function shell(side: Side, script: string, input = ''): Promise<string> {
+  const command = [
     'sh',
     '-ec',
     `PATH="$(printf %s: /usr/lib/postgresql/*/bin)$PATH"; ${script}`,
     'sh',
-    ...args,
-  );
+    ...databases,
+  ];
+  const args = [
+    '--kubeconfig',
+    stage.kubeconfigPath,
+    'exec',
+    '-i',
+    side.primary(),
+    '-c',
+    'postgres',
+    '--',
+    ...command,
+  ];
+  const running = promisify(execFile)(process.env['KUBECTL'] ?? 'kubectl', args, { maxBuffer: 1 << 28 });
+  running.child.stdin?.end(input);
+  return (await running).stdout;
+}
 
-const work = (side: Side, statements: number) =>
+const work = (side: Side, length: number) =>
   shell(
     side,
-    'for text; do printf %s "$text" | psql --quiet >/dev/null 2>&1; done',
-    ...[...randoms].map(
-      ([name, random]) =>
-        `\\c ${name}\n${[...Array.from({ length: statements }, () => drawStatement(random)), withIdentities].join(';\n')}`,
-    ),
+    'psql --quiet >/dev/null 2>&1',
+    [...randoms]
+      .map(
+        ([name, random]) =>
+          `\\c ${name}\n${[...Array.from({ length }, () => drawStatement(random)), withIdentities, ''].join(';\n')}`,
+      )
+      .join(''),
   );
 
 const dumpsOf = async (side: Side): Promise<string[]> =>
   (
-    await shell(
-      side,
-      'for name; do pg_dump --no-publications --no-subscriptions "$name"; echo END; done',
-      ...databases,
-    )
+    await shell(side, 'for name; do pg_dump --no-publications --no-subscriptions "$name"; echo END; done')
   ).split('\nEND\n');
 
 /** The lines by table, so that the order of rows does not count. */
@@ -80,9 +90,8 @@ async function assertEqual(side: Side, dumps: string[], isSameVersion = false): 
   const found = await dumpsOf(side);
   for (const [index, name] of databases.entries()) {
     const dump = dumps[index] ?? '';
-    const script =
-      'createdb judge; printf %s "$@" | psql judge --set=ON_ERROR_STOP=1 >/dev/null; pg_dump judge; dropdb judge';
-    const wanted = isSameVersion ? dump : await shell(side, script, ...(dump.match(/.{1,30000}/gs) ?? []));
+    const script = 'createdb judge; psql judge --set=ON_ERROR_STOP=1 >/dev/null; pg_dump judge; dropdb judge';
+    const wanted = isSameVersion ? dump : await shell(side, script, dump);
     assert.deepEqual(linesOf(found[index]?.trim()), linesOf(wanted.trim()), name);
   }
   assert.match(dumps.join(), /^COPY .*\n\d/m);
@@ -126,7 +135,7 @@ describe('copies under schema changes', { concurrency: 1 }, () => {
       await stage.apply(each);
     await old.apply({ version: '15.18', members: 1, config, storage: { size: '4Gi' } });
     await old.isHealthy();
-    await shell(old, `for name; do createdb --strategy=file_copy "$name"; done`, ...databases);
+    await shell(old, `for name; do createdb --strategy=file_copy "$name"; done`);
     await old.sql(`ALTER ROLE postgres PASSWORD '${password}'`);
     await work(old, 150);
     await old.patch({
