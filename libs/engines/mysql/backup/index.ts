@@ -54,6 +54,8 @@ export const backupDriver: BackupDriver = {
 
   source: async () => (await import('../source/index.ts')).sourceDriver,
 
+  contents: async () => (await import('../contents/index.ts')).contentsDriver,
+
   copyOf: async (host, access) => copyOf(await serverAt(host, access), access),
 
   hasBegun: (folder) => existsSync(join(folder, 'db')),

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { listed } from '../../../sdk/engine.ts';
 import { withOwnWrites } from '../client/read-only.ts';
 import { eventKey } from '../events.ts';
 import { membersUser } from '../pod/start.ts';
@@ -25,7 +26,7 @@ const reserved = /^(root|quorate|metrics_exporter|rds(admin|repladmin.*)|cloudsq
 export const isSystemUser = (user: string): boolean => /^mysql\.(sys|session|infoschema)$/.test(user);
 
 /** A standby replicates every account statement, so it needs every account. */
-export const isCopied = ({ user, host }: AccountRow, isStandby: boolean): boolean =>
+export const isCopied = ({ user, host }: Omit<AccountRow, 'plugin'>, isStandby: boolean): boolean =>
   !isSystemUser(user) &&
   (isStandby ? !(host === '%' && ['root', membersUser].includes(user)) : !reserved.test(user));
 
@@ -73,10 +74,14 @@ export async function readAccounts(source: Session, isStandby: boolean): Promise
 const accountPattern = '`(?:[^`]|``)*`@`(?:[^`]|``)*`';
 const defaultRoles = RegExp(` DEFAULT ROLE (?:${accountPattern},?)+(?= REQUIRE )`);
 
-/** One statement for each global privilege, so that one which this version lacks does not cost the others. */
+/** One statement for each privilege and column, so that one which is unknown here does not cost the others. */
 export function singleGrants(grant: string): string[] {
-  const [, privileges, rest] = /^GRANT ([A-Z0-9_, ]+)( ON \*\.\* TO .*)$/s.exec(grant) ?? [];
-  return privileges?.split(/, ?/).map((privilege) => `GRANT ${privilege}${rest}`) ?? [];
+  const [, privileges, rest] = /^GRANT ([A-Z](?:[^`]|`[^`]*`)*?)( ON .*)$/s.exec(grant) ?? [];
+  return [...(privileges ?? '').matchAll(/(\w[\w ]*)(\((?:[^`)]|`[^`]*`)*\))?/g)].flatMap(
+    ([, privilege, columns]) =>
+      columns?.match(/(?:`[^`]*`)+/g)?.map((column) => `GRANT ${privilege}(${column})${rest}`) ??
+      `GRANT ${privilege}${rest}`,
+  );
 }
 
 /** Makes the member's accounts equal to these. The session must be able to write. */
@@ -128,6 +133,17 @@ export async function updateAccounts(source: Session, member: Session): Promise<
   const { eventsOff } = await ownAttributes(member);
   if (!isDeepStrictEqual(wanted, { accounts: await accountsAt(member, false), attributes: { eventsOff } }))
     await withOwnWrites(member.ask, () => writeAccounts(member, wanted, false));
+}
+
+/** A lock that was meant to stop the source's clients is copied too. A role is locked, but has no password. */
+export async function lockWarning({ ask }: Session): Promise<string | undefined> {
+  const rows = await ask<AccountRow>(
+    "SELECT user AS user, host AS host FROM mysql.user WHERE account_locked = 'Y' AND authentication_string <> ''",
+  );
+  const names = rows.filter((row) => isCopied(row, false)).map(({ user, host }) => `${user}@${host}`);
+  return names.length === 0
+    ? undefined
+    : `accounts are locked here as on the source: ${listed(names, 200)}. If clients need one, run ALTER USER … ACCOUNT UNLOCK`;
 }
 
 /** `root@localhost` defines most views and triggers, and is not copied. */

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { digest } from '../../../reconciler/digest.ts';
 import type { SourceLink, SourceServer } from '../../../reconciler/source.ts';
 import { includes } from '../gtids.ts';
+import { applierWords } from './applier-error.ts';
 import { ignoring, type Session } from './sessions.ts';
 import { authorityFile, channel } from './settings.ts';
 
@@ -27,6 +28,7 @@ interface Status {
   Last_IO_Errno: number;
   Last_IO_Error: string;
   Last_SQL_Errno: number;
+  Last_SQL_Error: string;
   Retrieved_Gtid_Set: string;
   Executed_Gtid_Set: string;
 }
@@ -62,7 +64,10 @@ async function startChannel(link: SourceLink, member: Session, upstream: Upstrea
   // For pods of an earlier release, whose my.cnf lacks it.
   await ask('SET PERSIST_ONLY skip_replica_start = ON');
   await removeChannel(member);
-  const verifying = tls ? `, SOURCE_SSL_VERIFY_SERVER_CERT = 1, SOURCE_SSL_CA = '${authorityFile}'` : '';
+  const verifying =
+    tls && tls.mode !== 'require'
+      ? `, SOURCE_SSL_VERIFY_SERVER_CERT = ${Number(tls.mode !== 'verify-ca')}, SOURCE_SSL_CA = '${authorityFile}'`
+      : '';
   await ask(
     `CHANGE REPLICATION SOURCE TO SOURCE_HOST = ?, SOURCE_PORT = ${port}, SOURCE_AUTO_POSITION = 1, SOURCE_CONNECT_RETRY = 2,
       GET_SOURCE_PUBLIC_KEY = 1, SOURCE_SSL = ${Number(isEncrypted)}${verifying} ${forChannel}`,
@@ -79,14 +84,21 @@ export interface Failure {
   problem: string;
   /** A new first copy would end it. */
   isOfData: boolean;
+  /** The applier's error. */
+  errno?: number;
 }
 
-function failureOf(status: Status, member: string): Failure | undefined {
+const workers = 'performance_schema.replication_applier_status_by_worker';
+
+async function failureOf({ ask }: Session, status: Status, member: string): Promise<Failure | undefined> {
   const { Last_SQL_Errno: number, Last_IO_Errno: ofReceiver, Last_IO_Error: words } = status;
-  // The applier's message may quote a row, which must stay out of the status.
   if (number !== 0) {
-    const problem = `a transaction of the source fails with MySQL error ${number}: see performance_schema.replication_applier_status_by_worker on ${member}`;
-    return { problem, isOfData: true };
+    const [worker] = await ask<{ message: string }>(
+      `SELECT last_error_message AS message FROM ${workers} WHERE channel_name = '${channel}' AND last_error_number = ${number}`,
+    );
+    const cause = applierWords(number, worker?.message ?? status.Last_SQL_Error).slice(0, 300);
+    const problem = `a transaction of the source fails with MySQL error ${number} (${cause}): see ${workers} on ${member}`;
+    return { problem, isOfData: true, errno: number };
   }
   if (ofReceiver === 0 || status.Replica_IO_Running === 'Yes') return undefined;
   return ofReceiver === cannotSend
@@ -107,7 +119,7 @@ export function channelKeeper(link: SourceLink): KeepChannel {
     if (last?.executed !== status?.Executed_Gtid_Set) last = undefined;
     const waitMs = last?.isRepeated ? 5 * retryMs : retryMs;
     if (!status || Date.now() > (started?.atMs ?? 0) + waitMs) {
-      const failure = status && failureOf(status, host.split('.')[0] ?? host);
+      const failure = status && (await failureOf(member, status, host.split('.')[0] ?? host));
       if (failure) last = { failure, executed: status.Executed_Gtid_Set, isRepeated: last !== undefined };
       else if (status && hasAppliedAll(status)) last = undefined;
       if (!status || failure || [status.Replica_IO_Running, status.Replica_SQL_Running].includes('No')) {

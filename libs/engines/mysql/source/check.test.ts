@@ -55,7 +55,12 @@ test('a global grant splits into its privileges, and keeps its grant option', ()
     'GRANT SET_USER_ID ON *.* TO `a`@`%` WITH GRANT OPTION',
     'GRANT XA_RECOVER_ADMIN ON *.* TO `a`@`%` WITH GRANT OPTION',
   ]);
-  assert.deepEqual(singleGrants('GRANT SELECT (`a`, `b`) ON `app`.`t` TO `a`@`%`'), []);
+  assert.deepEqual(singleGrants('GRANT SELECT (`a`, `b``) ON `), SHOW VIEW ON `app`.`t` TO `a`@`%`'), [
+    'GRANT SELECT (`a`) ON `app`.`t` TO `a`@`%`',
+    'GRANT SELECT (`b``) ON `) ON `app`.`t` TO `a`@`%`',
+    'GRANT SHOW VIEW ON `app`.`t` TO `a`@`%`',
+  ]);
+  assert.deepEqual(singleGrants('GRANT `role`@`%` TO `a`@`%`'), []);
 });
 
 test('a source needs a single primary, and a standby a known root password', () => {

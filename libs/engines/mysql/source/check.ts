@@ -50,7 +50,7 @@ export async function checkSource(link: SourceLink): Promise<SourceCheck> {
       );
     problems.push(...(await filterProblems(source, variables['version'] ?? '')));
     problems.push(...(await tableProblems(source, link)));
-    return { problems, skipped: await skippedOf(source, link, settings) };
+    return { problems, skipped: await skippedOf(source, link) };
   }).catch((error: unknown) => {
     if (errnoOf(error) !== 1045) throw error;
     return refused(`the source refuses the login of ${username}: correct the Secret of spec.source.secret`);
@@ -167,11 +167,8 @@ async function tableProblems(source: Session, { roomBytes }: SourceLink): Promis
   return problems;
 }
 
-async function skippedOf(
-  source: Session,
-  link: SourceLink,
-  { variables }: SourceSettings,
-): Promise<string[]> {
+export async function skippedOf(source: Session, link: SourceLink): Promise<string[]> {
+  const { variables } = sourceSettings.parse(link.settings);
   const rows = (await accountRows(source)).filter(({ user }) => !isSystemUser(user));
   const plugins = ['caching_sha2_password', 'sha256_password'];
   if (isOn(variables['mysql_native_password']) && compareMinors(link.version, '9.0') < 0)
@@ -193,6 +190,6 @@ async function skippedOf(
   ];
   return [
     ...found.flatMap(([what, names]) => (names.length > 0 ? `${what}: ${listed(names)}` : [])),
-    'server settings, plugins, histograms and the tables of the database mysql',
+    'server settings, plugins, histograms and the tables of the database mysql, except for time zones',
   ];
 }

@@ -1,109 +1,91 @@
-import { quoted, type Session, systemDatabases } from './sessions.ts';
+import { listed, type Pair, type SourceLink } from '../../../sdk/engine.ts';
+import { contentsOf, settingsAt } from '../contents/index.ts';
+import { isRight, type Right, rightsAt } from '../contents/rights.ts';
+import { isCopied } from './accounts.ts';
+import { executedAt } from './group.ts';
+import { atMember, atSource, keptOpen, type Session, systemDatabases } from './sessions.ts';
 
-/**
- * Compares a source and a member that has all its GTIDs: the schema, and both ends of each table. The cost depends on the
- * number of tables, not on their size.
- */
+/** Both sides for the shared comparison, and what is meant to differ between them. */
 
-/** From each end of the primary key. */
-const sampledRows = 1000;
+const catchUpSeconds = 3;
 
-/** What is compared of each kind of object: its view, its name, and a property. */
-const kinds = {
-  database: ['schemata', ['schema_name'], 'default_character_set_name'],
-  table: ['tables', ['table_schema', 'table_name'], 'table_type'],
-  column: ['columns', ['table_schema', 'table_name', 'column_name'], 'data_type'],
-  index: ['statistics', ['table_schema', 'table_name', 'index_name'], 'non_unique'],
-  view: ['views', ['table_schema', 'table_name'], 'definer'],
-  routine: ['routines', ['routine_schema', 'routine_name', 'routine_type'], 'definer'],
-  trigger: ['triggers', ['trigger_schema', 'trigger_name'], 'definer'],
-  event: ['events', ['event_schema', 'event_name'], 'definer'],
-} as const;
-
-async function schemaAt({ ask }: Session): Promise<Map<string, string>> {
-  const found = new Map<string, string>();
-  for (const [kind, [view, name, property]] of Object.entries(kinds)) {
-    const rows = await ask(`SELECT DISTINCT ${property}, ${name.join(', ')} FROM information_schema.${view}
-      WHERE ${name[0]} NOT IN ${systemDatabases}`);
-    // Before 8.0.28, utf8mb3 was printed as utf8.
-    for (const [value, ...parts] of rows.map((row) => Object.values(row).map(String)))
-      found.set(`${kind} ${parts.join('.')}`, value === 'utf8' ? 'utf8mb3' : (value ?? ''));
-  }
-  return found;
+export async function pairOf(link: SourceLink, isAtRest: boolean, signal: AbortSignal): Promise<Pair> {
+  const source = await keptOpen((run) => atSource(link, run, { signal }), signal);
+  const member = await keptOpen((run) => atMember(link, link.order().primary, run, { signal }), signal);
+  const rights = await rightsAt(source);
+  const isRefused = await refusedBetween(link, source, member);
+  const ignored = new Set(
+    [...rights, ...(await rightsAt(member))]
+      .filter((right) => !isCopied(right, link.isStandby) || isRefused(right))
+      .map(({ name }) => name),
+  );
+  return {
+    source: contentsOf(source),
+    copy: contentsOf(member),
+    async catchUp() {
+      const query = `SELECT WAIT_FOR_EXECUTED_GTID_SET(?, ${catchUpSeconds}) AS late`;
+      return (await member.one<{ late: number }>(query, [await executedAt(source)])).late === 0;
+    },
+    // A migration does not replicate accounts, so they may differ until the source has stopped.
+    ignores: (name) =>
+      ignored.has(name) || name.startsWith('setting ') || (!link.isStandby && !isAtRest && isRight(name)),
+  };
 }
 
-export function schemaDifferences(source: Map<string, string>, own: Map<string, string>): string[] {
-  return [...new Set([...source.keys(), ...own.keys()])].flatMap((name) => {
-    const [there, here] = [source.get(name), own.get(name)];
-    if (here === undefined) return `${name} is only on the source`;
-    if (there === undefined) return `${name} is not on the source`;
-    return there === here ? [] : `${name} has ${here}, and ${there} on the source`;
-  });
+/** Tells the rights that only one of the two servers can have. */
+async function refusedBetween(
+  { isStandby }: SourceLink,
+  source: Session,
+  member: Session,
+): Promise<(right: Right) => boolean> {
+  const names = async ({ ask }: Session, query: string): Promise<Set<string>> =>
+    new Set((await ask(query)).map((row) => String(Object.values(row)[0]).toUpperCase()));
+  const privileges = (await names(source, 'SHOW PRIVILEGES')).intersection(
+    await names(member, 'SHOW PRIVILEGES'),
+  );
+  // Quorate's account may not grant it.
+  privileges.delete('PROXY');
+  const plugins = await names(
+    member,
+    "SELECT plugin_name FROM information_schema.plugins WHERE plugin_status = 'ACTIVE'",
+  );
+  return ({ isDangling, privilege, plugin, role, database }) =>
+    Boolean(isDangling) ||
+    // A provider has tables and routines of its own there.
+    (database === 'mysql' && !isStandby) ||
+    (privilege !== undefined && !privileges.has(privilege)) ||
+    (plugin !== undefined && !plugins.has(plugin.toUpperCase())) ||
+    (role !== undefined && !isCopied({ user: role, host: '' }, isStandby));
+}
+
+/** The settings and rights of the source that the cluster lacks. */
+export async function leftBehind(link: SourceLink, source: Session, member: Session): Promise<string[]> {
+  const [there, here] = [await settingsAt(source), await settingsAt(member)];
+  const present = new Map((await rightsAt(member)).map(({ name, value }) => [name, value]));
+  const lost = (await rightsAt(source))
+    .filter((right) => isCopied(right, link.isStandby) && present.get(right.name) !== right.value)
+    .map(({ name }) => name);
+  return [
+    ...Object.keys(there)
+      .filter((name) => there[name] !== here[name])
+      .map((name) => `${name}: "${there[name]}" on the source, and "${here[name]}" here`),
+    ...(lost.length > 0 ? [`rights that MySQL refuses here: ${listed(lost, 400)}`] : []),
+  ];
 }
 
 /** Root exists here only as `root@%`, and an object with a missing definer cannot be used. */
-const orphansIn = (own: Map<string, string>): string[] =>
-  [...own]
-    .filter(([, definer]) => /^root@(?!%$)/.test(definer))
-    .map(
-      ([name, definer]) =>
-        `${name} has the definer ${definer}, which is not copied: recreate it with another`,
+export async function orphansAt({ ask }: Session): Promise<string[]> {
+  const found: string[] = [];
+  for (const kind of ['view', 'routine', 'trigger', 'event']) {
+    const prefix = kind === 'view' ? 'table' : kind;
+    const rows = await ask<{ db: string; name: string; definer: string }>(
+      `SELECT ${prefix}_schema AS db, ${prefix}_name AS name, definer AS definer FROM information_schema.${kind}s
+        WHERE ${prefix}_schema NOT IN ${systemDatabases} AND definer LIKE 'root@%' AND definer <> 'root@%'`,
     );
-
-interface Table {
-  name: string;
-  key: string[];
-  /** Expressions. */
-  columns: string[];
-}
-
-async function tablesAt({ ask }: Session): Promise<Table[]> {
-  type Column = { db: string; name: string; part: string; type?: string };
-  const select = `SELECT table_schema AS db, table_name AS name, column_name AS part`;
-  const tables = new Map<string, Table>();
-  const keys = await ask<Column>(`${select} FROM information_schema.statistics
-    WHERE index_name = 'PRIMARY' AND table_schema NOT IN ${systemDatabases} ORDER BY seq_in_index`);
-  for (const { db, name, part } of keys) {
-    const table = tables.get(quoted(db, name)) ?? { name: quoted(db, name), key: [], columns: [] };
-    tables.set(table.name, { ...table, key: [...table.key, quoted(part)] });
+    for (const { db, name, definer } of rows)
+      found.push(
+        `${kind} ${db}.${name} has the definer ${definer}, which is not copied: recreate it with another`,
+      );
   }
-  // mysqldump rounds a FLOAT, and a generated column may depend on one.
-  const columns = await ask<Column>(`${select}, data_type AS type FROM information_schema.columns
-    WHERE data_type <> 'float' AND generation_expression = '' AND table_schema NOT IN ${systemDatabases}`);
-  // A dump has JSON as text, in which the decimal 1.10 becomes the number 1.1.
-  for (const { db, name, part, type } of columns)
-    tables
-      .get(quoted(db, name))
-      ?.columns.push(type === 'json' ? `JSON_LENGTH(${quoted(part)})` : quoted(part));
-  return [...tables.values()];
-}
-
-function checksumQuery({ name, key, columns }: Table): string {
-  const values = columns.map((column) => `IFNULL(CRC32(CAST(${column} AS BINARY)), '')`);
-  const end = (direction: string): string =>
-    `SELECT COUNT(*) AS found, SUM(crc) AS crc FROM (SELECT CRC32(CONCAT_WS(',', ${["''", ...values].join(', ')})) AS crc
-      FROM ${name} ORDER BY ${key.map((part) => `${name}.${part} ${direction}`).join(', ')} LIMIT ${sampledRows}) AS sample`;
-  return `${end('ASC')} UNION ALL ${end('DESC')}`;
-}
-
-export async function differencesBetween(
-  source: Session,
-  member: Session,
-  isStandby: boolean,
-): Promise<string[]> {
-  const [there, here] = await Promise.all([schemaAt(source), schemaAt(member)]);
-  if (!isStandby) {
-    const orphans = orphansIn(here);
-    if (orphans.length > 0) return orphans;
-    for (const [name, value] of there) if (value.startsWith('root@')) there.set(name, 'root@%');
-  }
-  const differences = schemaDifferences(there, here);
-  if (differences.length > 0) return differences;
-  for (const table of await tablesAt(member)) {
-    const query = checksumQuery(table);
-    const [one, other] = await Promise.all([source.ask(query), member.ask(query)]);
-    if (JSON.stringify(one) !== JSON.stringify(other))
-      differences.push(`the first or last ${sampledRows} rows of ${table.name} differ`);
-  }
-  return differences;
+  return found;
 }

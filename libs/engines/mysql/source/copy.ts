@@ -4,9 +4,10 @@ import { setVariables } from '../client/set-variables.ts';
 import { mysqlError } from '../errors.ts';
 import { parkEvents } from '../events.ts';
 import { withOwnRoot, writeAccounts } from './accounts.ts';
-import { atMember, errnoOf, ignoring, quoted, type Session } from './sessions.ts';
+import { atMember, atSource, errnoOf, ignoring, quoted, type Session } from './sessions.ts';
 import { copyVariables, sourceSettings } from './settings.ts';
 import { databasesAt, executedQuery, openSnapshot, type Snapshot } from './snapshot.ts';
+import { copyTimeZones } from './time-zones.ts';
 
 /**
  * The first copy. It is loaded into the only member before that starts its group, because MySQL sets `gtid_purged` only
@@ -96,6 +97,7 @@ async function copyInto(member: Session, copying: Copying): Promise<void> {
   const load = async (loader: Session): Promise<Snapshot> => {
     await takeOver(loader, 'quorate.load');
     for (const name of await databasesAt(member)) await ask(`DROP DATABASE ${quoted(name)}`);
+    await atSource(link, (source) => copyTimeZones(source, member), { signal });
     const snapshot = await openSnapshot(link, signal);
     // An earlier attempt may have created the tablespace or the spatial reference system.
     for (const statement of snapshot.unlisted) await ask(statement).catch(ignoring(1813, 3712));

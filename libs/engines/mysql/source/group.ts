@@ -5,6 +5,7 @@ import { enableEvents, parked } from '../events.ts';
 import { includes } from '../gtids.ts';
 import { endChannel, removeChannel } from './channel.ts';
 import { copiedGtid } from './copy.ts';
+import { leaveToken, removeToken } from './handover.ts';
 import { atMember, type Session } from './sessions.ts';
 import { executedQuery } from './snapshot.ts';
 
@@ -86,7 +87,8 @@ export const demote = (link: SourceLink): Promise<string> =>
   atPrimary(link, async (member, own, host) => {
     if (isEmpty(own)) return '';
     assertPrimary(own, host);
-    await fence(member, own);
+    // A side that a promoted standby has fenced was not the last to take writes.
+    await leaveToken(member, !own.isFenced && !link.order().wasReadOnly, () => fence(member, own));
     return executedAt(member);
   });
 
@@ -104,4 +106,10 @@ export async function takeWrites(
 
 /** Former primaries and clones have a stopped channel. It holds no password, so an unreachable member may keep it. */
 export const removeChannels = (link: SourceLink): Promise<unknown> =>
-  Promise.allSettled(link.order().members.map((host) => atMember(link, host, removeChannel)));
+  Promise.allSettled(
+    link
+      .order()
+      .members.map((host) =>
+        atMember(link, host, (member) => removeChannel(member).then(() => removeToken(member))),
+      ),
+  );

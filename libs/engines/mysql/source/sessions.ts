@@ -1,16 +1,26 @@
+import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import type { Connection, ConnectionOptions, RowDataPacket } from 'mysql2/promise';
-import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
-import type { SourceLink, SourceServer } from '../../../reconciler/source.ts';
+import {
+  type BackupAccess,
+  messageOf,
+  QuorateError,
+  routeTo,
+  type SourceLink,
+  type SourceServer,
+} from '../../../sdk/engine.ts';
 import { createConnection, driver } from '../client/driver.ts';
 import type { Ask } from '../client/read-only.ts';
 import { codeOf, openSession, sessionWith } from '../client/session.ts';
 import { mysqlError } from '../errors.ts';
+import { clientPort } from '../pod/start.ts';
 
 /** Connections of the source pod. None is kept between calls, because a Service may move to another server. */
 
 export interface Session {
   ask: Ask;
+  /** With another timeout. 0 means no limit. */
+  askWithin(timeoutMs: number): Ask;
   /** The first row. */
   one<Row extends object>(sql: string, values?: string[]): Promise<Row>;
   isEncrypted: boolean;
@@ -27,6 +37,9 @@ interface Options {
 }
 
 const connectTimeoutMs = 5000;
+
+/** Ends a long statement whose server has lost power. */
+const keepAlive = { keepAliveInitialDelay: 10_000 };
 
 const binaryCharset = 63;
 
@@ -63,12 +76,22 @@ export function atSource<Result>(
   options: Options = {},
 ): Promise<Result> {
   const { host, port, username: user = 'root', password = '', tls } = sourceServer(link);
-  const plain: ConnectionOptions = { host, port, user, password, connectTimeout: connectTimeoutMs };
-  const verified = { ...(tls?.authority && { ca: tls.authority }), verifyIdentity: true };
+  const plain: ConnectionOptions = {
+    host,
+    port,
+    user,
+    password,
+    connectTimeout: connectTimeoutMs,
+    ...keepAlive,
+  };
+  const verified = {
+    ...(tls?.authority && { ca: tls.authority }),
+    verifyIdentity: (tls?.mode ?? 'verify-full') === 'verify-full',
+  };
   // Without `tls` this is MySQL's mode PREFERRED.
   const opening = createConnection({
     ...plain,
-    ssl: { ...(tls && verified), rejectUnauthorized: !!tls },
+    ssl: { ...(tls && verified), rejectUnauthorized: !!tls && tls.mode !== 'require' },
   }).catch((error: { code?: string }) =>
     !tls && error.code === 'HANDSHAKE_NO_SSL_SUPPORT' ? createConnection(plain) : Promise.reject(error),
   );
@@ -82,10 +105,33 @@ export function atMember<Result>(
   options: Options = {},
 ): Promise<Result> {
   if (host === undefined) throw mysqlError('MYSQL_UNREACHABLE', 'the cluster has no primary');
-  const { password } = link.access();
-  const opening = openSession(sessionWith({ host, password, timeoutMs: connectTimeoutMs }));
-  return using(host, opening, run, { signal: link.signal, ...options });
+  return atHost(host, { password: link.access().password, signal: link.signal }, run, options);
 }
+
+export async function atHost<Result>(
+  host: string,
+  access: BackupAccess,
+  run: (session: Session) => Promise<Result>,
+  options: Options = {},
+): Promise<Result> {
+  const { password, signal } = access;
+  const login = sessionWith({ host, password, timeoutMs: connectTimeoutMs });
+  const opening = openSession({ ...login, ...keepAlive, ...(await routeTo(access, host, clientPort)) });
+  return using(host, opening, run, { signal, ...options });
+}
+
+/** A session of one of the functions above that lasts until the signal. */
+export const keptOpen = (
+  at: (run: (session: Session) => Promise<void>) => Promise<void>,
+  signal: AbortSignal,
+): Promise<Session> =>
+  new Promise((resolve, reject) => {
+    at(async (session) => {
+      resolve(session);
+      if (!signal.aborted) await once(signal, 'abort');
+      signal.throwIfAborted();
+    }).catch(reject);
+  });
 
 async function using<Result>(
   host: string,
@@ -103,24 +149,33 @@ async function using<Result>(
   let interrupt = (): void => undefined;
   const abort = (): void => interrupt();
   signal?.addEventListener('abort', abort);
-  const ask: Ask = <Row extends object>(sql: string, values?: string[]) =>
-    new Promise<Row[]>((resolve, reject) => {
-      signal?.throwIfAborted();
-      // The driver follows SET NAMES, and would encode the bytes again.
-      if (isBinary) connection.config.charsetNumber = binaryCharset;
-      interrupt = () => reject(signal?.reason);
-      connection
-        .query<RowDataPacket[]>({ sql, values, ...(timeoutMs > 0 && { timeout: timeoutMs }) })
-        .then(([rows]) => resolve(rows as unknown as Row[]), fail)
-        .catch(reject);
-    });
+  const askWithin =
+    (timeout: number): Ask =>
+    <Row extends object>(sql: string, values?: string[]) =>
+      new Promise<Row[]>((resolve, reject) => {
+        signal?.throwIfAborted();
+        // The driver follows SET NAMES, and would encode the bytes again.
+        if (isBinary) connection.config.charsetNumber = binaryCharset;
+        interrupt = () => reject(signal?.reason);
+        connection
+          .query<RowDataPacket[]>({ sql, values, ...(timeout > 0 && { timeout }) })
+          .then(([rows]) => resolve(rows as unknown as Row[]), fail)
+          .catch(reject);
+      });
+  const ask = askWithin(timeoutMs);
   const one = async <Row extends object>(sql: string, values?: string[]): Promise<Row> =>
     (await ask<Row>(sql, values))[0] as Row;
   try {
     await ask(sessionSettings);
     const { localAddress = '' } = (connection as unknown as { connection: { stream: Socket } }).connection
       .stream;
-    const result = await run({ ask, one, localAddress, isEncrypted: Boolean(connection.config.ssl) });
+    const result = await run({
+      ask,
+      askWithin,
+      one,
+      localAddress,
+      isEncrypted: Boolean(connection.config.ssl),
+    });
     // Otherwise the server counts an aborted client.
     await connection.end().catch(() => undefined);
     return result;

@@ -100,6 +100,8 @@ async function blockWrites({ ask }: Session, tables: string[]): Promise<void> {
   if (tables.length > 0) await ask(`LOCK TABLES ${tables.map((table) => `${table} READ`).join(', ')}`);
 }
 
+const sslModes = { 'verify-full': 'VERIFY_IDENTITY', 'verify-ca': 'VERIFY_CA', require: 'REQUIRED' };
+
 const optionValue = (text: string): string =>
   `"${text.replaceAll(/[\\"]/g, '\\$&').replaceAll('\n', '\\n')}"`;
 
@@ -108,9 +110,12 @@ async function* dump(link: SourceLink, databases: string[], signal: AbortSignal)
   const { host, port, username = 'root', password = '', tls } = sourceServer(link);
   const authority = join(folders.program, 'source-ca.crt');
   if (tls) await writeFile(authority, tls.authority ?? rootCertificates.join('\n'));
-  const connecting = tls
-    ? [`--host=${host}`, '--ssl-mode=VERIFY_IDENTITY', `--ssl-ca=${authority}`]
-    : [`--host=${(await lookup(host)).address}`, '--get-server-public-key'];
+  const mode = tls ? sslModes[tls.mode ?? 'verify-full'] : 'PREFERRED';
+  const connecting = [
+    `--host=${mode === 'VERIFY_IDENTITY' ? host : (await lookup(host)).address}`,
+    `--ssl-mode=${mode}`,
+    mode.startsWith('VERIFY') ? `--ssl-ca=${authority}` : '--get-server-public-key',
+  ];
   const args = [
     ...[`--defaults-file=${settingsFile}`, ...connecting, `--port=${port}`, '--max-allowed-packet=1G'],
     ...['--single-transaction', '--routines', '--triggers', '--events', '--hex-blob', '--no-tablespaces'],

@@ -1,12 +1,17 @@
-import { messageOf } from '../../../errors/catalogue.ts';
-import type { Following, SourceLink, SourceSession } from '../../../reconciler/source.ts';
+import {
+  type Following,
+  messageOf,
+  type SourceLink,
+  type SourceSession,
+  whyNotCurrent,
+} from '../../../sdk/engine.ts';
 import { keepReadOnly } from '../client/read-only.ts';
 import { mysqlError } from '../errors.ts';
 import { countOf, includes } from '../gtids.ts';
-import { updateAccounts } from './accounts.ts';
+import { lockWarning, updateAccounts } from './accounts.ts';
 import { channelKeeper, type Failure, removeChannel } from './channel.ts';
-import { checkSource } from './check.ts';
-import { differencesBetween } from './compare.ts';
+import { checkSource, skippedOf } from './check.ts';
+import { leftBehind, orphansAt, pairOf } from './compare.ts';
 import { type Copy, copiedGtid, discard, markCopied, startCopy } from './copy.ts';
 import {
   assertPrimary,
@@ -20,7 +25,9 @@ import {
   subtract,
   takeWrites,
 } from './group.ts';
+import { removeToken, tokenAt } from './handover.ts';
 import { atSource, errnoOf, type Session, sourceServer } from './sessions.ts';
+import { unknownTimeZone, updateTimeZones } from './time-zones.ts';
 
 /** A migration, or a streaming standby: a first copy, and then a channel to the source. */
 
@@ -75,12 +82,15 @@ export function openStream(link: SourceLink): SourceSession {
     return copying("discarding the cluster's data");
   }
 
+  const atBoth = <Result>(run: (source: Session, member: Session) => Promise<Result>): Promise<Result> =>
+    atPrimary(link, (member) => atSource(link, (source) => run(source, member)));
+
   const readSource = () =>
     atSource(link, async (source) => {
       const { isEncrypted } = source;
       if (!isStandby) return { isEncrypted, gtids: await executedAt(source), isWritable: undefined };
-      const { gtids, isFenced } = await serverAt(source);
-      return { isEncrypted, gtids, isWritable: !isFenced };
+      const { gtids, isFenced, isPrimary } = await serverAt(source);
+      return { isEncrypted, gtids, isPrimary, isWritable: !isFenced };
     });
 
   async function stream(member: Session, own: Server, host: string): Promise<Following> {
@@ -92,6 +102,7 @@ export function openStream(link: SourceLink): SourceSession {
     // A source that refuses this login may still take writes from its clients.
     if (typeof source === 'string') return { problem: source, isCaughtUp: false, isSourceWritable: true };
     const { gtids: position, isWritable: isSourceWritable, isEncrypted } = source;
+    if (isSourceWritable && source.isPrimary) await removeToken(member);
     // In a migration the group writes accounts itself.
     const local = isStandby ? '' : `${own.groupName}:1-${Number.MAX_SAFE_INTEGER}`;
     const extra = await subtract(member, own.gtids, position, copiedGtid, local);
@@ -101,6 +112,7 @@ export function openStream(link: SourceLink): SourceSession {
       ? undefined
       : (divergence(own, extra, isStandby) ??
         (await keepChannel(member, host, { ...sourceServer(link), isEncrypted })));
+    if (failure?.errno === unknownTimeZone && !isStandby) await atBoth(updateTimeZones);
     if (failure?.isOfData && link.order().mayDiscard && isSourceWritable)
       return { ...(await beginAgain(member, own)), isSourceWritable };
     if (failure) return { problem: failure.problem, position, isCaughtUp: false, isSourceWritable };
@@ -116,6 +128,8 @@ export function openStream(link: SourceLink): SourceSession {
       if (!isStandby) return executedAt(source);
       assertPrimary(await serverAt(source), link.server?.host);
       await keepReadOnly(source.ask);
+      // A forced promotion has not claimed it.
+      await tokenAt(source)(link.id);
       return executedAt(source);
     });
 
@@ -133,13 +147,29 @@ export function openStream(link: SourceLink): SourceSession {
       });
     },
 
-    compare: () =>
-      atPrimary(link, (member) =>
-        atSource(link, async (source) => {
-          if (!isStandby) await updateAccounts(source, member);
-          return differencesBetween(source, member, isStandby);
-        }),
-      ),
+    async compare() {
+      if (isStandby) return [];
+      return atBoth(async (source, member) => {
+        await updateAccounts(source, member);
+        await updateTimeZones(source, member);
+        return orphansAt(member);
+      });
+    },
+
+    contents: (isAtRest, signal) => pairOf(link, isAtRest, signal),
+
+    remedy: 'make both sides equal, or delete this cluster and its PVCs and copy again',
+
+    skipped: () =>
+      atBoth(async (source, member) => [
+        ...(await leftBehind(link, source, member)),
+        ...(await skippedOf(source, link)),
+      ]),
+
+    claim: async () =>
+      isStandby
+        ? atBoth((source, member) => whyNotCurrent(link.id, tokenAt(source), tokenAt(member)))
+        : undefined,
 
     async detach() {
       await copy?.abort();
@@ -158,9 +188,11 @@ export function openStream(link: SourceLink): SourceSession {
       // A migration has left nothing on its source, which may be gone already.
       const gtids = await finalGtids().catch((error: unknown) => (isStandby ? Promise.reject(error) : ''));
       const missed = await atPrimary(link, (member, own) => subtract(member, gtids, own.gtids));
-      return missed === ''
-        ? undefined
-        : `the former source has ${countOf(missed)} transactions that this cluster lacks: ${missed}`;
+      const warnings = [
+        missed && `the former source has ${countOf(missed)} transactions that this cluster lacks: ${missed}`,
+        !isStandby && (await atPrimary(link, lockWarning)),
+      ];
+      return warnings.filter(Boolean).join('; ') || undefined;
     },
 
     demote: () => demote(link),
