@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type * as Kafka from '@platformatic/kafka';
-import type { BackupAccess } from '../../reconciler/backup.ts';
+import { type BackupAccess, routeTo } from '../../sdk/engine.ts';
 import { connectionFor, toKafkaError, type Use } from './client/connection.ts';
 import { isRefusal } from './client/refusals.ts';
 import { ports, tlsPorts } from './pod/start.ts';
@@ -23,7 +23,8 @@ type Where = (metadata: Metadata) => string | Promise<string>;
 
 export type Brokers = ReturnType<typeof openBrokers>;
 
-export function openBrokers(kafka: typeof Kafka, hosts: string[], { tls, foreign, signal }: BackupAccess) {
+export function openBrokers(kafka: typeof Kafka, hosts: string[], access: BackupAccess) {
+  const { tls, signal } = access;
   const open = new Map<string, Kafka.Connection>();
   let known: Metadata | undefined;
   let turn = 0;
@@ -38,7 +39,11 @@ export function openBrokers(kafka: typeof Kafka, hosts: string[], { tls, foreign
     const connection = before ?? connectionFor(kafka, trusted, answerTimeoutMs + 5000);
     open.set(host, connection);
     try {
-      if (!before) await connection.connect(host, foreign?.port ?? (tls ? tlsPorts : ports).client);
+      if (!before) {
+        const address = await routeTo(access, host, (tls ? tlsPorts : ports).client);
+        signal.throwIfAborted();
+        await connection.connect(address.host, address.port);
+      }
       return await use(connection, kafka);
     } catch (error) {
       connection.socket?.destroy();
@@ -95,7 +100,7 @@ export function openBrokers(kafka: typeof Kafka, hosts: string[], { tls, foreign
      */
     whileThere: <Value>(topic: string, index: number, use: Use<Value>) =>
       withRetries(async (metadata) =>
-        metadata.topics.some(({ name }) => name === topic)
+        metadata.topics.some(({ name, partitions }) => name === topic && index < partitions.length)
           ? once(leaderOf(metadata, topic, index), use)
           : undefined,
       ),

@@ -12,6 +12,7 @@ export { type DriftCheck, refusesPassword } from '../../members/client/drift.ts'
 export { expiring } from '../../members/client/expiring.ts';
 export { framesOf, openSocket } from '../../members/client/socket.ts';
 export { type Bounds, checksumOf, type Field, hashOf, splitByKey } from '../../members/contents/checksum.ts';
+export { expiryHorizonMs } from '../../members/contents/expiry.ts';
 export { oneReplicaSet, primaryAmong, routeTo } from '../../members/contents/hosts.ts';
 export type { SeededSimulator } from '../../members/simulator/forecast.ts';
 export type { Disk } from '../../members/simulator/node.ts';

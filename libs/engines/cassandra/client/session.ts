@@ -12,6 +12,11 @@ export interface Session {
   close(): void;
 }
 
+export interface PagedSession extends Session {
+  /** For results of any size. Other queries may run between two rows. */
+  rows(statement: string, consistency: keyof typeof levels): AsyncIterable<Value[]>;
+}
+
 /** A raw column value. */
 export type Value = Buffer | null;
 
@@ -24,7 +29,7 @@ export interface SessionOptions {
   consistency?: keyof typeof levels;
 }
 
-const levels = { one: 1, quorum: 4 };
+const levels = { one: 1, quorum: 4, all: 5 };
 
 export interface Login {
   name: string;
@@ -35,7 +40,15 @@ const version = 4;
 const codes = { error: 0, startup: 1, authenticate: 3, query: 7, login: 15 };
 /** Error codes. */
 const [badCredentials, invalid] = [0x100, 0x2200];
-const flags = { hasValues: 1, needsNoColumns: 2, hasWarnings: 8 };
+const flags = {
+  hasValues: 1,
+  needsNoColumns: 2,
+  hasPageSize: 4,
+  hasPagingState: 8,
+  hasWarnings: 8,
+  hasMorePages: 2,
+};
+const pageRows = 200;
 const rowsFollow = 2;
 
 const short = (value: number): Buffer => Buffer.from([value >> 8, value & 255]);
@@ -49,7 +62,11 @@ const shortText = (value: string): Buffer =>
 const longText = (value: string): Buffer =>
   Buffer.concat([int(Buffer.byteLength(value)), Buffer.from(value)]);
 
-export async function openSession(host: string, port: number, options: SessionOptions): Promise<Session> {
+export async function openSession(
+  host: string,
+  port: number,
+  options: SessionOptions,
+): Promise<PagedSession> {
   const socket = openSocket(host, port, options.signal, options.tls);
   const replies = framesOf(socket, headerLength);
   async function ask(code: number, ...parts: Buffer[]): Promise<Buffer> {
@@ -82,18 +99,33 @@ export async function openSession(host: string, port: number, options: SessionOp
     async query(statement, values = []) {
       const asked = Buffer.from([flags.needsNoColumns | (values.length > 0 ? flags.hasValues : 0)]);
       const given = values.length > 0 ? [short(values.length), ...values.map(longText)] : [];
-      return rowsIn(await ask(codes.query, longText(statement), consistency, asked, ...given));
+      return pageIn(await ask(codes.query, longText(statement), consistency, asked, ...given)).rows;
+    },
+    async *rows(statement, level) {
+      let state: Buffer = Buffer.alloc(0);
+      do {
+        const asked = Buffer.from([
+          flags.needsNoColumns | flags.hasPageSize | (state.length > 0 ? flags.hasPagingState : 0),
+        ]);
+        const page = pageIn(
+          await ask(codes.query, longText(statement), short(levels[level]), asked, int(pageRows), state),
+        );
+        yield* page.rows;
+        state = page.state;
+      } while (state.length > 0);
     },
     close: () => void socket.destroy(),
   };
 }
 
-/** Layout: kind, flags, column count, row count, rows. */
-function rowsIn(body: Buffer): Value[][] {
-  if (body.readInt32BE(0) !== rowsFollow) return [];
-  const [columns, rows] = [body.readInt32BE(8), body.readInt32BE(12)];
-  const values = valuesIn(body.subarray(16), rows * columns);
-  return Array.from({ length: rows }, (_, row) => values.slice(row * columns, (row + 1) * columns));
+/** Layout: kind, flags, column count, the paging state if more pages follow, row count, rows. */
+function pageIn(body: Buffer): { rows: Value[][]; state: Buffer } {
+  if (body.readInt32BE(0) !== rowsFollow) return { rows: [], state: Buffer.alloc(0) };
+  const countAt = body.readInt32BE(4) & flags.hasMorePages ? 16 + body.readInt32BE(12) : 12;
+  const [columns, length] = [body.readInt32BE(8), body.readInt32BE(countAt)];
+  const values = valuesIn(body.subarray(countAt + 4), length * columns);
+  const rows = Array.from({ length }, (_, row) => values.slice(row * columns, (row + 1) * columns));
+  return { rows, state: body.subarray(12, countAt) };
 }
 
 /** Reads length-prefixed values. */

@@ -41,6 +41,7 @@ export const backupDriver: BackupDriver = {
     return copyAt(best, tlsTo(best.host), signal, true);
   },
   copyOf,
+  contents: async () => (await import('../contents.ts')).contentsDriver,
   survivor: {
     // A login is a Raft entry.
     needsVolume: ({ password }: { password?: object }) => password !== undefined,

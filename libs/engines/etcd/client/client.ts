@@ -153,20 +153,9 @@ export function openClient(endpoint: string, tls?: ClientTls, token?: string): C
   return new (grpc().Client)(endpoint, credentials, { ...options, callInvocationTransformer });
 }
 
-/** Connects to `host:port` lazily, so it never throws. An unclosed client keeps the process alive. */
-export function connectEtcd(
-  endpoint: string,
-  options: {
-    timeoutMs?: number;
-    signal?: AbortSignal;
-    tls?: ClientTls | undefined;
-    login?: Login | undefined;
-  } = {},
-): EtcdClient {
-  const { timeoutMs = 2000, signal, tls, login } = options;
-  const client = openClient(endpoint, tls);
-
-  function callAnonymously<Reply>(service: string, name: string, request: object, headers = {}) {
+/** Unary calls without a login. */
+export function callsOn(client: Client, endpoint: string, timeoutMs: number, signal?: AbortSignal): Call {
+  return <Reply>(service: string, name: string, request: object, headers = {}) => {
     const { Metadata, connectivityState } = grpc();
     const metadata = Metadata.fromHttp2Headers(headers);
     const method = methodOf(service, name);
@@ -193,8 +182,22 @@ export function connectEtcd(
       const abort = () => running.cancel();
       signal?.addEventListener('abort', abort);
     });
-  }
+  };
+}
 
+/** Connects to `host:port` lazily, so it never throws. An unclosed client keeps the process alive. */
+export function connectEtcd(
+  endpoint: string,
+  options: {
+    timeoutMs?: number;
+    signal?: AbortSignal;
+    tls?: ClientTls | undefined;
+    login?: Login | undefined;
+  } = {},
+): EtcdClient {
+  const { timeoutMs = 2000, signal, tls, login } = options;
+  const client = openClient(endpoint, tls);
+  const callAnonymously = callsOn(client, endpoint, timeoutMs, signal);
   const call: Call = login ? loggingIn(callAnonymously, login) : callAnonymously;
 
   return {

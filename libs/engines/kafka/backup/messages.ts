@@ -69,10 +69,14 @@ export async function* inBatches(fetched: AsyncIterable<Message[]> | Message[][]
   if (waiting.length > 0) yield waiting;
 }
 
+/** Names may repeat, so each needs a buffer of its own. The library reads all empty names as one. */
+const mapOf = (headers: Message['headers']): Map<Buffer, Buffer | null> =>
+  new Map(headers.map(([name, value]) => [name?.length ? name : Buffer.alloc(0), value]));
+
 /** Every client can read gzip. */
 export function batchOf({ createRecordsBatch }: typeof Kafka, messages: Message[]): Buffer {
   // The library encodes `null` correctly, despite its types.
-  const records = messages.map(({ headers, ...rest }) => ({ ...rest, topic: '', headers: new Map(headers) }));
+  const records = messages.map(({ headers, ...rest }) => ({ ...rest, topic: '', headers: mapOf(headers) }));
   return createRecordsBatch(records as Kafka.MessageRecord[], { compression: 'gzip' }).buffer;
 }
 

@@ -17,8 +17,17 @@ import { mongoError } from '../errors.ts';
 /** Documents are batched to avoid per-document overhead on the way to object storage. */
 const blockBytes = 1 << 18;
 
-/** Users and roles in `admin`. The application user is excluded, because Quorate creates it. */
-const accounts = { 'system.users': { _id: { $ne: 'app.app' } }, 'system.roles': {}, 'system.version': {} };
+/**
+ * Users and roles in `admin`, each with its pipeline. The application user keeps its roles, but not the version of its
+ * password, so that Quorate sets a new one.
+ */
+const accounts = {
+  'system.users': [
+    { $addFields: { customData: { $cond: [{ $eq: ['$_id', 'app.app'] }, '$$REMOVE', '$customData'] } } },
+  ],
+  'system.roles': [],
+  'system.version': [],
+};
 
 /** Internal namespaces, whose oplog entries must not be replayed. */
 export const ownNames = /^(config|local)\.|^admin\.system\./;
@@ -61,7 +70,21 @@ export const connectTo = (
     ...more,
   });
 
-async function databasesOf(client: MongoClient): Promise<string[]> {
+/** A Service may lead to any member of a source. Its members' own names may not resolve here. */
+export async function primaryOf(endpoint: string, access: BackupAccess): Promise<string> {
+  const ask = (address: string) => {
+    const client = connectTo(address, access);
+    return client
+      .db('admin')
+      .command({ isMaster: 1 })
+      .catch(() => undefined)
+      .finally(() => client.close());
+  };
+  const { primary, setName } = (await ask(endpoint)) ?? {};
+  return primary && (await ask(primary))?.['setName'] === setName ? primary : endpoint;
+}
+
+export async function databasesOf(client: MongoClient): Promise<string[]> {
   const { databases } = await client.db('admin').command({ listDatabases: 1, nameOnly: true });
   const names = (databases as { name: string }[]).map(({ name }) => name);
   return names.filter((each) => !['admin', 'config', 'local'].includes(each));
@@ -167,9 +190,9 @@ export async function dumpOf(
     if (reached) await untilReached(client, reached);
     const begin = await oplogStartOf(client);
     const names = await databasesOf(client);
-    const parts: BackupFile[] = Object.entries(accounts).map(([collection, filter]) =>
+    const parts: BackupFile[] = Object.entries(accounts).map(([collection, pipeline]) =>
       part(fileOf('admin', collection), (each) =>
-        each.db('admin').collection<{ _id: string }>(collection).find(filter, { raw: true }),
+        each.db('admin').collection(collection).aggregate(pipeline, { raw: true }),
       ),
     );
     for (const name of ['admin', ...names]) {

@@ -9,7 +9,7 @@ import { connectMongodb, type MongodbMember } from '../client/client.ts';
 import { mongoError } from '../errors.ts';
 import { mongodbUid, restoredFolder } from '../pod/start.ts';
 import { clientPort } from '../ports.ts';
-import { collectionsOf, connectTo, dumpOf } from './dump.ts';
+import { collectionsOf, dumpOf, primaryOf } from './dump.ts';
 import { log } from './oplog.ts';
 import { copyVolume } from './physical.ts';
 
@@ -43,6 +43,8 @@ export const backupDriver: BackupDriver = {
 
   log,
 
+  contents: async () => (await import('../contents.ts')).contentsDriver,
+
   hasBegun: (folder) => existsSync(join(folder, 'db')),
 
   /** The restore script has already built the data directory, using the member's image. */
@@ -57,20 +59,6 @@ export const backupDriver: BackupDriver = {
       await rm(join(folder, left), { recursive: true, force: true });
   },
 };
-
-/** A Service may lead to any member of a source. Its members' own names may not resolve here. */
-async function primaryOf(endpoint: string, access: BackupAccess): Promise<string> {
-  const ask = (address: string) => {
-    const client = connectTo(address, access);
-    return client
-      .db('admin')
-      .command({ isMaster: 1 })
-      .catch(() => undefined)
-      .finally(() => client.close());
-  };
-  const { primary, setName } = (await ask(endpoint)) ?? {};
-  return primary && (await ask(primary))?.['setName'] === setName ? primary : endpoint;
-}
 
 async function copyOf(host: string, access: BackupAccess, reached?: unknown): Promise<OpenBackup> {
   const endpoint = access.foreign

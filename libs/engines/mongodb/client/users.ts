@@ -28,7 +28,14 @@ const owns = ({ roles }: KnownUser): string[] =>
   roles.flatMap(({ role, db }) => (role === ownerRole && db !== app ? db : []));
 
 /** Whether Quorate created the user. */
-const isManaged = ({ customData }: KnownUser): boolean => customData?.password !== undefined;
+export const isManaged = ({ customData }: KnownUser): boolean => customData?.password !== undefined;
+
+/** The roles of a user of Quorate's that cannot have come from the spec. */
+export const grantedByHand = ({ roles, customData }: KnownUser): Role[] =>
+  roles.filter(
+    ({ role, db }) =>
+      role !== ownerRole && !customData?.granted?.some((each) => each.role === role && each.db === db),
+  );
 
 export function accessOf(known: KnownUser[]): AccessFact {
   const kept = known.filter(isManaged);
@@ -49,9 +56,11 @@ export function accessKeeper(
     async keepUser(name, password, version, adminRoles = []) {
       const present = (await users()).find((each) => each.user === name);
       const user = { pwd: password, customData: { ...present?.customData, password: version } };
+      const owned = name === app ? [{ role: ownerRole, db: app }] : [];
+      // A source may have had a user of that name.
+      if (present && !isManaged(present) && name === app) await ask({ grantRolesToUser: name, roles: owned });
       if (present) await ask({ updateUser: name, ...user });
-      else
-        await ask({ createUser: name, ...user, roles: name === app ? [{ role: ownerRole, db: app }] : [] });
+      else await ask({ createUser: name, ...user, roles: owned });
       const roles = adminRoles.map((role): Role => ({ role, db: 'admin' }));
       if (roles.length > 0) await ask({ grantRolesToUser: name, roles });
     },

@@ -1,12 +1,7 @@
 import { Readable } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import {
-  type ConsumerConfig,
-  type JetStreamManager,
-  jetstreamManager,
-  StorageType,
-} from '@nats-io/jetstream';
+import { type ConsumerConfig, type JetStreamManager, jetstreamManager } from '@nats-io/jetstream';
 import type { NatsConnection } from '@nats-io/transport-node';
 import {
   addressOf,
@@ -16,20 +11,13 @@ import {
   QuorateError,
   type StoredFile,
 } from '../../../sdk/plan.ts';
-import { connectAsClient } from '../client/login.ts';
 import { natsError } from '../errors.ts';
 import { ports } from '../rules.ts';
 import { type Described, restoreSnapshot, takeSnapshot, timeout } from './snapshots.ts';
+import { connectToStreams, consumersOf, type SavedStream, streamsOf } from './streams.ts';
 
 /** The last file of a backup, which describes the others. */
 const streamsFile = 'streams.json';
-
-interface SavedStream extends Described {
-  /** Absent for a memory stream, which NATS cannot snapshot. */
-  file?: string;
-  /** The durable consumers. A snapshot includes only those on the stream leader's disk. */
-  consumers: ConsumerConfig[];
-}
 
 /** How long the consumers in a restored snapshot may take to appear. */
 const consumersMs = 10_000;
@@ -66,6 +54,8 @@ export const backupDriver: BackupDriver = {
     };
   },
 
+  contents: async () => (await import('../contents.ts')).contentsDriver,
+
   fill: (hosts, parts, access) =>
     withCluster(hosts, access, async (manager, client) => {
       const { signal } = access;
@@ -73,7 +63,7 @@ export const backupDriver: BackupDriver = {
       await partNamed(parts, streamsFile).read(async (content) => {
         streams = (await json(content)) as SavedStream[];
       });
-      for (const name of await allOf(manager.streams.names())) await manager.streams.delete(name);
+      for (const name of await Array.fromAsync(manager.streams.names())) await manager.streams.delete(name);
       for (const { config: kept, state, file, consumers } of streams) {
         // The placement refers to the original cluster.
         const { placement: _, ...rest } = kept;
@@ -102,8 +92,6 @@ const part = (name: string, content: () => Iterable<Buffer> | AsyncIterable<Buff
   open: () => Readable.from(content(), { objectMode: false }),
 });
 
-const allOf = <Item>(items: AsyncIterable<Item>): Promise<Item[]> => Readable.from(items).toArray();
-
 function partNamed(parts: StoredFile[], name: string): StoredFile {
   const found = parts.find((each) => each.name === name);
   if (!found) throw new QuorateError('BACKUP_DAMAGED', `${name} is missing`);
@@ -112,18 +100,11 @@ function partNamed(parts: StoredFile[], name: string): StoredFile {
 
 async function withCluster<Result>(
   hosts: string[],
-  { password, tls, foreign, signal }: BackupAccess,
+  access: BackupAccess,
   use: (manager: JetStreamManager, client: NatsConnection) => Promise<Result>,
 ): Promise<Result> {
-  const servers = hosts.map((host) => addressOf(host, foreign?.port ?? ports.client));
-  // All members have the same certificate.
-  const trusted = tls && { authority: tls.authority, name: hosts[0] ?? '' };
-  // The client's own resolver ignores the pod's search domains and /etc/hosts.
-  const client = await connectAsClient(
-    { servers, timeout, resolve: false },
-    { password, tls: trusted },
-    foreign?.username,
-  );
+  const { signal } = access;
+  const client = await connectToStreams(hosts, access);
   const close = () => void client.close();
   signal.addEventListener('abort', close);
   try {
@@ -134,20 +115,6 @@ async function withCluster<Result>(
     await client.close();
   }
 }
-
-/** Lists names first, because the stream list omits unresponsive streams. */
-async function streamsOf(manager: JetStreamManager): Promise<SavedStream[]> {
-  const streams: SavedStream[] = [];
-  for (const name of await allOf(manager.streams.names())) {
-    const { config, state } = await manager.streams.info(name);
-    const file = config.storage === StorageType.File && { file: `stream-${streams.length}.tar.s2` };
-    streams.push({ config, state, ...file, consumers: await consumersOf(manager, name) });
-  }
-  return streams;
-}
-
-const consumersOf = async (manager: JetStreamManager, stream: string): Promise<ConsumerConfig[]> =>
-  (await allOf(manager.consumers.list(stream))).flatMap(({ config }) => (config.durable_name ? config : []));
 
 /** The consumers that are still missing after a wait. */
 async function lacking(

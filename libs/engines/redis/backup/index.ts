@@ -67,6 +67,8 @@ export const backupDriver: BackupDriver = {
 
   source: async () => (await import('../source/index.ts')).sourceDriver,
 
+  contents: async () => (await import('../contents/index.ts')).contentsDriver,
+
   hasBegun: (folder) => existsSync(join(folder, dataFolder)),
 
   /**

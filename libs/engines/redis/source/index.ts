@@ -6,10 +6,10 @@ import { fieldOf, shortId } from '../facts.ts';
 import { portFor } from '../ports.ts';
 import { isLoading, positionOf } from '../primary/facts.ts';
 import { checkSource } from './check.ts';
-import { differencesBetween } from './compare.ts';
+import { pairOf } from './compare.ts';
 import { type Command, writeCommandsIn, writesIn } from './info.ts';
 import { openRelay, type Relay } from './relay.ts';
-import { atMember, atSource, type Session } from './sessions.ts';
+import { atMember, atSource, memberOptions, type Session, sourceOptions } from './sessions.ts';
 
 /**
  * Follows `spec.source`. The stored primary is a replica of the source, through relay.ts, and the other members are its
@@ -115,10 +115,10 @@ function open(link: SourceLink): SourceSession {
       return atMember(link, host, (primary) => follow(primary, host));
     },
 
-    compare: () =>
-      atMember(link, link.order().primary, (primary) =>
-        atSource(link, (source) => differencesBetween(source, primary)),
-      ),
+    compare: async () => [],
+
+    contents: (_isAtRest, signal) =>
+      pairOf(sourceOptions(link), memberOptions(link.access(), link.order().primary), signal),
 
     detach: () =>
       atMember(link, link.order().primary, async ({ call }) => {

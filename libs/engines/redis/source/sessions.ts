@@ -3,10 +3,11 @@ import type { ConnectionOptions } from 'node:tls';
 import { Redis, type RedisOptions } from 'ioredis';
 import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
 import type { SourceLink, SourceServer } from '../../../reconciler/source.ts';
+import { type BackupAccess, sourceTls } from '../../../sdk/engine.ts';
 import { errorOf, redisError } from '../errors.ts';
 import { portFor } from '../ports.ts';
 
-/** Connections of the source pod. None is kept between calls, because a Service may move to another server. */
+/** Connections of the source pod and of comparisons. None outlasts its task, because a Service may move to another server. */
 
 export interface Session {
   call<Reply = unknown>(command: string, ...args: (string | number | Buffer)[]): Promise<Reply>;
@@ -23,40 +24,50 @@ export function sourceServer({ server }: SourceLink): SourceServer {
 }
 
 export const tlsOf = ({ host, tls }: SourceServer): ConnectionOptions | undefined =>
-  tls && { ...(tls.authority && { ca: tls.authority }), ...(isIP(host) === 0 && { servername: host }) };
+  tls && { ...sourceTls(tls), ...(isIP(host) === 0 && { servername: host }) };
 
 /** Redis quotes the arguments of a command that it does not know. */
 export const withoutPassword = (text: string, password: string | undefined): string =>
   password ? text.replaceAll(password, '***') : text;
 
-export function atSource<Result>(
-  link: SourceLink,
-  run: (session: Session) => Promise<Result>,
-): Promise<Result> {
+export type SessionOptions = Pick<RedisOptions, 'host' | 'port' | 'tls' | 'username' | 'password'>;
+
+export function sourceOptions(link: SourceLink): SessionOptions {
   const server = sourceServer(link);
   const { host, port, username, password } = server;
   const tls = tlsOf(server);
-  return using(
-    { host, port, ...(tls && { tls }), ...(password && { password, ...(username && { username }) }) },
-    run,
-  );
+  return { host, port, ...(tls && { tls }), ...(password && { password, ...(username && { username }) }) };
 }
 
-export function atMember<Result>(
+export function memberOptions({ password, tls }: BackupAccess, host: string | undefined): SessionOptions {
+  if (host === undefined) throw redisError('REDIS_UNREACHABLE', 'the cluster has no primary');
+  const secure = tls && { tls: { ca: tls.authority, servername: host } };
+  return { host, port: portFor(tls !== undefined), ...secure, ...(password && { password }) };
+}
+
+type Run<Result> = (session: Session) => Promise<Result>;
+
+export const atSource = <Result>(link: SourceLink, run: Run<Result>): Promise<Result> =>
+  using(sourceOptions(link), run);
+
+export const atMember = <Result>(
   link: SourceLink,
   host: string | undefined,
-  run: (session: Session) => Promise<Result>,
-): Promise<Result> {
-  if (host === undefined) throw redisError('REDIS_UNREACHABLE', 'the cluster has no primary');
-  const { password, tls } = link.access();
-  const secure = tls && { tls: { ca: tls.authority, servername: host } };
-  return using({ host, port: portFor(tls !== undefined), ...secure, ...(password && { password }) }, run);
+  run: Run<Result>,
+): Promise<Result> => using(memberOptions(link.access(), host), run);
+
+async function using<Result>(options: SessionOptions, run: Run<Result>): Promise<Result> {
+  const ended = new AbortController();
+  try {
+    return await run(await connect(options, ended.signal));
+  } finally {
+    ended.abort();
+  }
 }
 
-async function using<Result>(
-  options: Pick<RedisOptions, 'host' | 'port' | 'tls' | 'username' | 'password'>,
-  run: (session: Session) => Promise<Result>,
-): Promise<Result> {
+/** The signal closes it. */
+export async function connect(options: SessionOptions, signal: AbortSignal): Promise<Session> {
+  signal.throwIfAborted();
   const redis = new Redis({
     ...options,
     // Older servers and proxies lack HELLO.
@@ -84,16 +95,13 @@ async function using<Result>(
       });
       throw errorOf(safe, `${what} ${options.host}`);
     };
-  try {
-    await redis.connect().catch(failing('connecting to'));
-    return await run({
-      call: <Reply>(command: string, ...args: (string | number | Buffer)[]) =>
-        redis.call(command, ...args).catch(failing(`${command} on`)) as Promise<Reply>,
-      callBuffer: <Reply>(command: string, ...args: (string | number | Buffer)[]) =>
-        redis.callBuffer(command, ...args).catch(failing(`${command} on`)) as Promise<Reply>,
-      socket: redis.stream,
-    });
-  } finally {
-    redis.disconnect();
-  }
+  signal.addEventListener('abort', () => redis.disconnect());
+  await redis.connect().catch(failing('connecting to'));
+  return {
+    call: <Reply>(command: string, ...args: (string | number | Buffer)[]) =>
+      redis.call(command, ...args).catch(failing(`${command} on`)) as Promise<Reply>,
+    callBuffer: <Reply>(command: string, ...args: (string | number | Buffer)[]) =>
+      redis.callBuffer(command, ...args).catch(failing(`${command} on`)) as Promise<Reply>,
+    socket: redis.stream,
+  };
 }

@@ -61,6 +61,8 @@ export const backupDriver: BackupDriver = {
     };
   },
 
+  contents: async () => (await import('../contents.ts')).contentsDriver,
+
   async settle(folder) {
     const [data, backup, restored] = ['version-2', 'backup', 'restored'].map((name) => join(folder, name));
     if (!data || !backup || !restored) return;

@@ -84,9 +84,10 @@ export async function openAsSuper(
   password: string | undefined,
   signal: AbortSignal,
   tls?: TrustedName,
+  port: number = ports.client,
   isRequired = false,
 ): Promise<Session> {
-  const session = await openSession(host, ports.client, signal, tls);
+  const session = await openSession(host, port, signal, tls);
   try {
     if (isRequired) await logIn(session, 'quorate', password ?? '');
     await session.authenticate(password ?? '');
@@ -99,7 +100,7 @@ export async function openAsSuper(
     throw error;
   }
   session.close();
-  return openAsSuper(host, password, signal, tls, true);
+  return openAsSuper(host, password, signal, tls, port, true);
 }
 
 /** Sends a four-letter command. The server closes the connection after its reply. */
@@ -108,8 +109,9 @@ export async function command(
   word: string,
   signal: AbortSignal,
   tls?: TrustedName,
+  port: number = ports.client,
 ): Promise<string> {
-  const socket = openSocket(host, ports.client, signal, tls);
+  const socket = openSocket(host, port, signal, tls);
   socket.write(word);
   const blocks: Buffer[] = [];
   try {
