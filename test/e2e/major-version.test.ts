@@ -134,6 +134,11 @@ test('upgrades to another major version while clients write, and rolls back on r
   assert.match(await sql('SHOW server_version'), /^15\./);
   assert.equal(await sql('SELECT count(*) FROM orders'), '1000');
   assert.equal(await sql(`INSERT INTO orders (text) VALUES ('back') RETURNING id > 1000`), 't');
+  await until(
+    'wal_level is as before',
+    async () => (await sql('SHOW wal_level').catch(String)) === 'replica',
+    limitMs,
+  );
 });
 
 test('the upgrade does not start if the volume lacks space for concurrent writes', { timeout }, async () => {

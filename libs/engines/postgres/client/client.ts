@@ -92,8 +92,10 @@ const hasCheckpointerRead = `EXISTS (SELECT FROM pg_stat_activity WHERE backend_
 /**
  * Settings in the files that would prevent a start. Those that only need a restart also show an error, and PostgreSQL
  * sets `pending_restart` while it reads the files. So the subquery must run per row, never before the files are read.
+ * One that was removed has no name there.
  */
-const refusedSettings = `SELECT name, error FROM pg_file_settings AS asked WHERE error IS NOT NULL AND NOT coalesce(
+const refusedSettings = `SELECT name, error FROM pg_file_settings AS asked
+  WHERE error NOT LIKE '%cannot be changed without restarting%' AND NOT coalesce(
   (SELECT pending_restart FROM pg_settings WHERE pg_settings.name = asked.name), false)`;
 
 /** Terminates queries while they block WAL replay: a long report could take hours. */
