@@ -180,7 +180,11 @@ export const upgrading: Situation<World> = {
       const left = [formedLine, upgradeLine, logicalLine, 'max_slot_wal_keep_size'];
       const text = (config?.text ?? '')
         .split('\n')
-        .filter((line) => !left.some((begin) => line.startsWith(begin)))
+        // The same lines in spec.config come before these, and stay.
+        .filter(
+          (line, index, all) =>
+            index < all.indexOf(formedLine) || !left.some((begin) => line.startsWith(begin)),
+        )
         .join('\n');
       const claims = successor?.claim ? [successor.claim] : [];
       const as = {
