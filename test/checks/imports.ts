@@ -74,7 +74,8 @@ const mayImport: Record<string, string[]> = {
   ],
   // What judges Quorate shares no code with it.
   'test/explore/checks': [],
-  'test/explore/clients': [],
+  'test/explore/clients': ['test/explore/workloads', 'test/support/random.ts'],
+  'test/explore/workloads': ['test/support/random.ts'],
   test: ['libs', 'services', 'deploy'],
 };
 

@@ -119,4 +119,13 @@ describe('pg_upgrade', { concurrency: 1 }, () => {
     await runs('15.18');
     assert.equal(await shop.sql(contents), '100|large|100');
   });
+
+  phase('if it fails behind the fence, the old version serves again', async () => {
+    // Version 17 has no such column, which the check does not see.
+    await shop.sql('CREATE VIEW checkpoints AS SELECT checkpoints_timed FROM pg_stat_bgwriter');
+    await shop.patch({ version: '17.12' });
+    await says('Blocked', /pg_upgrade failed.*checkpoints_timed/);
+    await writesGoOn(writerTo(shop.addresses, 'again/'), shop);
+    assert.match(await shop.sql('SHOW server_version'), /^15/);
+  });
 });

@@ -102,7 +102,10 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     return {
       ...found,
       ...(database &&
-        (await fromCluster({ database, found, version, isDrilled: spec.drill && !at }, context))),
+        (await fromCluster(
+          { database, found, version, drilled: spec.drill && !at ? name : undefined },
+          context,
+        ))),
       ...(member !== undefined && { member }),
       ...(counts && { counts }),
     };

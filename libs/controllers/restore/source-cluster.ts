@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { resourceTypeOf } from '../../kube/definition.ts';
+import { lastAnnotations, parseOutcome } from '../../members/backup/last-outcome.ts';
 import type { ClusterBackup } from '../../members/backup/spec.ts';
 import { isFollowing } from '../../members/source/state.ts';
 import { parseState, stateAnnotation } from '../../members/state.ts';
@@ -12,13 +13,13 @@ interface Restoring {
   found: FoundSource;
   /** That of the backup. */
   version: string | undefined;
-  /** It is a drill without a target time of its own. */
-  isDrilled: boolean;
+  /** The backup's name, for a drill without a target time of its own. */
+  drilled: string | undefined;
 }
 
 /** What depends on how the backup's cluster is now: it may have another major version, and an archive that a drill can replay. */
 export async function fromCluster(
-  { database, found, version, isDrilled }: Restoring,
+  { database, found, version, drilled }: Restoring,
   context: ObserveContext,
 ): Promise<Partial<FoundSource>> {
   const { clusterSpec, of, origin, kind } = found;
@@ -27,10 +28,12 @@ export async function fromCluster(
     return { clusterSpec: { ...clusterSpec, version: running.replace(/^[\d.]+/, version) } };
   const isArchived =
     backup?.continuous && isDeepStrictEqual(backup.to, origin.to) && of && origin.folder.includes(of.uid);
-  if (!isDrilled || !isArchived) return {};
+  if (!drilled || !isArchived) return {};
   const { kube, key, signal } = context;
   const cluster = await kube.get(resourceTypeOf(database.resource), key.namespace, of.name, signal);
   const state = parseState(cluster?.metadata.annotations?.[stateAnnotation], Number.POSITIVE_INFINITY);
+  // The archive need not continue an older backup.
+  if (parseOutcome(cluster?.metadata.annotations?.[lastAnnotations.backup])?.name !== drilled) return {};
   // A standby archives nothing.
   if (state.state === 'recorded' && isFollowing(state.notes.source)) return {};
   const archived = await clusterFact(database, { cluster: { kind, name: of.name } }, context);

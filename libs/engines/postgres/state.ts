@@ -20,8 +20,8 @@ export const postgresState = z.object({
           sinceMs: z.number().int(),
         })
         .optional(),
-      /** The fence is proven. */
-      isFenced: z.literal(true).optional(),
+      /** The process of the old primary on which the fence is proven. A restart admits clients again. */
+      fenced: z.string().optional(),
       /** When the old primary was fenced. From then on, either may be the primary. */
       takingAtMs: z.number().int().optional(),
       /** When a switchover was last abandoned. */

@@ -20,7 +20,7 @@ export function statusOf(world: World, reason: Reason, decided: Decided): Cluste
     serves:
       formed &&
       !awaitsReplica(world) &&
-      !notes.successor?.isFenced &&
+      !notes.successor?.fenced &&
       partition.causes(world).length === 0 &&
       (isRunningPrimary(primary) || replicas.some(({ report }) => report?.isLinked)),
     sentence:

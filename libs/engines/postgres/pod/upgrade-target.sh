@@ -30,30 +30,35 @@ clone_old() {
   mv copy db
 }
 
-# After a failure an empty server runs, which can tell why.
 convert() {
-  touch outdated
+  touch converting
   sync -f .
   rm db/standby.signal
   : >db/postgresql.auto.conf
   old/programs/postgres --single -D db -c config_file=/data/postgresql.conf postgres </dev/null
-  if pg_upgrade_with --jobs=2; then
-    rm -rf db/pg_tblspc/*/PG_"$(cat db/PG_VERSION)"_* db
-    mv new db
-  else
-    rm -rf db convert
-    use_empty
-  fi
-  rm outdated
+  pg_upgrade_with --jobs=2 || return 0
+  rm -rf db/pg_tblspc/*/PG_"$(cat db/PG_VERSION)"_* db
+  mv new db
+  rm converting
+}
+
+# An empty server starts at once, and can tell why.
+give_up() {
+  [ -s upgrade-error ] || printf 'its container has ended' >upgrade-error
+  rm -rf db convert
+  use_empty
+  rm converting
 }
 
 as_upgrade_target() {
   [ ! -e old ] || with_old_programs
-  while [ ! -e db ] || [ -e outdated ] || [ -e db/standby.signal ]; do
+  while [ ! -e db ] || [ -e outdated ] || [ -e converting ] || [ -e db/standby.signal ]; do
     # It tells the liveness probe that no server is expected.
     touch source anew
     rm -f db/postmaster.pid again
-    if [ ! -e db ] || [ -e outdated ]; then
+    if [ -e converting ]; then
+      give_up
+    elif [ ! -e db ] || [ -e outdated ]; then
       rm -rf db copy convert upgrade-error outdated
       find_primary
       clear_tablespaces

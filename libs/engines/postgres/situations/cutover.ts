@@ -36,7 +36,7 @@ export const unsubscribing: Situation<World> = {
 
 /** A stalled reconcile that still tries to promote the target fails on the changed state. */
 function givingUp(world: World, notes: Upgrading, backsOff: boolean): Decided {
-  const { takingAtMs: _takingAtMs, isFenced: _isFenced, ...waits } = notes.successor;
+  const { takingAtMs: _takingAtMs, fenced: _fenced, ...waits } = notes.successor;
   const why = `${notes.leader?.name} stays primary: cannot switch over to the upgrade target now`;
   const copy = waits.copy && ({ ...waits.copy, phase: 'Following', sinceMs: world.nowMs } as const);
   const successor = { ...waits, ...(copy && { copy }), ...(backsOff && { triedAtMs: world.nowMs }) };
@@ -46,17 +46,22 @@ function givingUp(world: World, notes: Upgrading, backsOff: boolean): Decided {
 /** `undefined` once the primary is fenced, and the source pod has found both sides equal. */
 function untilCompared(world: World, notes: Upgrading, primary: Responding): Decided | undefined {
   const { successor } = world;
-  const { isFenced, copy } = notes.successor;
+  const { fenced, copy } = notes.successor;
   const { isDone, problems, isPending, comparedMs, trouble, activity } = reportOf(world);
   const isPhysical = copy?.method === 'pg_upgrade';
   // No server answers while pg_upgrade runs.
   const isLost = !successor?.pod || successor.pod.deleting || (!isPhysical && !successor.report);
-  if (isLost || problems?.length || obstaclesOf(world)?.length || (!isPending && !comparedMs))
-    return givingUp(world, notes, isPhysical);
-  if (isFenced)
+  if (isLost || (fenced && fenced !== primary.report.id)) return givingUp(world, notes, isPhysical);
+  // Each attempt ends the clients' sessions, so one that fails is not repeated at once.
+  if (problems?.length || trouble || obstaclesOf(world)?.length || (!isPending && !comparedMs))
+    return givingUp(world, notes, fenced !== undefined);
+  if (fenced)
     return isDone && successor.report
       ? undefined
-      : { message: `${primary.name} is fenced: ${trouble ?? activity}`, requeueAfterMs: 100 };
+      : {
+          message: `${primary.name} is fenced: ${activity ?? 'waiting for the new member'}`,
+          requeueAfterMs: 100,
+        };
   const why = `${primary.name} stops serving, for the last comparison with ${successor.name}`;
   const steps = [
     postgresStep('closeToClients', {
@@ -65,7 +70,7 @@ function untilCompared(world: World, notes: Upgrading, primary: Responding): Dec
       args: processOf(primary),
       disruptive: true,
     }),
-    recordState(world, { ...notes, successor: { ...notes.successor, isFenced: true } }, why),
+    recordState(world, { ...notes, successor: { ...notes.successor, fenced: primary.report.id } }, why),
   ];
   return { message: why, steps, requeueAfterMs: 50 };
 }

@@ -90,6 +90,9 @@ export function serverOf({ server, settings, access }: SourceLink): SourceServer
   };
 }
 
+/** Of a server that is shutting down or starting, on a host that is alive. */
+export const restartCodes = ['ECONNREFUSED', 'ECONNRESET', '57P01', '57P03'];
+
 /** The SQLSTATE, or the system's error code. */
 export const codeOf = (error: unknown): string => (error as { cause?: { code?: string } }).cause?.code ?? '';
 

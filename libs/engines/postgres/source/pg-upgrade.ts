@@ -4,7 +4,15 @@ import { contentsOf } from '../contents/index.ts';
 import { databaseFolder, dataFolder, restartFile } from '../pod/files.ts';
 import { pgUpgradeCheck, upgradeName } from '../pod/major-upgrade.ts';
 import { databasesOf } from './catalog.ts';
-import { type Connections, connect, rowOf, runProgram, writeFile } from './connections.ts';
+import {
+  type Connections,
+  codeOf,
+  connect,
+  restartCodes,
+  rowOf,
+  runProgram,
+  writeFile,
+} from './connections.ts';
 import { assertIsTarget, type Copy, copyOf } from './copy.ts';
 
 /**
@@ -106,13 +114,17 @@ export function physicalCopy(
   };
 }
 
+/** Clients are refused meanwhile, so this gives up if the target's node is lost, or the old server runs on. */
 async function convert(copy: Copy, cutover: string): Promise<void> {
   const { link } = copy;
   await restartWith(copy, convertFile, cutover);
-  while ((await stateOf(copy).catch(() => undefined))?.replayed !== null) {
-    if (String(link.order().sinceMs) !== cutover) throw new Error('the cutover was given up');
+  for (let busyMs = Date.now(); Date.now() - busyMs < 20_000 && String(link.order().sinceMs) === cutover; ) {
+    const state = await stateOf(copy).catch(codeOf);
+    if (typeof state !== 'string' && state.replayed === null) return;
+    if (restartCodes.includes(String(state))) busyMs = Date.now();
     await sleep(200, undefined, { signal: link.signal });
   }
+  throw new Error('pg_upgrade was given up');
 }
 
 /** Before version 15 the database's own collation has no version. A libc collation of the same server then stands in. */

@@ -19,6 +19,7 @@ import {
   type Database,
   endClientSessions,
   ensureFile,
+  restartCodes,
   runProgram,
   serverOf,
   writeFile,
@@ -35,9 +36,6 @@ const activities = {
   copy: 'cloning the source again, because it no longer has the WAL that this cluster needs',
   rewind: 'rewinding to the timeline of the source',
 };
-
-/** Of a server that is shutting down or starting, on a host that is alive. */
-const restartCodes = ['ECONNREFUSED', 'ECONNRESET', '57P01', '57P03'];
 
 /** How long a WAL receiver may take to connect before the status says so. */
 const connectMs = 10_000;

@@ -1,4 +1,4 @@
-# A major upgrade amid schema changes, during which the primary is lost.
+about: A major upgrade amid schema changes, during which the primary is lost
 engine: postgres
 start: { version: "15.18", majorUpgrade: logical }
 steps:
