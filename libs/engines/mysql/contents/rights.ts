@@ -48,7 +48,9 @@ const queries = [
   `CONCAT('grant on ', LOWER(routine_type), ' ', db, '.', LOWER(routine_name), ' to') AS name, ${account}, proc_priv AS value, db AS 'database',
     NOT EXISTS (SELECT 1 FROM information_schema.routines AS found
       WHERE found.routine_schema = db COLLATE utf8_bin AND found.routine_name = given.routine_name) AS isDangling FROM mysql.procs_priv AS given`,
-  `CONCAT('grant of PROXY on ', proxied_user, '@', proxied_host, ' to') AS name, ${account}, 'PROXY' AS privilege, with_grant AS value FROM mysql.proxies_priv`,
+  // A restore adds a row for root@localhost, which does not exist.
+  `CONCAT('grant of PROXY on ', proxied_user, '@', proxied_host, ' to') AS name, ${account}, 'PROXY' AS privilege, with_grant AS value
+    FROM mysql.proxies_priv JOIN mysql.user USING (user, host)`,
   `CONCAT('grant of role ', from_user, '@', from_host, ' to') AS name, to_user AS user, to_host AS host, from_user AS role,
     with_admin_option AS value FROM mysql.role_edges`,
   `CONCAT('default role ', default_role_user, '@', default_role_host, ' of') AS name, ${account}, default_role_user AS role,
