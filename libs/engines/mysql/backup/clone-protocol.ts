@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 import { byteReader } from '../../../members/backup/byte-reader.ts';
 import type { BackupAccess } from '../../../reconciler/backup.ts';
 import { openSession, sessionWith } from '../client/session.ts';
@@ -27,21 +28,31 @@ function uint32(value: number): Buffer {
   return bytes;
 }
 
-/** A connection that has entered the clone protocol. */
-async function connect(host: string, { password, signal }: BackupAccess) {
-  const session = await openSession(sessionWith({ host, password }));
-  // A lost connection also fails the next read.
-  session.on('error', () => undefined);
-  const socket = (session as unknown as { connection: { stream: Socket } }).connection.stream;
-  const close = (): void => {
-    signal.removeEventListener('abort', close);
-    session.destroy();
-    socket.destroy();
+/** Opens a connection that is logged in. */
+export type Donor = () => Promise<{ socket: Duplex; close(): void }>;
+
+export const donorAt =
+  (host: string, { password, signal }: BackupAccess): Donor =>
+  async () => {
+    const session = await openSession(sessionWith({ host, password }));
+    // A lost connection also fails the next read.
+    session.on('error', () => undefined);
+    const socket = (session as unknown as { connection: { stream: Socket } }).connection.stream;
+    const close = (): void => {
+      signal.removeEventListener('abort', close);
+      session.destroy();
+      socket.destroy();
+    };
+    signal.addEventListener('abort', close);
+    await session.query(`SET SESSION net_write_timeout = ${writeTimeoutSeconds}`);
+    // The driver would refuse these packets, whose sequence numbers all are 0.
+    return { socket: socket.removeAllListeners('data'), close };
   };
-  signal.addEventListener('abort', close);
-  await session.query(`SET SESSION net_write_timeout = ${writeTimeoutSeconds}`);
-  // The driver would refuse these packets, whose sequence numbers all are 0.
-  const reader = byteReader(socket.removeAllListeners('data'));
+
+/** A connection that has entered the clone protocol. */
+async function connect(donor: Donor) {
+  const { socket, close } = await donor();
+  const reader = byteReader(socket);
   async function receive(): Promise<Buffer> {
     let packet: Buffer | undefined;
     for (let length = 0xffffff; length === 0xffffff; ) {
@@ -78,13 +89,8 @@ async function connect(host: string, { password, signal }: BackupAccess) {
 }
 
 /** The end of each stage must be acknowledged on a second connection. */
-async function acknowledge(
-  host: string,
-  access: BackupAccess,
-  locator: Buffer,
-  state: Buffer,
-): Promise<void> {
-  const { ask, close } = await connect(host, access);
+async function acknowledge(donor: Donor, locator: Buffer, state: Buffer): Promise<void> {
+  const { ask, close } = await connect(donor);
   try {
     const answer = Buffer.from(state);
     answer.writeUInt16BE(2, answer.length - 2);
@@ -96,8 +102,8 @@ async function acknowledge(
 }
 
 /** Ends only once the donor has reported success. */
-export async function* cloneOf(host: string, access: BackupAccess): AsyncGenerator<CloneMessage> {
-  const { request, ask, close } = await connect(host, access);
+export async function* cloneOf(donor: Donor): AsyncGenerator<CloneMessage> {
+  const { request, ask, close } = await connect(donor);
   try {
     const greeting = await ask(commands.init, uint32(protocolVersion), uint32(lockTimeoutSeconds));
     const locator = greeting.find(([type]) => type === responses.locators)?.subarray(5);
@@ -110,7 +116,7 @@ export async function* cloneOf(host: string, access: BackupAccess): AsyncGenerat
       const isState = descriptor.readUInt32BE(8) === stateDescriptor;
       // Its flags are those of neither a beginning nor a keep-alive.
       if (isState && descriptor.readUInt16BE(descriptor.length - 2) === 0)
-        await acknowledge(host, access, locator, descriptor);
+        await acknowledge(donor, locator, descriptor);
       if (!isState) yield { descriptor };
     }
     await ask(commands.exit);

@@ -7,7 +7,7 @@ import { compareVersions } from '../../../members/spec/versions.ts';
 import type { BackupAccess, BackupFile } from '../../../reconciler/backup.ts';
 import { openSession, sessionWith } from '../client/session.ts';
 import { mysqlError } from '../errors.ts';
-import { type CloneMessage, cloneOf } from './clone-protocol.ts';
+import { type CloneMessage, cloneOf, donorAt } from './clone-protocol.ts';
 
 /**
  * A physical backup: what `CLONE INSTANCE` would write, as a tar archive. It has InnoDB's files, then the pages that
@@ -44,7 +44,7 @@ export async function canClone(host: string, version: string, { password }: Back
 export function clonedFiles(host: string, access: BackupAccess): BackupFile {
   async function* blocks(): AsyncGenerator<Buffer> {
     try {
-      yield* archiveOf(cloneOf(host, access));
+      yield* archiveOf(cloneOf(donorAt(host, access)));
     } catch (error) {
       access.signal.throwIfAborted();
       throw mysqlError('MYSQL_UNREACHABLE', `${host}: clone: ${messageOf(error)}`);
@@ -60,6 +60,7 @@ interface ClonedFile {
   /** The size that the file must have in the end. */
   finalBytes: number;
   isCopied?: true;
+  isChanged?: true;
 }
 
 const sizeAt = (descriptor: Buffer, at: number): number => Number(descriptor.readBigUInt64BE(at));
@@ -80,16 +81,18 @@ function fileOf(descriptor: Buffer): { stage: number; index: number; file: Clone
   return { stage, index, file: { name, sizeBytes, finalBytes: sizeBytes } };
 }
 
-async function* archiveOf(messages: AsyncIterable<CloneMessage>): AsyncGenerator<Buffer> {
+export async function* archiveOf(messages: AsyncIterable<CloneMessage>): AsyncGenerator<Buffer> {
   const [files, redo] = [[] as ClonedFile[], [] as ClonedFile[]];
   let open: { file: ClonedFile; written: number } | undefined;
-  let next: { stage: number; file: ClonedFile | undefined; offset: number } | undefined;
+  let next: { stage: number; file: ClonedFile | undefined; offset: number; bytes: number } | undefined;
   function* close(): Generator<Buffer> {
     if (open && open.written !== open.file.sizeBytes) throw new Error(`${open.file.name} is incomplete`);
     if (open) yield paddingOf(open.written);
     open = undefined;
   }
   for await (const message of messages) {
+    if (next && next.bytes !== ('data' in message ? message.data.length : 0))
+      throw new Error('the donor did not send the data that it announced');
     if ('descriptor' in message) {
       const { descriptor } = message;
       const type = descriptor.readUInt32BE(8);
@@ -100,16 +103,18 @@ async function* archiveOf(messages: AsyncIterable<CloneMessage>): AsyncGenerator
       if (type !== descriptors.data) continue;
       const stage = descriptor.readUInt32BE(12);
       const file = (stage === stages.redo ? redo : files)[descriptor.readUInt32BE(28)];
-      next = { stage, file, offset: sizeAt(descriptor, 36) };
+      next = { stage, file, offset: sizeAt(descriptor, 36), bytes: descriptor.readUInt32BE(32) };
       // A tablespace's first page comes with its present size.
       if (file && stage === stages.pages) file.finalBytes = Math.max(file.finalBytes, sizeAt(descriptor, 44));
       continue;
     }
     const [{ data }, { stage, file, offset = 0 } = {}] = [message, next];
     if (!file) throw new Error('the donor sent data of an unknown file');
+    next = undefined;
     if (open?.file !== file || stage !== stages.files) yield* close();
     if (stage !== stages.files) {
       yield* [headerOf(changeName(file.name, offset), data.length), data, paddingOf(data.length)];
+      file.isChanged = true;
       const end = offset + data.length;
       // InnoDB's recovery expects whole extents.
       const isExtended = stage === stages.pages && end > file.finalBytes;
@@ -124,7 +129,15 @@ async function* archiveOf(messages: AsyncIterable<CloneMessage>): AsyncGenerator
     yield data;
   }
   yield* close();
-  if (redo.length === 0) throw new Error('the donor sent no redo log');
+  if (next?.bytes) throw new Error('the donor did not send the data that it announced');
+  yield* endOf(files, redo);
+}
+
+function* endOf(files: ClonedFile[], redo: ClonedFile[]): Generator<Buffer> {
+  if (!redo[0]?.isChanged) throw new Error('the donor sent no redo log');
+  // A restore would fill it with zeros.
+  const missing = files.find(({ sizeBytes, isCopied }) => sizeBytes > 0 && !isCopied);
+  if (missing) throw new Error(`${missing.name} is incomplete`);
   for (const { name, sizeBytes, finalBytes, isCopied } of [...files, ...redo])
     if (!isCopied || finalBytes > sizeBytes) yield headerOf(changeName(name, finalBytes), 0);
   yield headerOf('mysql/', 0, '5');

@@ -15,5 +15,5 @@ export function applierWords(errno: number, message: string): string {
   const first = Number(/, Error_code: (\d+)/.exec(message)?.[1] ?? errno);
   return ofNames.includes(errno) && first === errno
     ? words
-    : words.replace(/((?<!\w)['"]|: ).*/s, ' …').replace('  …', ' …');
+    : words.replace(/((?<!\w)['"]|: |(?<=value) ).*/s, ' …').replace('  …', ' …');
 }

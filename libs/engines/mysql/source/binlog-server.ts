@@ -98,11 +98,15 @@ function wireOf(plain: Socket, ended: AbortSignal) {
   let [socket, sequence] = [plain, 0];
   async function bytes(count: number): Promise<Buffer> {
     if (count === 0 || count > maxRequestBytes) throw new Error(`a request has ${count} bytes`);
-    for (;;) {
-      const block: Buffer | null = socket.read(count);
-      if (block) return block;
-      await once(socket, 'readable', { signal: ended });
+    const blocks: Buffer[] = [];
+    for (let left = count; left > 0; ) {
+      // While bytes are left in the buffer, 'readable' fires at once, and the loop would starve all I/O.
+      const block: Buffer | null = socket.read(Math.min(left, socket.readableLength));
+      if (block) blocks.push(block);
+      else await once(socket, 'readable', { signal: ended });
+      left -= block?.length ?? 0;
     }
+    return Buffer.concat(blocks);
   }
   return {
     async read(): Promise<Buffer> {
