@@ -58,13 +58,27 @@ const dump = (host: string, access: BackupAccess, args: string[]): Readable =>
   );
 
 /**
+ * A snapshot does not cover the schema, so DDL would fail the dump or make it differ from its GTID set. The backup lock comes
+ * last, because DDL that waits for it would block mysqldump's read lock. mysqldump releases only the read lock.
+ */
+const blockingDdl = ['FLUSH LOCAL TABLES', 'FLUSH TABLES WITH READ LOCK', 'LOCK INSTANCE FOR BACKUP'].map(
+  (statement) => `--init-command-add=${statement}`,
+);
+
+/**
  * Includes the users and the GTID set, so members that join a restored server copy all of it too. With --source-data,
  * mysqldump flushes tables only on this server.
  */
 export function dumpAll(host: string, access: BackupAccess): Readable {
   async function* blocks() {
     yield await unlistedOf(host, access);
-    yield* dump(host, access, ['--all-databases', '--events', '--set-gtid-purged=ON', '--source-data=2']);
+    yield* dump(host, access, [
+      ...blockingDdl,
+      '--all-databases',
+      '--events',
+      '--set-gtid-purged=ON',
+      '--source-data=2',
+    ]);
   }
   return Readable.from(blocks(), { objectMode: false });
 }
