@@ -91,9 +91,8 @@ async function compareInventories(comparing: Comparing): Promise<Omit<Comparison
   const { source, copy, ignores, isAtRest } = comparing;
   let lasting: Map<string, string> | undefined;
   for (let attempt = isAtRest ? confirmations : 0; ; attempt++) {
-    const there = await source.inventory();
-    if (lasting) await untilCaughtUp(comparing);
-    const here = await copy.inventory();
+    const [there, early] = await Promise.all([source.inventory(), lasting ? undefined : copy.inventory()]);
+    const here = early ?? (await untilCaughtUp(comparing).then(() => copy.inventory()));
     const before = lasting;
     lasting = new Map(
       [...inventoryDifferences(there, here)].filter(

@@ -32,7 +32,7 @@ import { diskOf } from './disk-probe.ts';
 import { hasFreeSpace, volumeOf } from './disk-space.ts';
 import { driftCheck } from './drift.ts';
 import { escapeLiteral } from './driver.ts';
-import { type UpgradeAdmin, upgradeAdmin, upgradeBlockersOf } from './major-upgrade.ts';
+import { recentBlockersOf, type UpgradeAdmin, upgradeAdmin } from './major-upgrade.ts';
 import {
   clientSessions,
   factOf,
@@ -210,8 +210,7 @@ export const connectPostgres: Connect = (ip, options) => {
         return report.follows && !report.isLinked && !(await hasFreeSpace(ask, 2 * segmentBytes))
           ? { ...report, lacksRoom: true }
           : report;
-      // These take one query per database, so they run only during an upgrade.
-      return report.obstacles ? { ...report, ...(await upgradeBlockersOf(ask)) } : report;
+      return report.obstacles ? { ...report, ...(await recentBlockersOf(ip, ask)) } : report;
     },
 
     volume: () => volumeOf(ask),

@@ -1,4 +1,5 @@
 import { messageOf } from '../../../errors/catalogue.ts';
+import { expiring } from '../../../sdk/engine.ts';
 import { isPostgresError } from '../errors.ts';
 import type { UpgradeBlockers } from '../facts.ts';
 import { dataFolder, settingsFile } from '../pod/files.ts';
@@ -100,6 +101,20 @@ export async function upgradeBlockersOf(ask: RunSql): Promise<UpgradeBlockers> {
     ],
     physicalObstacles: ofBoth,
   };
+}
+
+const recent = expiring<UpgradeBlockers>(10_000);
+
+/** They take queries in each database. A lock or a dropped database must not make the primary look lost. */
+export async function recentBlockersOf(ip: string, ask: RunSql): Promise<UpgradeBlockers> {
+  const known = recent.get(ip, performance.now());
+  if (known) return known;
+  const found = await upgradeBlockersOf(ask).catch((error: unknown) => {
+    const obstacles = [`the prechecks fail: ${messageOf(error)}`];
+    return { obstacles, physicalObstacles: obstacles };
+  });
+  recent.set(ip, found, performance.now());
+  return found;
 }
 
 export const upgradeAdmin = (

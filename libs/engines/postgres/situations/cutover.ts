@@ -14,7 +14,7 @@ import { postgresStep } from '../steps/builder.ts';
 import type { FinalSync } from '../steps/index.ts';
 import { leaderAt, processOf } from '../steps/plan.ts';
 import { isResponding, isRunningPrimary, type Responding, type World } from '../topology.ts';
-import { obstaclesOf, type Upgrading, whyOutdated, withoutTarget } from './upgrade.ts';
+import { type Upgrading, whyOutdated, withoutTarget } from './upgrade.ts';
 
 /** The end of a major upgrade: the primary is fenced, and the target becomes the primary if it is equal. */
 
@@ -53,7 +53,7 @@ function untilCompared(world: World, notes: Upgrading, primary: Responding): Dec
   const isLost = !successor?.pod || successor.pod.deleting || (!isPhysical && !successor.report);
   if (isLost || (fenced && fenced !== primary.report.id)) return givingUp(world, notes, isPhysical);
   // Each attempt ends the clients' sessions, so one that fails is not repeated at once.
-  if (problems?.length || trouble || obstaclesOf(world)?.length || (!isPending && !comparedMs))
+  if (problems?.length || trouble || (!isPending && !comparedMs))
     return givingUp(world, notes, fenced !== undefined);
   if (fenced)
     return isDone && successor.report

@@ -24,7 +24,7 @@ const pauseMs = 10 * 60_000;
 
 const methodOf = ({ spec }: Pick<World, 'spec'>) => spec.majorUpgrade ?? 'logical';
 
-export const obstaclesOf = (world: Pick<World, 'spec' | 'primary'>): string[] | undefined =>
+const obstaclesOf = (world: Pick<World, 'spec' | 'primary'>): string[] | undefined =>
   world.primary?.report?.[methodOf(world) === 'logical' ? 'obstacles' : 'physicalObstacles'];
 
 const costs = {

@@ -1,6 +1,7 @@
 import type { SourceLink, SourceSession } from '../../../sdk/plan.ts';
 import { clientSessions, isClosed } from '../client/query.ts';
 import { fencingStandbys, formatSyncStandbys } from '../facts.ts';
+import { byKind, databasesOf, type Skipped, unloggedRows, unreplicatedIn } from './catalog.ts';
 import { connect } from './connections.ts';
 import { logicalCopy } from './logical.ts';
 import { physicalCopy } from './pg-upgrade.ts';
@@ -8,10 +9,25 @@ import { physicalCopy } from './pg-upgrade.ts';
 /** Copies the primary to the target of a major upgrade. situations/cutover.ts fences the one and promotes the other. */
 export function upgradeSession(link: SourceLink): SourceSession {
   const connections = connect(link);
-  const copy = (link.settings['upgrade'] === 'logical' ? logicalCopy : physicalCopy)(link, connections);
+  const isLogical = link.settings['upgrade'] === 'logical';
+  const copy = (isLogical ? logicalCopy : physicalCopy)(link, connections);
   const unused = (): Promise<never> => Promise.reject(new Error('a major upgrade has no such phase'));
   return {
     ...{ ...copy, check: unused, detach: unused, cleanUp: unused },
+    /** The plan's own check is some seconds old. */
+    async compare(isAtRest) {
+      const lost: Skipped[][] = [];
+      for (const { name, isReadable } of await databasesOf(connections.source()))
+        lost.push(
+          isReadable
+            ? (await unreplicatedIn(connections.source(name))).filter(
+                ({ what }) => isLogical || what === unloggedRows,
+              )
+            : [{ what: 'databases that allow no connections', name }],
+        );
+      const found = byKind(lost.flat()).map((text) => `the copy lacks ${text}`);
+      return found.length > 0 ? found : copy.compare(isAtRest);
+    },
     async follow() {
       const isSourceWritable =
         (

@@ -1,4 +1,5 @@
 import { type Document, MongoClient, type MongoClientOptions, MongoServerError } from 'mongodb';
+import { drawCommand, dumpOf } from '../../workloads/mongodb.ts';
 import type { Access, Binding, Driver } from '../driver.ts';
 import { asAdmin, loginOf, passwordByHand } from './support/login.ts';
 import { briefly, connector, ignore, longTimeoutMs, onClose, timeoutMs } from './support/scope.ts';
@@ -78,6 +79,13 @@ export const driver: Driver = {
       ]);
     }),
   allowWrites: on('member', 'admin', { fsyncUnlock: 1 }),
+  changeSchema: (access, random, count) =>
+    briefly(async () => {
+      const client = await openAsAdmin(access, 'primary');
+      for (const { db, command } of Array.from({ length: count }, () => drawCommand(random, 'workload')))
+        await client.db(db).command(command).catch(ignore);
+    }),
+  dump: (access) => briefly(async () => dumpOf(await openAsAdmin(access, 'member'), 'workload')),
   changeUserPassword: on('primary', 'app', { updateUser: 'reports', pwd: passwordByHand }),
   byHand: {
     'change-setting': on('member', 'admin', { profile: 0, slowms: 137 }),

@@ -1,4 +1,5 @@
 import { createConnection, type RowDataPacket } from 'mysql2';
+import { drawStatement } from '../../workloads/mysql.ts';
 import type { Access, Binding, Driver } from '../driver.ts';
 import { loginOf, passwordByHand } from './support/login.ts';
 import { briefly, connector, ignore, onClose, timeoutMs } from './support/scope.ts';
@@ -80,6 +81,11 @@ export const driver: Driver = {
     );
   },
   allowWrites: onPrimary('SET GLOBAL read_only = OFF'),
+  changeSchema: (access, random, count) =>
+    onMember(access, async (query) => {
+      for (const sql of ['CREATE DATABASE IF NOT EXISTS workload', 'USE workload']) await query(sql);
+      for (let left = count; left > 0; left--) await query(drawStatement(random)).catch(ignore);
+    }),
   changeUserPassword: onPrimary(`ALTER USER reports IDENTIFIED BY '${passwordByHand}'`),
   byHand: {
     'change-setting': statement('SET PERSIST max_connections = 137'),
