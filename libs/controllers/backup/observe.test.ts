@@ -2,12 +2,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
+import { labels, resourceTypes } from '../../kube/object.ts';
 import { backupType } from '../../members/backup/backup-resource.ts';
 import { restoreType } from '../../members/backup/restore-resource.ts';
 import { stateAnnotation } from '../../members/state.ts';
 import { cluster, rules } from '../../members/testing/rules.ts';
-import type { Engine } from '../../reconciler/contract.ts';
+import { type Engine, labelsOf } from '../../reconciler/contract.ts';
 import { observeBackup } from './observe.ts';
+import { plan } from './plan.ts';
 
 const { signal } = new AbortController();
 const { namespace, name } = cluster;
@@ -54,4 +56,43 @@ test('a backup that a Restore may need is retained, whether the Restore names it
   ]);
   const { needed } = await observe({ key, kube, resource: next, signal });
   assert.deepEqual(needed?.toSorted(), ['in/corrected', 'in/named', 'in/own']);
+});
+
+test('the first physical backup of a new cluster waits until all members have joined', async () => {
+  const engine = { name: rules.name, resource, copying: { smallest: {}, volume: { uid: 999 } } };
+  async function reasonFor(type: string, phase: string, scaling: string): Promise<string> {
+    const kube = createMemoryKube();
+    const metadata = { namespace, name, uid: name };
+    const backup = { type, continuous: true, to: { claim: { name: 'b' } } };
+    const status = { phase, conditions: [{ type: 'Scaling', status: scaling }] };
+    kube.put(resourceTypeOf(resource), {
+      apiVersion: 'x/v1',
+      kind,
+      metadata,
+      spec: { members: 5, backup },
+      status,
+    });
+    kube.put(resourceTypes.pod, {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: {
+        ...metadata,
+        labels: { ...labelsOf({ engine: rules.name, namespace, name }), [labels.member]: name },
+      },
+      spec: { nodeName: 'node', containers: [], volumes: [] },
+      status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
+    });
+    const spec = { cluster: { kind, name } };
+    const asked = { apiVersion: 'x/v1', kind: 'Backup', metadata, spec };
+    const key = { engine: 'backup', namespace, name };
+    return plan(
+      spec,
+      await observeBackup([engine as unknown as Engine])({ key, kube, resource: asked, signal }),
+      0,
+    ).reason;
+  }
+  assert.equal(await reasonFor('physical', 'Creating', 'False'), 'NoMember');
+  assert.equal(await reasonFor('physical', 'Running', 'True'), 'NoMember');
+  assert.equal(await reasonFor('physical', 'Running', 'False'), 'Beginning');
+  assert.equal(await reasonFor('logical', 'Running', 'True'), 'Beginning');
 });

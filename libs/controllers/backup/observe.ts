@@ -14,7 +14,7 @@ import { answer } from '../../members/facts/observe.ts';
 import { isOpen, parseState, stateAnnotation } from '../../members/state.ts';
 import { parseMemberTls, tlsAnnotation } from '../../members/tls/certificates.ts';
 import { inForce } from '../../reconciler/approval.ts';
-import { type Engine, labelsOf, type ObserveContext } from '../../reconciler/contract.ts';
+import { type Condition, type Engine, labelsOf, type ObserveContext } from '../../reconciler/contract.ts';
 import { restoreStateOf } from '../restore/state.ts';
 
 /** Reads what a backup depends on: the cluster, its members, and the pod that makes the backup. */
@@ -125,12 +125,23 @@ export async function clusterFact(
     upkeep: upkeepOf(backup),
     hosts: reachable.map(hostOf).sort(),
     ...(volumes && { volumes }),
+    ...(reader && isResizing(found) && { awaitsMembers: true }),
     ...(tls && { tls }),
     ...(paused && { isPaused: true }),
     ...pullSecretsOf(ready),
     inherited: inheritedFrom(cluster),
     ...(program && ready[0] && { program: { ...program, image: imageOf(ready[0], engine) } }),
   };
+}
+
+function isResizing(cluster: KubeObject): boolean {
+  const { phase, conditions = [] } = (cluster['status'] ?? {}) as {
+    phase?: string;
+    conditions?: Condition[];
+  };
+  return (
+    phase === 'Creating' || conditions.some(({ type, status }) => type === 'Scaling' && status === 'True')
+  );
 }
 
 function upkeepOf(backup: unknown): Upkeep {

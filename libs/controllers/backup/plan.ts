@@ -129,6 +129,12 @@ function begin(spec: BackupSpec, facts: BackupFacts, nowMs: number, asking: Aski
     const missing = spec.member ? `${spec.member} is not running` : `no member of ${called} is ready`;
     return waiting('NoMember', missing, askAgainMs);
   }
+  if (cluster.awaitsMembers)
+    return waiting(
+      'NoMember',
+      `${called} cannot spare a member for a physical backup until it has reached its size`,
+      lookAgainMs,
+    );
   const attempt = (resource.notes?.ended ? 0 : (resource.notes?.attempt ?? 0)) + 1;
   const about = { kind, namespace, name: clusterName, uid: cluster.uid };
   // Another backup of the same cluster may start in the same second.

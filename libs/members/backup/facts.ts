@@ -59,6 +59,8 @@ export interface ClusterFact {
   program?: CopiedProgram;
   /** The PVCs of the ready members, newest first, if the backup reads one. */
   volumes?: MemberVolume[];
+  /** The backup takes a member out of service, and members are still joining or leaving. */
+  awaitsMembers?: true;
   imagePullSecrets?: object[];
   inherited?: Inherited;
 }
