@@ -141,8 +141,13 @@ function contentsAt(client: MongoClient): Contents<Documents> {
     const $nor = range.ttls.map(([field, seconds]) => ({
       [field]: { $lt: new Date(expiryHorizonMs() - seconds * 1000) },
     }));
+    const filter = $nor.length > 0 ? { $nor } : {};
+    // `min` alone stops short of MaxKey.
+    if (range.from && !range.to)
+      for await (const raw of find({ ...range, from: undefined }, { ...filter, _id: new BSON.MaxKey() }))
+        yield [raw];
     // A bucket does not keep the order of its measurements' fields.
-    for await (const raw of find(range, $nor.length > 0 ? { $nor } : {}))
+    for await (const raw of find(range, filter))
       yield [range.isTimeSeries ? BSON.serialize(new Map(sorted(BSON.deserialize(raw, exactly)))) : raw];
   }
 
@@ -158,9 +163,10 @@ function contentsAt(client: MongoClient): Contents<Documents> {
           .skip(items)
           .limit(1)
           .toArray();
-        const bound = raw?.toString('base64');
+        if (!raw || BSON.deserialize(raw)['_id'] instanceof BSON.MaxKey) return undefined;
+        const bound = raw.toString('base64');
         // JavaScript reorders fields whose names are numbers.
-        return bound && raw?.equals(BSON.serialize(keyIn(bound))) ? bound : undefined;
+        return raw.equals(BSON.serialize(keyIn(bound))) ? bound : undefined;
       }),
     checksum: (range) => checksumOf(documentsIn(range)),
     async holds(query, database = app) {

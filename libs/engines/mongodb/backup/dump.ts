@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { MongoClient, MongoClientOptions, Timestamp } from 'mongodb';
+import type { Document, MongoClient, MongoClientOptions, Timestamp } from 'mongodb';
 import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
 import type { Names } from '../../../members/backup/counts.ts';
 import type { BackupAccess, BackupFile } from '../../../reconciler/backup.ts';
@@ -8,6 +8,8 @@ import { digest } from '../../../reconciler/digest.ts';
 import { tlsOptions } from '../client/client.ts';
 import { driver } from '../client/driver.ts';
 import { mongoError } from '../errors.ts';
+import { entriesBefore, entryOf } from './entries.ts';
+import { jsonFieldsOf, objectJson } from './extended-json.ts';
 
 /**
  * Dumps a member in the format of `mongodump --oplog`, for `mongorestore`. Writes continue during the dump, so the
@@ -30,13 +32,7 @@ const accounts = {
 };
 
 /** Internal namespaces, whose oplog entries must not be replayed. */
-export const ownNames = /^(config|local)\.|^admin\.system\./;
-
-interface Found {
-  name: string;
-  type: string;
-  options: object;
-}
+export const ownNames = /^(config|local)\.|^admin\.system\.(?!(users|roles)$)/;
 
 export const oplogName = 'oplog.bson';
 
@@ -167,12 +163,9 @@ export async function dumpOf(
     mayBeEmpty: true,
     open: () => Readable.from(stream(read), { objectMode: false }),
   });
-  const text = (name: string, value: object): BackupFile => ({
+  const text = (name: string, json: string): BackupFile => ({
     name,
-    open: () =>
-      Readable.from([Buffer.from(driver().BSON.EJSON.stringify(value, { relaxed: false }))], {
-        objectMode: false,
-      }),
+    open: () => Readable.from([Buffer.from(json)], { objectMode: false }),
   });
 
   const client = connect();
@@ -196,27 +189,19 @@ export async function dumpOf(
       ),
     );
     for (const name of ['admin', ...names]) {
-      const found = (await client.db(name).listCollections().toArray()) as unknown as Found[];
-      for (const { name: collection, type, options } of found) {
+      for (const raw of await rawOf(client.db(name).listCollections({}, { raw: true }))) {
+        const { name: collection, type, options } = driver().BSON.deserialize(raw, { bsonRegExp: true });
         const isBuckets = collection.startsWith('system.buckets.');
         // A time series has its indexes under its own name, and its data in buckets. `system.js` has stored functions.
         if (collection.startsWith('system.') && !isBuckets && collection !== 'system.js') continue;
         if (!isBuckets) {
-          const indexes = type === 'view' ? [] : await client.db(name).collection(collection).indexes();
-          parts.push(
-            text(`${stemOf(name, collection)}.metadata.json`, {
-              options,
-              indexes,
-              collectionName: collection,
-              type,
-            }),
-          );
+          const indexes =
+            type === 'view'
+              ? []
+              : await rawOf(client.db(name).collection(collection).listIndexes({ raw: true }));
+          refuseUnrestorable(name, collection, options, indexes);
+          parts.push(text(`${stemOf(name, collection)}.metadata.json`, metadataOf(collection, raw, indexes)));
         }
-        if (type === 'timeseries' && isLong(name, `system.buckets.${collection}`))
-          throw mongoError(
-            'MONGODB_REFUSED',
-            `the name of this time series is too long for mongorestore: ${name}.${collection}`,
-          );
         if (type === 'collection')
           parts.push(
             part(fileOf(name, collection), (each) =>
@@ -236,6 +221,34 @@ export async function dumpOf(
     await client.close();
   }
 }
+
+function refuseUnrestorable(
+  database: string,
+  collection: string,
+  { timeseries, clusteredIndex, size }: Document,
+  indexes: Buffer[],
+): void {
+  const refusal = (why: string): Error => mongoError('MONGODB_REFUSED', `${why}: ${database}.${collection}`);
+  if (timeseries && isLong(database, `system.buckets.${collection}`))
+    throw refusal('the name of this time series is too long for mongorestore');
+  // `convertToCapped` makes one, and `create` refuses it.
+  if (clusteredIndex && size)
+    throw refusal('mongorestore cannot create a collection that is clustered and capped');
+  const specs = indexes.map((raw) => driver().BSON.deserialize(raw, { raw: true }));
+  if (specs.some((spec) => 'weights' in spec && 'expireAfterSeconds' in spec))
+    throw refusal('mongorestore cannot create a text index with a TTL');
+}
+
+const rawOf = (cursor: AsyncIterable<unknown>): Promise<Buffer[]> =>
+  Array.fromAsync(cursor, (raw) => Buffer.from(raw as Buffer));
+
+/** `listed`: the collection's entry in `listCollections`. */
+const metadataOf = (collection: string, listed: Buffer, indexes: Buffer[]): string =>
+  objectJson([
+    ...jsonFieldsOf(listed).filter(([name]) => name === 'options' || name === 'type'),
+    ['indexes', `[${indexes.map(jsonFieldsOf).map(objectJson)}]`],
+    ['collectionName', JSON.stringify(collection)],
+  ]);
 
 /** A file name is limited to 255 bytes, including its extensions. */
 const isLong = (database: string, collection: string): boolean =>
@@ -277,5 +290,6 @@ async function* oplogSince(client: MongoClient, begin: Timestamp): AsyncGenerato
   const renamed = await log.findOne({ ...since, 'o.renameCollection': { $exists: true } });
   if (renamed)
     throw new Error(`a collection was renamed during the backup (${renamed.ns}): retry the backup`);
-  yield* log.find(since, { raw: true });
+  for await (const raw of log.find<Buffer>(since, { raw: true }))
+    yield* [...entriesBefore(entryOf(raw)), raw];
 }

@@ -6,7 +6,8 @@ import { driver } from '../client/driver.ts';
 import { mongoError } from '../errors.ts';
 import { clientPort } from '../ports.ts';
 import { connectTo, logFileAt, oplogOf, ownNames } from './dump.ts';
-import { entryOf, prepareReplay } from './replay.ts';
+import { entryOf } from './entries.ts';
+import { prepareReplay } from './replay.ts';
 
 /**
  * Archives the oplog entries that a majority has, so none is ever rolled back, and any member can send them. Each block

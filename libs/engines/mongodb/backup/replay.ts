@@ -1,26 +1,17 @@
 import { createReadStream } from 'node:fs';
 import { appendFile, open, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Document, Timestamp } from 'mongodb';
+import type { Document } from 'mongodb';
 import { byteReader } from '../../../members/backup/byte-reader.ts';
 import { driver } from '../client/driver.ts';
 import { logFileAt, oplogName } from './dump.ts';
+import { entriesBefore, entryOf } from './entries.ts';
 
 /**
  * Turns the archived oplog into the files that pod/restore.sh replays in order. mongorestore builds indexes only at its end, on
  * the names that their collections once had, and drops none that exists. So it gets the entries between two commands that move or
  * change indexes, as `N.bson`. Those commands go straight to the server, as `N.msg`.
  */
-
-interface Entry {
-  ts: Timestamp;
-  op: string;
-  ns: string;
-  wall: Date;
-}
-
-/** The content of an entry may be 16 MiB, and is not needed. */
-export const entryOf = (raw: Buffer): Entry => driver().BSON.deserialize(raw, { raw: true }) as Entry;
 
 async function* documentsIn(path: string): AsyncGenerator<Buffer> {
   const reader = byteReader(createReadStream(path));
@@ -64,13 +55,14 @@ export async function prepareReplay(folder: string, atMs: number, logFile = ''):
   for (const name of (await readdir(folder)).sort()) {
     const kept: Buffer[] = [];
     for await (const raw of documentsIn(join(folder, name))) {
-      const { ts, wall, op } = entryOf(raw);
+      const entry = entryOf(raw);
+      const { ts, wall, op } = entry;
       isOver ||= wall.getTime() > atMs;
       if (isOver || logFileAt(ts) <= last) continue;
       last = logFileAt(ts);
       const command = op === 'c' && commandOf(raw);
       if (!command) {
-        kept.push(raw);
+        kept.push(...entriesBefore(entry), raw);
         continue;
       }
       await add(`${stem()}.bson`, kept.splice(0));
