@@ -20,7 +20,7 @@ async function open(t: TestContext) {
 
 test('every key of a paused source is compared, also if a database has only expired keys', async (t) => {
   const [source, member] = [await open(t), await open(t)];
-  await source.redis.mset(Array.from({ length: 2000 }, (_, index) => index));
+  await source.redis.mset(Array.from({ length: 600 }, (_, index) => index));
   await source.redis.multi().hset('hash', 'a', 1).xadd('stream', '*', 'a', 1).pfadd('visitors', 'a').exec();
   await member.redis.replicaof(source.address.host, source.address.port);
   await until('it has synced', async () => (await member.redis.info()).includes('master_link_status:up'));

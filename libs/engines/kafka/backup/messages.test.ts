@@ -20,3 +20,9 @@ test('a backup preserves message timestamps, however far apart', async () => {
     times,
   );
 });
+
+test('a backup preserves two headers with an empty name', () => {
+  const headers = ['1', '2'].map((value): [Buffer, Buffer] => [kafka.EMPTY_BUFFER, Buffer.from(value)]);
+  const batch = batchOf(kafka, [{ offset: 0n, timestamp: 0n, key: null, value: null, headers }]);
+  assert.deepEqual(kafka.readRecordsBatch(kafka.Reader.from(batch)).records[0]?.headers, headers);
+});

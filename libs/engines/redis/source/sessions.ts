@@ -96,12 +96,22 @@ export async function connect(options: SessionOptions, signal: AbortSignal): Pro
       throw errorOf(safe, `${what} ${options.host}`);
     };
   signal.addEventListener('abort', () => redis.disconnect());
+  /** The commands of one turn share a system call. */
+  function corked(): Redis {
+    redis.stream.cork();
+    process.nextTick(() => redis.stream.uncork());
+    return redis;
+  }
   await redis.connect().catch(failing('connecting to'));
   return {
     call: <Reply>(command: string, ...args: (string | number | Buffer)[]) =>
-      redis.call(command, ...args).catch(failing(`${command} on`)) as Promise<Reply>,
+      corked()
+        .call(command, ...args)
+        .catch(failing(`${command} on`)) as Promise<Reply>,
     callBuffer: <Reply>(command: string, ...args: (string | number | Buffer)[]) =>
-      redis.callBuffer(command, ...args).catch(failing(`${command} on`)) as Promise<Reply>,
+      corked()
+        .callBuffer(command, ...args)
+        .catch(failing(`${command} on`)) as Promise<Reply>,
     socket: redis.stream,
   };
 }

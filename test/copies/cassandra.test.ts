@@ -1,0 +1,142 @@
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { globSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { agent } from '../../libs/engines/cassandra/backup/agent.ts';
+import { backupDriver } from '../../libs/engines/cassandra/backup/index.ts';
+import { openSession } from '../../libs/engines/cassandra/client/session.ts';
+import { defaultSuperuser, makeOwnUser } from '../../libs/engines/cassandra/client/users.ts';
+import { configText } from '../../libs/engines/cassandra/config.ts';
+import { contentsDriver } from '../../libs/engines/cassandra/contents.ts';
+import { downloads } from '../../libs/engines/cassandra/local-programs.ts';
+import { ports } from '../../libs/engines/cassandra/pod/start.ts';
+import { loopbackHosts, scriptedMember } from '../support/start-script.ts';
+import { until } from '../support/wait.ts';
+import { assertEqual, assertNoticed, differences, inMemory, numbers, routedTo } from './copying.ts';
+import { installIn } from './programs.ts';
+
+const judge = `import sys
+from cassandra.auth import PlainTextAuthProvider
+from cassandra.cluster import Cluster
+login = PlainTextAuthProvider('cassandra', 'cassandra')
+session = Cluster([sys.argv[1]], auth_provider=login, protocol_version=4, connect_timeout=60, schema_metadata_enabled=False).connect('shop')
+for table in ['every', 'counted', '"Keys"']:
+    print(ascii(list(session.execute('SELECT JSON * FROM ' + table, timeout=60))))`;
+
+async function serve(t: TestContext, host: string, password: string) {
+  const helper = scriptedMember(t, host);
+  const { folder, start, output } = scriptedMember(t, host);
+  await installIn(folder, 'cassandra', downloads, '5.0.9');
+  const [bin, conf] = [join(folder, 'opt/cassandra/bin'), join(folder, 'etc/cassandra')];
+  execFileSync('sed', ['-i', '-E', `s#/(opt|etc)/cassandra#${folder}&#g`, ...globSync(`${bin}/*`)]);
+  const settings = {
+    endpoint_snitch: 'SimpleSnitch',
+    listen_address: host,
+    rpc_address: host,
+    write_request_timeout: '60s',
+    seed_provider: [
+      { class_name: 'org.apache.cassandra.locator.SimpleSeedProvider', parameters: [{ seeds: host }] },
+    ],
+    data_file_directories: [join(folder, 'data')],
+    ...Object.fromEntries(
+      ['commitlog', 'hints', 'saved_caches', 'cdc_raw'].map((name) => [
+        `${name}_directory`,
+        join(folder, name),
+      ]),
+    ),
+  };
+  writeFileSync(join(conf, 'cassandra.yaml'), configText(settings));
+  const variables = {
+    PATH: `${bin}:${process.env['PATH']}`,
+    POD_IP: host,
+    CASSANDRA_CONF: conf,
+    MEMBERS_PASSWORD: password,
+  };
+  await start('cd /data; ln -s etc/cassandra conf; exec cassandra', [], variables);
+  await helper.start(
+    `cd ${folder}; exec /usr/bin/python3 -c "$1" ${ports.snapshots} none`,
+    [agent],
+    variables,
+  );
+  const logIn = () =>
+    openSession(host, ports.client, { signal: t.signal, user: defaultSuperuser }).catch(() => undefined);
+  const session = await until('it serves', logIn, 500_000).catch(() => assert.fail(output()));
+  await makeOwnUser(session, password);
+  return {
+    ...session,
+    access: { password, signal: t.signal },
+    dump: () => String(execFileSync('/usr/bin/python3', ['-c', judge, host])),
+  };
+}
+
+const values = Object.entries({
+  ascii: "''",
+  bigint: '-9223372036854775808',
+  blob: '0x00ff',
+  boolean: 'true',
+  date: "'1969-12-31'",
+  decimal: '1.50',
+  double: '1e300',
+  duration: '1mo2d3ns',
+  float: '0.1',
+  inet: "'::1'",
+  int: '1',
+  smallint: '2',
+  text: "'é😀'",
+  time: "'23:59:59.999999999'",
+  timestamp: '1',
+  timeuuid: 'now()',
+  tinyint: '3',
+  uuid: 'uuid()',
+  varint: '123456789012345678901234567890',
+  'list<int>': '[2, 1, 2]',
+  'set<text>': "{'a'}",
+  'map<int, text>': "{1: 'a'}",
+  'tuple<int, text>': '(1, null)',
+  'vector<float, 2>': '[1.0, 2.5]',
+  place: "{city: 'a'}",
+  'frozen<place>': "{city: 'b'}",
+  'int STATIC': '4',
+});
+
+test('every type is restored and compared', async (t) => {
+  const [from = '', to = ''] = loopbackHosts(2);
+  const [old, fresh] = await Promise.all([serve(t, from, 'old'), serve(t, to, 'fresh')]);
+  for (const statement of [
+    "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}",
+    'CREATE TYPE shop.place (city text)',
+    `CREATE TABLE shop.every (id int, n int, ${values.map(([type], n) => `c${n} ${type}`)}, PRIMARY KEY (id, n))`,
+    "CREATE INDEX by_number ON shop.every (c10) USING 'sai'",
+    `INSERT INTO shop.every (id, n, ${values.map((_, n) => `c${n}`)}) VALUES (1, 1, ${values.map(([, value]) => value)})`,
+    'INSERT INTO shop.every (id, n, c10) VALUES (2, 1, 1) USING TTL 9000',
+    'CREATE TABLE shop.counted (id int PRIMARY KEY, n counter)',
+    'UPDATE shop.counted SET n = n + 5 WHERE id = 1',
+    'CREATE TABLE shop."Keys" (z int, a int, n int, PRIMARY KEY ((z, a), n))',
+    ...numbers(450).map((n) => `INSERT INTO shop."Keys" (z, a, n) VALUES (${n % 20}, 0, ${n})`),
+    'CREATE ROLE ann',
+    'GRANT SELECT ON shop.every TO ann',
+  ])
+    await old.query(statement);
+
+  await backupDriver.fill?.([to], await inMemory(await backupDriver.copy([from], old.access)), fresh.access);
+  assert.equal(fresh.dump(), old.dump());
+  const source = await contentsDriver.open([from], old.access);
+  const copy = await contentsDriver.open(['localhost'], { ...fresh.access, route: routedTo(to) });
+  await assertEqual(source, copy);
+  for (const id of [1, 9])
+    assert.equal(await copy.holds?.(`SELECT id FROM every WHERE id = ${id}`, 'shop'), id === 1);
+  await assertNoticed(source, copy, 'table shop.counted', {
+    change: () => fresh.query('UPDATE shop.counted SET n = n + 1 WHERE id = 1'),
+    add: () => fresh.query('UPDATE shop.counted SET n = n + 1 WHERE id = 2'),
+    remove: () => fresh.query('DELETE FROM shop.counted WHERE id IN (1, 2)'),
+  });
+  // As if it had expired. The range that a drill checks stays equal.
+  await fresh.query('DELETE FROM shop.every WHERE id = 2');
+  await fresh.query('DROP INDEX shop.by_number');
+  assert.deepEqual(await differences(source, copy), [
+    'index shop.by_number is missing in the copy',
+    'table shop.counted has at least 1 fewer in the copy',
+    'table shop.every has at least 1 fewer in the copy',
+  ]);
+});

@@ -1,0 +1,114 @@
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { promisify } from 'node:util';
+import { Admin, Producer } from '@platformatic/kafka';
+import { backupDriver } from '../../libs/engines/kafka/backup/index.ts';
+import { contentsDriver } from '../../libs/engines/kafka/contents.ts';
+import { downloads } from '../../libs/engines/kafka/local-programs.ts';
+import { knock } from '../../libs/members/client/socket.ts';
+import { loopbackHosts, scriptedMember } from '../support/start-script.ts';
+import { until } from '../support/wait.ts';
+import { assertEqual, assertNoticed, differences, inMemory, routedTo } from './copying.ts';
+import { installIn } from './programs.ts';
+
+const timestamp = BigInt(Date.now());
+
+async function serve(t: TestContext, host: string, port: number) {
+  const { folder, start, output } = scriptedMember(t, host);
+  await installIn(folder, 'kafka', downloads, '4.4.0');
+  const address = `${host}:${port}`;
+  const settings = [
+    ...[
+      'node.id=1',
+      'process.roles=broker,controller',
+      `log.dirs=${folder}/log`,
+      'controller.listener.names=CONTROLLER',
+    ],
+    ...[
+      `listeners=PLAINTEXT://${address},CONTROLLER://${host}:9093`,
+      `controller.quorum.voters=1@${host}:9093`,
+    ],
+    ...['offsets.topic', 'transaction.state.log'].flatMap((log) => [
+      `${log}.replication.factor=1`,
+      `${log}.num.partitions=1`,
+    ]),
+    'transaction.state.log.min.isr=1',
+  ];
+  writeFileSync(join(folder, 'settings'), settings.join('\n'));
+  const java = ['-XX:TieredStopAtLevel=1', '-Xmx512m', '-cp', `${folder}/opt/kafka/libs/*`];
+  await start(
+    'cd /data; java "$@" kafka.tools.StorageTool format -t copies -c settings && exec java "$@" kafka.Kafka settings',
+    java,
+    {},
+  );
+  await until('it listens', async () => (await knock(address, 1000)) === 'accepted', 400_000).catch(() =>
+    assert.fail(output()),
+  );
+  const options = { clientId: 'test', bootstrapBrokers: [address], timeout: 25_000 };
+  const [admin, producer] = [new Admin(options), new Producer(options)];
+  t.after(() => Promise.all([admin.close(), producer.close()]));
+  return {
+    admin,
+    send: (topic: string, key: string, value?: string, at = timestamp) =>
+      producer.send({
+        messages: [
+          {
+            topic,
+            partition: 0,
+            timestamp: at,
+            key: Buffer.from(key),
+            ...(value && { value: Buffer.from(value) }),
+          },
+        ],
+      }),
+    judge: async (act: string) =>
+      (
+        await promisify(execFile)('java', [
+          ...java,
+          join(import.meta.dirname, 'KafkaJudge.java'),
+          act,
+          address,
+        ])
+      ).stdout.match(/^\[record.*/gm),
+  };
+}
+
+test('every kind of record, also with two empty header names, is restored and compared', async (t) => {
+  const [from = '', to = ''] = loopbackHosts(2);
+  const [old, fresh] = await Promise.all([serve(t, from, 9192), serve(t, to, 9092)]);
+  await old.admin.createTopics({ topics: ['events', 'empty'], partitions: 2 });
+  await old.admin.createTopics({
+    topics: ['latest'],
+    configs: [{ name: 'cleanup.policy', value: 'compact' }],
+  });
+  const written = await old.judge('write');
+  assert.equal(written?.length, 45);
+  for (const key of ['a', 'b']) await old.send('latest', key, '1');
+
+  const foreign = { foreign: { port: 9192, username: undefined }, signal: t.signal };
+  await backupDriver.fill?.([to], await inMemory(await backupDriver.copy([from], foreign)), {
+    signal: t.signal,
+  });
+  assert.deepEqual(await fresh.judge('read'), written);
+
+  // Compaction and retention may remove these at any time.
+  for (const value of ['2', undefined, '1']) await old.send('latest', 'a', value);
+  await old.send('empty', 'a', 'overdue', 1000n);
+  const source = await contentsDriver.open([from], foreign);
+  const copy = await contentsDriver.open(['localhost'], { route: routedTo(to), signal: t.signal });
+  await assertEqual(source, copy);
+  await assertNoticed(source, copy, 'partition latest-0', {
+    change: () => fresh.send('latest', 'a', '2'),
+    add: () => fresh.send('latest', 'c', '1'),
+    remove: () => Promise.all(['a', 'c'].map((key) => fresh.send('latest', key))),
+  });
+  await fresh.send('events', 'a', 'extra');
+  await fresh.admin.deleteGroups({ groups: ['billing'] });
+  assert.partialDeepStrictEqual(await differences(source, copy), [
+    'partition events-0 has at least 1 more in the copy',
+    'the list of consumer offsets of events has at least 1 fewer in the copy',
+  ]);
+});
