@@ -174,7 +174,7 @@ test('a logical backup during random commands is equal, or refused by name', asy
   const folder = await backUp(() => true).catch((error: Error) => {
     assert.match(error.message, /during the backup \(seed\d+\./);
     t.diagnostic(error.message);
-    return backUp((command) => !/renameCollection|\$out|convertToCapped/.test(command));
+    return backUp((command) => !/renameCollection|\$out|convertToCapped|"index":\{/.test(command));
   });
   const copy = await assertRestores(t, folder, await linesAt(old));
   await assertEqual(await contentsOf(old), await contentsOf(copy));

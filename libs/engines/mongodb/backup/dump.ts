@@ -8,7 +8,7 @@ import { digest } from '../../../reconciler/digest.ts';
 import { tlsOptions } from '../client/client.ts';
 import { driver } from '../client/driver.ts';
 import { mongoError } from '../errors.ts';
-import { entriesBefore, entryOf } from './entries.ts';
+import { accountsMark, entriesBefore, entryOf } from './entries.ts';
 import { jsonFieldsOf, objectJson } from './extended-json.ts';
 
 /**
@@ -286,10 +286,20 @@ async function* oplogSince(client: MongoClient, begin: Timestamp): AsyncGenerato
       'the oplog no longer reaches back to the start of the backup: enlarge it with replSetResizeOplog',
     );
   const since = { ts: { $gte: begin, $lte: last?.ts ?? begin }, ns: { $not: ownNames } };
-  // Documents dumped under one name could be missing under the other.
-  const renamed = await log.findOne({ ...since, 'o.renameCollection': { $exists: true } });
-  if (renamed)
-    throw new Error(`a collection was renamed during the backup (${renamed.ns}): retry the backup`);
+  // Documents dumped under one name could be missing under the other. mongorestore fails on most changes of an index.
+  const $or = [
+    { 'o.renameCollection': { $exists: true } },
+    { 'o.collMod': { $exists: true }, 'o.index': { $exists: true } },
+  ];
+  const found = await log.findOne<{ ns: string; o: Document }>({ ...since, op: 'c', $or });
+  if (found) {
+    const { renameCollection: renamed, collMod } = found.o;
+    const [what, name] = renamed
+      ? ['a collection was renamed', renamed]
+      : ['an index was changed', `${found.ns.split('.')[0]}.${collMod}`];
+    throw new Error(`${what} during the backup (${name}): retry the backup`);
+  }
+  yield accountsMark(begin);
   for await (const raw of log.find<Buffer>(since, { raw: true }))
     yield* [...entriesBefore(entryOf(raw)), raw];
 }

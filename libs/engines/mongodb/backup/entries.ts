@@ -23,3 +23,12 @@ export function entriesBefore({ ts, op, ns }: Entry): Buffer[] {
     ? [Buffer.from(driver().BSON.serialize({ ts, op: 'c', ns: `${database}.$cmd`, o: { create } }))]
     : [];
 }
+
+export const isOfAccounts = ({ ns }: Entry): boolean => ns.startsWith('admin.system.');
+
+/**
+ * A no-op in a backup's oplog, which lets PITR replay changes to users and roles. The backups and archives of earlier
+ * releases lack some users, and an update of one would leave half a document.
+ */
+export const accountsMark = (ts: Timestamp): Uint8Array =>
+  driver().BSON.serialize({ ts, op: 'n', ns: 'admin.system.users', o: {} });

@@ -12,6 +12,7 @@ import { mongoError } from '../errors.ts';
 import { minVotersToLock, nameOf, whyNoPhysicalBackup } from '../facts.ts';
 import { clientPort } from '../ports.ts';
 import { collectionsOf, connectTo, logFileAt, oplogName, untilReached } from './dump.ts';
+import { accountsMark } from './entries.ts';
 import { dataFilesIn, tarOf } from './files.ts';
 
 /**
@@ -172,10 +173,11 @@ async function refuseUnfinished(ask: Ask, ts: Timestamp): Promise<void> {
  * first oplog entry. PITR appends the later ones.
  */
 function droppingLocal(ts: Timestamp): BackupFile {
-  const entry = driver().BSON.serialize({ ts, op: 'c', ns: 'local.$cmd', o: { dropDatabase: 1 } });
+  const drop = driver().BSON.serialize({ ts, op: 'c', ns: 'local.$cmd', o: { dropDatabase: 1 } });
+  const entries = Buffer.concat([drop, accountsMark(ts)]);
   return {
     name: oplogName,
-    expectedBytes: entry.length,
-    open: () => Readable.from([Buffer.from(entry)], { objectMode: false }),
+    expectedBytes: entries.length,
+    open: () => Readable.from([entries], { objectMode: false }),
   };
 }

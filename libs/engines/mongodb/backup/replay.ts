@@ -5,7 +5,7 @@ import type { Document } from 'mongodb';
 import { byteReader } from '../../../members/backup/byte-reader.ts';
 import { driver } from '../client/driver.ts';
 import { logFileAt, oplogName } from './dump.ts';
-import { entriesBefore, entryOf } from './entries.ts';
+import { entriesBefore, entryOf, isOfAccounts } from './entries.ts';
 
 /**
  * Turns the archived oplog into the files that pod/restore.sh replays in order. mongorestore builds indexes only at its end, on
@@ -42,9 +42,12 @@ function messageOf(command: Document): Buffer {
 
 /** Replaces the archived files in `folder`, from the end of the dump's own oplog to the target time. */
 export async function prepareReplay(folder: string, atMs: number, logFile = ''): Promise<void> {
-  let [last, number, isOver] = [logFile, 0, false];
-  for await (const raw of documentsIn(join(folder, '..', oplogName)))
-    last = [last, logFileAt(entryOf(raw).ts)].sort()[1] ?? last;
+  let [last, number, isOver, hasAccounts] = [logFile, 0, false, false];
+  for await (const raw of documentsIn(join(folder, '..', oplogName))) {
+    const entry = entryOf(raw);
+    last = [last, logFileAt(entry.ts)].sort()[1] ?? last;
+    hasAccounts ||= isOfAccounts(entry);
+  }
   const written = new Set<string>();
   async function add(name: string, blocks: Buffer[]): Promise<void> {
     if (blocks.length === 0) return;
@@ -58,7 +61,7 @@ export async function prepareReplay(folder: string, atMs: number, logFile = ''):
       const entry = entryOf(raw);
       const { ts, wall, op } = entry;
       isOver ||= wall.getTime() > atMs;
-      if (isOver || logFileAt(ts) <= last) continue;
+      if (isOver || logFileAt(ts) <= last || (isOfAccounts(entry) && !hasAccounts)) continue;
       last = logFileAt(ts);
       const command = op === 'c' && commandOf(raw);
       if (!command) {
