@@ -32,16 +32,25 @@ interface Event {
   name: string;
   definer: string;
   key: string;
+  charset: string;
+  collation: string;
 }
+
+const setNames = 'SET character_set_client = ?, collation_connection = ?';
 
 async function alterEvents(ask: Ask, which: string, stateOf: (key: string) => string): Promise<void> {
   const events = await ask<Event>(
-    `SELECT event_schema AS \`schema\`, event_name AS name, definer AS definer, ${eventKey} AS \`key\`
+    `SELECT event_schema AS \`schema\`, event_name AS name, definer AS definer, ${eventKey} AS \`key\`,
+      character_set_client AS charset, collation_connection AS collation
       FROM information_schema.events WHERE ${which}`,
   );
   for (const event of events) {
     const name = `${driver().escapeId(event.schema, true)}.${driver().escapeId(event.name, true)}`;
-    await ask(`ALTER DEFINER = ${accountOf(event.definer)} EVENT ${name} ${stateOf(event.key)}`);
+    // ALTER EVENT stores the session's character set, in which the body is read from then on.
+    await ask(setNames, [event.charset, event.collation]);
+    await ask(`ALTER DEFINER = ${accountOf(event.definer)} EVENT ${name} ${stateOf(event.key)}`).finally(() =>
+      ask(setNames, ['utf8mb4', 'utf8mb4_unicode_ci']),
+    );
   }
 }
 

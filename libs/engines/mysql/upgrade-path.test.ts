@@ -6,6 +6,7 @@ import { scenarioWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { engine as mysql } from './index.ts';
 import { mysqlSimulator } from './simulator/simulator.ts';
+import { canRestore } from './upgrade-path.ts';
 
 /** A running cluster of 8.4.2. `crashing`: a version whose server exits before it touches the data. */
 async function running(crashing = 'none') {
@@ -52,4 +53,9 @@ test('a downgrade is blocked once the data is upgraded', async () => {
   await cluster.settle();
   cluster.edit({ version: '8.4.2' });
   assert.match((await cluster.pass()).blocked?.evidence ?? '', /the data was written by version 9\.6\.0/);
+});
+
+test('a backup restores into the versions that its cluster could be upgraded to', () => {
+  const fitting = ['8.4.0', '8.4.2', '9.7.4', '26.7.0'].filter((running) => canRestore('8.4.2', running));
+  assert.deepEqual(fitting, ['8.4.2', '9.7.4']);
 });

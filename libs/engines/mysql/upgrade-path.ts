@@ -16,6 +16,10 @@ const ltsSeries = versions.mysql.series.flatMap((series: Series) => (series.isLt
 export const skippedLts = (from: string, to: string): string | undefined =>
   ltsSeries.find((series) => compareMinors(from, series) < 0 && compareMinors(series, to) < 0);
 
+/** A restore upgrades the backup's system tables, so it follows the same path. */
+export const canRestore = (taken: string, running: string): boolean =>
+  compareVersions(taken, running) <= 0 && skippedLts(taken, running) === undefined;
+
 const reportedVersion = RegExp(`${neededVersion}([0-9.]+)`);
 
 /**

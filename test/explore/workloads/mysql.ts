@@ -209,6 +209,8 @@ const noise = [
   's/ AUTO_INCREMENT=[0-9]+//',
   // Only a primary runs events.
   's/ PRESERVE (ENABLE|DISABLE( ON [A-Z]+)?) / PRESERVE /',
+  // Each change of that state stores the database's present collation in the event.
+  '/^ALTER DATABASE .* ;;$/d',
   // Once loaded, a collation counts as explicit.
   's/ CHARACTER SET [a-z0-9]+ COLLATE / COLLATE /',
 ];

@@ -9,6 +9,7 @@ import { openSession, sessionWith } from '../client/session.ts';
 import { mysqlError } from '../errors.ts';
 import { isServing, type ServerFact } from '../facts.ts';
 import { dumpName, restoredFolder } from '../pod/start.ts';
+import { canRestore } from '../upgrade-path.ts';
 import { currentFile, log } from './binlog.ts';
 import { canClone, clonedFiles } from './clone.ts';
 import { checkDump, dumpAll, dumpDatabases, dumpingProgram, loadDatabases } from './dump.ts';
@@ -55,6 +56,8 @@ export const backupDriver: BackupDriver = {
   source: async () => (await import('../source/index.ts')).sourceDriver,
 
   contents: async () => (await import('../contents/index.ts')).contentsDriver,
+
+  canRestore,
 
   copyOf: async (host, access) => copyOf(await serverAt(host, access), access),
 

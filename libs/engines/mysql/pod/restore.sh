@@ -81,8 +81,11 @@ if [ "$number" != 0 ]; then
   client --execute 'STOP REPLICA; RESET REPLICA ALL'
 fi
 # A member may have the server_id of an event's originator, and would treat the event as disabled by a user.
-client --skip-column-names --raw <<'SQL' | client
-SELECT CONCAT('ALTER DEFINER = ', QUOTE(LEFT(definer, CHAR_LENGTH(definer) - LOCATE('@', REVERSE(definer)))), '@',
+# ALTER EVENT stores the session's character set, in which the body is read from then on. Only UTF-8 can spell every name.
+client --default-character-set=utf8mb4 --skip-column-names --raw <<'SQL' | client --default-character-set=utf8mb4
+SELECT CONCAT('SET collation_connection = ', QUOTE(collation_connection), ', character_set_client = ',
+  QUOTE(IF(CONCAT(definer, event_schema, event_name) REGEXP '[^ -~]', 'utf8mb4', character_set_client)), ';'),
+  CONCAT('ALTER DEFINER = ', QUOTE(LEFT(definer, CHAR_LENGTH(definer) - LOCATE('@', REVERSE(definer)))), '@',
   QUOTE(SUBSTRING_INDEX(definer, '@', -1)), ' EVENT `', REPLACE(event_schema, '`', '``'), '`.`', REPLACE(event_name, '`', '``'),
   '` DISABLE ON REPLICA;') FROM information_schema.events WHERE status NOT IN ('ENABLED', 'DISABLED');
 SQL

@@ -6,8 +6,8 @@ import type { MysqlSpec } from '../resource.ts';
 /** The replication channel from `spec.source`. */
 export const channel = 'quorate_source';
 
-/** Where pod/start.sh puts the CA certificates for the channel. */
-export const authorityFile = '/data/source-ca.crt';
+/** Where pod/start.sh puts the CA certificates for the channel, seen from the server's data directory. */
+export const authorityFile = '../source-ca.crt';
 
 /** The first copy changes these for its duration. */
 export const copyVariables = {
