@@ -140,6 +140,7 @@ phase('the promotion waits for the writer, and loses no write, account or event'
   assert.match(await promoted, /^done/);
   console.log(`pause mysql, promotion after ${writer.acknowledged()} writes: ${await promoted}`);
   await writer.verify(endpoints());
+  assert.match(sourceStatusOf(cluster).skipped?.join() ?? '', /not compared: JSON in/);
   assert.equal(String(await sql(primary(), 'TABLE app.counted', 'late', 'late')), '200000');
   const table = '`données 数据`.a_name_of_exactly_sixty_four_characters_which_is_the_most_xxxxxx';
   for (const query of [`TABLE ${table}`, "SHOW GRANTS FOR 'rôle''s'@'10.%'"])
