@@ -43,7 +43,7 @@ test("no account that could hide one of Quorate's is migrated", () => {
     ['root@%', 'root@localhost', 'quorate@%', '@localhost', 'mysql.sys@localhost', 'rooter@%'].filter(
       (name) => {
         const [user = '', host = ''] = name.split('@');
-        return isCopied({ user, host, plugin: '' }, isStandby);
+        return isCopied({ user, host }, isStandby);
       },
     );
   assert.deepEqual(copied(false), ['rooter@%']);
