@@ -69,14 +69,15 @@ export async function startSet(t: TestContext, folders: string[]): Promise<Repli
   return { hosts, folders, client, access: { password, signal: t.signal } };
 }
 
-/** Starts a member from the backup in this folder, by the members' restore script. */
-export async function restored(t: TestContext, folder: string): Promise<ReplicaSet> {
+/** Starts a member from the backup in this folder, by the members' restore script. A second run is as after a crash. */
+export async function restored(t: TestContext, folder: string, runs = 1): Promise<ReplicaSet> {
   const script = `trap 'mongod --dbpath $data --shutdown >/dev/null 2>&1 || true' EXIT\n${restore.replaceAll(dataFolder, folder)}`;
-  await promisify(execFile)('sh', ['-c', script, 'restore'], { env: { PATH } }).catch(
-    ({ stdout, stderr }) => {
-      throw new Error(`the restore failed: ${stdout}${stderr}`);
-    },
-  );
+  for (const _run of Array(runs))
+    await promisify(execFile)('sh', ['-c', script, 'restore'], { env: { PATH } }).catch(
+      ({ stdout, stderr }) => {
+        throw new Error(`the restore failed: ${stdout}${stderr}`);
+      },
+    );
   await backupDriver.settle?.(folder);
   return startSet(t, [folder]);
 }

@@ -119,8 +119,13 @@ async function linesAt({ client }: ReplicaSet): Promise<string[]> {
   return (await Promise.all(dumps)).flat();
 }
 
-async function assertRestores(t: TestContext, folder: string, expected: string[]): Promise<ReplicaSet> {
-  const copy = await restored(t, folder);
+async function assertRestores(
+  t: TestContext,
+  folder: string,
+  expected: string[],
+  runs = 1,
+): Promise<ReplicaSet> {
+  const copy = await restored(t, folder, runs);
   const found = await linesAt(copy);
   const only = (sign: string, these: string[], others: string[]) =>
     these.filter((line) => !others.includes(line)).map((line) => `${line} ${sign}`);
@@ -205,7 +210,7 @@ test('a physical backup during random commands is equal, and so is PITR from it'
   execFileSync('tar', ['-xf', 'db.tar', '--one-top-level'], { cwd: join(folder, 'backup') });
   rmSync(join(folder, 'backup/db.tar'));
   execFileSync('cp', ['-r', folder, later]);
-  await assertRestores(t, folder, expected);
+  await assertRestores(t, folder, expected, 2);
   await addLog(old, later, backup, Date.now());
   const copy = await assertRestores(t, later, await linesAt(old));
   assert.deepEqual(

@@ -169,12 +169,18 @@ async function refuseUnfinished(ask: Ask, ts: Timestamp): Promise<void> {
 }
 
 /**
- * The restored files must forget their replica set. An image may have no shell, so mongorestore replays this as the
- * first oplog entry. PITR appends the later ones.
+ * The restored files must forget their replica set. An image may have no shell, so mongorestore replays these as the
+ * first oplog entries. PITR appends the later ones.
  */
 function droppingLocal(ts: Timestamp): BackupFile {
-  const drop = driver().BSON.serialize({ ts, op: 'c', ns: 'local.$cmd', o: { dropDatabase: 1 } });
-  const entries = Buffer.concat([drop, accountsMark(ts)]);
+  const command = (database: string, o: Document): Uint8Array =>
+    driver().BSON.serialize({ ts, op: 'c', ns: `${database}.$cmd`, o });
+  const entries = Buffer.concat([
+    // mongod crashes on pre-images without an oplog. mongorestore would skip a drop in `config`.
+    command('admin', { renameCollection: 'config.system.preimages', to: 'local.preimages' }),
+    command('local', { dropDatabase: 1 }),
+    accountsMark(ts),
+  ]);
   return {
     name: oplogName,
     expectedBytes: entries.length,
