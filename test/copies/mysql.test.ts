@@ -136,8 +136,7 @@ test('a migration equals its source', async (t) => {
   await workload.run(60);
   const drained = follower.order('Draining');
   await workload.run(20);
-  const { problems = [] } = await drained;
-  assert.deepEqual([...problems, ...differencesOf(await dumpsOf(source), await dumpsOf(member))], []);
+  assert.equal((await drained).problems, undefined);
   await follower.order('Detaching');
   assert.deepEqual(differencesOf(await dumpsOf(source), await dumpsOf(member)), []);
   const events = 'SELECT event_schema, event_name, status FROM information_schema.events ORDER BY 1, 2';

@@ -70,7 +70,7 @@ const grants = [
   'SELECT user, host, priv, with_grant_option FROM mysql.global_grants',
   'SELECT to_user AS user, to_host, from_user, from_host FROM mysql.role_edges',
   'TABLE mysql.default_roles',
-  'SELECT user, db, routine_name, proc_priv FROM mysql.procs_priv',
+  'SELECT user, db, routine_name, proc_priv FROM mysql.procs_priv JOIN mysql.user USING (user, host)',
   `SELECT user, db, table_name, table_priv FROM mysql.tables_priv WHERE table_priv LIKE 'Select%'
     AND (db, table_name) IN (SELECT table_schema, table_name FROM information_schema.tables)`,
 ];

@@ -45,9 +45,11 @@ const queries = [
   `${grantOn('table_schema', "'*'")}, ${grantee('schema_privileges')}`,
   `${grantOn(...table)}, table_schema AS 'database', ${lacks('tables', ...table)}, ${grantee('table_privileges')} WHERE privilege_type <> 'USAGE'`,
   `${grantOn(...table, 'LOWER(column_name)')}, ${lacks('columns', ...table, 'column_name')}, ${grantee('column_privileges')}`,
+  // MySQL garbles a user name outside ASCII here, and the row then belongs to no account.
   `CONCAT('grant on ', LOWER(routine_type), ' ', db, '.', LOWER(routine_name), ' to') AS name, ${account}, proc_priv AS value, db AS 'database',
     NOT EXISTS (SELECT 1 FROM information_schema.routines AS found
-      WHERE found.routine_schema = db COLLATE utf8_bin AND found.routine_name = given.routine_name) AS isDangling FROM mysql.procs_priv AS given`,
+      WHERE found.routine_schema = db COLLATE utf8_bin AND found.routine_name = given.routine_name) AS isDangling
+    FROM mysql.procs_priv AS given JOIN mysql.user USING (user, host)`,
   // A restore adds a row for root@localhost, which does not exist.
   `CONCAT('grant of PROXY on ', proxied_user, '@', proxied_host, ' to') AS name, ${account}, 'PROXY' AS privilege, with_grant AS value
     FROM mysql.proxies_priv JOIN mysql.user USING (user, host)`,
