@@ -76,14 +76,17 @@ const dumpsOf = async (side: Side): Promise<string[]> =>
     await shell(side, 'for name; do pg_dump --no-publications --no-subscriptions "$name"; echo END; done')
   ).split('\nEND\n');
 
-/** The lines by table, so that the order of rows does not count. */
+/** The lines by table, so that the order of rows does not count. Version 15 has no MAINTAIN. */
 const linesOf = (dump = ''): string[] =>
-  dump.split(/^(?=COPY )/m).flatMap((part) =>
-    part
-      .split('\n')
-      .filter((line) => !/^(--|\\(un)?restrict|SELECT pg_catalog.setval)/.test(line))
-      .sort(),
-  );
+  dump
+    .replace(/^GRANT MAINTAIN .*\n|,MAINTAIN/gm, '')
+    .split(/^(?=COPY )/m)
+    .flatMap((part) =>
+      part
+        .split('\n')
+        .filter((line) => !/^(--|\\(un)?restrict|SELECT pg_catalog.setval)/.test(line))
+        .sort(),
+    );
 
 /** Another version prints the same otherwise, so the source's dump goes through the copy's server. */
 async function assertEqual(side: Side, dumps: string[], isSameVersion = false): Promise<void> {

@@ -95,20 +95,23 @@ async function* walk(
 
 function contentsAt(name: string, access: BackupAccess): Contents<Subtrees> {
   const { password, tls, signal } = access;
-  /** Each walk has its own session, because an idle one expires. */
+  let [session, usedMs]: [Session | undefined, number] = [undefined, 0];
   async function* znodesIn(range: Subtrees): AsyncGenerator<Znode> {
-    const { host, port } = await routeTo(access, name, ports.client);
-    const session = await openAsSuper(
-      host,
-      password,
-      signal,
-      tls && { authority: tls.authority, name },
-      port,
-    );
+    // An idle session expires.
+    if (!session || performance.now() - usedMs > 5000) {
+      session?.close();
+      session = undefined;
+      session = await openAsSuper(name, password, signal, tls && { authority: tls.authority, name }, () =>
+        routeTo(access, name, ports.client),
+      );
+    }
     try {
       yield* walk(session, range);
+    } catch (error) {
+      session = undefined;
+      throw error;
     } finally {
-      session.close();
+      usedMs = performance.now();
     }
   }
   return {

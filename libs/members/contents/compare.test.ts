@@ -103,7 +103,7 @@ test('a drill expects only what was the same before and after its point in time'
   const known = await readAfter(source.contents);
   assert.deepEqual(await checkKnown(known, copy.contents), {
     differences: [],
-    equal: 4,
+    equal: 23,
     unknown: ['table t'],
   });
   Object.assign(copy, { objects: {}, rows: copy.rows.subarray(0, 9900) });

@@ -1,5 +1,5 @@
 import { messageOf } from '../../errors/catalogue.ts';
-import type { Checksum, Contents, Pair, Range } from '../../reconciler/contents.ts';
+import type { Checksum, Contents, Inventory, Pair, Range } from '../../reconciler/contents.ts';
 import { dataDifference, hasOneDialect, inventoryDifferences, isEqual, isUnchanged } from './differences.ts';
 
 /**
@@ -80,7 +80,7 @@ export async function compare(comparing: Comparing): Promise<Comparison> {
   for (const [identity, difference] of differing)
     if (lasting?.has(identity) === false) found.skipped.push(`${difference}, but was redefined meanwhile`);
     else found.differences.push(difference);
-  return { ...found, tables: tables.length };
+  return { ...found, tables: tables.filter(({ skipped }) => !skipped).length };
 }
 
 async function untilCaughtUp({ catchUp, pace }: Comparing): Promise<void> {
@@ -91,8 +91,11 @@ async function compareInventories(comparing: Comparing): Promise<Omit<Comparison
   const { source, copy, ignores, isAtRest } = comparing;
   let lasting: Map<string, string> | undefined;
   for (let attempt = isAtRest ? confirmations : 0; ; attempt++) {
-    const [there, early] = await Promise.all([source.inventory(), lasting ? undefined : copy.inventory()]);
-    const here = early ?? (await untilCaughtUp(comparing).then(() => copy.inventory()));
+    const [there, early]: [Inventory, Inventory | undefined] = await Promise.all([
+      source.inventory(),
+      lasting ? undefined : copy.inventory(),
+    ]);
+    const here: Inventory = early ?? (await untilCaughtUp(comparing).then(() => copy.inventory()));
     const before = lasting;
     lasting = new Map(
       [...inventoryDifferences(there, here)].filter(

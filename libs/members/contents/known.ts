@@ -23,7 +23,12 @@ export async function readBefore(source: Contents): Promise<(source: Contents) =
   const unknown = new Set(tables.filter((table) => !isLasting(table)).map(({ name }) => name));
   const read: (Known['ranges'][number] & { table: Range })[] = [];
   async function* rangesOf(table: Range): AsyncGenerator<Range> {
-    yield* piecesOf(source, table, rangeSizes[1]);
+    // The first piece is split again, or one write would leave nothing known of a small table.
+    let isFirst = true;
+    for await (const piece of piecesOf(source, table, rangeSizes[1])) {
+      yield* isFirst ? piecesOf(source, piece, rangeSizes[2]) : [piece];
+      isFirst = false;
+    }
   }
   const open = new Map(tables.filter(isLasting).map((table) => [table, rangesOf(table)]));
   const endMs = Date.now() + maxMs;

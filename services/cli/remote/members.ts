@@ -17,7 +17,7 @@ export interface Members {
   access: BackupAccess;
 }
 
-/** A port is forwarded when it is first used, and until the signal is aborted. */
+/** kubectl ends when one connection is reset, so each route gets a port-forward of its own. They last until the signal. */
 export async function reachMembers(cluster: NamedCluster, signal: AbortSignal): Promise<Members> {
   const { kube, key, engine } = cluster;
   const { namespace, name } = key;
@@ -28,17 +28,15 @@ export async function reachMembers(cluster: NamedCluster, signal: AbortSignal): 
   const read = async (secret: string) => entriesOf(await kube.get(resourceTypes.secret, namespace, secret));
   const [passwords, files] = [await read(passwordSecretName(name)), tls ? await read(tls.secret) : {}];
   const ips = new Map((await listMembers(cluster)).map((pod) => [pod.metadata.name, statusOf(pod).podIP]));
-  const ports = new Map<string, Promise<number>>();
   async function route(host: string, port: number): Promise<{ host: string; port: number }> {
     const pod = { namespace, name: host.split('.')[0] ?? host };
     // The sandbox's pods are on this machine.
     const ip = ips.get(pod.name);
     if (ip?.startsWith('127.')) return { host: ip, port };
-    const local =
-      ports.get(`${pod.name}:${port}`) ??
-      forwardPort(async () => pod, port, { log: logTo(console.error), signal });
-    ports.set(`${pod.name}:${port}`, local);
-    return { host: '127.0.0.1', port: await local };
+    return {
+      host: '127.0.0.1',
+      port: await forwardPort(async () => pod, port, { log: logTo(() => undefined), signal }),
+    };
   }
   return {
     ...{ name: `${namespace}/${name}`, hosts },

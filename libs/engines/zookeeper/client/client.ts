@@ -84,10 +84,11 @@ export async function openAsSuper(
   password: string | undefined,
   signal: AbortSignal,
   tls?: TrustedName,
-  port: number = ports.client,
+  locate: () => Promise<{ host: string; port: number }> = async () => ({ host, port: ports.client }),
   isRequired = false,
 ): Promise<Session> {
-  const session = await openSession(host, port, signal, tls);
+  const address = await locate();
+  const session = await openSession(address.host, address.port, signal, tls);
   try {
     if (isRequired) await logIn(session, 'quorate', password ?? '');
     await session.authenticate(password ?? '');
@@ -100,7 +101,7 @@ export async function openAsSuper(
     throw error;
   }
   session.close();
-  return openAsSuper(host, password, signal, tls, port, true);
+  return openAsSuper(host, password, signal, tls, locate, true);
 }
 
 /** Sends a four-letter command. The server closes the connection after its reply. */
