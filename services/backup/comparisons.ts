@@ -45,8 +45,23 @@ export async function readRestored(signal: AbortSignal): Promise<Read> {
 export async function compareWithSource(signal: AbortSignal): Promise<Read> {
   const job = jobAs(compareJob);
   const copying = await backupDriverOf(job.engine);
-  const readSource = contentsAt(copying, [job.source.host], sourceAccess(job.source, signal));
-  const readCopy = contentsAt(copying, job.hosts, accessFor(job, signal));
+  const [theirs, own] = [sourceAccess(job.source, signal), accessFor(job, signal)];
+  // A copy without a password of its own may have kept the source's authentication.
+  const { password, foreign: { username } = {} } = theirs;
+  const isRefused = await contentsAt(
+    copying,
+    job.hosts,
+    own,
+  )?.((copy) => copy.inventory()).then(
+    () => false,
+    () => username !== undefined,
+  );
+  const readSource = contentsAt(copying, [job.source.host], theirs);
+  const readCopy = contentsAt(
+    copying,
+    job.hosts,
+    isRefused ? { ...own, password, foreign: { port: job.port, username } } : own,
+  );
   if (!readSource || !readCopy) return { counts: {}, checked: unreadable };
   const { differences, skipped, objects, tables } = await readSource((source) =>
     readCopy((copy) =>

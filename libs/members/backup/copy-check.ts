@@ -65,7 +65,13 @@ function comparerPod(
   const { rules, cluster, template, pods } = world;
   const tls = clientFiles(pods, template.tls?.clients?.own);
   const hosts = memberNumbers(world).map((number) => memberHost(cluster, number));
-  const job: CompareJob = { engine: rules.name, hosts, ...(tls && { tls }), source: { host, ...foreign } };
+  const job: CompareJob = {
+    engine: rules.name,
+    hosts,
+    port: template.ports.client,
+    ...(tls && { tls }),
+    source: { host, ...foreign },
+  };
   const metadata = {
     name,
     namespace: cluster.namespace,

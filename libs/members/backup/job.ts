@@ -153,6 +153,8 @@ export type DrillQuery = z.infer<typeof drillQuery>;
 
 /** Compares a cluster with `spec.source`, whose Secret is mounted. */
 export const compareJob = members.extend({
+  /** That of the members. */
+  port: z.number(),
   source: z.object({ host: z.string(), port: z.number(), tls: z.boolean() }),
 });
 
