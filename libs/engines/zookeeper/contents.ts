@@ -101,9 +101,8 @@ function contentsAt(name: string, access: BackupAccess): Contents<Subtrees> {
     if (!session || performance.now() - usedMs > 5000) {
       session?.close();
       session = undefined;
-      session = await openAsSuper(name, password, signal, tls && { authority: tls.authority, name }, () =>
-        routeTo(access, name, ports.client),
-      );
+      const { host, port } = await routeTo(access, name, ports.client);
+      session = await openAsSuper(host, password, signal, tls && { authority: tls.authority, name }, port);
     }
     try {
       yield* walk(session, range);

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
@@ -42,6 +43,7 @@ async function verify(cluster: NamedCluster, other: NamedCluster | undefined): P
   if (!other && !driver.replicaSets)
     throw refusal(`one member of ${name} cannot be read alone: name a second cluster`);
   const ended = new AbortController();
+  setMaxListeners(0, ended.signal);
   try {
     const own = await reachMembers(cluster, ended.signal);
     const pairs: [Members, Members][] = other

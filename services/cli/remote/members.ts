@@ -5,9 +5,8 @@ import { entriesOf, passwordSecretName } from '../../../libs/members/auth/passwo
 import { statusOf } from '../../../libs/members/backup/job-pod.ts';
 import { certificatesIn } from '../../../libs/members/tls/certificates.ts';
 import type { BackupAccess } from '../../../libs/reconciler/backup.ts';
-import { logTo } from '../show/log.ts';
 import { existing, listMembers, type NamedCluster } from './cluster.ts';
-import { forwardPort } from './kubectl.ts';
+import { openTunnel } from './tunnel.ts';
 
 /** The ready members of a cluster, with the login that its backups use. */
 export interface Members {
@@ -17,7 +16,7 @@ export interface Members {
   access: BackupAccess;
 }
 
-/** kubectl ends when one connection is reset, so each route gets a port-forward of its own. They last until the signal. */
+/** A port is forwarded when it is first used, and until the signal. */
 export async function reachMembers(cluster: NamedCluster, signal: AbortSignal): Promise<Members> {
   const { kube, key, engine } = cluster;
   const { namespace, name } = key;
@@ -28,15 +27,15 @@ export async function reachMembers(cluster: NamedCluster, signal: AbortSignal): 
   const read = async (secret: string) => entriesOf(await kube.get(resourceTypes.secret, namespace, secret));
   const [passwords, files] = [await read(passwordSecretName(name)), tls ? await read(tls.secret) : {}];
   const ips = new Map((await listMembers(cluster)).map((pod) => [pod.metadata.name, statusOf(pod).podIP]));
+  const tunnels = new Map<string, Promise<number>>();
   async function route(host: string, port: number): Promise<{ host: string; port: number }> {
     const pod = { namespace, name: host.split('.')[0] ?? host };
     // The sandbox's pods are on this machine.
     const ip = ips.get(pod.name);
     if (ip?.startsWith('127.')) return { host: ip, port };
-    return {
-      host: '127.0.0.1',
-      port: await forwardPort(async () => pod, port, { log: logTo(() => undefined), signal }),
-    };
+    const local = tunnels.get(`${pod.name}:${port}`) ?? openTunnel(pod, port, signal);
+    tunnels.set(`${pod.name}:${port}`, local);
+    return { host: '127.0.0.1', port: await local };
   }
   return {
     ...{ name: `${namespace}/${name}`, hosts },

@@ -49,7 +49,7 @@ const shared = {
   ...{
     DateStyle: 'ISO',
     IntervalStyle: 'postgres',
-    TimeZone: 'UTC',
+    TimeZone: 'GMT',
     extra_float_digits: 0,
     bytea_output: 'hex',
     lc_monetary: 'C',

@@ -84,11 +84,10 @@ export async function openAsSuper(
   password: string | undefined,
   signal: AbortSignal,
   tls?: TrustedName,
-  locate: () => Promise<{ host: string; port: number }> = async () => ({ host, port: ports.client }),
+  port: number = ports.client,
   isRequired = false,
 ): Promise<Session> {
-  const address = await locate();
-  const session = await openSession(address.host, address.port, signal, tls);
+  const session = await openSession(host, port, signal, tls);
   try {
     if (isRequired) await logIn(session, 'quorate', password ?? '');
     await session.authenticate(password ?? '');
@@ -101,7 +100,7 @@ export async function openAsSuper(
     throw error;
   }
   session.close();
-  return openAsSuper(host, password, signal, tls, locate, true);
+  return openAsSuper(host, password, signal, tls, port, true);
 }
 
 /** Sends a four-letter command. The server closes the connection after its reply. */
