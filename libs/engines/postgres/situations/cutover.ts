@@ -18,6 +18,8 @@ import { type Upgrading, whyOutdated, withoutTarget } from './upgrade.ts';
 
 /** The end of a major upgrade: the primary is fenced, and the target becomes the primary if it is equal. */
 
+const pollMs = 250;
+
 /** The longest time that clients are refused. */
 const timeoutsMs = { logical: 60_000, pg_upgrade: 30 * 60_000 };
 
@@ -49,8 +51,8 @@ function untilCompared(world: World, notes: Upgrading, primary: Responding): Dec
   const { fenced, copy } = notes.successor;
   const { isDone, problems, isPending, comparedMs, trouble, activity } = reportOf(world);
   const isPhysical = copy?.method === 'pg_upgrade';
-  // No server answers while pg_upgrade runs.
-  const isLost = !successor?.pod || successor.pod.deleting || (!isPhysical && !successor.report);
+  // No server answers while pg_upgrade runs. The source pod tells if it loses the target.
+  const isLost = !successor?.pod || successor.pod.deleting;
   if (isLost || (fenced && fenced !== primary.report.id)) return givingUp(world, notes, isPhysical);
   // Each attempt ends the clients' sessions, so one that fails is not repeated at once.
   if (problems?.length || trouble || (!isPending && !comparedMs))
@@ -60,7 +62,7 @@ function untilCompared(world: World, notes: Upgrading, primary: Responding): Dec
       ? undefined
       : {
           message: `${primary.name} is fenced: ${activity ?? 'waiting for the new member'}`,
-          requeueAfterMs: 100,
+          requeueAfterMs: pollMs,
         };
   const why = `${primary.name} stops serving, for the last comparison with ${successor.name}`;
   const steps = [
@@ -83,6 +85,9 @@ export const upgradeSwitchover: Situation<World> = {
     if (noted?.takingAtMs === undefined || !notes?.leader) return undefined;
     const upgrading = { ...notes, successor: noted };
     const isLate = Math.abs(nowMs - noted.takingAtMs) > timeoutsMs[noted.copy?.method ?? 'logical'];
+    // A missed answer is no reason to start over while the primary's replicas still hear from it.
+    if (!isLate && noted.fenced && !primary?.report && world.replicas.some(({ report }) => report?.isLinked))
+      return { message: `waiting for ${notes.leader.name} to answer`, requeueAfterMs: pollMs };
     if (isLate || whyOutdated(world) || !isRunningPrimary(primary)) return givingUp(world, upgrading, isLate);
     const unfinished = noted.copy && untilCompared(world, upgrading, primary);
     if (unfinished) return unfinished;
