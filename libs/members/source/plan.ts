@@ -63,8 +63,8 @@ export function sourceDueMs({ facts, notes, template }: World): number | undefin
 
 /** For an idle cluster. */
 export function replicationBroken(world: World, [, idle]: Choice): Choice | undefined {
-  const [problem] = (sourceDueMs(world) !== undefined && reportOf(world).problems) || [];
-  if (problem === undefined) return undefined;
+  const problem = sourceDueMs(world) !== undefined && reportOf(world).problems?.join('; ');
+  if (!problem) return undefined;
   const rule = 'a cluster follows its source only while no write is lost on either side';
   const blocked = { rule, evidence: problem, action: 'fix that; replication then continues' };
   return ['ReplicationBroken', { ...idle, message: problem, blocked }];

@@ -18,6 +18,7 @@ import {
   clientPort,
   closedHbaRules,
   databaseFolder,
+  fencedLine,
   hbaFile,
   hbaRules,
   onlyTlsOptions,
@@ -187,19 +188,16 @@ export const connectPostgres: Connect = (ip, options) => {
 
   /** A commit that waits is replicated but not visible, and an asynchronous one does not wait. So the clients must go too. */
   async function closeToClients(): Promise<boolean> {
-    await ask(`${write(hbaFile, closedHbaRules(await settingsText()))}; SELECT pg_reload_conf()`);
+    const rules = closedHbaRules(await settingsText());
+    await ask(`${write(hbaFile, rules)}; SELECT pg_reload_conf()`);
     const endSessions = () =>
       awaitTrue(`(SELECT count(pg_terminate_backend(pid)) = 0 FROM (${clientSessions}) AS each)`);
-    // A login that was under way has arrived by the second time.
-    if (
-      !(await endSessions()
-        .then(() => sleep(reloadMs / 2))
-        .then(endSessions))
-    )
+    await endSessions();
+    // This outlasts a restart. A login that was under way has arrived by then, and the commit flushes the asynchronous ones.
+    if (!((await setSyncStandbys(fencingStandbys)) && (await endSessions()) && (await isCommitHeld())))
       return false;
-    // This flushes the asynchronous commits. The source pod goes on once it sees the fence, which also outlasts a restart.
-    await ask(`SET synchronous_commit = local; SELECT pg_logical_emit_message(true, 'quorate', '')`);
-    return (await setSyncStandbys(fencingStandbys)) && (await endSessions()) && isCommitHeld();
+    await ask(write(hbaFile, rules + fencedLine));
+    return true;
   }
 
   const server: PostgresServer = {
@@ -267,7 +265,9 @@ export const connectPostgres: Connect = (ip, options) => {
         );
       await reloadAccess(await settingsText());
       // The server's environment has the password, so it is in no statement.
-      await ask(`COPY (SELECT 1) TO PROGRAM 'echo "${forAnyRole}$MEMBERS_PASSWORD" >${passwordFile}'`);
+      await ask(
+        `COPY (SELECT WHERE false) TO PROGRAM 'echo "${forAnyRole}$MEMBERS_PASSWORD" >${passwordFile}'`,
+      );
     },
 
     async confirmBy(confirming) {
@@ -284,7 +284,7 @@ export const connectPostgres: Connect = (ip, options) => {
       await ask(write(restartFile, 'now'));
       // The server may exit before it responds.
       await ask(
-        `COPY (SELECT 1) TO PROGRAM 'kill -INT "$(head -n 1 ${databaseFolder}/postmaster.pid)"'`,
+        `COPY (SELECT WHERE false) TO PROGRAM 'kill -INT "$(head -n 1 ${databaseFolder}/postmaster.pid)"'`,
       ).catch((error: unknown) => {
         if (isPostgresError(error, 'POSTGRES_REFUSED')) throw error;
       });

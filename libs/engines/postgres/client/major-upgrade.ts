@@ -141,7 +141,7 @@ export const upgradeAdmin = (
   async release() {
     // From here on, a source pod with an outdated order changes nothing.
     await ask(
-      `COPY (SELECT 1) TO PROGRAM 'cd ${dataFolder} && { [ -e released ] || mv source released; } && sync . && rm -rf old'`,
+      `COPY (SELECT WHERE false) TO PROGRAM 'cd ${dataFolder} && { [ -e released ] || mv source released; } && sync . && rm -rf old'`,
     );
     await ask('ALTER SYSTEM RESET wal_receiver_timeout');
     await ask('SELECT pg_reload_conf()');
@@ -160,6 +160,6 @@ export const upgradeAdmin = (
       }
     }
     // The query planner has no statistics until this has run.
-    await ask(`COPY (SELECT 1) TO PROGRAM 'vacuumdb --all --analyze-only >/dev/null 2>&1 &'`);
+    await ask(`COPY (SELECT WHERE false) TO PROGRAM 'vacuumdb --all --analyze-only >/dev/null 2>&1 &'`);
   },
 });

@@ -85,5 +85,8 @@ export const replicationErrorFile = `${dataFolder}/replication-error`;
 /** In pg_hba.conf during the cutover of a major upgrade. */
 export const closedRule = 'host all all all reject # cutover';
 
+/** Follows those rules once the fence is proven, and Quorate itself writes nothing more. */
+export const fencedLine = '# fenced for the cutover';
+
 export const closedHbaRules = (settings: string): string =>
   hbaRules(settings).replace(/^host\w* replication .*\n/m, `$&${closedRule}\n`);

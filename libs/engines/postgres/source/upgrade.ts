@@ -1,6 +1,6 @@
 import type { SourceLink, SourceSession } from '../../../sdk/plan.ts';
-import { clientSessions, isClosed } from '../client/query.ts';
-import { fencingStandbys, formatSyncStandbys } from '../facts.ts';
+import { clientSessions } from '../client/query.ts';
+import { fencedLine, hbaFile } from '../pod/files.ts';
 import { byKind, databasesOf, type Skipped, unloggedRows, unreplicatedIn } from './catalog.ts';
 import { connect } from './connections.ts';
 import { logicalCopy } from './logical.ts';
@@ -34,7 +34,7 @@ export function upgradeSession(link: SourceLink): SourceSession {
           await connections
             .source()
             .ask(
-              `SELECT WHERE ${isClosed} AND current_setting('synchronous_standby_names') = '${formatSyncStandbys(fencingStandbys)}' AND NOT EXISTS (${clientSessions})`,
+              `SELECT WHERE position('${fencedLine}' IN pg_read_file('${hbaFile}')) > 0 AND NOT EXISTS (${clientSessions})`,
             )
         ).length === 0;
       return { ...(await copy.follow()), isSourceWritable };
