@@ -48,9 +48,11 @@ async function alterEvents(ask: Ask, which: string, stateOf: (key: string) => st
     const name = `${driver().escapeId(event.schema, true)}.${driver().escapeId(event.name, true)}`;
     // ALTER EVENT stores the session's character set, in which the body is read from then on.
     await ask(setNames, [event.charset, event.collation]);
-    await ask(`ALTER DEFINER = ${accountOf(event.definer)} EVENT ${name} ${stateOf(event.key)}`).finally(() =>
-      ask(setNames, ['utf8mb4', 'utf8mb4_unicode_ci']),
-    );
+    try {
+      await ask(`ALTER DEFINER = ${accountOf(event.definer)} EVENT ${name} ${stateOf(event.key)}`);
+    } finally {
+      await ask(setNames, ['utf8mb4', 'utf8mb4_unicode_ci']);
+    }
   }
 }
 
