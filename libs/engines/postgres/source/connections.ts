@@ -217,3 +217,11 @@ export async function alterSystem(member: Database, name: string, value: string 
 
 /** A session keeps its database's settings from when it connected. */
 export const endClientSessions = `SELECT pg_terminate_backend(pid) FROM (${clientSessions}) AS each`;
+
+export const systemOf = async (server: Database): Promise<string> =>
+  (
+    await rowOf<{ system: string }>(
+      server,
+      'SELECT system_identifier::text AS system FROM pg_control_system()',
+    )
+  ).system;

@@ -13,7 +13,7 @@ import {
   textsOf,
   unpublishedIn,
 } from './catalog.ts';
-import { type Database, rowOf, runProgram, serverOf } from './connections.ts';
+import { type Database, rowOf, runProgram, serverOf, systemOf } from './connections.ts';
 import { conninfoOf, migrationConninfo, shellWord, temporaryFile } from './conninfo.ts';
 import {
   assertIsTarget,
@@ -90,10 +90,7 @@ export async function dropDatabase(copy: Copy, name: string): Promise<void> {
   await assertIsTarget(copy);
   const subscriptions = isThere ? await unsubscribe(copy, name) : [];
   // PostgreSQL names the slots of an unfinished first copy after the subscription.
-  const { system } = await rowOf<{ system: string }>(
-    target(),
-    'SELECT system_identifier::text AS system FROM pg_control_system()',
-  );
+  const system = await systemOf(target());
   await dropSlots(
     source(),
     `slot_name ~ '^(${slotOf(link, name)}|pg_(${subscriptions.join('|')})_sync_[0-9]+_${system})$'`,

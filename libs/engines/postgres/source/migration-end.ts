@@ -3,7 +3,7 @@ import type { SourceLink } from '../../../reconciler/source.ts';
 import { escapeIdentifier } from '../client/driver.ts';
 import { migrationLine, settingsFile } from '../pod/files.ts';
 import { databasesOf, textsOf } from './catalog.ts';
-import { alterSystem, endClientSessions, rowOf, runProgram, type Server } from './connections.ts';
+import { alterSystem, endClientSessions, runProgram, type Server, systemOf } from './connections.ts';
 import { migrationPasswordFile } from './conninfo.ts';
 import { type Copy, progressOn, publicationOf, recording } from './copy.ts';
 import { dropSlots, releaseSlots, unsubscribe } from './database.ts';
@@ -76,10 +76,7 @@ export function cleanUpSource(
     }
     await dropSlots(source(), isOwn);
     // PostgreSQL names the slots of an unfinished first copy after the subscriber.
-    const { system } = await rowOf<{ system: string }>(
-      primary()(),
-      'SELECT system_identifier::text AS system FROM pg_control_system()',
-    );
+    const system = await systemOf(primary()());
     await dropSlots(source(), `slot_name ~ '^pg_[0-9]+_sync_[0-9]+_${system}$'`);
     for (const { name } of (await databasesOf(source())).filter(({ isReadable }) => isReadable)) {
       const found = await textsOf(source(name), 'SELECT pubname FROM pg_publication WHERE pubname = $1', [

@@ -3,7 +3,7 @@ import type { Following } from '../../../sdk/plan.ts';
 import { ownRole } from '../account.ts';
 import { escapeLiteral } from '../client/driver.ts';
 import { replicationErrorFile } from '../pod/files.ts';
-import { rowOf, serverOf } from './connections.ts';
+import { rowOf, serverOf, systemOf } from './connections.ts';
 import { migrationConninfo } from './conninfo.ts';
 import { type Copy, forgetting, publicationOf, slotOf, startOver } from './copy.ts';
 
@@ -109,11 +109,14 @@ export async function lagOf(copy: Copy, names: string[], isCopied: boolean): Pro
       EXISTS (SELECT FROM pg_locks LEFT JOIN pg_stat_activity USING (pid)
         WHERE locktype = 'transactionid' AND usename IS DISTINCT FROM '${ownRole}') AS "isOpen"`,
   );
+  // The first copy of each table has a slot too.
+  const system = isCopied ? 'none' : await systemOf(copy.target());
   for (let attempt = 1; ; attempt++) {
     const slots = await source().ask<{ name: string; bytes: string }>(
       `SELECT slot_name AS name, $1::pg_lsn - confirmed_flush_lsn AS bytes FROM pg_replication_slots AS slot
-        WHERE NOT to_jsonb(slot) @> '{"wal_status": "lost"}'`,
-      [location],
+        WHERE NOT EXISTS (SELECT FROM pg_replication_slots AS lost WHERE to_jsonb(lost) @> '{"wal_status": "lost"}'
+          AND (slot_name = slot.slot_name OR database = slot.database AND slot_name ~ $2))`,
+      [location, `^pg_[0-9]+_sync_[0-9]+_${system}$`],
     );
     const lags = names.map((name) => slots.find((slot) => slot.name === slotOf(link, name))?.bytes);
     const lost = names.find((_, index) => lags[index] === undefined);
