@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { password, secretOf, sideOf, writerTo, writesGoOn } from './postgres-source.ts';
+import { password, secretOf, sideOf, sqlAt, writerTo, writesGoOn } from './postgres-source.ts';
 import { openStage, statusOf } from './stage.ts';
 
 /** Prints how long a major upgrade pauses writes, at each size in `GIB`. One client updates random rows of the large table. */
@@ -21,11 +21,13 @@ for (const gib of GIB.split(',').map(Number))
       storage: { size: `${gib + 2}Gi` },
     });
     await shop.isHealthy();
-    await shop.sql('CREATE TABLE large (id serial PRIMARY KEY, amount int, filler text)');
-    for (let done = 0; done < rows; done += 2 ** 17)
-      await shop.sql(
-        `INSERT INTO large (amount, filler) SELECT 0, repeat(md5(n::text), 34) FROM generate_series(1, ${2 ** 17}) AS n`,
-      );
+    // Frozen, as old data is. Otherwise its first read would write it all to the WAL again.
+    await sqlAt(
+      shop.addresses().join(),
+      { user: 'quorate-admin', password: (await shop.passwords())['members'], database: 'app' },
+      `CREATE TABLE large (id int PRIMARY KEY, amount int DEFAULT 0, filler text DEFAULT repeat('x', 1088));
+        COPY large (id) FROM PROGRAM 'seq ${rows}' (FREEZE)`,
+    );
     const writer = writerTo(shop.addresses, 'w/');
     await writesGoOn(writer, shop);
     const updates = `DO $$ DECLARE drawn int; BEGIN LOOP drawn = random() * ${rows};
