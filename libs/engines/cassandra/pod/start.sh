@@ -106,7 +106,7 @@ obey() {
   # nodetool would take a MAX_HEAP_SIZE from spec.pod.env, too.
   unset MAX_HEAP_SIZE HEAP_NEWSIZE
   # shellcheck disable=SC1007 # repair and cleanup start empty
-  turns=0 repairs=0 repair= cleanup=
+  turns=0 repairs=0 pause=5 repair= cleanup=
   [ ! -e replaces ] || missed='repair -full'
   # Write the marker only once: if the volume of a running member is wiped, the next start must notice.
   begun=
@@ -141,7 +141,8 @@ obey() {
     if [ -n "$command" ] && [ "$command" != "$(cat obeyed 2>/dev/null)" ]; then
       if tell $command; then echo "$command" >obeyed; fi
     elif [ -n "$missed" ] && [ "$SECONDS" -ge "$repairs" ] && answers; then
-      if tell $missed; then rm -f replaces && missed=; else repairs=$((SECONDS + 600)); fi
+      # It fails while another node is down. Until it passes, a QUORUM read can miss a write, so it is soon tried again.
+      if tell $missed; then rm -f replaces && missed=; else pause=$((pause < 300 ? pause * 2 : 600)) && repairs=$((SECONDS + pause)); fi
     fi
   done
 }
