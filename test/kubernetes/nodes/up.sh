@@ -62,7 +62,7 @@ spawn etcd "$KUBE_BIN/etcd" --data-dir etcd/data --listen-client-urls $client --
   --listen-peer-urls $peer --initial-advertise-peer-urls $peer --initial-cluster default=$peer
 # APISERVER_FLAGS: more flags, such as those of an audit log.
 read -ra more_flags <<<"${APISERVER_FLAGS:-}"
-spawn apiserver "$KUBE_BIN/kube-apiserver" --etcd-servers=$client --secure-port=$API_PORT --bind-address=$CONTROL_IP \
+spawn apiserver "$KUBE_BIN/kube-apiserver" --etcd-servers=$client --secure-port="$API_PORT" --bind-address=$CONTROL_IP \
   --advertise-address=$CONTROL_IP --tls-cert-file=api.crt --tls-private-key-file=api.key --client-ca-file=ca.crt \
   --service-cluster-ip-range=$SERVICE_CIDR --authorization-mode=RBAC --token-auth-file=tokens.csv --allow-privileged=true \
   --service-account-issuer=https://kubernetes.default.svc --service-account-signing-key-file=sa.key \
