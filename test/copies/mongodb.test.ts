@@ -17,7 +17,7 @@ import { newFolder, type ReplicaSet, restored, startSet } from './mongodb-server
 
 const first = Number(process.env['SEED'] ?? randomInt(1e9));
 const seeds = numbers(Number(process.env['SEEDS'] ?? 3)).map((each) => first + each);
-console.log(`To rerun: SEED=${first} SEEDS=${seeds.length} node --test test/copies/mongodb.test.ts`);
+console.log(`To rerun: SEED=${first} SEEDS=${seeds.length} npx node --test test/copies/mongodb.test.ts`);
 
 const contentsOf = ({ hosts, access }: ReplicaSet) => contentsDriver.open(hosts, access);
 

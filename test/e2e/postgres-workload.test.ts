@@ -12,7 +12,7 @@ import { openStage, statusOf } from './stage.ts';
 /** Random schema changes run during each way of copying, in one database for each seed. pg_dump is the judge. */
 
 const [first, count] = [Number(process.env['SEED'] ?? randomInt(1e6)), Number(process.env['SEEDS'] ?? 3)];
-console.log(`rerun: SEED=${first} SEEDS=${count} node test/e2e/main.ts postgres-workload`);
+console.log(`rerun: SEED=${first} SEEDS=${count} npx node test/e2e/main.ts postgres-workload`);
 const randoms = new Map(
   Array.from({ length: count }, (_, index) => [`s${first + index}`, createRandom(first + index, 'workload')]),
 );

@@ -10,7 +10,7 @@ import type { Server } from './servers.ts';
 const first = Number(process.env['SEED'] ?? randomInt(1e6));
 const seeds = Array.from({ length: Number(process.env['SEEDS'] ?? 3) }, (_, index) => first + index);
 
-export const rerun = `SEED=${first} SEEDS=${seeds.length} node --test test/copies/mysql.test.ts`;
+export const rerun = `SEED=${first} SEEDS=${seeds.length} npx node --test test/copies/mysql.test.ts`;
 
 export interface Workload {
   /** So many statements for each seed. */
