@@ -65,6 +65,7 @@ function withSourceReport(facts: Facts, { scenario: { node, isPromoted } }: AnyR
     phase,
     sinceMs,
     ...(node.nowMs() - sinceMs >= jobMs && !waits && { isDone: true as const }),
+    ...(phase === 'Draining' && { comparedMs: sinceMs }),
     position: '0/0',
   };
   return { ...facts, source: { ok: true, value: { ...facts.source.value, report } } };
