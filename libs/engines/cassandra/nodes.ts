@@ -2,6 +2,7 @@ import type { PvcFact } from '../../members/index.ts';
 import { type WhyIrreplaceable, whyPvcNeeded } from '../../members/nodes/replace.ts';
 import { type Survives, servingWithout } from '../../members/nodes/survival.ts';
 import { wantedNames } from '../../members/world.ts';
+import { hasCaughtUp } from './situations/catch-up.ts';
 import type { World } from './topology.ts';
 
 /** Handles the loss of a Kubernetes node, assuming that clients write at QUORUM. */
@@ -37,6 +38,8 @@ export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
   const { places = {} } = world.notes ?? {};
   if (others.some((other) => !places[other] || places[other].replaces))
     return 'another member is still joining';
+  const unrepaired = others.find((other) => places[other]?.unrepaired);
+  if (unrepaired) return `${unrepaired} has not finished its repair`;
   if (world.notes?.leaving !== undefined) return 'a member is being decommissioned';
   return minReplicationFactor(world) < 2
     ? 'a keyspace has a replication factor of 1'
@@ -46,17 +49,14 @@ export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
 /** Cassandra forgets a repair after three days. */
 const rememberedMs = 2 * 24 * 3_600_000;
 
-/** Longer than the gap between the repairs of two keyspaces. */
-const quietMs = 10_000;
-
 /**
  * A replacement streams each range from one replica, which may lack a QUORUM write. Until its repair has ended, a
  * second replacement could remove the last copy.
  */
 export function whyUnsettled({ ring, nowMs }: World, moved: PvcFact[]): string | undefined {
-  const unrepaired = ring.members.find(({ name, report: { repairing, caughtUpAtMs = nowMs } }) => {
+  const unrepaired = ring.members.find(({ name, report }) => {
     const isNew = moved.some((claim) => claim.name === name && nowMs - claim.createdAtMs < rememberedMs);
-    return repairing !== undefined || (isNew && nowMs - caughtUpAtMs < quietMs);
+    return report.repairing !== undefined || (isNew && !hasCaughtUp(report, nowMs));
   });
   return unrepaired && `${unrepaired.name} has not finished its repair`;
 }

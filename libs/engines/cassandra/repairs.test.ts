@@ -116,3 +116,24 @@ test('an unscheduled repair, such as that of a replacement, reports its progress
   assert.equal(repairedIn(plan)?.message, 'example-1: 40% of keyspace shop');
   assert.ok(plan.requeueAfterMs, 'no event signals its end');
 });
+
+test('the cluster is recovering until a replacement has finished its repair', async () => {
+  const reported: Partial<MemberFact> = {};
+  const { scenario } = await begin({ members: 3 }, reported);
+  const { kube } = scenario.node;
+  const recovering = ({ status }: Plan) => status?.conditions.find(({ type }) => type === 'Recovering');
+  Object.assign(reported, { caughtUpAtMs: undefined });
+  assert.equal(recovering(await scenario.pass())?.status, 'False', 'no member is a replacement');
+  for (const type of [resourceTypes.pod, resourceTypes.claim])
+    for (const each of kube.kept(type)) if (each.metadata.name === 'example-2') kube.remove(type, each);
+  await scenario.until('the replacement has joined', ({ reason }) => reason === 'Repairing');
+  scenario.skip(dayMs);
+  assert.match(recovering(await scenario.pass())?.message ?? '', /^example-4: .*can miss a write/);
+
+  reported.caughtUpAtMs = scenario.nowMs();
+  assert.equal(recovering(await scenario.pass())?.status, 'True', 'another keyspace may follow');
+  scenario.skip(10_000);
+  assert.equal(recovering(await scenario.settle())?.status, 'False');
+  Object.assign(reported, { caughtUpAtMs: undefined });
+  assert.equal(recovering(await scenario.pass())?.status, 'False', 'Cassandra forgets old repairs');
+});

@@ -36,6 +36,7 @@ import type { CassandraMemberStatus } from './facts.ts';
 import { survives, whyIrreplaceable, whyUnsettled } from './nodes.ts';
 import type { CassandraSpec } from './resource.ts';
 import { cassandraRules } from './rules.ts';
+import { catchingUp } from './situations/catch-up.ts';
 import { cleaningUp } from './situations/cleanups.ts';
 import {
   allLost,
@@ -94,6 +95,8 @@ const runbook: Situation<World>[] = [
     repairOrChange(scalingOut),
     plannedUpdate(rollingUpdate),
     guard(loadingInto(numbersIn)),
+    // After the rolling update, which may bring what a failing repair needs.
+    guard(catchingUp),
     change(cleaningUp),
     planned(leaving),
     change(awaitingClients),
@@ -126,6 +129,12 @@ export const plan = planBy<CassandraSpec, CassandraMemberStatus, World>({
       ...(notes?.loading && { serves: false }),
       isMoving: moving.includes(reason),
     });
-    return { ...status, conditions: [...status.conditions, ...repaired(world)] };
+    const { message } = catchingUp.decide(world) ?? {};
+    const conditions = status.conditions.map((each) =>
+      message && each.type === 'Recovering' && each.status === 'False'
+        ? { ...each, status: 'True' as const, reason: catchingUp.reason, message }
+        : each,
+    );
+    return { ...status, conditions: [...conditions, ...repaired(world)] };
   },
 });

@@ -173,12 +173,12 @@ async function repairsIn(
   );
   const [name, id] =
     repairs.find(([its, , isOver]) => !isOver?.[0] && !systemKeyspace.test(textOf(its))) ?? [];
-  if (!id) return { repaired, ...caughtUp(repairs) };
+  if (!id) return { repaired, ...caughtUp(repairs, keyspaces) };
   return { repaired, repairing: { keyspace: textOf(name), percent: await repairPercent(session, id) } };
 }
 
 /** The start script's repair is the only one that covers more than the primary ranges. */
-function caughtUp(repairs: Value[][]): Pick<MemberFact, 'caughtUpAtMs'> {
+function caughtUp(repairs: Value[][], keyspaces: string[]): Pick<MemberFact, 'caughtUpAtMs'> {
   const all = repairs
     .filter(([, , , , isPrimaryRange]) => isPrimaryRange?.[0] !== 1)
     .map(([keyspace, , isOver, failure, , at]) => ({
@@ -186,7 +186,7 @@ function caughtUp(repairs: Value[][]): Pick<MemberFact, 'caughtUpAtMs'> {
       isDone: isOver?.[0] === 1 && !failure,
       atMs: Number(at?.readBigInt64BE() ?? 0),
     }))
-    .filter(({ keyspace }) => keyspace === 'system_auth' || !systemKeyspace.test(keyspace))
+    .filter(({ keyspace }) => keyspaces.includes(keyspace))
     .sort((a, b) => a.atMs - b.atMs);
   const latest = [...new Map(all.map((each) => [each.keyspace, each])).values()];
   const isDone = latest.length > 0 && latest.every((each) => each.isDone);

@@ -10,6 +10,7 @@ import type { State } from '../state.ts';
 import type { CassandraActions } from '../steps/builder.ts';
 import type { Left } from '../steps/index.ts';
 import { hasData, isRackOverfull, numberIn, numbersIn, sentSoFar, type World } from '../topology.ts';
+import { needsRepair } from './catch-up.ts';
 import { cleanupDue } from './cleanups.ts';
 import { command } from './command.ts';
 import { repairing } from './repairs.ts';
@@ -32,7 +33,12 @@ export const ringNoted: Situation<World> = {
     );
     const places = {
       ...Object.fromEntries(kept),
-      ...Object.fromEntries(ring.members.map(({ name, report }) => [name, { id: report.id }])),
+      ...Object.fromEntries(
+        ring.members.map((each) => [
+          each.name,
+          { id: each.report.id, ...(needsRepair(world, each) && { unrepaired: true as const }) },
+        ]),
+      ),
     };
     const isLeaving = leaver !== undefined && hasData(world, leaver);
     const now: State = { ...rest, places, ...cleanupDue(world), ...(isLeaving && { leaving: leaver }) };
