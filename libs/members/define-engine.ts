@@ -4,6 +4,7 @@ import { type Credentials, observeWithCredentials } from './auth/credentials.ts'
 import type { Passwords } from './auth/password.ts';
 import { observeFinders } from './backup/observe.ts';
 import { driftWatch } from './client/drift.ts';
+import { RecentlyUsed } from './client/expiring.ts';
 import type { MemberClient } from './client/member-client.ts';
 import type { Facts } from './facts/facts.ts';
 import { observe } from './facts/observe.ts';
@@ -76,7 +77,7 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
 ): Engine<Spec, All> {
   const [now, nowMs] = [clock ?? (() => performance.now()), clock ?? Date.now];
   const { planner, rules, client, copying, example, shell, commandFields, related } = definition;
-  const credentials = new Map<string, Credentials>();
+  const credentials = new RecentlyUsed<Credentials>();
   const connect = (transport && client?.authenticated(transport, credentials)) as Open;
   // An engine whose members report anything but an `Answer` defines `observe` and `look` itself.
   const isAnswer = (report: MemberStatus): boolean => (report as Answer<unknown>).ok;

@@ -4,6 +4,7 @@ import { formatKey } from '../../kube/key.ts';
 import { resourceTypes } from '../../kube/object.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
+import { RecentlyUsed } from '../client/expiring.ts';
 import type { Cause } from '../status/degraded.ts';
 import type { World } from '../world.ts';
 import { entriesOf } from './password.ts';
@@ -137,7 +138,7 @@ export const passwordVersion = (password: string, secret: string): string =>
 const maxRead = 20;
 
 /** Each cluster's position in that rotation. Any position is valid, so it may be lost. */
-const turns = new Map<string, number>();
+const turns = new RecentlyUsed<number>();
 
 /** Reads the current batch only. Returns the passwords by the name of their Secret. */
 export async function readUserPasswords(

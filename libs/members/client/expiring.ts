@@ -17,3 +17,33 @@ export function expiring<Value>(keptMs: number) {
     },
   };
 }
+
+/** Longer than any cluster goes without a poll or a reconcile that needs the entry. */
+const unusedMs = 10 * 60_000;
+
+/** A map that forgets unused entries, because no worker learns of every deleted pod and cluster. */
+export class RecentlyUsed<Value> extends Map<string, Value> {
+  /** In the order of these times. */
+  readonly #usedMs = new Map<string, number>();
+
+  override get(key: string): Value | undefined {
+    if (this.has(key)) this.#use(key);
+    return super.get(key);
+  }
+
+  override set(key: string, value: Value): this {
+    this.#use(key);
+    return super.set(key, value);
+  }
+
+  #use(key: string): void {
+    const nowMs = performance.now();
+    this.#usedMs.delete(key);
+    this.#usedMs.set(key, nowMs);
+    for (const [each, atMs] of this.#usedMs) {
+      if (nowMs - atMs < unusedMs) break;
+      this.#usedMs.delete(each);
+      this.delete(each);
+    }
+  }
+}

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { connect as connectTcp, type Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import type { TrustedName } from '../auth/credentials.ts';
 
@@ -11,15 +12,20 @@ export function openSocket(host: string, port: number, signal: AbortSignal, tls?
 
 /** Splits a stream into frames, each with its header. The header ends with the body's length, as a big-endian int32. */
 export async function* framesOf(socket: Socket, headerBytes: number): AsyncGenerator<Buffer, undefined> {
-  let left = Buffer.alloc(0);
-  for await (const block of socket) {
-    left = Buffer.concat([left, block as Buffer]);
-    while (left.length >= headerBytes) {
-      const end = headerBytes + left.readInt32BE(headerBytes - 4);
-      if (left.length < end) break;
-      yield left.subarray(0, end);
-      left = left.subarray(end);
+  let [blocks, bytes, neededBytes]: [Buffer[], number, number] = [[], 0, headerBytes];
+  for await (const block of socket as AsyncIterable<Buffer>) {
+    blocks.push(block);
+    bytes += block.length;
+    // Joining them at each block would copy a large frame again and again.
+    if (bytes < neededBytes) continue;
+    let left = Buffer.concat(blocks);
+    for (;;) {
+      neededBytes = headerBytes + (left.length < headerBytes ? 0 : left.readInt32BE(headerBytes - 4));
+      if (left.length < neededBytes) break;
+      yield left.subarray(0, neededBytes);
+      left = left.subarray(neededBytes);
     }
+    [blocks, bytes] = [[left], left.length];
   }
   return undefined;
 }
@@ -39,4 +45,12 @@ export async function knock(address: string, timeoutMs: number): Promise<Knock> 
   } finally {
     socket?.destroy();
   }
+}
+
+/**
+ * Makes `end()` close the socket once all is sent. It would otherwise stay in FIN-WAIT-2 until the server closes its side, which
+ * a frozen server or a lost node never does. Call it after the TLS handshake.
+ */
+export function closeAfterEnd(socket: Duplex): void {
+  socket.once('finish', () => socket.destroy());
 }

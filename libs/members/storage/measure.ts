@@ -1,3 +1,4 @@
+import { RecentlyUsed } from '../client/expiring.ts';
 import type { VolumeReading } from './use.ts';
 
 /** Asks members for their volume use, rarely and coarsely enough that an idle cluster stays idle. */
@@ -29,7 +30,7 @@ const freshMs = 5000;
 /** A query that fails for a moment does not make the use unknown. */
 const keptMs = 120_000;
 
-const readings = new Map<string, { reading?: VolumeReading | undefined; atMs: number; nextMs: number }>();
+const readings = new RecentlyUsed<{ reading?: VolumeReading | undefined; atMs: number; nextMs: number }>();
 
 /** The member's latest reading. Never rejects: a member that answers is healthy, whatever becomes of this query. */
 export async function measured(
@@ -40,7 +41,7 @@ export async function measured(
   const startMs = now();
   const last = readings.get(address);
   if (last && startMs < last.nextMs) return last.reading;
-  for (const [each, { atMs }] of readings) if (startMs - atMs > keptMs) readings.delete(each);
+  if (last && startMs - last.atMs > keptMs) readings.delete(address);
   const found = await ask().then(
     (reading) => ({ reading, atMs: startMs }),
     () => readings.get(address) ?? { reading: undefined, atMs: startMs },

@@ -9,8 +9,8 @@ export {
   readingOfStuck,
 } from '../../members/client/disk-probe.ts';
 export { type DriftCheck, refusesPassword } from '../../members/client/drift.ts';
-export { expiring } from '../../members/client/expiring.ts';
-export { framesOf, openSocket } from '../../members/client/socket.ts';
+export { expiring, RecentlyUsed } from '../../members/client/expiring.ts';
+export { closeAfterEnd, framesOf, openSocket } from '../../members/client/socket.ts';
 export { type Bounds, checksumOf, type Field, hashOf, splitByKey } from '../../members/contents/checksum.ts';
 export { expiryHorizonMs } from '../../members/contents/expiry.ts';
 export { oneReplicaSet, primaryAmong, routeTo } from '../../members/contents/hosts.ts';

@@ -9,6 +9,7 @@ import { addressOf, type ClusterName } from '../../../members/names.ts';
 import { type CertificateFiles, clientFiles } from '../../../members/tls/certificates.ts';
 import { type ReadSecret, readCertificates, secretReader } from '../../../members/tls/read.ts';
 import type { ObserveContext } from '../../../reconciler/contract.ts';
+import { RecentlyUsed } from '../../../sdk/engine.ts';
 import type { EtcdFacts, MemberFact } from '../facts.ts';
 import { clientPort } from '../names.ts';
 import { etcdSpec } from '../resource.ts';
@@ -23,7 +24,7 @@ interface EtcdCredentials extends Credentials {
 }
 
 /** Each cluster's tokens, by the user and its members' password. */
-const tokensBy = new Map<string, Login['tokens']>();
+const tokensBy = new RecentlyUsed<Login['tokens']>();
 
 function loginAt(member: string, password: string, rootPassword: string): Login {
   function as(user: string, given: string): Login {

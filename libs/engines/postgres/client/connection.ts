@@ -4,7 +4,7 @@ import type { MemberOptions, TrustedName } from '../../../members/auth/credentia
 import { ownRole } from '../account.ts';
 import { postgresError } from '../errors.ts';
 import { clientPort } from '../pod/files.ts';
-import { driver } from './driver.ts';
+import { createClient } from './driver.ts';
 
 export const tlsOptions = (tls: TrustedName | undefined) =>
   tls ? { ssl: { ca: tls.authority, servername: tls.name } } : {};
@@ -30,7 +30,7 @@ const isLoginRefused = (error: unknown): boolean => /^(28|42501)/.test(codeOf(er
 export async function openClient(config: ClientConfig, signal: AbortSignal): Promise<Client> {
   async function as(user: string): Promise<Client> {
     signal.throwIfAborted();
-    const client = new (driver().Client)({ port: clientPort, ...config, user });
+    const client = createClient({ port: clientPort, ...config, user });
     const end = () => void client.end().catch(() => undefined);
     // A lost connection also rejects its pending queries.
     client.on('error', () => undefined).once('end', () => signal.removeEventListener('abort', end));

@@ -1,4 +1,6 @@
 import { createRequire } from 'node:module';
+import type { Client, ClientConfig } from 'pg';
+import { closeAfterEnd } from '../../../sdk/engine.ts';
 
 const require = createRequire(import.meta.url);
 
@@ -8,3 +10,11 @@ export const driver = (): typeof import('pg') => require('pg');
 export const escapeLiteral = (text: string): string => driver().escapeLiteral(text);
 
 export const escapeIdentifier = (name: string): string => driver().escapeIdentifier(name);
+
+export function createClient(config: ClientConfig): Client {
+  const client = new (driver().Client)(config);
+  const { connection } = client;
+  closeAfterEnd(connection.stream);
+  connection.once('sslconnect', () => closeAfterEnd(connection.stream));
+  return client;
+}

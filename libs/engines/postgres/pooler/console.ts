@@ -5,7 +5,7 @@ import type { ObserveContext } from '../../../reconciler/contract.ts';
 import type { ActionTable } from '../../../reconciler/step.ts';
 import { ownRole } from '../account.ts';
 import { tlsOptions } from '../client/connection.ts';
-import { driver } from '../client/driver.ts';
+import { createClient } from '../client/driver.ts';
 import { clientPort } from '../pod/files.ts';
 import { poolerFolder } from './objects.ts';
 
@@ -33,7 +33,7 @@ async function inConsole<Result>(
   const { members: password = '' } = await read(passwordSecretName(key.name));
   const authority = tlsSecret === null ? undefined : (await read(tlsSecret))['ca.crt'];
   const name = `${clientServiceName(key.name)}.${key.namespace}.svc`;
-  const client = new (driver().Client)({
+  const client = createClient({
     ...{ host: ip, port: clientPort, user: ownRole, password, database: 'pgbouncer' },
     ...{ connectionTimeoutMillis: 1000, query_timeout: timeoutMs },
     ...tlsOptions(authority === undefined ? undefined : { authority, name }),

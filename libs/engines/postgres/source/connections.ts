@@ -6,7 +6,7 @@ import type { SourceLink, SourceServer } from '../../../reconciler/source.ts';
 import { type BackupAccess, sourceTls } from '../../../sdk/engine.ts';
 import { ownRole } from '../account.ts';
 import { tlsOptions } from '../client/connection.ts';
-import { driver, escapeLiteral } from '../client/driver.ts';
+import { createClient, escapeLiteral } from '../client/driver.ts';
 import { clientSessions } from '../client/query.ts';
 import { clientPort } from '../pod/files.ts';
 
@@ -108,7 +108,7 @@ export function openPool(signal: AbortSignal): (configOf: () => ClientConfig) =>
   });
 
   function connectionTo(key: string, config: ClientConfig): Connection {
-    const client = new (driver().Client)({
+    const client = createClient({
       ...{ application_name: 'quorate-source', connectionTimeoutMillis: connectTimeoutMs },
       ...{ keepAlive: true, keepAliveInitialDelayMillis: 5000, ...config },
     });

@@ -86,7 +86,8 @@ export async function openSession(
       if (code !== 0) throw zookeeperError('ZOOKEEPER_REFUSED', `${host}: wrong superuser password`);
     },
     close() {
-      socket.end(frame(int(++xid), int(types.close)));
+      // The server closes its side once the session has ended, unless it hangs.
+      socket.end(frame(int(++xid), int(types.close))).setTimeout(sessionMs, () => socket.destroy());
     },
   };
   try {
