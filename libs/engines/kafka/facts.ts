@@ -19,7 +19,7 @@ export interface MemberFact {
   role: 'leader' | 'follower' | 'broker';
   /** Reported only by the active controller. */
   quorum?: QuorumFact;
-  /** Reported by the active controller if it is also a broker, and otherwise by each broker. */
+  /** Reported by the active controller if it is also a broker, and otherwise by the first few brokers. */
   ofBrokers?: BrokersFact;
 }
 
@@ -121,7 +121,8 @@ export const hasLeader = ({ leader }: Partition): boolean => leader !== undefine
 
 export const nameOf = ({ topic, index }: Partition): string => `${topic}-${index}`;
 
-export const isMoving = ({ copies, wanted }: Partition): boolean => copies.join() !== wanted.join();
+export const isMoving = ({ copies, wanted }: Partition): boolean =>
+  copies.length !== wanted.length || copies.some((number, place) => number !== wanted[place]);
 
 /**
  * `leastOf` returns a topic's min.insync.replicas, and is called only for under-replicated topics. It is capped below
@@ -155,7 +156,7 @@ export function partitionsFact(
   const isOnItsWay = (each: Partition) =>
     isMoving(each) && each.wanted.every((number) => brokers.includes(number));
   const leaderless = partitions.filter((each) => !hasLeader(each)).map(nameOf);
-  const [firstLeaderless] = leaderless.sort();
+  const firstLeaderless = leaderless[0] && leaderless.reduce((first, name) => (name < first ? name : first));
   const unwritable = partitions.filter(
     (each) =>
       each.copies.length > 1 &&

@@ -1,4 +1,4 @@
-import { hasLeader, isMoving, nameOf, type Partition, type Zones } from './facts.ts';
+import { hasLeader, isMoving, type Partition, type Zones } from './facts.ts';
 
 /** Plans partition reassignments. */
 
@@ -33,61 +33,83 @@ export const replicasElsewhere = (copies: Copies, members: number[]): number =>
 export function nextMoves(partitions: Partition[], members: number[], known: Zones = {}): Move[] {
   // Otherwise the only broker with a zone would get every replica.
   const zones = members.every((number) => known[number] !== undefined) ? known : {};
-  const ordered = partitions.filter(hasLeader).sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
-  const wanted = new Map(ordered.map((partition) => [partition, partition.wanted]));
+  const led = partitions.filter(hasLeader);
   const copies = new Map(members.map((number) => [number, 0]));
+  const count = (member: number) => copies.get(member) ?? 0;
   const add = (number: number, change: number) => {
-    if (copies.has(number)) copies.set(number, (copies.get(number) ?? 0) + change);
+    if (copies.has(number)) copies.set(number, count(number) + change);
   };
-  for (const number of [...wanted.values()].flat()) add(number, 1);
-  const byCopies = () => [...copies].sort((a, b) => a[1] - b[1] || a[0] - b[0]).map(([number]) => number);
+  for (const { wanted } of led) for (const number of wanted) add(number, 1);
+  const changed = new Map<Partition, number[]>();
+  const replicasOf = (partition: Partition) => changed.get(partition) ?? partition.wanted;
+  const byCopies = () => members.toSorted((a, b) => count(a) - count(b) || a - b);
   const replaced = (partition: Partition, from: number, to: number) =>
-    (wanted.get(partition) ?? []).map((number) => (number === from ? to : number));
+    replicasOf(partition).map((number) => (number === from ? to : number));
   const replace = (partition: Partition, from: number, to: number) => {
-    wanted.set(partition, replaced(partition, from, to));
+    changed.set(partition, replaced(partition, from, to));
     add(from, -1);
     add(to, 1);
   };
-  const changed = () => ordered.filter((each) => wanted.get(each) !== each.wanted);
 
-  for (const partition of ordered) {
-    if (changed().length >= maxMovesPerBatch) break;
-    for (const number of partition.wanted.filter((each) => !members.includes(each))) {
+  for (const partition of led) {
+    if (changed.size >= maxMovesPerBatch) break;
+    for (const number of partition.wanted) {
+      if (copies.has(number) || members.every((each) => replicasOf(partition).includes(each))) continue;
       const spread = (candidate: number) => zonesIn(replaced(partition, number, candidate), zones);
-      const [candidate] = byCopies()
-        .filter((each) => !wanted.get(partition)?.includes(each))
+      const [candidate = number] = byCopies()
+        .filter((each) => !replicasOf(partition).includes(each))
         .sort((a, b) => spread(b) - spread(a));
-      if (candidate !== undefined) replace(partition, number, candidate);
+      replace(partition, number, candidate);
     }
   }
 
   // Tolerate a small imbalance, or every new topic would trigger a reassignment.
-  const share = Math.floor((0.9 * [...wanted.values()].flat().length) / members.length);
-  const count = (member: number) => copies.get(member) ?? 0;
+  const share = Math.floor((0.9 * led.reduce((sum, { wanted }) => sum + wanted.length, 0)) / members.length);
+  const movable = movablePartitions(led, zones, replicasOf);
   const nextTransfer = () => {
     const order = byCopies();
     for (const poor of order.filter((member) => count(member) < share))
       for (const rich of order.filter((member) => count(member) > count(poor) + 1).reverse()) {
-        const partition = ordered.find((each) => {
-          const has = wanted.get(each) ?? [];
-          if (isMoving(each) || !has.includes(rich) || has.includes(poor)) return false;
-          return zonesIn(replaced(each, rich, poor), zones) >= zonesIn(has, zones);
-        });
+        const partition = movable(rich, poor);
         if (partition) return { partition, rich, poor };
       }
     return undefined;
   };
-  while (changed().length < maxMovesPerBatch) {
+  while (changed.size < maxMovesPerBatch) {
     const gift = nextTransfer();
     if (!gift) break;
     replace(gift.partition, gift.rich, gift.poor);
   }
-  return changed().map((partition) => ({
-    topic: partition.topic,
-    index: partition.index,
-    before: partition.copies,
-    after: wanted.get(partition) ?? [],
-  }));
+  return [...changed].map(([{ topic, index, copies: before }, after]) => ({ topic, index, before, after }));
+}
+
+/**
+ * Finds a partition whose replica may move between two brokers. With zones of unequal size there may be none for any pair, in
+ * every poll. So a broker's partitions are read once for each zone, and not for each other broker.
+ */
+function movablePartitions(
+  partitions: Partition[],
+  zones: Zones,
+  replicasOf: (partition: Partition) => number[],
+): (from: number, to: number) => Partition | undefined {
+  const hosted: Record<number, Partition[]> = {};
+  const fitting: Record<string, Partition[]> = {};
+  for (const each of partitions)
+    for (const number of each.wanted) {
+      hosted[number] ??= [];
+      hosted[number].push(each);
+    }
+  return (from, to) => {
+    const sharesZone = (each: Partition, member: number) =>
+      replicasOf(each).some((other) => other !== from && zones[other] === zones[member]);
+    const keepsSpread = (each: Partition) => !sharesZone(each, to) || sharesZone(each, from);
+    const key = `${from} ${zones[to]}`;
+    fitting[key] ??= hosted[from]?.filter(keepsSpread) ?? [];
+    return fitting[key].find((each) => {
+      const has = replicasOf(each);
+      return has.includes(from) && !has.includes(to) && keepsSpread(each) && !isMoving(each);
+    });
+  };
 }
 
 /** Kafka throttles only the listed replicas, each given as `<partition>:<member>`. */

@@ -17,6 +17,7 @@ import {
   partitionsOf,
   quorumOf,
   rates,
+  reportsPartitions,
 } from './queries.ts';
 import { isRefusal } from './refusals.ts';
 import { requestsOf, timeoutMs } from './requests.ts';
@@ -69,14 +70,18 @@ function noSuchPart(error: unknown): null {
   throw error;
 }
 
-export const connectKafka: Connect = (ip, signal, { tls } = {}) => {
+export const connectKafka: Connect = (ip, signal, { tls, member } = {}) => {
   const here = tls ? tlsPorts : ports;
   const at = connectorFor(ip, signal, tls);
 
   return {
     async look() {
       const quorum = await at(here.controller, quorumOf).catch(noSuchPart);
-      if (quorum === null) return { role: 'broker', ofBrokers: await at(here.client, brokersOf) };
+      if (quorum === null)
+        return at(here.client, async (...on) => ({
+          role: 'broker' as const,
+          ...((await reportsPartitions(...on, member?.name)) && { ofBrokers: await brokersOf(...on) }),
+        }));
       if (quorum) {
         const ofBrokers = await at(here.client, brokersOf).catch(noSuchPart);
         return { role: 'leader', quorum, ...(ofBrokers && { ofBrokers }) };

@@ -2,12 +2,13 @@ import type * as Kafka from '@platformatic/kafka';
 import {
   type BrokersFact,
   type ControllerFact,
-  type Partition,
+  nameOf,
   partitionsFact,
   type QuorumFact,
   zonesFact,
 } from '../facts.ts';
 import { nextMoves } from '../reassignment.ts';
+import { metadataOf } from './metadata.ts';
 import { isRefusal } from './refusals.ts';
 import { timeoutMs } from './requests.ts';
 import { settingsOf, topicResource } from './topics.ts';
@@ -61,6 +62,20 @@ export async function quorumOf(
   };
 }
 
+/** More than one, because a live broker may be unreachable or behind. */
+const reportingBrokers = 3;
+
+/** Every broker knows all partitions. If each reported them, a poll would cost brokers times partitions. */
+export async function reportsPartitions(
+  connection: Kafka.Connection,
+  kafka: typeof Kafka,
+  member = '',
+): Promise<boolean> {
+  const { brokers } = await kafka.metadataV12.api.async(connection, [], false, false);
+  const number = Number(member.slice(member.lastIndexOf('-') + 1));
+  return brokers.filter(({ nodeId }) => nodeId < number).length < reportingBrokers;
+}
+
 export async function brokersOf(connection: Kafka.Connection, kafka: typeof Kafka): Promise<BrokersFact> {
   const { partitions, brokers, ...zones } = await partitionsOf(connection, kafka);
   const behind = partitions.filter(({ copies, inSync }) => inSync.length < copies.length);
@@ -91,29 +106,17 @@ export async function brokersOf(connection: Kafka.Connection, kafka: typeof Kafk
 }
 
 export async function partitionsOf(connection: Kafka.Connection, kafka: typeof Kafka) {
-  const { metadataV12, listPartitionReassignmentsV0 } = kafka;
-  const { brokers, topics } = await metadataV12.api.async(connection, null, false, false).catch((error) => {
-    // A leaderless partition raises an error, but the response is complete.
-    if (error instanceof kafka.ResponseError && 'response' in error)
-      return error.response as Kafka.metadataV12.MetadataResponse;
-    throw error;
-  });
-  const moving = await listPartitionReassignmentsV0.api.async(connection, timeoutMs, null);
+  const { brokers, partitions } = await metadataOf(connection, kafka);
+  const moving = await kafka.listPartitionReassignmentsV0.api.async(connection, timeoutMs, null);
   const leaving = new Map(
-    moving.topics.flatMap(({ name, partitions }) =>
-      partitions.map(({ partitionIndex, removingReplicas }) => [
-        `${name}-${partitionIndex}`,
-        removingReplicas,
-      ]),
+    moving.topics.flatMap(({ name, partitions: some }) =>
+      some.map(({ partitionIndex, removingReplicas }) => [`${name}-${partitionIndex}`, removingReplicas]),
     ),
   );
-  const partitions = topics.flatMap(({ name, partitions: some }) =>
-    some.map(({ partitionIndex: index, leaderId, replicaNodes: copies, isrNodes }): Partition => {
-      const wanted = copies.filter((number) => !leaving.get(`${name}-${index}`)?.includes(number));
-      const leader = leaderId < 0 ? undefined : leaderId;
-      return { topic: name ?? '', index, leader, copies, wanted, inSync: isrNodes };
-    }),
-  );
+  for (const each of leaving.size > 0 ? partitions : []) {
+    const removed = leaving.get(nameOf(each));
+    if (removed) each.wanted = each.copies.filter((number) => !removed.includes(number));
+  }
   const numbers = brokers.map(({ nodeId }) => nodeId).sort((a, b) => a - b);
   return { partitions, brokers: numbers, ...zonesFact(brokers) };
 }
