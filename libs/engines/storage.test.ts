@@ -83,8 +83,8 @@ for (const name of allSimulated)
 
     if (name === 'app') return;
 
-    test('another class and half the size replace each member once, and no leader', async () => {
-      const { until, change, shapes, pods, engine, state } = await running(name, {
+    test('another class and half the size replace each member once, after its successor has joined, and no leader', async () => {
+      const { until, change, shapes, pods, engine, state, node } = await running(name, {
         size: '10Gi',
         class: 'a',
       });
@@ -99,6 +99,8 @@ for (const name of allSimulated)
           assert.deepEqual(engine.margin?.(state.facts)?.away, []);
           if (handsOver) assert.doesNotMatch(engine.roles?.(state.facts)[member] ?? '', /primary|leader/);
         }
+        replaced.push(...(/^moving the data off (\S+):/.exec(plan.message)?.slice(1) ?? []));
+        assert.ok(node.running().length >= before.length, plan.message);
         assert.equal(plan.blocked, undefined);
         return plan.reason === 'Healthy' && plan.steps.length === 0;
       });
@@ -106,6 +108,19 @@ for (const name of allSimulated)
       assert.deepEqual(replaced.sort(), before.sort());
       assert.equal(pods().length, before.length);
       assert.equal(conditionOf(last, 'SpecApplied')?.status, 'True');
+    });
+
+    test('without room for one more member, each is removed first', async () => {
+      const { until, change, shapes, pods, node, skip } = await running(name, { size: '10Gi', class: 'a' });
+      const { length } = pods();
+      node.disturbances.unschedulableTicks = 1e6;
+      change({ size: '10Gi', class: 'b' });
+      await until('the successor is Pending', () => pods().length > length);
+      skip(4 * 60_000);
+      await until('it is given up', ({ message }) => message.includes('no room'));
+      node.disturbances.unschedulableTicks = 0;
+      await until('all have moved', ({ reason, steps }) => reason === 'Healthy' && steps.length === 0);
+      assert.deepEqual([shapes(), pods().length], [['10Gi b'], length]);
     });
   });
 

@@ -27,6 +27,7 @@ import { composeStatus } from './status/compose.ts';
 import { degraded } from './status/degraded.ts';
 import { statusOf } from './status/status.ts';
 import { withOutgoing } from './storage/migration.ts';
+import { surgeDueMs, withSurge } from './storage/surge.ts';
 import { unissuedCause } from './tls/certificates.ts';
 import { withUpkeep } from './upkeep.ts';
 import { type Decided, type World, worldOf } from './world.ts';
@@ -65,7 +66,7 @@ export const planBy =
     const { rules, runbook, see, whyIrreplaceable, survives = enoughServe } = operation;
     const { resource } = facts;
     const seenWith = (given: unknown): World<Spec, MemberStatus> => {
-      const plain = withDisks(withWindow(worldOf(rules, given as Spec, facts, resource, nowMs)));
+      const plain = withSurge(withDisks(withWindow(worldOf(rules, given as Spec, facts, resource, nowMs))));
       // 0.2.0 promised its engines that an upgrade which waits is not wanted yet.
       return declaresClasses(runbook) ? plain : { ...plain, wantedVersion: dueVersion(plain) };
     };
@@ -114,7 +115,7 @@ function planOf<Where extends World>(seen: World, turn: Turn<Where>): Plan {
   const steps = [...recordDisks(world), ...upkeep.steps];
   const requeueAfterMs = earliest(
     ...[decided.requeueAfterMs, problems.requeueAfterMs, upkeep.dueMs, replacements.dueMs],
-    ...[trialDueMs(world), sourceDueMs(world), disksDueMs(world)],
+    ...[trialDueMs(world), sourceDueMs(world), disksDueMs(world), surgeDueMs(world)],
     // Neither user Secrets nor a pending certificate trigger an event.
     world.template.users?.length || unissuedCause(world) ? secretsReadMs : undefined,
   );

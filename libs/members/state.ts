@@ -48,6 +48,8 @@ const stateSchema = z.object({
   stop: z.object({ startedAtMs: z.number().optional() }).optional(),
   /** The requested switchover in progress, and when it was accepted. */
   switchover: z.object({ to: z.string(), atMs: z.number() }).optional(),
+  /** The member that gets a new PVC next, see storage/surge.ts. */
+  storageMove: z.object({ member: z.string(), phase: z.enum(['adding', 'draining', 'noRoom']) }).optional(),
   /** Replication from `spec.source`. */
   source: sourceState.optional(),
   /** The previous version, while an upgrade is in progress. */

@@ -48,6 +48,10 @@ export interface World<Spec = any, MemberStatus = any, Stored extends StoredStat
   isReplaceable?(name: string): boolean;
   /** The member that is replaced next for its storage, see storage/migration.ts. */
   outgoing?: string;
+  /** The member whose successor counts in `template.members`, see storage/surge.ts. */
+  surgeFor?: string;
+  /** The member that a scale-in removes first. */
+  draining?: string;
   /** Planned disruptions must wait for a maintenance window, see maintenance/hold.ts. */
   isHeld?: true;
   /** The version that all members run. `undefined` during an upgrade. */

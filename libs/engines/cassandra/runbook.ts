@@ -115,6 +115,7 @@ export const plan = planBy<CassandraSpec, CassandraMemberStatus, World>({
   rules: cassandraRules,
   survives,
   whyIrreplaceable,
+  surge: 'drain',
   whyUnsettled,
   see: (world) => ({ ...withTls(world), ring: ringOf(world) }),
   runbook,

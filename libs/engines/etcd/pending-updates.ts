@@ -59,4 +59,4 @@ export function replaced(world: QuorateWorld): Member[] {
 
 /** One extra voter is allowed during a replacement. */
 export const maxVoters = (world: QuorateWorld): number =>
-  world.spec.size + (replaced(world).length > 0 ? 1 : 0);
+  world.template.members + (replaced(world).length > 0 ? 1 : 0);

@@ -46,5 +46,6 @@ export const plan = planBy<EtcdSpec, MemberFact, World>({
   causes: alarmCauses,
   survives,
   whyIrreplaceable,
+  surge: 'replace',
   beforeReplacing,
 });

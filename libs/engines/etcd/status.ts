@@ -58,7 +58,7 @@ function upgradeTarget(world: World): string | undefined {
 }
 
 function conditions(world: World, reason: Reason, decided: Decided): Condition[] {
-  const { membership, spec, template } = world;
+  const { membership, template } = world;
   const { message } = decided;
   const isLocked = membership === undefined && reason === authenticationOn;
   const condition = (
@@ -84,7 +84,9 @@ function conditions(world: World, reason: Reason, decided: Decided): Condition[]
       .map((voter) => voter.name) ?? [];
   const voters = membership?.voters.length ?? 0;
   const changing =
-    formed && membership !== undefined && (voters !== spec.size || membership.learners.length > 0);
+    formed &&
+    membership !== undefined &&
+    (voters !== world.template.members || membership.learners.length > 0);
   return [
     condition(
       'Available',
@@ -101,8 +103,8 @@ function conditions(world: World, reason: Reason, decided: Decided): Condition[]
     condition(
       'Scaling',
       isLocked ? undefined : changing,
-      [reason, `${voters} voting members, ${spec.size} wanted`],
-      ['SizeReached', `no scaling is in progress, ${spec.size} wanted`],
+      [reason, `${voters} voting members, ${world.template.members} wanted`],
+      ['SizeReached', `no scaling is in progress, ${world.template.members} wanted`],
     ),
     condition(
       'Upgrading',

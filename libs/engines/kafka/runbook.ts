@@ -171,6 +171,7 @@ export const plan = planBy<KafkaSpec, KafkaMemberStatus, World>({
   rules: kafkaRules,
   survives,
   whyIrreplaceable,
+  surge: 'drain',
   see: (world) => ({
     ...withVoterConfig(withUsers(withTls(world))),
     overview: overviewOf(world.facts, world.pods),

@@ -153,5 +153,6 @@ export const plan = planBy<MongodbSpec, MongodbMemberStatus, World>({
   status: statusOf,
   survives,
   whyIrreplaceable,
+  surge: 'replace',
   whyNoSwitchover,
 });

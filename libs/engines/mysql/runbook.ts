@@ -170,6 +170,7 @@ const planWithLines = planBy<MysqlSpec, MysqlStatus, World>({
   runbook,
   status: statusOf,
   whyIrreplaceable,
+  surge: 'replace',
   whyNoSwitchover,
 });
 

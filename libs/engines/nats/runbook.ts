@@ -102,13 +102,15 @@ const voterGone: Situation = {
   },
 };
 
-/** Moves the newest member's streams away, then deletes its pod and PVC. */
+/** Moves the surplus member's streams away, then deletes its pod and PVC. */
 const leaving: Situation = {
   reason: 'Leaving',
   decide(world) {
     const { pods, template, cluster } = world;
     const numberOf = (name: string) => memberNumber(cluster.name, name) ?? 0;
-    const last = pods.toSorted((a, b) => numberOf(b.name) - numberOf(a.name))[0];
+    const last =
+      pods.find(({ name }) => name === world.draining) ??
+      pods.toSorted((a, b) => numberOf(b.name) - numberOf(a.name))[0];
     if (!last?.ip || pods.length <= template.members) return undefined;
     const { name, ip } = last;
     const why = `${name}: ${pods.length} members, ${template.members} desired`;
@@ -169,6 +171,7 @@ export const plan = planBy<NatsSpec, Answer<NatsMemberStatus>>({
   rules: natsRules,
   see: (world) => withEarlierPods(withoutUnusedTlsOption(withTls(withClientPassword(world)))),
   whyIrreplaceable,
+  surge: 'drain',
   causes: (world) => [...storeFull(world), ...stuckCauses(world)],
   runbook: [
     ...opening(),

@@ -238,5 +238,6 @@ export const plan = planBy<PostgresSpec, PostgresStatus, World>({
   ],
   survives,
   whyIrreplaceable,
+  surge: 'replace',
   whyNoSwitchover,
 });

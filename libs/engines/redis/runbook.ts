@@ -123,5 +123,6 @@ export const plan = planBy<RedisSpec, RedisMemberStatus, World>({
   status: statusOf,
   survives,
   whyIrreplaceable,
+  surge: 'replace',
   whyNoSwitchover,
 });

@@ -4,7 +4,7 @@ import { isReadOnly } from '../../members/source/state.ts';
 import { isSameVersion, lowestVersion } from '../../members/spec/versions.ts';
 import { statusFor } from '../../members/status/status.ts';
 import type { ClusterStatus, Condition, Reason } from '../../reconciler/contract.ts';
-import { type Node, type World, wantedNodes } from './topology.ts';
+import type { Node, World } from './topology.ts';
 
 /**
  * The status in either mode. The cluster is available if every reachable node reports all slots as served. A replica is
@@ -29,7 +29,7 @@ export function statusOf(
     sentence: isReadOnly(notes?.source) ? 'the primary serves reads' : sentenceFor(spec.shards, decided),
     ready: serving,
     unready: names.filter((name) => !serving.includes(name)),
-    wanted: wantedNodes(spec),
+    wanted: world.template.members,
     present: pods.length,
     currentVersion: lowest,
     isMoving: reason === 'SlotsMoving',

@@ -188,3 +188,7 @@ export type RedisSituation = Situation<World>;
 export const wantedNodes = ({ shards, replicas }: RedisSpec): number => shards * (1 + replicas);
 
 export const namesOf = (nodes: { name: string }[]): string => nodes.map(({ name }) => name).join(', ');
+
+/** A shard has one more while one of its members moves to a new PVC. */
+export const wantedReplicas = ({ spec, surgeFor }: World, { primary, replicas }: Shard): number =>
+  spec.replicas + Number([primary, ...replicas].some(({ name }) => name === surgeFor));

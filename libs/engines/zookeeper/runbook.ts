@@ -89,6 +89,7 @@ export const plan = planBy<ZookeeperSpec, ZookeeperMemberStatus, World>({
   see: (world) => ({ ...withVoterConfig(withTlsMode(withClientPassword(world))), voting: votingOf(world) }),
   runbook,
   survives: (world, lost) => majorityServes(world, lost, world.voting?.voters ?? []),
+  surge: 'replace',
   whyIrreplaceable: (world, name) => whyNoMajority(world, name, world.voting?.voters),
   // A member serves only with a quorum, so one serving member shows that the ensemble is available.
   status: (world, reason, decided) =>

@@ -15,7 +15,7 @@ import { versionFailed } from '../rollout/version.ts';
 import { settingsRefused, type Trial } from '../situations/config-rollback.ts';
 import { lastCopyHeld } from '../situations/pod-repair.ts';
 import { replicationBroken, sourceCheck, sourceRequest } from '../source/plan.ts';
-import { storageMove } from '../storage/migration.ts';
+import { storageMove, storageMoveWithoutRoom } from '../storage/migration.ts';
 import type { Choice, World } from '../world.ts';
 import { mayRun } from './in-force.ts';
 import { awaitingUser, isIdle, type Ruling } from './runbook.ts';
@@ -52,6 +52,7 @@ export function arbitrate<Where extends World>({
     as('repair', mayRepair && versionFailed(world)) ??
     as('repair', replacements.decided && ['MemberReplaced', replacements.decided]) ??
     as('repair', awaitingDisks(world, found)) ??
+    as('finish', mayRun(world, 'finish') && storageMoveWithoutRoom(world, found)) ??
     // A new cluster's data.
     as('guard', initialData(world, found)) ??
     as('guard', sourceCheck(world, found)) ??

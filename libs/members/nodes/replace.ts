@@ -53,6 +53,11 @@ export interface Replacing<Where> {
   whyIrreplaceable?: WhyIrreplaceable<Where>;
   /** For databases that must remove a member before its data. `undefined` once that is done. */
   beforeReplacing?(world: Where, name: string, why: string): Decided | undefined;
+  /**
+   * A storage move first scales out by one, through `template.members`. With `replace`, the old member is then given up. With
+   * `drain`, the runbook's scale-in moves its data away: it must remove `world.draining` first.
+   */
+  surge?: 'replace' | 'drain';
   /** Why a storage migration must wait for the members on these new PVCs, although they are available. */
   whyUnsettled?(world: Where, moved: PvcFact[]): string | undefined;
 }

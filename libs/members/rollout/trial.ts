@@ -183,7 +183,10 @@ export function recordWorking(world: World): Step[] {
   const state: RolloutState = {
     ...before,
     working: isProven || !known ? podFieldsIn(world) : known.working,
-    members: !known || (isProven && names.length === template.members) ? names.length : known.members,
+    members:
+      !known || (isProven && names.length === template.members && !world.surgeFor)
+        ? names.length
+        : known.members,
     hasPassword:
       (facts.password?.ok && facts.password.value !== null) || (!isProven && known?.hasPassword === true),
     hasTls: pods.some(({ tls }) => tls) || (!isProven && known?.hasTls === true),

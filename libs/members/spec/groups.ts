@@ -1,3 +1,4 @@
+import { memberName } from '../names.ts';
 import type { Template } from '../rules.ts';
 import { seedNumbers } from '../state.ts';
 import { memberNumbers, podOf, pvcOf, type World } from '../world.ts';
@@ -28,7 +29,7 @@ export const joining = <Where extends World>(world: Where, group: Group): Where 
 export interface Balance {
   /** The group of each missing member, in creation order. */
   lacking: Group[];
-  /** The sorted ordinals of surplus members: the last ones of each group. */
+  /** The ordinals of surplus members: the last ones of each group. One that a storage move drains counts as the last. */
   surplus: number[];
 }
 
@@ -36,7 +37,9 @@ export interface Balance {
 export function balanceOf(world: World): Balance {
   const { template } = world;
   const lacking: Group[] = [...(template.groups?.wanted ?? Array.from<Group>({ length: template.members }))];
-  const surplus = memberNumbers(world).filter((number) => {
+  const isDraining = (number: number) => Number(memberName(world.cluster.name, number) === world.draining);
+  const numbers = memberNumbers(world).sort((a, b) => isDraining(a) - isDraining(b));
+  const surplus = numbers.filter((number) => {
     const place = lacking.indexOf(groupOf(world, number));
     if (place >= 0) lacking.splice(place, 1);
     return place < 0;

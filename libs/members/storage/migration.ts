@@ -6,13 +6,14 @@ import { leads } from '../nodes/state.ts';
 import { templateOf } from '../objects/member-template.ts';
 import { quantityOf } from '../spec/quantity.ts';
 import { isOpen } from '../state.ts';
-import type { Choice, World } from '../world.ts';
+import type { Choice, Decided, World } from '../world.ts';
 import { bytesOf, fittingShare, intendedSize, isBound, isOutdated, mostUsed, peersOf } from './size.ts';
+import { recordMove, surgeGivenUp } from './surge.ts';
 import { readingOf } from './use.ts';
 
 /**
  * A PVC can neither shrink nor change its class. So its member is replaced: one at a time, only while the cluster is
- * otherwise healthy, and the leader last. Pure.
+ * otherwise healthy, and the leader last. Its successor joins first, see surge.ts. Pure.
  */
 
 export const migrating = 'StorageMigrating';
@@ -51,9 +52,10 @@ export function migrationOf<Where extends World>(
     };
     return { reason: refused, message: `${changed}, but ${blocked.evidence}`, blocked };
   }
+  const isBegun = ({ name }: PodFact) => Number(name === world.surgeFor);
   const [next] = pods
     .filter(({ name }) => fitting.some((claim) => claim.name === name))
-    .sort((a, b) => Number(leads(world, a)) - Number(leads(world, b)));
+    .sort((a, b) => isBegun(b) - isBegun(a) || Number(leads(world, a)) - Number(leads(world, b)));
   const mayStart = isOpen(notes) && !notes?.switchover;
   const message = `${changed}. These members are replaced one at a time`;
   return { reason: migrating, message, ...(mayStart && next && { next }) };
@@ -77,22 +79,57 @@ export function withOutgoing<Where extends World>(world: Where, replacing: Repla
   return next ? { ...world, outgoing: next.name } : world;
 }
 
+/** A repair that has steps to take comes first, unless it only tries to create that member's pod. */
+export function storageMoveWithoutRoom(world: World, [, { steps = [] }]: Choice): Choice | undefined {
+  const isBusy = steps.some(({ step, independent }) => !independent && step !== 'createPod');
+  const decided = isBusy ? undefined : surgeGivenUp(world);
+  return decided && [migrating, decided];
+}
+
 /** For an idle cluster. */
 export function storageMove<Where extends World>(
   world: Where,
   [, decided]: Choice,
   replacing: Replacing<Where>,
 ): Choice | undefined {
-  const migration = migrationOf(world, replacing);
-  if (!migration || decided.blocked || decided.steps?.some(({ independent }) => !independent))
-    return undefined;
-  const { next, blocked, message } = migration;
+  if (decided.blocked || decided.steps?.some(({ independent }) => !independent)) return undefined;
+  const { next, blocked, message = '' } = migrationOf(world, replacing) ?? {};
+  if (!next && world.notes?.storageMove && !world.notes.switchover)
+    return [migrating, recordMove(world, undefined, 'the storage move has ended')];
   if (blocked) return [refused, { ...decided, message, blocked }];
   if (!next) return undefined;
-  const moved = world.claims.filter((claim) => !isOutdated(world, claim));
-  const why = replacing.whyUnsettled?.(world, moved) ?? whyNotReplaced(world, replacing, next);
-  if (why === undefined)
-    return [migrating, replaceNow(world, replacing, next, `${world.template.paths.claim} changed`)];
-  const waiting = `${next.name} needs a new PVC, but is not replaced yet: ${why}`;
+  const step = stepOf(world, replacing, next);
+  if (typeof step !== 'string') return [migrating, step];
+  const waiting = `${next.name} needs a new PVC, but is not replaced yet: ${step}`;
   return [migrating, { ...decided, message: waiting, about: [next.name], requeueAfterMs: 5000 }];
+}
+
+/** The next step for this member, or why there is none. */
+function stepOf<Where extends World>(
+  world: Where,
+  replacing: Replacing<Where>,
+  pod: PodFact,
+): Decided | string {
+  const { template, rules, notes, resource, pods, surgeFor } = world;
+  const { name: member } = pod;
+  const because = `${template.paths.claim} changed`;
+  const hasRoom = template.members < rules.mostMembers && notes?.storageMove?.phase !== 'noRoom';
+  // The scale-in may be paused.
+  if (pods.length > template.members && world.draining) return `${world.draining} still has data to move`;
+  if (surgeFor !== member && hasRoom && replacing.surge && resource.rollout !== undefined)
+    return recordMove(
+      world,
+      { member, phase: 'adding' },
+      `adding a member in place of ${member}: ${because}`,
+    );
+  if (surgeFor === member && replacing.surge === 'drain')
+    return pods.length < template.members
+      ? 'its successor has not joined'
+      : recordMove(world, { member, phase: 'draining' }, `moving the data off ${member}: ${because}`);
+  const moved = world.claims.filter((claim) => !isOutdated(world, claim));
+  return (
+    replacing.whyUnsettled?.(world, moved) ??
+    whyNotReplaced(world, replacing, pod) ??
+    replaceNow(world, replacing, pod, because)
+  );
 }

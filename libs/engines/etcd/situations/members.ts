@@ -53,7 +53,7 @@ const crashes = 'it crashes with an outdated spec, and has no PVC';
 const learner: MemberSituation = {
   reason: 'LearnerJoining',
   decide(world) {
-    const { membership, spec } = world;
+    const { membership } = world;
     const member = membership.learners[0];
     if (!member) return undefined;
     const surplus = membership.voters.length >= maxVoters(world);
@@ -61,7 +61,7 @@ const learner: MemberSituation = {
     const blocksRepair = !member.healthy && membership.voters.some((voter) => !hasData(voter));
     if (surplus || lost || blocksRepair || !hasData(member)) {
       const why = surplus
-        ? `there are ${membership.voters.length} voting members and ${spec.size} are wanted`
+        ? `there are ${membership.voters.length} voting members and ${world.template.members} are wanted`
         : blocksRepair
           ? 'it does not respond, and a lost member must be replaced first'
           : 'it lost its data before promotion';
@@ -104,14 +104,14 @@ const learner: MemberSituation = {
 const memberStarting: MemberSituation = {
   reason: 'MemberStarting',
   decide(world) {
-    const { membership, spec } = world;
+    const { membership } = world;
     const member = membership.voters.find((voter) => !voter.started && voter.pod && hasData(voter));
     if (!member) return undefined;
     const surplus = membership.voters.length > maxVoters(world);
     const blocksRepair = membership.voters.some((voter) => !hasData(voter));
     if ((surplus || blocksRepair) && mayRemove(membership, member)) {
       const why = surplus
-        ? `there are ${membership.voters.length} voting members and ${spec.size} are wanted`
+        ? `there are ${membership.voters.length} voting members and ${world.template.members} are wanted`
         : 'it has not started, and a lost member must be replaced first';
       return removal(membership, member, `member ${member.name}: ${why}`);
     }
@@ -183,7 +183,7 @@ const notListed: MemberSituation = {
 const pvcGoing: MemberSituation = {
   reason: 'ClaimGoing',
   decide(world) {
-    const { membership, spec } = world;
+    const { membership } = world;
     const { voters } = membership;
     const member = voters.find(losesPvc);
     if (!member) return undefined;
@@ -191,7 +191,7 @@ const pvcGoing: MemberSituation = {
     const others = voters.filter((voter) => voter.id !== member.id);
     if (!mayRemove(membership, member) || others.some((voter) => !voter.healthy)) {
       // Scaling comes first. Any added member gets a copy of the data.
-      if (voters.length !== spec.size) return undefined;
+      if (voters.length !== world.template.members) return undefined;
       const evidence = [`the PVC of ${member.name} is being deleted`];
       return {
         message: `${why}; waiting, because ${health(membership)}`,

@@ -16,8 +16,8 @@ type SizeSituation = Situation<QuorateWorld>;
 const scaleIn: SizeSituation = {
   reason: 'ScaleIn',
   decide(world) {
-    const { membership, spec } = world;
-    const surplus = membership.voters.length - spec.size;
+    const { membership } = world;
+    const surplus = membership.voters.length - world.template.members;
     if (surplus <= 0) return undefined;
     const outdated = replaced(world).map(({ id }) => id);
     const isOutdated = ({ id }: Member) => outdated.includes(id);
@@ -25,7 +25,7 @@ const scaleIn: SizeSituation = {
       .filter((voter) => !voter.isLeader || isOutdated(voter))
       .sort((a, b) => byUse(a, b, isOutdated));
     const member = candidates.find((candidate) => mayRemove(membership, candidate));
-    const goal = `${membership.voters.length} members, ${spec.size} wanted`;
+    const goal = `${membership.voters.length} members, ${world.template.members} wanted`;
     if (!member) {
       return {
         message: `${goal}: no member can be removed, ${health(membership)}`,
@@ -61,9 +61,9 @@ const scaleOut: SizeSituation = {
 
 const unhealthy: SizeSituation = {
   reason: 'MemberUnhealthy',
-  decide({ membership, spec }) {
+  decide({ membership, template }) {
     const silent = membership.voters.filter((voter) => !voter.healthy);
-    if (silent.length === 0 && membership.voters.length >= spec.size) return undefined;
+    if (silent.length === 0 && membership.voters.length >= template.members) return undefined;
     const who = silent.map(
       (member) =>
         `${member.name}${member.pod?.deleting === false ? '' : ' (its pod is being deleted)'}${troubleOf(member)}`,

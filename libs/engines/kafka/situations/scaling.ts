@@ -91,7 +91,7 @@ function countOf(world: World, group: string | undefined): string {
     group === groups.controller
       ? [controllersIn(world).length, controllersWanted(world)]
       : [brokersIn(world).length, world.spec.members];
-  return `${count} ${group ?? 'member'}s, ${wanted} desired`;
+  return `${count} ${group ?? 'member'}s, ${wanted} desired${world.surgeFor ? `, and one in place of ${world.surgeFor}` : ''}`;
 }
 
 export const scalingOut: Situation<World> = {
@@ -121,9 +121,11 @@ export const voting: Situation<World> = {
   reason: 'Voting',
   decide(world) {
     const { overview } = world;
-    const numbers = controllersIn(world);
-    if (!overview || overview.voters.length >= votersFor(Math.min(controllersWanted(world), numbers.length)))
-      return undefined;
+    // The successor of a member that is drained gets its vote first.
+    const stays = (number: number) => nameIn(world, number) !== world.draining;
+    const numbers = controllersIn(world).filter(stays);
+    const needed = votersFor(Math.min(controllersWanted(world), numbers.length));
+    if (!overview || overview.voters.filter(({ number }) => stays(number)).length >= needed) return undefined;
     const next = overview.observers
       .filter(({ number, isCurrent }) => isCurrent && numbers.includes(number))
       .sort((a, b) => a.number - b.number)[0];
@@ -141,7 +143,7 @@ export const voting: Situation<World> = {
   },
 };
 
-/** Drains the newest member, removes it as a voter, then deletes its pod and PVC. */
+/** Drains the surplus member, removes it as a voter, then deletes its pod and PVC. */
 export const leaving: Situation<World> = {
   reason: 'Leaving',
   decide(world) {

@@ -127,5 +127,6 @@ export const plan = planBy<RedisSpec, RedisMemberStatus, World>({
   causes: partition.causes,
   survives,
   whyIrreplaceable,
+  surge: 'replace',
   whyNoSwitchover,
 });

@@ -7,6 +7,7 @@ import {
   type RedisSituation,
   type Shard,
   type World,
+  wantedReplicas,
 } from '../topology.ts';
 
 /** Assigns replicas to primaries so that no Kubernetes node or zone holds a whole shard. */
@@ -62,7 +63,7 @@ export function nextPair(
     const added = ({ primary, replicas }: Shard) =>
       exposureOf(world, [primary, ...replicas, node]) - exposureOf(world, [primary, ...replicas]);
     const [needy] = planned
-      .filter(({ replicas }) => replicas.length < world.spec.replicas)
+      .filter((shard) => shard.replicas.length < wantedReplicas(world, shard))
       .sort((a, b) => a.replicas.length - b.replicas.length || added(a) - added(b));
     needy?.replicas.push(node);
   }
@@ -84,10 +85,10 @@ export function nextPair(
 export const replicaMoved: RedisSituation = {
   reason: 'ReplicaMoving',
   decide(world) {
-    const { ring, spec } = world;
-    const from = ring.shards.find(({ replicas }) => replicas.length > spec.replicas);
+    const { ring } = world;
+    const from = ring.shards.find((shard) => shard.replicas.length > wantedReplicas(world, shard));
     const to = ring.shards.find(
-      ({ primary, replicas }) => isReachable(primary) && replicas.length < spec.replicas,
+      (shard) => isReachable(shard.primary) && shard.replicas.length < wantedReplicas(world, shard),
     );
     const living = from?.replicas.filter(isReachable).filter(({ pod }) => !pod.deleting) ?? [];
     if (!from || !to || living.length === 0) return undefined;
@@ -114,7 +115,8 @@ export const pairsRepaired: RedisSituation = {
     const needsReplicas = Object.keys(world.spec.config ?? {}).some((name) =>
       /^min-(replicas|slaves)-to-write$/.test(name),
     );
-    const [move] = (!needsReplicas && betterSwap(world, world.ring.shards, isReachable)) || [];
+    const [move] =
+      (!needsReplicas && !world.surgeFor && betterSwap(world, world.ring.shards, isReachable)) || [];
     if (!move || !isReachable(move.node)) return undefined;
     const { node, to } = move;
     const why = `node ${node.name}: replicating from ${to.primary.name}, because it shares a Kubernetes node or zone with another member of its shard`;

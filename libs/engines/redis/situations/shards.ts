@@ -16,7 +16,7 @@ import {
   type Ring,
   type Shard,
   type World,
-  wantedNodes,
+  wantedReplicas,
 } from '../topology.ts';
 import { nextPair } from './pairing.ts';
 
@@ -41,7 +41,7 @@ const newShards = (world: World): Shard[] =>
 export const joining: RedisSituation = {
   reason: 'ReplicaJoining',
   decide(world) {
-    const { ring, spec, notes } = world;
+    const { ring, notes } = world;
     if (!notes?.formed) return undefined;
     const fresh = newShards(world);
     const isFree = (node: ReachableNode) =>
@@ -54,7 +54,7 @@ export const joining: RedisSituation = {
     const shards = [...ring.shards, ...fresh].filter(({ primary }) => isReachable(primary));
     const { node, to: needy } = nextPair(world, shards, free) ?? {};
     if (!node || !needy) return undefined;
-    const why = `node ${node.name}: replicating from ${needy.primary.name}, which has ${needy.replicas.length} of ${spec.replicas} replicas`;
+    const why = `node ${node.name}: replicating from ${needy.primary.name}, which has ${needy.replicas.length} of ${wantedReplicas(world, needy)} replicas`;
     return {
       message: why,
       about: [needy.primary.name],
@@ -192,13 +192,14 @@ function nextMove(
 export const leaving: RedisSituation = {
   reason: 'NodeLeaving',
   decide(world) {
-    const { ring, spec } = world;
-    const beyond = ring.shards.flatMap(({ replicas }) =>
-      replicas.length > spec.replicas ? [minNeeded(replicas)] : [],
+    const { ring } = world;
+    const beyond = ring.shards.flatMap((shard) =>
+      shard.replicas.length > wantedReplicas(world, shard) ? [minNeeded(shard.replicas)] : [],
     );
     // A failed-over primary also looks idle, but becomes a replica when it returns.
     const isNeeded =
-      ring.shards.some(({ replicas }) => replicas.length < spec.replicas) || newShards(world).length > 0;
+      ring.shards.some((shard) => shard.replicas.length < wantedReplicas(world, shard)) ||
+      newShards(world).length > 0;
     // Replicas go first, because they refuse to forget their primary.
     const idle = isNeeded ? undefined : ring.idle.findLast((each) => !isNewShard(world, each));
     const node = idle ?? beyond[0];
@@ -206,7 +207,7 @@ export const leaving: RedisSituation = {
     if (!node || moveIn(ring)) return undefined;
     // One at a time.
     if (world.pods.some((pod) => pod !== node.pod && isTerminating(pod))) return undefined;
-    const why = `node ${node.name}: removing it to scale in from ${ring.nodes.length} to ${wantedNodes(spec)} nodes`;
+    const why = `node ${node.name}: removing it to scale in from ${ring.nodes.length} to ${world.template.members} nodes`;
     const { pod, claim } = node;
     return {
       message: why,
@@ -233,12 +234,12 @@ export const leaving: RedisSituation = {
 export const scalingOut: RedisSituation = {
   reason: 'Growing',
   decide(world) {
-    const { ring, spec, pods } = world;
+    const { ring, pods } = world;
     const there = Math.max(pods.length, ring.nodes.length);
-    const missing = wantedNodes(spec) - there;
+    const missing = world.template.members - there;
     if (missing <= 0) return undefined;
     const number = highestNumber(world) + 1;
-    const why = `${there} nodes, ${wantedNodes(spec)} desired`;
+    const why = `${there} nodes, ${world.template.members} desired`;
     return {
       message: `${why}: adding a node`,
       steps: [...recordNumber(world, number), ...createMember(world, number, undefined, why)],

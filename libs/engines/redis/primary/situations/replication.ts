@@ -4,7 +4,7 @@ import type { Situation } from '../../../../members/index.ts';
 import { deletePod, deletePvc } from '../../../../members/steps/plan.ts';
 import type { RedisActions } from '../../steps/builder.ts';
 import { spared } from '../../steps/plan.ts';
-import { minNeeded, type Node, wantedNodes } from '../../topology.ts';
+import { minNeeded, type Node } from '../../topology.ts';
 import { allowUnreplicatedWrites, aloneAs, copyPrimary, needCopies, recordPrimary } from '../steps/plan.ts';
 import {
   connectedReplicas,
@@ -99,12 +99,12 @@ export function without(world: World, node: Node, leader: Leader | undefined) {
 export const leaving: Situation<World> = {
   reason: 'ReplicaLeaving',
   decide(world) {
-    const { replicas, ring, spec, notes, pods } = world;
+    const { replicas, ring, notes, pods } = world;
     const node = minNeeded(replicas);
-    if (!node || ring.nodes.length <= wantedNodes(spec)) return undefined;
+    if (!node || ring.nodes.length <= world.template.members) return undefined;
     // One at a time.
     if (pods.some((pod) => pod !== node.pod && isTerminating(pod))) return undefined;
-    const why = `${node.name}: removing it to scale in from ${ring.nodes.length} to ${wantedNodes(spec)} servers`;
+    const why = `${node.name}: removing it to scale in from ${ring.nodes.length} to ${world.template.members} servers`;
     const { pod, claim } = node;
     return {
       message: why,
