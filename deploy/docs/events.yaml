@@ -82,6 +82,7 @@ steps:
   keepClaim: Sets how long a PVC is retained.
   keepMemberSlots: Maintains the physical slots of replicas that synchronize logical slots.
   keepPassword: Ties the password Secret's lifetime to the PVCs.
+  keepWal: Raises `wal_keep_size` while a replica is away, and takes that back.
   lead: Promotes a member to primary.
   leave: Removes a member from the replica set.
   leaveGroup: Removes a member from the replication group.

@@ -69,6 +69,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   serves?(report: MemberStatus): boolean;
   /** Whether a running member is out of disk space. Most databases exit instead, with a termination message. */
   lacksRoom?(report: MemberStatus): boolean;
+  /** How far a clone or sync is that this member takes part in, such as `has cloned 40%`. */
+  progress?(report: MemberStatus): string | undefined;
   /** Whether a running member refuses writes, which makes the cluster unavailable. By default, a primary that lacks room. */
   refusesWrites?(report: MemberStatus): boolean;
   /** For the condition Durable. Without it, `spec.durability: strict` is refused. */

@@ -26,6 +26,8 @@ export interface MemberFact {
   isCurrent: boolean;
   /** Set for a lagging secondary. */
   behind?: Behind;
+  /** During an initial sync. */
+  syncedPercent?: number;
   /** A physical backup has locked it. `abandoned`: the backup's pod is gone. */
   backupLock?: 'held' | 'abandoned';
   /** The primary that it knows of. */

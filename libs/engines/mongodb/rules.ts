@@ -24,6 +24,10 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   durability: { requires: 'with w=majority' },
   firstNumber: 1,
   mostMembers: maxMembers,
+  progress: (report) =>
+    report.ok && report.value.syncedPercent
+      ? `has copied ${report.value.syncedPercent}% in its initial sync`
+      : undefined,
   copiesSource: true,
   template,
   listed: (report) =>

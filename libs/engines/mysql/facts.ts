@@ -39,6 +39,8 @@ export interface ServerFact {
   has: string | null;
   /** In a group: the applier backlog. */
   behind?: Behind;
+  /** While it clones a donor. */
+  clonedPercent?: number;
   /** Primary: the managed users and databases. */
   access: AccessFact;
   /** Primary: has not yet enabled the previous primary's scheduled events. */

@@ -43,6 +43,10 @@ export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
     'hostNetwork',
   ],
   mostMembers: maxMembers,
+  progress: (report) =>
+    report.ok && report.value.clonedPercent
+      ? `has cloned ${report.value.clonedPercent}% of its donor`
+      : undefined,
   formerLabels: ({ name }) => ({ 'v1alpha1.mysql.oracle.com/cluster': name }),
   template,
   listed: (report) =>

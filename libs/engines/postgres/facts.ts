@@ -65,6 +65,10 @@ export interface ServerFact {
   lacksRoom?: true;
   /** Primary: the users' logical replication slots. */
   slots?: string[];
+  /** `wal_keep_size`. Absent until half as much WAL has been written, and if a user has set it with ALTER SYSTEM. */
+  walKeep?: { mib: number; isRaised: boolean };
+  /** How far the slowest clone from this server is. */
+  sentPercent?: number;
   /** Absent if it has no part in slot synchronization. */
   slotSync?: SlotSync;
   /** Settings that are pending a restart. */

@@ -48,6 +48,10 @@ export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   firstNumber: 1,
   returningStart: 'later',
   mostMembers: maxMembers,
+  progress: (report) =>
+    report.ok && report.value.sentPercent
+      ? `has sent ${report.value.sentPercent}% of a base backup`
+      : undefined,
   template,
   serves: (report) => isMember(report) && (report.value.isPrimary || report.value.isLinked),
   tie,

@@ -36,3 +36,6 @@ export const slotSyncQuery = `json_build_object(
     FROM unnest(string_to_array(replace(current_setting('synchronized_standby_slots', true), ' ', ''), ',')) AS name
     WHERE starts_with(name, '${memberSlotPrefix}')),
   'streamsFrom', CASE WHEN pg_is_in_recovery() THEN current_setting('primary_slot_name') ELSE '' END)`;
+
+/** Quorate spells `wal_keep_size` with a plus sign, to tell its ALTER SYSTEM from a user's. */
+export const raisedMark = '+';

@@ -40,6 +40,8 @@ export interface NodeFact {
   isLinked: boolean;
   /** Replica only: it is eligible for automatic failover. */
   isElectable: boolean;
+  /** Replica only: how much of a full sync it has received. A diskless one has no known size. */
+  syncedMib?: number;
   /** Disconnected replica only: its replication offset. */
   offset?: number;
   /** Primary only: its lagging replicas, by address. */

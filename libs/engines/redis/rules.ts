@@ -37,6 +37,10 @@ export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   },
   firstNumber: 1,
   mostMembers: maxMembers,
+  progress: (report) =>
+    report.ok && report.value.syncedMib
+      ? `has received ${report.value.syncedMib} MiB of a full sync`
+      : undefined,
   template,
   listed: (report) => (report.ok ? report.value.lost.map(({ name }) => name) : []),
   role: (report) => (report.ok ? (report.value.of === null ? 'primary' : 'replica') : undefined),

@@ -22,6 +22,7 @@ import type { Choice, World } from '../world.ts';
 import { withDurability } from './durable.ts';
 import { withMissingInput } from './missing-input.ts';
 import { openCondition } from './open.ts';
+import { withProgress } from './progress.ts';
 
 export interface StatusParts<Where> {
   /** Before the engine's `see`. */
@@ -64,7 +65,11 @@ export function composeStatus<Where extends World>(
         world,
         operation,
         choice,
-        withDiskFaults(world, operation.survives, withDrift(world, withCopyCheck(world, report.conditions))),
+        withDiskFaults(
+          world,
+          operation.survives,
+          withDrift(world, withCopyCheck(world, withProgress(world, report.conditions))),
+        ),
       ).map((each) => (each.type === 'SpecApplied' ? applied(each) : each)),
       degraded,
       ...maintenance,

@@ -116,8 +116,14 @@ interface Config {
 interface Status {
   myState: number;
   tooStale?: boolean;
+  initialSyncStatus?: { approxTotalBytesCopied?: number; approxTotalDataSize?: number };
   optimes?: { lastAppliedWallTime?: Date; lastDurableWallTime?: Date };
   members: { self?: boolean; state: number; optimeDate: Date }[];
+}
+
+function initialSyncOf({ initialSyncStatus = {} }: Status): { syncedPercent?: number } {
+  const { approxTotalBytesCopied: copied, approxTotalDataSize: all } = initialSyncStatus;
+  return copied && all ? { syncedPercent: Math.min(99, Math.floor((100 * copied) / all)) } : {};
 }
 
 const clientsOf = (users: KnownUser[]) => ({
@@ -256,6 +262,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
         ...(targetVersion !== undefined && { nextFeatures: targetVersion }),
         isCurrent: state === 'primary' || (state === 'secondary' && behindMs < maxLagMs),
         ...(behind && { behind }),
+        ...initialSyncOf(status),
         ...(backupLock && { backupLock }),
         primary: hello.primary === undefined ? null : nameOf(hello.primary),
         ...(state === 'primary' && clientsOf(await users())),

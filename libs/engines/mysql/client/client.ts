@@ -102,6 +102,9 @@ const statusQuery = (isDiskWaiting: boolean): string => `SELECT JSON_OBJECT(
   'hasWaitingCommit', ${isDiskWaiting || hasWaitingCommit}
 ) AS said`;
 
+const cloneQuery = `SELECT 100 * data DIV NULLIF(estimate, 0) AS percent FROM performance_schema.clone_progress
+  WHERE stage = 'FILE COPY' AND state = 'In Progress'`;
+
 interface MemberStatus
   extends Omit<
     ServerFact,
@@ -208,9 +211,12 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
       disk ??= readingOfProgress(host, await diskProgressOf(ask));
       const [row] = await ask<{ said: MemberStatus | string }>(statusQuery(disk.state === 'Waiting'));
       const report = row?.said;
-      return factOf(
+      const fact = factOf(
         typeof report === 'string' ? (JSON.parse(report) as MemberStatus) : (report as MemberStatus),
       );
+      if (fact.state !== 'recovering') return fact;
+      const [clone] = await ask<{ percent: number | null }>(cloneQuery).catch(() => []);
+      return { ...fact, ...(clone?.percent && { clonedPercent: Number(clone.percent) }) };
     },
 
     volume: () => volumeOf(ask),

@@ -1,4 +1,5 @@
 import { type DriftCheck, refusesPassword } from '../../../sdk/engine.ts';
+import { raisedMark } from '../slots.ts';
 import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
 import { verifierFor } from './users.ts';
@@ -25,6 +26,7 @@ export const driftCheck = (ip: string, ask: RunSql): DriftCheck => ({
   async find({ config, password }) {
     const [{ stored, altered } = { stored: null, altered: null }] = await ask<Row>(query);
     const differing = (altered ?? []).filter(({ name, value }) => {
+      if (name === 'wal_keep_size' && value.startsWith(`'${raisedMark}`)) return false;
       const line = config.split('\n').findLast((each) => each.startsWith(`${name} = `));
       return line !== undefined && !own.includes(name) && line !== `${name} = ${value}`;
     });

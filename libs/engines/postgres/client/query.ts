@@ -19,7 +19,7 @@ import {
   upgradeTargetFile,
 } from '../pod/files.ts';
 import { upgradeLine, upgradeName } from '../pod/major-upgrade.ts';
-import { type SlotSync, slotSyncQuery } from '../slots.ts';
+import { raisedMark, type SlotSync, slotSyncQuery } from '../slots.ts';
 import { setups } from './setup.ts';
 import { managedDatabases, managedUsers } from './users.ts';
 
@@ -70,6 +70,11 @@ export const isClosed = `position('${closedRule}' IN pg_read_file('${hbaFile}'))
 
 export const clientSessions = `SELECT pid FROM pg_stat_activity WHERE backend_type = 'client backend' AND usename <> '${ownRole}'`;
 
+const walKeep = `(SELECT json_build_object('mib', bytes / 1048576, 'isRaised', altered IS NOT NULL)
+  FROM pg_size_bytes(current_setting('wal_keep_size')) AS bytes,
+    substring(pg_read_file('postgresql.auto.conf', 0, 1048576, true), '(?n)^wal_keep_size = ''(.)') AS altered
+  WHERE altered = '${raisedMark}' OR altered IS NULL AND ${visibleLocation} - '0/0'::pg_lsn > bytes / 2)`;
+
 export const statusQuery = `SELECT json_build_object(
   'version', split_part(current_setting('server_version'), ' ', 1),
   'id', extract(epoch FROM pg_postmaster_start_time())::text,
@@ -100,6 +105,9 @@ export const statusQuery = `SELECT json_build_object(
   'slots', (SELECT json_agg(slot_name ORDER BY slot_name) FROM pg_replication_slots
     WHERE slot_type = 'logical' AND NOT temporary AND slot_name !~ '^(${upgradeName}|pg_[0-9]+_sync_)'),
   'slotSync', ${slotSyncQuery},
+  'walKeep', ${walKeep},
+  'sentPercent', (SELECT min(100 * backup_streamed / nullif(backup_total, 0))
+    FROM pg_stat_progress_basebackup JOIN pg_stat_activity USING (pid) WHERE application_name = 'pg_basebackup'),
   'restartFor', (SELECT json_agg(name) FROM pg_settings WHERE pending_restart)
 ) AS said`;
 
@@ -120,6 +128,8 @@ export interface MemberStatus
     | 'slots'
     | 'setups'
     | 'slotSync'
+    | 'walKeep'
+    | 'sentPercent'
     | 'standby'
     | 'isSuperseded'
   > {
@@ -128,6 +138,8 @@ export interface MemberStatus
   lacksAccount: boolean;
   slots: string[] | null;
   slotSync: SlotSync;
+  walKeep: ServerFact['walKeep'] | null;
+  sentPercent: number | null;
   setups: Record<string, string> | null;
   isGiving: boolean;
   isGetting: boolean;
@@ -152,6 +164,8 @@ export function factOf(answer: MemberStatus): ServerFact {
     lacksAccount,
     slots,
     slotSync,
+    walKeep: kept,
+    sentPercent,
     setups: outcomes,
     standby,
     isSuperseded,
@@ -171,6 +185,8 @@ export function factOf(answer: MemberStatus): ServerFact {
     restartFor: (restartFor ?? []).toSorted(),
     ...(standby && { standby: { timeline: Number.parseInt(standby, 16) } }),
     ...(isPrimary && !standby && isSuperseded && { isSuperseded }),
+    ...(kept && { walKeep: kept }),
+    ...(sentPercent && { sentPercent }),
     ...(lacksAccount && { lacksAccount }),
     ...(isPrimary && outcomes && { setups: outcomes }),
     ...(isPrimary && slots && { slots }),

@@ -1,4 +1,4 @@
-import { memberSlotPrefix } from '../slots.ts';
+import { memberSlotPrefix, raisedMark } from '../slots.ts';
 import type { RunSql } from './connection.ts';
 import { escapeLiteral } from './driver.ts';
 
@@ -12,6 +12,8 @@ export interface SlotAdmin {
   streamFrom(slot: string): Promise<void>;
   /** Drops a replica's stale slots, which would retain WAL forever. */
   dropSlots(names: string[]): Promise<void>;
+  /** Overrides `wal_keep_size`. `null` takes that back. */
+  keepWal(sizeMib: number | null): Promise<void>;
 }
 
 const listOf = (names: string[]): string =>
@@ -53,6 +55,7 @@ export function slotAdmin(ask: RunSql, awaitTrue: (expression: string) => Promis
         await awaitTrue(`EXISTS (SELECT FROM pg_stat_wal_receiver
         WHERE status = 'streaming' AND slot_name = ${escapeLiteral(slot)})`);
     },
+    keepWal: (sizeMib) => set({ wal_keep_size: sizeMib ? `${raisedMark}${sizeMib}MB` : undefined }),
     dropSlots: (names) => drop(`slot_name = ANY (${listOf(names)})`),
   };
 }

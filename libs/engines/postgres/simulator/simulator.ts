@@ -194,6 +194,7 @@ export function postgresSimulator({
       keepMemberSlots: async () => undefined,
       streamFrom: async () => undefined,
       dropSlots: async () => undefined,
+      keepWal: async () => undefined,
       async turnAway() {
         const server = await at();
         Object.assign(server, { isLinked: false });

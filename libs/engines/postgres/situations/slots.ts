@@ -11,6 +11,7 @@ import {
   streamingReplicas,
   type World,
 } from '../topology.ts';
+import { walRetentionSteps } from './wal-retention.ts';
 
 /**
  * Keeps logical slots with `failover` on the replicas. Only a streaming replica has a physical slot, so one that is away neither fills
@@ -29,9 +30,10 @@ const on = <Args>(server: Responding, why: string, args: Args) => ({
 /** Added to any other decision, because a replica whose slot is gone cannot stream. */
 export function withSlots(world: World, decided: Decided): Decided {
   const { steps = [], requeueAfterMs = 1000 } = decided;
-  const more = steps.some(({ disruptive }) => disruptive) ? [] : slotSteps(world);
-  if (more.length === 0) return decided;
-  return { ...decided, steps: [...more, ...steps], requeueAfterMs: Math.min(requeueAfterMs, 1000) };
+  if (steps.some(({ disruptive }) => disruptive)) return decided;
+  const [more, last] = [slotSteps(world), walRetentionSteps(world)];
+  if (more.length + last.length === 0) return decided;
+  return { ...decided, steps: [...more, ...steps, ...last], requeueAfterMs: Math.min(requeueAfterMs, 1000) };
 }
 
 function slotSteps(world: World): Step[] {

@@ -197,6 +197,12 @@ export function postgresSteps(connect: Connect, passwordsOf: (ip: string) => Pas
         return done;
       }),
 
+    keepWal: ({ sizeMib, ...args }: Process & { sizeMib: number | null }, context) =>
+      atSeen(args, context, async (server) => {
+        await server.keepWal(sizeMib);
+        return done;
+      }),
+
     restart: (args: Process, context) =>
       atSeen(args, context, async (server) => {
         await server.restart();

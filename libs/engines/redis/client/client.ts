@@ -174,7 +174,9 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
       const shown = redis.stream instanceof TLSSocket && redis.stream.getPeerCertificate()?.valid_from;
       // While the AOF cannot be written, Redis refuses PING, and quotes the operating system's error.
       const diskError = diskStatusOf(info).lacksRoom && diskErrorIn(await redis.ping().catch(messageOf));
+      const syncedMib = Math.floor(Number(fieldOf(info, 'master_sync_read_bytes')) / 2 ** 20);
       const common = {
+        ...(syncedMib > 0 && { syncedMib }),
         ...(diskError && { diskError }),
         ...usersIn(names),
         ...(value === 'yes' && { isSecure: true as const }),
@@ -182,7 +184,11 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
       };
       if (!isInCluster(info)) {
         // While loading, it can be neither primary nor replica.
-        if (isLoading(info)) throw redisError('REDIS_UNREACHABLE', `${ip} is still loading its data`);
+        if (isLoading(info))
+          throw redisError(
+            'REDIS_UNREACHABLE',
+            `${ip} is still loading its data (${Math.floor(Number(fieldOf(info, 'loading_loaded_perc')))}%)`,
+          );
         return { ...serverFact(info), ...common };
       }
       const [nodes, clusterInfo] = await ofCluster;

@@ -57,6 +57,9 @@ hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
   printf 'save ""\n'
   # The rest is for buffers, and for the pages that are copied while a fork rewrites the AOF or syncs a replica.
   [ -z "$limit" ] || printf 'maxmemory %smb\n' $((limit * 3 / 4))
+  # With the defaults, a second of writes outruns the backlog, and a full sync under load starts over after each minute.
+  printf 'repl-backlog-size %smb\n' $((${limit:-2048} / 64 + 1))
+  printf 'client-output-buffer-limit replica %smb 0 0\n' $((${limit:-8192} > 2048 ? ${limit:-8192} / 8 : 256))
   printf '%s' "$SETTINGS"
   # As the image's entrypoint does. A module that is loaded twice stops the server.
   for module in /usr/local/lib/redis/modules/*.so; do
