@@ -267,3 +267,20 @@ test('a NATS member restarts after an expansion, for its store limit', async () 
   await until('it is back', ({ reason }) => reason === 'Healthy');
   assert.deepEqual([node.running().length, pvcs().length], [3, 3]);
 });
+
+test("the kubelet visits a volume's files only for another user, also when that edit is undone", async () => {
+  const { pods, edit, until, settle } = await running('postgres', { size: '10Gi' });
+  const contexts = () => pods().map(({ spec }) => Object(spec).securityContext);
+  const policies = () => contexts().map(({ fsGroupChangePolicy = 'Always' }) => fsGroupChangePolicy);
+  assert.deepEqual([...new Set(policies())], ['OnRootMismatch']);
+  edit({ pod: { securityContext: { runAsUser: 1234 } } });
+  await until('one member has the edit', () => contexts().some(({ runAsUser }) => runAsUser === 1234));
+  assert.deepEqual(policies().sort(), ['Always', 'OnRootMismatch', 'OnRootMismatch']);
+  edit({ pod: undefined });
+  await settle();
+  assert.deepEqual(policies().sort(), ['Always', 'OnRootMismatch', 'OnRootMismatch']);
+  edit({ pod: { terminationGracePeriodSeconds: 3600 } });
+  await settle();
+  assert.deepEqual([...new Set(policies())], ['OnRootMismatch']);
+  assert.ok(pods().every(({ spec }) => Object(spec).terminationGracePeriodSeconds === 3600));
+});

@@ -87,6 +87,8 @@ export interface PodOptions<Spec, Start> {
   beginning?: { origin: Origin; share: Share } | undefined;
   /** The PVC may have files of root. */
   ranAsRoot?: boolean;
+  /** The files on the PVC belong to the user that it runs as. */
+  ownsFiles?: boolean;
 }
 
 /**
@@ -104,6 +106,7 @@ export function memberPod<Spec, Start>(
     claimName,
     beginning,
     ranAsRoot = false,
+    ownsFiles = false,
   }: PodOptions<Spec, Start>,
 ): KubeObject {
   const { pod, version } = template;
@@ -136,7 +139,7 @@ export function memberPod<Spec, Start>(
     ...own,
   ];
   const hasShell = command?.[0] === 'sh' || command?.[0] === 'bash';
-  const security = memberSecurity(pod, { uid: rules.uid, hasShell }, ranAsRoot);
+  const security = memberSecurity(pod, { uid: rules.uid, hasShell }, ranAsRoot, ownsFiles);
   const secured = (container: object): object => ({
     ...(security.others && { securityContext: security.others }),
     ...container,
@@ -263,7 +266,7 @@ const isCommand = (probe: object | undefined): boolean => probe !== undefined &&
 /** Fields that have the same name in `spec.pod` and in a pod. */
 function passedOn({ pod }: Template): object {
   const { nodeSelector, tolerations, serviceAccountName, automountServiceAccountToken } = pod;
-  const { runtimeClassName, schedulerName } = pod;
+  const { runtimeClassName, schedulerName, terminationGracePeriodSeconds } = pod;
   const { topologySpreadConstraints, priorityClassName, imagePullSecrets } = pod;
   const fields = {
     nodeSelector,
@@ -272,6 +275,7 @@ function passedOn({ pod }: Template): object {
     automountServiceAccountToken,
     runtimeClassName,
     schedulerName,
+    terminationGracePeriodSeconds,
     topologySpreadConstraints,
     priorityClassName,
     imagePullSecrets,

@@ -55,7 +55,12 @@ export interface Image {
 }
 
 /** `ranAsRoot`: the volume may have files of root. */
-export function memberSecurity(pod: PodSpec, { uid, hasShell }: Image, ranAsRoot: boolean): MemberSecurity {
+export function memberSecurity(
+  pod: PodSpec,
+  { uid, hasShell }: Image,
+  ranAsRoot: boolean,
+  ownsFiles = false,
+): MemberSecurity {
   const { securityContext, containerSecurityContext } = pod;
   const asked = userAsked(pod);
   const annotations = defaultUid(pod, uid ?? nonRootUid);
@@ -73,7 +78,12 @@ export function memberSecurity(pod: PodSpec, { uid, hasShell }: Image, ranAsRoot
   }
   return {
     annotations,
-    pod: { ...restrictedPod(uid), ...securityContext },
+    // The kubelet would visit every file at each mount, which takes minutes on a large volume. Only another user needs that.
+    pod: {
+      ...restrictedPod(uid),
+      ...(ownsFiles && { fsGroupChangePolicy: 'OnRootMismatch' }),
+      ...securityContext,
+    },
     container: { ...restrictedContainer, ...containerSecurityContext },
     others: restrictedContainer,
     mayBeRoot: false,

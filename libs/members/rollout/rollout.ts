@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { PodFact } from '../facts/facts.ts';
 import { servesIn } from '../facts/serving.ts';
+import { userAsked } from '../objects/security.ts';
 import { canReloadConfig } from '../situations/config.ts';
 import { differingFields } from '../status/spec-applied.ts';
 import { type World, wantedNames } from '../world.ts';
@@ -63,7 +64,7 @@ export function withRollout<Where extends World>(world: Where, worldFor: (spec: 
   ];
   const trial: PodTrial = { fields, members: [], ...(restartAtMs && { restartAtMs }), ...recorded, excused };
   const rollout: Rollout = {
-    state,
+    state: isDeepStrictEqual(usersOf(world), usersOf(before)) ? state : { ...state, changesUser: true },
     trial,
     fallback: fallbackOf(world, before),
     outdated: outdated.map(({ name }) => name),
@@ -73,6 +74,12 @@ export function withRollout<Where extends World>(world: Where, worldFor: (spec: 
   };
   return { ...world, rollout };
 }
+
+const usersOf = ({ template }: World): unknown[] =>
+  [template, ...Object.values(template.groups?.own ?? {})].map(({ pod = {} }) => {
+    const { runAsUser } = { ...pod.securityContext, ...pod.containerSecurityContext };
+    return runAsUser ?? userAsked(pod);
+  });
 
 /** Only what differs, because a situation may change the template for one member. */
 function fallbackOf({ rules, template, wantedVersion }: World, before: World): Rollout['fallback'] {

@@ -38,6 +38,8 @@ const rolloutState = z.object({
   /** Whether the members have had these. If so, none may return without them. */
   hasPassword: z.boolean(),
   hasTls: z.boolean(),
+  /** An edit of `runAsUser` has been tried since, so a volume may have files of another user. */
+  changesUser: z.literal(true).optional(),
   trial: trial.optional(),
 });
 

@@ -167,7 +167,8 @@ export const trialDueMs = ({ rollout, pods }: World): number | undefined =>
 export function recordWorking(world: World): Step[] {
   const { resource, pods, notes, template, facts, rollout } = world;
   if (resource.rollout === undefined || pods.length === 0) return [];
-  const { trial, ...before } = resource.rollout ?? { uid: resource.uid, revision: 0 };
+  const { trial, changesUser, ...before } = rollout?.state ??
+    resource.rollout ?? { uid: resource.uid, revision: 0 };
   const names = wantedNames(world);
   const isAsAsked = (pod: PodFact): boolean =>
     !hasOtherPodSpec(world, pod) &&
@@ -190,6 +191,7 @@ export function recordWorking(world: World): Step[] {
     hasPassword:
       (facts.password?.ok && facts.password.value !== null) || (!isProven && known?.hasPassword === true),
     hasTls: pods.some(({ tls }) => tls) || (!isProven && known?.hasTls === true),
+    ...(changesUser && !isProven && { changesUser }),
     ...(trial && rollout && !isProven && { trial: rollout.trial }),
   };
   if (isDeepStrictEqual(state, known)) return [];

@@ -104,6 +104,15 @@ export function podSpec(otherLabels: string[] = []) {
         ),
       runtimeClassName: z.string().min(1).optional().describe('RuntimeClass, as in a pod.'),
       schedulerName: z.string().min(1).optional().describe('Scheduler, as in a pod.'),
+      terminationGracePeriodSeconds: z
+        .number()
+        .int()
+        .min(30)
+        .max(86_400)
+        .optional()
+        .describe(
+          'How long a member may take to shut down before it is killed. The default depends on the database.',
+        ),
       sidecars: containers.describe('More containers. They can mount the volume "data".'),
       initContainers: containers.describe('Init containers. They run before those of a restore.'),
       volumes: volumes.describe(

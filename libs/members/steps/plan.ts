@@ -98,7 +98,19 @@ export function podFor(world: World, number: number, start: unknown): KubeObject
   const template = withExpiry(world, templateFor(world, number));
   const claimName = pvcOf(world, number) || template.claim ? memberName(cluster.name, number) : undefined;
   const [beginning, ranAsRoot] = [prefixOf(world, number), claimName !== undefined && !resource.isNonRoot];
-  return memberPod(rules, { cluster, spec, template, number, start, claimName, beginning, ranAsRoot });
+  const state = world.rollout?.state ?? resource.rollout;
+  const ownsFiles = !ranAsRoot && state !== undefined && (state ? !state.changesUser : !pvcOf(world, number));
+  return memberPod(rules, {
+    cluster,
+    spec,
+    template,
+    number,
+    start,
+    claimName,
+    beginning,
+    ranAsRoot,
+    ownsFiles,
+  });
 }
 
 /** Until a restored cluster has formed, each new member starts from its share of the backup. */

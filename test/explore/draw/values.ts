@@ -97,6 +97,7 @@ function podValues(pod: Record<string, unknown[] | undefined>): Record<string, V
     persistentVolumeClaimSpec: claim,
     priorityClassName: missing,
     runtimeClassName: missing,
+    terminationGracePeriodSeconds: { good: [150] },
     schedulerName: missing,
     serviceAccountName: { good: ['default'], ...missing },
     ClusterDomain: { bad: ['cluster.local'] },
