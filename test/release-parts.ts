@@ -43,7 +43,7 @@ export const releaseParts: Part[] = [
   {
     name: 'nodes',
     about:
-      "power loss, partition, drain and deletion of nodes under each engine; the loss of Quorate's node, replicated; 30 minutes of stalls",
+      "power loss, partition, drain and deletion of nodes under each engine; the loss of Quorate's node, replicated; operations under pgbench; 30 minutes of stalls",
     commands: [
       ...['local', 'network'].flatMap((storage) =>
         nodeBatches.map((engines) => [
@@ -55,6 +55,7 @@ export const releaseParts: Part[] = [
         ]),
       ),
       [...onFourNodes, '--set', 'size=replicated', 'standby'],
+      [...onFourNodes, 'under-load'],
       [node, 'test/e2e/main.ts', 'stalls'],
     ],
   },

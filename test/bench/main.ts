@@ -9,13 +9,16 @@ import { startStack } from '../../services/cli/processes/stack.ts';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { installedImages } from '../../services/cli/toolchain/images.ts';
 import { programsNeeded } from '../../services/cli/toolchain/programs.ts';
+import { measureAge } from './age/age.ts';
 import { measureBackup } from './backup/backup.ts';
 import { compareWithBaseline } from './compare.ts';
+import { measureCrowd } from './crowd/crowd.ts';
 import { measureHeap } from './heap.ts';
 import { measureLoad } from './load/load.ts';
 import { withNamespace } from './namespace.ts';
 import { measureIdleUsage } from './price/price.ts';
 import { measureSandbox } from './sandbox.ts';
+import { measureScale } from './scale/scale.ts';
 
 /**
  * `npm run bench`: latency and resource usage on this machine. Runs in the sandbox, or with KUBECONFIG on a real
@@ -33,6 +36,12 @@ import { measureSandbox } from './sandbox.ts';
  * `npm run bench -- nodes` prints how long writes pause when a node loses power or is drained, on the four nodes of
  * test/kubernetes. `npm run bench -- idle` prints the CPU of idle members there. LIFE names the engines.
  *
+ * `npm run bench -- scale` measures each dimension at a usual size and at ten times that. ONLY=kafka chooses some by name.
+ *
+ * `npm run bench -- crowd` measures PostgreSQL's failover beside other clusters.
+ *
+ * `npm run bench -- age` shows what the operator still holds after MINUTES=120 of creating, breaking and deleting clusters.
+ *
  * `npm run bench -- heap` summarizes the heap of an idle worker.
  *
  * `npm run bench -- backup` measures backup and restore beside the databases' own tools, at 1 and 10 GiB. GIB=1
@@ -48,6 +57,9 @@ try {
   else if (process.argv[2] === 'price') await price();
   else if (process.argv[2] === 'heap') await measureHeap(await ownServers(), log);
   else if (process.argv[2] === 'backup') await measureBackup(log);
+  else if (process.argv[2] === 'scale') await measureScale(log);
+  else if (process.argv[2] === 'crowd') await measureCrowd(rounds, log);
+  else if (process.argv[2] === 'age') await measureAge(log);
   else if (process.argv[2] === 'failover') onFourNodes(['--failover']);
   else if (process.argv[2] === 'nodes')
     onFourNodes(['--chart-defaults', 'node-failures', 'standby'], {

@@ -29,7 +29,7 @@ export function clusterOf(index: number): Cluster {
 
 /** Creates the clusters from number `first` on, and waits until each reports that it has converged. */
 export async function createClusters(
-  stand: Stand,
+  stand: Pick<Stand, 'kube' | 'membersUrl'>,
   { first, end }: { first: number; end: number },
   progress: (line: string) => void,
 ): Promise<void> {

@@ -3,6 +3,8 @@ export interface Dimension {
   /** What grows, such as `Kafka partitions`. */
   name: string;
   size: number;
+  /** In place of that tenth. */
+  least?: number;
   /** Where the data is: `real` servers, or what stands in for them. */
   on: string;
   /** Creates so many, which is not measured. Returns the operations to measure, by name, in order. */

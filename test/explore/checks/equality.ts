@@ -10,6 +10,8 @@ const followsFromPast = [
   /^labels\.(quorate\.io\/(member|role)|topology\.kubernetes\.io\/)/,
   /^spec\.(nodeName|volumeName|clusterIPs?)\b/,
   /\.kube-api-access-/,
+  // A volume that another user has written to needs its permissions set once more.
+  /\.fsGroupChangePolicy$/,
   // The arguments after `sh -c SCRIPT` tell a member its id, and how it joins.
   /^spec\.containers\.[\w-]+\.command\.(?![012]$)/,
 ];

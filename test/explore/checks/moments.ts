@@ -70,6 +70,8 @@ const invariants: Invariant[] = [
 ];
 
 function unapplied({ resource, members, binding, settings }: Moment): string[] {
+  // A stopped cluster has no member that could differ from its spec.
+  if (members.length === 0) return [];
   const { tls, password, pod } = (resource?.spec ?? {}) as Record<
     string,
     Record<string, unknown> | undefined

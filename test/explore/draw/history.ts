@@ -105,6 +105,7 @@ function drawRound(drawing: Drawing): Step[] {
   return [
     ...window,
     ...approval,
+    ...sometimes(random, 10, { do: 'load' }),
     ...body,
     { do: 'watch' },
     ...sometimes(random, 4, { do: 'settle' }),

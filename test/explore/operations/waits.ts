@@ -25,6 +25,19 @@ export const waits: Record<string, Operation> = {
       timeline.add('result', `${round.rate} writes per second`);
     },
   },
+  /** The same during the next steps, until the faults are ended. */
+  load: {
+    async run(run) {
+      const ended = new AbortController();
+      const load = (async () => {
+        while (!ended.signal.aborted && (await run.attempt(run.application.saturate(5))) !== undefined);
+      })();
+      run.round.remedies.push(() => {
+        ended.abort();
+        return load;
+      });
+    },
+  },
   heal: { run: ({ round }) => round.heal() },
   /** Ends the faults and the bad edits. The cluster must become Ready, with all writes. */
   settle: {

@@ -54,7 +54,7 @@ const scaleOut: SizeSituation = {
   reason: 'ScaleOut',
   decide(world) {
     const { length } = world.membership.members;
-    const { size: wanted } = world.spec;
+    const { members: wanted } = world.template;
     return length >= wanted ? undefined : addOneMember(world, `${length} members, ${wanted} wanted`);
   },
 };
