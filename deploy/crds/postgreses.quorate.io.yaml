@@ -711,6 +711,12 @@ spec:
                       description: Scheduler, as in a pod.
                       type: string
                       minLength: 1
+                    terminationGracePeriodSeconds:
+                      description: How long a member may take to shut down before it is killed. The default depends on the database.
+                      type: integer
+                      minimum: 30
+                      maximum: 86400
+                      format: int32
                     sidecars:
                       description: More containers. They can mount the volume "data".
                       type: array

@@ -632,6 +632,12 @@ spec:
                       description: Scheduler, as in a pod.
                       type: string
                       minLength: 1
+                    terminationGracePeriodSeconds:
+                      description: How long a member may take to shut down before it is killed. The default depends on the database.
+                      type: integer
+                      minimum: 30
+                      maximum: 86400
+                      format: int32
                     sidecars:
                       description: More containers. They can mount the volume "data".
                       type: array
@@ -2079,6 +2085,12 @@ spec:
                       description: Scheduler, as in a pod.
                       type: string
                       minLength: 1
+                    terminationGracePeriodSeconds:
+                      description: How long a member may take to shut down before it is killed. The default depends on the database.
+                      type: integer
+                      minimum: 30
+                      maximum: 86400
+                      format: int32
                     sidecars:
                       description: More containers. They can mount the volume "data".
                       type: array
@@ -3467,6 +3479,12 @@ spec:
                       description: Scheduler, as in a pod.
                       type: string
                       minLength: 1
+                    terminationGracePeriodSeconds:
+                      description: How long a member may take to shut down before it is killed. The default depends on the database.
+                      type: integer
+                      minimum: 30
+                      maximum: 86400
+                      format: int32
                     sidecars:
                       description: More containers. They can mount the volume "data".
                       type: array
@@ -4547,6 +4565,12 @@ spec:
                           description: Scheduler, as in a pod.
                           type: string
                           minLength: 1
+                        terminationGracePeriodSeconds:
+                          description: How long a member may take to shut down before it is killed. The default depends on the database.
+                          type: integer
+                          minimum: 30
+                          maximum: 86400
+                          format: int32
                         sidecars:
                           description: More containers. They can mount the volume "data".
                           type: array
@@ -5112,6 +5136,12 @@ spec:
                       description: Scheduler, as in a pod.
                       type: string
                       minLength: 1
+                    terminationGracePeriodSeconds:
+                      description: How long a member may take to shut down before it is killed. The default depends on the database.
+                      type: integer
+                      minimum: 30
+                      maximum: 86400
+                      format: int32
                     sidecars:
                       description: More containers. They can mount the volume "data".
                       type: array
@@ -6260,6 +6290,12 @@ spec:
                       description: Scheduler, as in a pod.
                       type: string
                       minLength: 1
+                    terminationGracePeriodSeconds:
+                      description: How long a member may take to shut down before it is killed. The default depends on the database.
+                      type: integer
+                      minimum: 30
+                      maximum: 86400
+                      format: int32
                     sidecars:
                       description: More containers. They can mount the volume "data".
                       type: array
@@ -8094,6 +8130,12 @@ spec:
                       description: Scheduler, as in a pod.
                       type: string
                       minLength: 1
+                    terminationGracePeriodSeconds:
+                      description: How long a member may take to shut down before it is killed. The default depends on the database.
+                      type: integer
+                      minimum: 30
+                      maximum: 86400
+                      format: int32
                     sidecars:
                       description: More containers. They can mount the volume "data".
                       type: array
@@ -9357,6 +9399,12 @@ spec:
                       description: Scheduler, as in a pod.
                       type: string
                       minLength: 1
+                    terminationGracePeriodSeconds:
+                      description: How long a member may take to shut down before it is killed. The default depends on the database.
+                      type: integer
+                      minimum: 30
+                      maximum: 86400
+                      format: int32
                     sidecars:
                       description: More containers. They can mount the volume "data".
                       type: array
@@ -10736,6 +10784,12 @@ spec:
                       description: Scheduler, as in a pod.
                       type: string
                       minLength: 1
+                    terminationGracePeriodSeconds:
+                      description: How long a member may take to shut down before it is killed. The default depends on the database.
+                      type: integer
+                      minimum: 30
+                      maximum: 86400
+                      format: int32
                     sidecars:
                       description: More containers. They can mount the volume "data".
                       type: array
@@ -12059,6 +12113,12 @@ spec:
                       description: Scheduler, as in a pod.
                       type: string
                       minLength: 1
+                    terminationGracePeriodSeconds:
+                      description: How long a member may take to shut down before it is killed. The default depends on the database.
+                      type: integer
+                      minimum: 30
+                      maximum: 86400
+                      format: int32
                     sidecars:
                       description: More containers. They can mount the volume "data".
                       type: array
@@ -13677,6 +13737,12 @@ spec:
                       description: Scheduler, as in a pod.
                       type: string
                       minLength: 1
+                    terminationGracePeriodSeconds:
+                      description: How long a member may take to shut down before it is killed. The default depends on the database.
+                      type: integer
+                      minimum: 30
+                      maximum: 86400
+                      format: int32
                     sidecars:
                       description: More containers. They can mount the volume "data".
                       type: array

@@ -29,7 +29,7 @@ export function recordMove(world: World, storageMove: StoredState['storageMove']
 }
 
 /** An autoscaler may add a node meanwhile. */
-const roomMs = 3 * 60_000;
+const roomMs = 2 * 60_000;
 
 /** One reconcile creates both the PVC and its first pod. */
 const togetherMs = 5000;
