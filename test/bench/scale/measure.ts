@@ -7,6 +7,8 @@ import { dimensions } from './dimensions.ts';
 
 export interface Cost {
   ms: number;
+  /** Of this process, which is where polls and reconciles run. */
+  cpuMs: number;
   /** The peak above the heap before. It includes garbage that has left the young generation. */
   heapMib: number;
   bytes: number | undefined;
@@ -16,16 +18,18 @@ async function costOf(operation: Operation): Promise<Cost> {
   gc?.();
   const profiler = new GCProfiler();
   const [before, startMs] = [process.memoryUsage().heapUsed, performance.now()];
+  const used = process.cpuUsage();
   profiler.start();
   const bytes = await operation();
   const ms = performance.now() - startMs;
+  const { user, system } = process.cpuUsage(used);
   const peak = profiler
     .stop()
     .statistics.reduce(
       (most, { beforeGC }) => Math.max(most, beforeGC.heapStatistics.usedHeapSize),
       process.memoryUsage().heapUsed,
     );
-  return { ms, heapMib: (peak - before) / 2 ** 20, bytes };
+  return { ms, cpuMs: (user + system) / 1000, heapMib: (peak - before) / 2 ** 20, bytes };
 }
 
 const [name, count] = process.argv.slice(2);

@@ -6,13 +6,13 @@ import type { Cost } from './measure.ts';
 /** Prints a table with the cost of each operation at full size, and its ratio to that at a tenth. */
 export async function measureScale(log: (line: string) => void): Promise<void> {
   const chosen = dimensions.filter(({ name }) => RegExp(process.env['ONLY'] ?? '', 'i').test(name));
-  log('| Dimension | Operation | Time, ms | Heap, MiB | Size, KiB |\n|---|---|---|---|---|');
+  log('| Dimension | Operation | Time, ms | CPU, ms | Heap, MiB | Size, KiB |\n|---|---|---|---|---|---|');
   for (const { name, size, on, least = size / 10 } of chosen) {
     const usual = await costsOf(name, least);
     const large = usual && (await costsOf(name, size));
     let title = `${name}: ${least.toLocaleString('en')} to ${size.toLocaleString('en')}, ${on}`;
     if (!large) {
-      log(`| ${title} | failed | | | |`);
+      log(`| ${title} | failed | | | | |`);
       process.exitCode = 1;
     }
     for (const [operation, cost] of Object.entries(large ?? {})) {
@@ -22,7 +22,9 @@ export async function measureScale(log: (line: string) => void): Promise<void> {
           ? ''
           : `${Math.round(value / unit).toLocaleString('en')} (${(value / base).toFixed(1)} ×)`;
       };
-      log(`| ${title} | ${operation} | ${cell('ms')} | ${cell('heapMib')} | ${cell('bytes', 1024)} |`);
+      log(
+        `| ${title} | ${operation} | ${cell('ms')} | ${cell('cpuMs')} | ${cell('heapMib')} | ${cell('bytes', 1024)} |`,
+      );
       title = '';
     }
   }

@@ -38,7 +38,10 @@ missed='repair -full system_auth'
   if [ -e "$file" ] && [ ! -s "$file" ]; then rm -- "${file%Statistics.db}"* && missed='repair -full'; fi
 done
 
-# Nor does it start with a commit log segment that has no header. The first sync writes that, so such a segment has no synced write.
+# The other nodes keep hints for three hours.
+[ -z "$(find . -maxdepth 1 -name served -mmin +170)" ] || missed='repair -full'
+
+# Cassandra does not start with a commit log segment that has no header. The first sync writes that, so such a segment has no synced write.
 for file in commitlog/CommitLog-*.log; do
   if header=$(od -A n -v -N 16 "$file" 2>/dev/null) && [ -z "${header//[0 ]/}" ]; then rm -- "$file"; fi
 done
@@ -93,6 +96,8 @@ clean() {
   if tell cleanup && tell setinterdcstreamthroughput --entire-sstable-throughput "$2"; then echo "$*" >conf/cleaned; else sleep 20; fi
 }
 
+. libs/engines/cassandra/pod/repair.sh
+
 answers() {
   (exec 3<>"/dev/tcp/$POD_IP/9042") 2>/dev/null
 }
@@ -115,6 +120,7 @@ obey() {
     [ -n "$begun" ] || ! answers || { sync -f . && touch joined && begun=yes && sync joined .; }
     turns=$(((turns + 1) % 60))
     [ $turns != 0 ] || pair
+    [ $turns != 0 ] || [ "$missed" = 'repair -full' ] || ! answers || touch served
     [ $((turns % 5)) != 0 ] || find data -maxdepth 3 -name '*-Statistics.db' -mmin -1 -exec sync {} + 2>/dev/null
     if [ ! -e joined ] && [ $turns = 0 ] && nodetool netstats 2>/dev/null | grep -q JOINING_FAILED; then kill 1; fi
     command=$(cat /quorate/command 2>/dev/null) || command=
@@ -123,7 +129,7 @@ obey() {
       repair*)
         if ! kill -0 $repair 2>/dev/null; then
           # shellcheck disable=SC2086 # split into words on purpose
-          (if tell $command; then sleep 3600; else sleep 600; fi) &
+          (if repair_ranges $command; then sleep 3600; else sleep 600; fi) &
           repair=$!
         fi
         command=
