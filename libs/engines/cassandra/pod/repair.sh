@@ -4,7 +4,7 @@
 # Prints "START END" for each primary range of this node. The first one wraps around the ring.
 primary_ranges() {
   nodetool ring | awk -v own="$POD_IP" 'NF > 5 && $NF ~ /^-?[0-9]+$/ { token[++n] = $NF; owner[n] = $1 }
-    END { for (i = 1; i <= n; i++) if (owner[i] == own) print token[i > 1 ? i - 1 : n], token[i] }'
+    END { for (i = 1; i <= n; i++) if (owner[i] == own) print token[(i > 1 ? i - 1 : n)], token[i] }'
 }
 
 # The arguments are the command for all ranges at once. Quorate takes a repair with its -pr for the whole, so only the last has it.
