@@ -42,7 +42,7 @@ export interface Bus {
   publishEvent(parts: EventParts, event: EventEnvelope): Promise<'stored' | 'duplicate'>;
   /** Republishes an event under a separate subject. It needs a new ID. Throws as `publishEvent` does. */
   redeliverEvent(parts: EventParts, event: EventEnvelope): Promise<void>;
-  /** The latest event of every object, by subject. Includes everything published before the call. */
+  /** The latest event of every object, by subject. Includes everything published before the call. Of a deleted object it has only the identity. */
   lastEvents(kube: string): Promise<Map<string, EventEnvelope>>;
   /**
    * Handles events until the signal is aborted and running handlers have finished. Processes share a durable consumer.

@@ -235,15 +235,24 @@ export const memberNumbers = (world: World): number[] =>
 export const lastNumberOfServices = ({ services }: Pick<World, 'services'>): number =>
   Math.max(-1, ...services.map(({ lastNumber = -1 }) => lastNumber));
 
+/** Facts are never changed, and situations look up every member several times. */
+const indexes = new WeakMap<object, Map<string, unknown>>();
+
+function named<Fact extends { name: string }>(facts: Fact[], name: string): Fact | undefined {
+  const index = indexes.get(facts) ?? new Map(facts.map((fact) => [fact.name, fact]));
+  indexes.set(facts, index);
+  return index.get(name) as Fact | undefined;
+}
+
 export const podOf = (
   { pods, cluster }: Pick<World, 'pods' | 'cluster'>,
   number: number,
-): PodFact | undefined => pods.find(({ name }) => name === memberName(cluster.name, number));
+): PodFact | undefined => named(pods, memberName(cluster.name, number));
 
 export const pvcOf = (
   { claims, cluster }: Pick<World, 'claims' | 'cluster'>,
   number: number,
-): PvcFact | undefined => claims.find(({ name }) => name === memberName(cluster.name, number));
+): PvcFact | undefined => named(claims, memberName(cluster.name, number));
 
 /** The member's PVC, whether or not the pod mounts it. */
 export const pvcOfPod = (world: Pick<World, 'claims' | 'cluster'>, pod: PodFact): PvcFact | undefined =>

@@ -10,6 +10,7 @@ import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { installedImages } from '../../services/cli/toolchain/images.ts';
 import { programsNeeded } from '../../services/cli/toolchain/programs.ts';
 import { measureAge } from './age/age.ts';
+import { measureFullStreams } from './age/streams.ts';
 import { measureBackup } from './backup/backup.ts';
 import { compareWithBaseline } from './compare.ts';
 import { measureCrowd } from './crowd/crowd.ts';
@@ -41,6 +42,7 @@ import { measureScale } from './scale/scale.ts';
  * `npm run bench -- crowd` measures PostgreSQL's failover beside other clusters.
  *
  * `npm run bench -- age` shows what the operator still holds after MINUTES=120 of creating, breaking and deleting clusters.
+ * `npm run bench -- streams` shows its memory and that of NATS with full streams.
  *
  * `npm run bench -- heap` summarizes the heap of an idle worker.
  *
@@ -60,6 +62,7 @@ try {
   else if (process.argv[2] === 'scale') await measureScale(log);
   else if (process.argv[2] === 'crowd') await measureCrowd(rounds, log);
   else if (process.argv[2] === 'age') await measureAge(log);
+  else if (process.argv[2] === 'streams') await measureFullStreams(log);
   else if (process.argv[2] === 'failover') onFourNodes(['--failover']);
   else if (process.argv[2] === 'nodes')
     onFourNodes(['--chart-defaults', 'node-failures', 'standby'], {

@@ -37,6 +37,16 @@ describe('the bus', { concurrency: 4 }, () => {
       assert.equal(await other.publishEvent(parts('pod-0', 'other'), event('pod-0', 1)), 'stored');
     }));
 
+  test('lastEvents keeps little of a deleted object', () =>
+    withBus(async ({ bus }) => {
+      const { data, ...added } = event('pod', 1);
+      const large = { ...data, spec: 'x'.repeat(20_000) };
+      await bus.publishEvent(parts('pod'), { ...added, type: 'io.quorate.kube.deleted', data: large });
+      const [last] = (await bus.lastEvents('local')).values();
+      assert.equal(last?.data.metadata.uid, data.metadata.uid);
+      assert.ok(JSON.stringify(last).length < 1000);
+    }));
+
   test('lastEvents returns the last message of each subject, for the given kube only', () =>
     withBus(async ({ bus }) => {
       assert.equal((await bus.lastEvents('local')).size, 0);

@@ -120,7 +120,8 @@ export function survivalConditions(
   { members, nodes, zones }: Placement,
   isCreating: boolean,
 ): Condition[] {
-  const away = wantedNames(world).filter((member) => !servingWithout(world, []).includes(member));
+  const serving = new Set(servingWithout(world, []));
+  const away = wantedNames(world).filter((member) => !serving.has(member));
   const condition = (type: ConditionType, place: 'node' | 'zone', places: Placement['zones']): Condition => {
     if (isCreating || members.length === 0)
       return { type, status: 'Unknown', reason: 'NotServing', message: 'no member is available yet' };

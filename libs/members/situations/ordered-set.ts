@@ -31,13 +31,12 @@ export const starting: Situation = {
   decide(world) {
     const { cluster } = world;
     const numbers = wantedNumbers(world);
-    const isNext = (number: number) =>
-      numbers.filter((other) => other < number).every((other) => podOf(world, other)?.ready);
+    const next = numbers.find((number) => !podOf(world, number)?.ready);
     // Ordering applies only to new members. One with data restarts immediately, because others may depend on it.
     const returns = (number: number) => isKept(pvcOf(world, number));
     const missing = numbers
       .filter((number) => !podOf(world, number))
-      .find((number) => returns(number) || isNext(number));
+      .find((number) => returns(number) || number === next);
     if (missing === undefined) return undefined;
     const name = memberName(cluster.name, missing);
     const place = `member ${numbers.indexOf(missing) + 1} of ${numbers.length}`;
@@ -49,8 +48,10 @@ export const starting: Situation = {
 };
 
 /** The wanted members that have a pod. */
-const presentOf = (world: World): PodFact[] =>
-  world.pods.filter(({ name }) => wantedNames(world).includes(name));
+function presentOf(world: World): PodFact[] {
+  const wanted = new Set(wantedNames(world));
+  return world.pods.filter(({ name }) => wanted.has(name));
+}
 
 /** The names of those that are unavailable. */
 const silentOf = (world: World): string[] =>

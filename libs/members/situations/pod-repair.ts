@@ -193,12 +193,13 @@ const isOutdated = (world: World, pod: PodFact): boolean =>
   pod.madeFor !== null && pod.madeFor !== podMadeFor(templateOf(targetFor(world, pod), pod));
 
 function isOutdatedPvc(world: World, claim: PvcFact): boolean {
-  const template = templateOf(world, claim);
   const { name, phase, deleting, madeFor, size } = claim;
+  if (phase !== 'Pending' || deleting) return false;
+  const template = templateOf(world, claim);
   // Kubernetes rewrites a quantity: 1.5Gi comes back as 1536Mi.
   const isOfSize = isSameAmount(size ?? '', newPvcOf(world, template).size ?? '');
   const isAsAsked = madeFor === null || (madeFor === pvcMadeFor(template) && isOfSize);
-  if (phase !== 'Pending' || deleting || isAsAsked) return false;
+  if (isAsAsked) return false;
   return world.pods.every((pod) => pod.claimName !== name || isUnscheduled(pod));
 }
 

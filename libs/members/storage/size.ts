@@ -17,7 +17,8 @@ export const isBound = (claim: PvcFact): boolean => isKept(claim) && claim.phase
 
 /** The size in the spec was lowered, to less than the PVC has. */
 export function isTooLarge(world: World, claim: PvcFact): boolean {
-  const wanted = bytesOf(askedBy(templateOf(world, claim)).size);
+  const { claim: asked = world.template.claim } = world.template.groups?.own[claim.group ?? ''] ?? {};
+  const wanted = bytesOf(asked?.resources?.requests?.storage);
   return wanted > 0 && wanted < bytesOf(claim.asked?.size) && wanted < bytesOf(claim.size);
 }
 
@@ -50,8 +51,9 @@ const largestOf = (claims: PvcFact[]): PvcFact | undefined =>
 /** The size in the spec. With `storage.max`, the size that the other members have grown to. */
 export function intendedSize(world: World, template: Template): string | undefined {
   const [{ size }, { maxSize }] = [askedBy(template), template];
+  if (maxSize === undefined) return size;
   const grown = largestOf(peersOf(world, template.group).filter((each) => !isTooLarge(world, each)))?.size;
-  if (maxSize === undefined || Math.min(bytesOf(grown), bytesOf(maxSize)) <= bytesOf(size)) return size;
+  if (Math.min(bytesOf(grown), bytesOf(maxSize)) <= bytesOf(size)) return size;
   return bytesOf(grown) > bytesOf(maxSize) ? maxSize : (grown ?? size);
 }
 

@@ -1,8 +1,26 @@
-import { type Simulated, simulated } from '../../../libs/engines/testing/simulated.ts';
+import { type Simulated, type SimulatedCluster, simulated } from '../../../libs/engines/testing/simulated.ts';
+import { resourceTypes } from '../../../libs/kube/object.ts';
+import type { CreateObject } from '../../../libs/members/steps/objects.ts';
 import type { Dimension } from './dimension.ts';
 import { reconcileOnce } from './reconcile.ts';
 
 /** The most members that each CRD allows. */
+
+/** Starting them in order would take thousands of reconciles. */
+async function copyFirstMember({ until, node }: SimulatedCluster, count: number): Promise<void> {
+  const { steps } = await until('one is created', (plan) =>
+    plan.steps.some(({ step }) => step === 'createPod'),
+  );
+  const created = steps
+    .map(({ args }) => args as CreateObject)
+    .filter(({ type }) => type === 'pod' || type === 'claim');
+  for (let number = 1; number < count; number++)
+    for (const { type, object } of created)
+      await node.kube.create(
+        resourceTypes[type],
+        JSON.parse(JSON.stringify(object).replaceAll('example-0', `example-${number}`)),
+      );
+}
 
 const members = (
   name: Simulated,
@@ -15,7 +33,9 @@ const members = (
   least,
   on: 'simulator',
   async prepare(count) {
-    const { engine, node, settle, nowMs } = simulated(name, specOf(count));
+    const cluster = simulated(name, specOf(count));
+    const { engine, node, settle, nowMs } = cluster;
+    if (name === 'app') await copyFirstMember(cluster, count);
     await settle();
     const key = { engine: engine.name, namespace: 'default', name: 'example' };
     const reconcile = async () =>

@@ -57,7 +57,9 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
   const reaches = (one: Node, other: Node) =>
     one.state.peers[other.state.id]?.ip === other.process.ip && one.isSecure === other.isSecure;
   const majorOf = ({ process }: Node) => Number(/:(\d+)\./.exec(process.image)?.[1] ?? 0);
-  const isWhole = () => slots.isFull() && slots.owners().every((id) => byId(id) !== undefined);
+  /** For loops over all nodes. */
+  const upById = () => new Map(up().map((node) => [node.state.id, node]));
+  const isWhole = (living = upById()) => slots.isFull() && slots.owners().every((id) => living.has(id));
 
   const client = simulatedClient({
     slots,
@@ -90,18 +92,21 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
   }
 
   function gossip(): void {
-    for (const one of up()) {
-      for (const other of up()) {
+    const living = upById();
+    const ids = [...new Set([...living.keys(), ...up().flatMap(({ state }) => Object.keys(state.peers))])];
+    for (const one of living.values()) {
+      const { peers, forgotten } = one.state;
+      const lacks = (id: string, third = living.get(id)) => (third ? !reaches(one, third) : !peers[id]);
+      let wanted = ids.filter((id) => id !== one.state.id && (forgotten[id] ?? 0) <= ticks);
+      for (const other of living.values()) {
         if (one === other || !(reaches(one, other) || reaches(other, one))) continue;
         introduce(one, other);
         introduce(other, one);
-        for (const [id, peer] of Object.entries(other.state.peers)) {
-          const isBanned = (one.state.forgotten[id] ?? 0) > ticks;
-          if (id === one.state.id || isBanned) continue;
-          const third = byId(id);
+        wanted = wanted.filter((id) => lacks(id));
+        for (const id of wanted) {
+          const [peer, third] = [other.state.peers[id], living.get(id)];
           // For an unreachable node, it adopts the address from a peer that reaches it.
-          const isNews = third !== undefined && !reaches(one, third) && reaches(other, third);
-          if (isNews || one.state.peers[id] === undefined) one.state.peers[id] = { ...peer };
+          if (peer && (!peers[id] || (third && reaches(other, third)))) peers[id] = { ...peer };
         }
       }
     }
@@ -168,15 +173,16 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
 
   function factOf(node: Node): NodeFact {
     const { state, process } = node;
-    const peers = Object.entries(state.peers).sort();
+    const living = upById();
+    const peers = Object.entries(state.peers).sort(([a], [b]) => (a < b ? -1 : 1));
     const isReached = ([id]: [string, unknown]) => {
-      const other = byId(id);
+      const other = living.get(id);
       return other !== undefined && reaches(node, other);
     };
     return {
       id: state.id,
       version: process.image.split(':').at(-1) ?? '',
-      isWhole: isWhole(),
+      isWhole: isWhole(living),
       ...(node.isSecure && { isSecure: true as const }),
       of: state.of,
       isLinked: node.isLinked,

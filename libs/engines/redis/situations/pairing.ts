@@ -12,17 +12,31 @@ import {
 
 /** Assigns replicas to primaries so that no Kubernetes node or zone holds a whole shard. */
 
-/** Scores the pairs of members that share a node or, with less weight, a zone. Lower is better. */
-function exposureOf(world: World, members: Node[]): number {
-  const pods = members.flatMap(({ pod }) => pod ?? []);
-  const pairsIn = (places: (string | undefined)[]) =>
-    places.flatMap((place, index) => places.slice(0, index).filter((other) => other && other === place))
-      .length;
-  return (
-    1000 * pairsIn(pods.map((pod) => hostOf(world, pod))) +
-    pairsIn(pods.map((pod) => nodeOf(world, pod)?.zone))
+/** Scores the others that share a member's node or, with less weight, its zone. Lower is better. `but` is left out. */
+type Closeness = (node: Node, others: Node[], but?: Node) => number;
+
+/** Each member's place is looked up once, because a search compares every replica with every other. */
+function closenessIn(world: World): Closeness {
+  const places = new Map(
+    world.ring.nodes.map(({ pod }) => [
+      pod,
+      pod && { host: hostOf(world, pod), zone: nodeOf(world, pod)?.zone },
+    ]),
   );
+  return (node, others, but) => {
+    const { host, zone } = places.get(node.pod) ?? {};
+    let sum = 0;
+    for (const other of others) {
+      const place = other === but ? undefined : places.get(other.pod);
+      sum += (host && place?.host === host ? 1000 : 0) + (zone && place?.zone === zone ? 1 : 0);
+    }
+    return sum;
+  };
 }
+
+/** The sum over all pairs. */
+const exposureOf = (closeness: Closeness, members: Node[]): number =>
+  members.reduce((sum, node) => sum + closeness(node, members, node), 0) / 2;
 
 interface Move {
   node: Node;
@@ -31,24 +45,29 @@ interface Move {
 
 /** Finds two replicas whose swap improves the spread. The one from the more exposed shard comes first. */
 function betterSwap(
-  world: World,
+  closeness: Closeness,
   shards: Shard[],
   mayMove: (node: Node) => boolean,
 ): [Move, Move] | undefined {
-  const exposure = ({ primary, replicas }: Shard, out?: Node, into?: Node) =>
-    exposureOf(world, [primary, ...replicas.map((node) => (node === out && into ? into : node))]);
-  for (const one of shards.filter((shard) => exposure(shard) > 0).sort((a, b) => exposure(b) - exposure(a)))
-    for (const node of one.replicas.filter(mayMove))
-      for (const other of shards.filter((shard) => shard !== one))
-        for (const counterpart of other.replicas.filter(mayMove))
-          if (
-            exposure(one, node, counterpart) + exposure(other, counterpart, node) <
-            exposure(one) + exposure(other)
-          )
-            return [
-              { node, to: other },
-              { node: counterpart, to: one },
-            ];
+  const seats = shards.flatMap((shard) => {
+    const members = [shard.primary, ...shard.replicas];
+    const exposure = exposureOf(closeness, members);
+    return shard.replicas
+      .filter(mayMove)
+      .map((node) => ({ shard, members, exposure, node, now: closeness(node, members, node) }));
+  });
+  for (const one of seats.filter(({ exposure }) => exposure > 0).sort((a, b) => b.exposure - a.exposure)) {
+    const other = seats.find(
+      ({ shard, members, node, now }) =>
+        shard !== one.shard &&
+        closeness(node, one.members, one.node) + closeness(one.node, members, node) < one.now + now,
+    );
+    if (other)
+      return [
+        { node: one.node, to: other.shard },
+        { node: other.node, to: one.shard },
+      ];
+  }
   return undefined;
 }
 
@@ -58,17 +77,21 @@ export function nextPair(
   shards: Shard[],
   free: ReachableNode[],
 ): { node: ReachableNode; to: Shard } | undefined {
+  const closeness = closenessIn(world);
   const planned = shards.map(({ primary, replicas }): Shard => ({ primary, replicas: [...replicas] }));
   for (const node of free) {
-    const added = ({ primary, replicas }: Shard) =>
-      exposureOf(world, [primary, ...replicas, node]) - exposureOf(world, [primary, ...replicas]);
+    const added = ({ primary, replicas }: Shard) => closeness(node, [primary, ...replicas]);
     const [needy] = planned
       .filter((shard) => shard.replicas.length < wantedReplicas(world, shard))
       .sort((a, b) => a.replicas.length - b.replicas.length || added(a) - added(b));
     needy?.replicas.push(node);
   }
   const isFree = (node: Node) => free.some((each) => each === node);
-  for (let swap = betterSwap(world, planned, isFree); swap; swap = betterSwap(world, planned, isFree)) {
+  for (
+    let swap = betterSwap(closeness, planned, isFree);
+    swap;
+    swap = betterSwap(closeness, planned, isFree)
+  ) {
     const [one, other] = swap;
     one.to.replicas = one.to.replicas.with(one.to.replicas.indexOf(other.node), one.node);
     other.to.replicas = other.to.replicas.with(other.to.replicas.indexOf(one.node), other.node);
@@ -92,9 +115,10 @@ export const replicaMoved: RedisSituation = {
     );
     const living = from?.replicas.filter(isReachable).filter(({ pod }) => !pod.deleting) ?? [];
     if (!from || !to || living.length === 0) return undefined;
+    const closeness = closenessIn(world);
     const exposure = (node: Node) =>
-      exposureOf(world, [to.primary, ...to.replicas, node]) +
-      exposureOf(world, [from.primary, ...from.replicas.filter((each) => each !== node)]);
+      exposureOf(closeness, [to.primary, ...to.replicas, node]) +
+      exposureOf(closeness, [from.primary, ...from.replicas.filter((each) => each !== node)]);
     const [node] = living.sort((a, b) => exposure(a) - exposure(b));
     const why = `node ${node?.name}: replicating from ${to.primary.name}, because ${from.primary.name} has a surplus replica`;
     if (!node || living.some((each) => each !== node && !each.report.isLinked))
@@ -116,7 +140,8 @@ export const pairsRepaired: RedisSituation = {
       /^min-(replicas|slaves)-to-write$/.test(name),
     );
     const [move] =
-      (!needsReplicas && !world.surgeFor && betterSwap(world, world.ring.shards, isReachable)) || [];
+      (!needsReplicas && !world.surgeFor && betterSwap(closenessIn(world), world.ring.shards, isReachable)) ||
+      [];
     if (!move || !isReachable(move.node)) return undefined;
     const { node, to } = move;
     const why = `node ${node.name}: replicating from ${to.primary.name}, because it shares a Kubernetes node or zone with another member of its shard`;
@@ -135,6 +160,7 @@ export const primariesSpread: RedisSituation = {
   decide(world) {
     const { shards } = world.ring;
     const primaries = shards.map(({ primary }) => primary);
+    const closeness = closenessIn(world);
     const hasHalf = ({ pod }: Node) => {
       const sharing = primaries.filter(
         ({ pod: other }) =>
@@ -147,7 +173,7 @@ export const primariesSpread: RedisSituation = {
     };
     for (const { primary, replicas } of shards.filter((shard) => hasHalf(shard.primary))) {
       const isBetter = (node: Node) =>
-        exposureOf(world, primaries.with(primaries.indexOf(primary), node)) < exposureOf(world, primaries);
+        closeness(node, primaries, primary) < closeness(primary, primaries, primary);
       const candidate = staying(world, replicas.filter(isReachable)).find(isBetter);
       if (!candidate) continue;
       const why = `switchover from ${primary.name} to ${candidate.name}, because its Kubernetes node or zone has half of the primaries`;
