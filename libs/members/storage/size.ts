@@ -17,8 +17,7 @@ export const isBound = (claim: PvcFact): boolean => isKept(claim) && claim.phase
 
 /** The size in the spec was lowered, to less than the PVC has. */
 export function isTooLarge(world: World, claim: PvcFact): boolean {
-  const { claim: asked = world.template.claim } = world.template.groups?.own[claim.group ?? ''] ?? {};
-  const wanted = bytesOf(asked?.resources?.requests?.storage);
+  const wanted = bytesOf(askedBy(templateOf(world, claim)).size);
   return wanted > 0 && wanted < bytesOf(claim.asked?.size) && wanted < bytesOf(claim.size);
 }
 

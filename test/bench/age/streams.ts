@@ -16,9 +16,9 @@ export async function measureFullStreams(log: (line: string) => void): Promise<v
   const [nats, operator] = [stack.process('nats-server'), stack.process('operator')];
   const { signal } = new AbortController();
   const bus = await connectBus({
-    servers: stack.natsUrl,
+    url: stack.natsUrl,
     name: 'bench',
-    streams: 'as they are',
+
     log: createTestLog(),
     signal,
   });
