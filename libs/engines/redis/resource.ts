@@ -13,8 +13,8 @@ import { users } from './users.ts';
 
 /** The Redis resource: a sharded Redis Cluster, or a single primary with replicas. */
 
-/** A generous limit. Redis recommends at most about 1000 nodes. */
-export const maxMembers = 300;
+/** 100 shards with five replicas each. Redis recommends at most about 1000 nodes. */
+export const maxMembers = 600;
 
 /** With fewer primaries, losing one leaves no majority for a failover. */
 export const minShards = 3;

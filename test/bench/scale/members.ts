@@ -4,7 +4,7 @@ import type { CreateObject } from '../../../libs/members/steps/objects.ts';
 import type { Dimension } from './dimension.ts';
 import { reconcileOnce } from './reconcile.ts';
 
-/** The most members that each CRD allows. */
+/** The most members that each CRD allows. Redis allows 600, which the simulator would take very long to form. */
 
 /** Starting them in order would take thousands of reconciles. */
 async function copyFirstMember({ until, node }: SimulatedCluster, count: number): Promise<void> {
