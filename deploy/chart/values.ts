@@ -147,7 +147,7 @@ export const values = z.strictObject({
       .describe('Key in that Secret. The value needs at least 16 characters.'),
   }),
   operator: group('The single process of the size `small`.', {
-    resources: resources({ cpu: '100m', memory: '160Mi' }, { cpu: '2', memory: '768Mi' }),
+    resources: resources({ cpu: '100m', memory: '256Mi' }, { cpu: '2', memory: '768Mi' }),
   }),
   standby: group(
     'A standby operator on another node, which takes over when the main pods fail ' +
