@@ -15,6 +15,11 @@ export interface Contents<Own extends Range = Range> {
   tables(): Promise<Own[]>;
   /** Ranges of about so many items, which together cover this one on any server. */
   split?(range: Own, items: number): AsyncIterable<Own>;
+  /**
+   * For drills of an append-only log: ranges that later appends do not change, the newest first, after an empty one whose stamp shows
+   * such appends. `undefined` if the table is no such log.
+   */
+  splitLog?(table: Own): AsyncIterable<Own> | undefined;
   /** The range may be from another server. */
   checksum(range: Own): Promise<Checksum>;
   /** Runs a user's query. Resolves with whether its result is true. */
@@ -38,6 +43,8 @@ export interface Range {
   bytes?: number | undefined;
   /** It changes without a client, as by a TTL. */
   expires?: boolean | undefined;
+  /** Retention leaves it whole until then. */
+  expiresAtMs?: number | undefined;
   /** Two servers may sort its keys differently, so only a difference of the whole table counts. */
   isCollated?: boolean | undefined;
   /** Why it cannot be compared. */

@@ -5,6 +5,7 @@ import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { compare, piecesOf } from '../../libs/members/contents/compare.ts';
+import { type Known, readBefore } from '../../libs/members/contents/known.ts';
 import type { BackupAccess, OpenBackup, StoredFile } from '../../libs/reconciler/backup.ts';
 import type { Contents, Range } from '../../libs/reconciler/contents.ts';
 
@@ -66,3 +67,13 @@ export async function assertNoticed(
 export const allBytes: Buffer = Buffer.from(Array.from({ length: 256 }, (_, index) => index));
 
 export const numbers = (length: number): number[] => Array.from({ length }, (_, index) => index);
+
+/** What a drill knows of the source at a backup that `act` takes. */
+export async function knownAround(source: Contents, act: () => Promise<void>): Promise<Known> {
+  const readAfter = await readBefore(source);
+  await act();
+  return JSON.parse(JSON.stringify(await readAfter(source))) as Known;
+}
+
+export const countKnown = ({ ranges }: Known, name: string): number =>
+  ranges.reduce((sum, { range, checksum }) => sum + (range.name === name ? checksum.count : 0), 0);

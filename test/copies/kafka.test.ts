@@ -9,9 +9,19 @@ import { backupDriver } from '../../libs/engines/kafka/backup/index.ts';
 import { contentsDriver } from '../../libs/engines/kafka/contents.ts';
 import { downloads } from '../../libs/engines/kafka/local-programs.ts';
 import { knock } from '../../libs/members/client/socket.ts';
+import { checkKnown } from '../../libs/members/contents/known.ts';
 import { loopbackHosts, scriptedMember } from '../support/start-script.ts';
 import { until } from '../support/wait.ts';
-import { assertEqual, assertNoticed, differences, inMemory, routedTo } from './copying.ts';
+import {
+  assertEqual,
+  assertNoticed,
+  countKnown,
+  differences,
+  inMemory,
+  knownAround,
+  numbers,
+  routedTo,
+} from './copying.ts';
 import { installIn } from './programs.ts';
 
 const timestamp = BigInt(Date.now());
@@ -52,6 +62,8 @@ async function serve(t: TestContext, host: string, port: number) {
   t.after(() => Promise.all([admin.close(), producer.close()]));
   return {
     admin,
+    truncate: (name: string, offset: bigint) =>
+      admin.deleteRecords({ topics: [{ name, partitions: [{ partition: 0, offset }] }] }),
     send: (topic: string, key: string, value?: string, at = timestamp) =>
       producer.send({
         messages: [
@@ -79,7 +91,7 @@ async function serve(t: TestContext, host: string, port: number) {
 test('every kind of record, also with two empty header names, is restored and compared', async (t) => {
   const [from = '', to = ''] = loopbackHosts(2);
   const [old, fresh] = await Promise.all([serve(t, from, 9192), serve(t, to, 9092)]);
-  await old.admin.createTopics({ topics: ['events', 'empty'], partitions: 2 });
+  await old.admin.createTopics({ topics: ['events', 'empty', 'busy'], partitions: 2 });
   await old.admin.createTopics({
     topics: ['latest'],
     configs: [{ name: 'cleanup.policy', value: 'compact' }],
@@ -89,16 +101,44 @@ test('every kind of record, also with two empty header names, is restored and co
   for (const key of ['a', 'b']) await old.send('latest', key, '1');
 
   const foreign = { foreign: { port: 9192, username: undefined }, signal: t.signal };
-  await backupDriver.fill?.([to], await inMemory(await backupDriver.copy([from], foreign)), {
-    signal: t.signal,
+  const source = await contentsDriver.open([from], foreign);
+  const copy = await contentsDriver.open(['localhost'], { route: routedTo(to), signal: t.signal });
+  // Timestamps repeat and go back, and the restore shifts the offsets.
+  for (const n of numbers(40)) await old.send('busy', 'a', String(n), timestamp + BigInt(n - 2 * (n % 3)));
+  await old.truncate('busy', 5n);
+  const known = await knownAround(source, async () => {
+    await old.send('busy', 'a', 'before the backup');
+    await backupDriver.fill?.([to], await inMemory(await backupDriver.copy([from], foreign)), {
+      signal: t.signal,
+    });
+    await old.send('busy', 'a', 'after the backup');
   });
   assert.deepEqual(await fresh.judge('read'), written);
+
+  await t.test('a drill compares the messages of topics with retention, until they expire', async (t) => {
+    assert.deepEqual(
+      ['busy', 'events'].map((topic) => countKnown(known, `partition ${topic}-0`)),
+      [35, 45],
+    );
+    const { differences, equal, unknown } = await checkKnown(known, copy);
+    assert.deepEqual([differences, equal], [[], known.ranges.length]);
+    assert.deepEqual(
+      unknown.filter((name) => name.startsWith('partition')),
+      ['partition busy-0'],
+    );
+    await fresh.truncate('busy', 1n);
+    assert.deepEqual((await checkKnown(known, copy)).differences, [
+      'partition busy-0 has other contents in the copy',
+    ]);
+    t.mock.timers.enable({ apis: ['Date'], now: Date.now() + 7 * 86_400_000 });
+    assert.deepEqual((await checkKnown(known, copy)).differences, []);
+  });
+  await old.truncate('busy', 6n);
+  await fresh.send('busy', 'a', 'after the backup');
 
   // Compaction and retention may remove these at any time.
   for (const value of ['2', undefined, '1']) await old.send('latest', 'a', value);
   await old.send('empty', 'a', 'overdue', 1000n);
-  const source = await contentsDriver.open([from], foreign);
-  const copy = await contentsDriver.open(['localhost'], { route: routedTo(to), signal: t.signal });
   await assertEqual(source, copy);
   await assertNoticed(source, copy, 'partition latest-0', {
     change: () => fresh.send('latest', 'a', '2'),

@@ -5,9 +5,19 @@ import { connect, headers } from '@nats-io/transport-node';
 import { backupDriver } from '../../libs/engines/nats/backup/index.ts';
 import { contentsDriver } from '../../libs/engines/nats/contents.ts';
 import { ports } from '../../libs/engines/nats/rules.ts';
+import { checkKnown } from '../../libs/members/contents/known.ts';
 import { loopbackHosts, scriptedMember } from '../support/start-script.ts';
 import { until } from '../support/wait.ts';
-import { allBytes, assertEqual, differences, inMemory, numbers, routedTo } from './copying.ts';
+import {
+  allBytes,
+  assertEqual,
+  countKnown,
+  differences,
+  inMemory,
+  knownAround,
+  numbers,
+  routedTo,
+} from './copying.ts';
 
 async function serve(t: TestContext, host: string, port: number) {
   await scriptedMember(t, host).start(
@@ -75,4 +85,37 @@ test('every kind of stream is restored and compared', async (t) => {
     'stream plain has at least 1 fewer in the copy',
     'stream queue has at least 1 more in the copy',
   ]);
+});
+
+test('a drill compares the messages of busy streams, until they expire', async (t) => {
+  const [from = '', to = ''] = loopbackHosts(2);
+  const access = { signal: t.signal };
+  const [old, fresh] = [await serve(t, from, ports.client), await serve(t, to, ports.client)];
+  const kinds = { aging: { max_age: 86_400e9 }, limited: { max_msgs: 30 }, plain: {} };
+  for (const [name, config] of Object.entries({ ...kinds, quiet: kinds.aging })) {
+    await old.manager.streams.add({ name, ...config });
+    for (const n of numbers(30)) await old.streams.publish(name, String(n));
+  }
+  const write = () => Promise.all(Object.keys(kinds).map((name) => old.streams.publish(name, 'more')));
+  const known = await knownAround(await contentsDriver.open([from], access), async () => {
+    await write();
+    await backupDriver.fill?.([to], await inMemory(await backupDriver.copy([from], access)), access);
+    await write();
+  });
+  const busy = Object.keys(kinds).map((name) => `stream ${name}`);
+  assert.deepEqual(
+    [...busy, 'stream quiet'].map((name) => countKnown(known, name)),
+    [30, 21, 30, 30],
+  );
+  const copy = await contentsDriver.open([to], access);
+  const { differences, equal, unknown } = await checkKnown(known, copy);
+  assert.deepEqual([differences, equal, unknown.sort()], [[], known.ranges.length, busy]);
+
+  await fresh.manager.streams.deleteMessage('quiet', 1);
+  await fresh.manager.streams.deleteMessage('plain', 30);
+  const lost = ['plain', 'quiet'].map((name) => `stream ${name} has at least 1 fewer in the copy`);
+  assert.deepEqual((await checkKnown(known, copy)).differences, lost);
+  t.mock.timers.enable({ apis: ['Date'], now: Date.now() + 86_400_000 });
+  const late = await checkKnown(known, copy);
+  assert.deepEqual([late.differences, late.unknown.at(-1)], [lost.slice(0, 1), 'stream quiet']);
 });

@@ -22,6 +22,10 @@ interface Log extends Range {
   partition?: number;
   isCompacted?: boolean;
   retentionMs?: number | undefined;
+  /** So many consecutive messages, from the first with at least this timestamp. Unlike offsets, that holds in a restore. */
+  run?: { fromMs: number; count: number };
+  /** It has no messages. Its stamp is the end offset. */
+  isEnd?: true;
 }
 
 /** A compacted partition with more keys is read several times, for a share of them each. */
@@ -86,9 +90,78 @@ async function* positionsIn(brokers: Brokers, log: Log, oldestMs: number): Async
   }
 }
 
-function checksumAt(brokers: Brokers, log: Log): Promise<Checksum> {
+async function* runIn(
+  brokers: Brokers,
+  log: Log,
+  partition: number,
+  { fromMs, count }: NonNullable<Log['run']>,
+): AsyncGenerator<Message> {
+  const from = await brokers.whileThere(log.topic, partition, offsetAt(log.topic, partition, BigInt(fromMs)));
+  // No message is that recent.
+  if (from === -1n) return;
+  let found = 0;
+  for await (const message of messagesAt(brokers, log, partition, from)) {
+    // The offset may be that of an aborted message or a transaction marker.
+    if (found === 0 && message.timestamp < fromMs) continue;
+    yield message;
+    if (++found === count) return;
+  }
+}
+
+/** A run grows beyond its step if earlier messages have the same or a later timestamp. */
+const [maxStep, maxRun] = [16_384, 50_000];
+
+async function offsetsBelow(run: AsyncIterable<Message>, end: bigint): Promise<bigint[]> {
+  const offsets: bigint[] = [];
+  for await (const { offset } of run) {
+    if (offset >= end) break;
+    offsets.push(offset);
+  }
+  return offsets;
+}
+
+/**
+ * Retention deletes only from the start of a partition, so a run is whole until its first message expires. The newest runs are
+ * short, so that some of a quiet topic last until the drill.
+ */
+async function* runsOf(brokers: Brokers, log: Log, partition: number): AsyncGenerator<Log> {
+  const { topic, retentionMs } = log;
+  const offsetOf = (end: bigint) => brokers.atLeader(topic, partition, offsetAt(topic, partition, end));
+  const rangeOf = (fromMs: number, count: number): Log => ({
+    ...log,
+    run: { fromMs, count },
+    expires: false,
+    expiresAtMs: retentionMs === undefined ? undefined : fromMs + retentionMs,
+  });
+  const rest = { ...log, skipped: 'its timestamps do not mark a run' };
+  const first = await offsetOf(ends.first);
+  yield { ...log, expires: false, isEnd: true };
+  let end = await offsetOf(ends.last);
+  for (let step = 1; end > first; step = Math.min(4 * step, maxStep)) {
+    const from = end - BigInt(Math.min(step, Number(end - first)));
+    const { value: sample } = await messagesAt(brokers, log, partition, from).next();
+    if (!sample || sample.offset >= end) {
+      end = from;
+      continue;
+    }
+    const fromMs = Number(sample.timestamp);
+    if (fromMs < Math.max(0, oldestIn(log))) return yield rest;
+    const offsets = await offsetsBelow(runIn(brokers, log, partition, { fromMs, count: maxRun }), end);
+    if (offsets[0] === undefined) return yield rest;
+    yield rangeOf(fromMs, offsets.length);
+    if (offsets.length === maxRun) yield rest;
+    end = offsets[0];
+  }
+}
+
+async function checksumAt(brokers: Brokers, log: Log): Promise<Checksum> {
   const [{ partition }, oldestMs] = [log, oldestIn(log)];
   if (partition === undefined) return checksumOf(positionsIn(brokers, log, oldestMs));
+  if (log.isEnd) {
+    const end = await brokers.whileThere(log.topic, partition, offsetAt(log.topic, partition, ends.last));
+    return { ...(await checksumOf([])), stamp: String(end) };
+  }
+  if (log.run) return checksumOf(inOrder(runIn(brokers, log, partition, log.run), Number.NEGATIVE_INFINITY));
   const read = (): AsyncIterable<Message> => messagesAt(brokers, log, partition);
   return checksumOf(log.isCompacted ? latestOf(read, oldestMs) : inOrder(read(), oldestMs));
 }
@@ -131,6 +204,8 @@ const contentsAt = (brokers: Brokers): Contents<Log> => ({
       { name: 'users, ACLs and quotas', topic: '', skipped: 'backups do not carry them' },
     ];
   },
+  splitLog: (log) =>
+    log.partition === undefined || log.isCompacted ? undefined : runsOf(brokers, log, log.partition),
   checksum: (log) => checksumAt(brokers, log),
 });
 

@@ -20,6 +20,8 @@ interface Messages extends Range, Bounds<number> {
   stream: string;
   maxAgeMs: number;
   allowsTtl: boolean;
+  /** Only clients and `max_age` add and remove its messages. */
+  isLog?: boolean;
 }
 
 /** The headers and the data are in base64. */
@@ -97,17 +99,43 @@ async function inventoryAt(manager: JetStreamManager, dialect: string): Promise<
   return { objects, definitions: { dialect, texts } };
 }
 
+/** Otherwise messages go with the last consumer that wants them, or come from other streams or from schedules. */
+const isLog = ({ retention, mirror, sources, allow_msg_schedules }: Described['config']): boolean =>
+  retention !== RetentionPolicy.Interest && !(mirror ?? sources ?? allow_msg_schedules);
+
+const maxPiece = 2000;
+
+/** The newest pieces are small, so that some outlast the limits of a short stream. */
+async function* piecesOf(
+  client: NatsConnection,
+  manager: JetStreamManager,
+  table: Messages,
+): AsyncGenerator<Messages> {
+  const whole = { ...table, expires: false, maxAgeMs: 0 };
+  // It has no messages. Its stamp is the last sequence number.
+  yield { ...whole, from: Number.MAX_SAFE_INTEGER };
+  const { first_seq: first, last_seq: last, messages } = (await manager.streams.info(table.stream)).state;
+  const spacing = Math.max(1, Math.floor((last - first) / Math.max(1, messages)));
+  for (
+    let [to, size] = [last + 1, 1];
+    to > Math.max(first, 1);
+    size = Math.min(4 * size, maxPiece * spacing)
+  ) {
+    const from = Math.max(first, to - size);
+    const oldest = table.maxAgeMs > 0 ? await messageFrom(client, table.stream, from) : undefined;
+    yield { ...whole, from, to, expiresAtMs: oldest && Date.parse(oldest.time) + table.maxAgeMs };
+    to = from;
+  }
+}
+
 const rangeOf = ({ config, state }: Described): Messages => ({
   name: `stream ${config.name}`,
   stream: config.name,
   bytes: state.bytes,
   maxAgeMs: config.max_age / 1e6,
   allowsTtl: Boolean(config.allow_msg_ttl),
-  // Messages also go with the last consumer that wants them, and come from other streams or from schedules.
-  expires:
-    config.max_age > 0 ||
-    config.retention === RetentionPolicy.Interest ||
-    Boolean(config.mirror ?? config.sources ?? config.allow_msg_schedules),
+  isLog: isLog(config),
+  expires: config.max_age > 0 || !isLog(config),
   skipped:
     config.storage === StorageType.Memory
       ? 'backups do not carry the messages of a memory stream'
@@ -127,6 +155,7 @@ const contentsAt = (client: NatsConnection, manager: JetStreamManager): Contents
     }
     yield { ...range, from };
   },
+  splitLog: (table) => (table.isLog ? piecesOf(client, manager, table) : undefined),
   async checksum(range) {
     const end = range.to ?? (await manager.streams.info(range.stream)).state.last_seq + 1;
     return { ...(await checksumOf(messagesIn(client, range, end))), stamp: String(end) };

@@ -2,6 +2,7 @@ import { messageOf } from '../../errors/catalogue.ts';
 import type { Checksum, Contents, Inventory, Range } from '../../reconciler/contents.ts';
 import { identityOf, piecesOf, rangeSizes, smallestFirst } from './compare.ts';
 import { dataDifference, inventoryDifferences, isEqual, isUnchanged } from './differences.ts';
+import { expiryHorizonMs } from './expiry.ts';
 
 /** What a source held at a point in time, for drills. Whatever is the same before and after that point is known for it. */
 
@@ -16,13 +17,17 @@ export interface Known {
 /** Limits of each reading. A range may list its keys. */
 const [maxMs, maxCharacters] = [60_000, 16 << 20];
 
+const isLasting = ({ expires, expiresAtMs = Number.POSITIVE_INFINITY, skipped }: Range): boolean =>
+  !expires && !skipped && expiresAtMs > expiryHorizonMs();
+
 /** Reads before the point. Returns the function to call after it. Tables take turns, so a large one leaves time for the others. */
 export async function readBefore(source: Contents): Promise<(source: Contents) => Promise<Known>> {
   const [inventory, tables] = [await source.inventory(), smallestFirst(await source.tables())];
-  const isLasting = ({ expires, skipped }: Range): boolean => !expires && !skipped;
-  const unknown = new Set(tables.filter((table) => !isLasting(table)).map(({ name }) => name));
+  const unknown = new Set<string>();
   const read: (Known['ranges'][number] & { table: Range })[] = [];
   async function* rangesOf(table: Range): AsyncGenerator<Range> {
+    const log = !table.skipped && source.splitLog?.(table);
+    if (log || !isLasting(table)) return yield* log || [table];
     // The first piece is split again, or one write would leave nothing known of a small table.
     let isFirst = true;
     for await (const piece of piecesOf(source, table, rangeSizes[1])) {
@@ -30,7 +35,7 @@ export async function readBefore(source: Contents): Promise<(source: Contents) =
       isFirst = false;
     }
   }
-  const open = new Map(tables.filter(isLasting).map((table) => [table, rangesOf(table)]));
+  const open = new Map(tables.map((table) => [table, rangesOf(table)]));
   const endMs = Date.now() + maxMs;
   let characters = 0;
   while (open.size > 0)
@@ -76,7 +81,7 @@ export async function checkKnown(
     const found = await copy.checksum(range).catch(messageOf);
     if (typeof found === 'string') differences.set(name, `${name} cannot be read: ${found}`);
     else if (isEqual(checksum, found)) equal++;
-    else if (found.count > checksum.count) unsure.add(name);
+    else if (found.count > checksum.count || !isLasting(range)) unsure.add(name);
     else differences.set(name, dataDifference(name, checksum, found));
   }
   return { differences: [...differences.values()], equal, unknown: [...unsure] };
