@@ -33,10 +33,17 @@ function kubeWithRestores() {
       spec,
       metadata: { namespace, name: of, uid: of, creationTimestamp: createdAt },
     });
-  /** One reconcile of this Restore. Returns its reason. The worker dies after `steps` steps. */
-  async function pass(of: string, steps = Number.POSITIVE_INFINITY): Promise<string> {
-    const terminated = { exitCode: 0, message: '{"isWhole":true}', finishedAt: new Date(0).toISOString() };
-    const status = { phase: 'Succeeded', containerStatuses: [{ name: 'backup', state: { terminated } }] };
+  /** One reconcile of this Restore. Returns its reason. The worker dies after `steps` steps. Pods end with `failure`, if any. */
+  async function pass(of: string, steps = Number.POSITIVE_INFINITY, failure?: object): Promise<string> {
+    const terminated = {
+      exitCode: failure ? 1 : 0,
+      message: JSON.stringify(failure ?? { isWhole: true }),
+      finishedAt: new Date(0).toISOString(),
+    };
+    const status = {
+      phase: failure ? 'Failed' : 'Succeeded',
+      containerStatuses: [{ name: 'backup', state: { terminated } }],
+    };
     for (const pod of kube.kept(resourceTypes.pod)) pod['status'] = status;
     const key = { engine: engine.name, namespace, name: of };
     const found = await kube.get(restoreType, namespace, of);
@@ -104,6 +111,21 @@ test('a recreated Restore does not run again, and a rejected one continues once 
   kube.put(restoreType, { ...refused, metadata: again, spec: { from, cluster: { name, replace: true } } });
   assert.equal(await pass('back'), 'Complete');
   assert.deepEqual(annotations(), restored);
+});
+
+test("a failed Restore's pod does not block the next Restore of that backup", async () => {
+  const { kube, put, pass } = kubeWithRestores();
+  kube.put(type, { apiVersion: 'x/v1', kind: resource.kind, metadata: { namespace, name }, spec: {} });
+  const from = { kind: resource.kind, to: { claim: { name: 'backups' } }, location: 'of/it' };
+  const wrongKey = { code: 'BACKUP_DAMAGED', message: 'the key does not fit', retryable: false };
+  put('first', { from, cluster: { name, replace: true } });
+  for (const reason of ['Verifying', 'BackupUnfit', 'BackupUnfit'])
+    assert.equal(await pass('first', undefined, wrongKey), reason);
+  put('second', { from, cluster: { name, replace: true } });
+  assert.equal(await pass('second'), 'Verifying');
+  // It must leave the new pod of the same name alone.
+  assert.equal(await pass('first'), 'BackupUnfit');
+  assert.equal(await pass('second'), 'Replacing');
 });
 
 test('the verification of a PITR gets the volume size', async () => {
