@@ -1,10 +1,15 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { test } from 'node:test';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { type TestContext, test } from 'node:test';
 import { backupDriver } from '../../libs/engines/etcd/backup/index.ts';
 import { connectEtcd } from '../../libs/engines/etcd/client/client.ts';
 import { contentsDriver } from '../../libs/engines/etcd/contents.ts';
 import { dataIn, restoredIn, snapshotName } from '../../libs/engines/etcd/names.ts';
+import { folders, jobVariable } from '../../libs/members/backup/job.ts';
+import type { OpenBackup } from '../../libs/reconciler/backup.ts';
+import { compareWithSource } from '../../services/backup/comparisons.ts';
+import { sourceAccess } from '../../services/backup/environment.ts';
 import { startEtcdProcesses } from '../support/etcd.ts';
 import { loopbackHosts, scriptedMember } from '../support/start-script.ts';
 import { until } from '../support/wait.ts';
@@ -20,6 +25,24 @@ const etcdctl =
         maxBuffer: 1 << 24,
       }),
     );
+
+async function startFrom(t: TestContext, host: string, backup: OpenBackup): Promise<void> {
+  const member = scriptedMember(t, host);
+  await saveIn(member.folder, backup);
+  await etcdctl(`${host}:2379`)(
+    `snapshot restore ${member.folder}/backup/${snapshotName} --data-dir ${restoredIn(member.folder)}`,
+  );
+  await backupDriver.settle?.(member.folder);
+  execFileSync('chmod', ['-R', 'a+rwX', member.folder]);
+  const urls = ['--listen-client-urls', '--advertise-client-urls'].map(
+    (flag) => `${flag}=http://${host}:2379`,
+  );
+  await member.start(
+    'exec etcd "$@"',
+    ['--data-dir', dataIn(member.folder), `--listen-peer-urls=http://${host}:2380`, ...urls],
+    {},
+  );
+}
 
 test('keys, leases, users and roles are restored and compared', async (t) => {
   const cluster = await startEtcdProcesses({ count: 3 });
@@ -47,21 +70,7 @@ test('keys, leases, users and roles are restored and compared', async (t) => {
   await client.enableAuthentication('of root', 'of members');
 
   const access = { password: 'of members', signal: t.signal };
-  const member = scriptedMember(t, host);
-  await saveIn(member.folder, await backupDriver.copy(cluster.endpoints(), access));
-  await fresh(
-    `snapshot restore ${member.folder}/backup/${snapshotName} --data-dir ${restoredIn(member.folder)}`,
-  );
-  await backupDriver.settle?.(member.folder);
-  execFileSync('chmod', ['-R', 'a+rwX', member.folder]);
-  const urls = ['--listen-client-urls', '--advertise-client-urls'].map(
-    (flag) => `${flag}=http://${host}:2379`,
-  );
-  await member.start(
-    'exec etcd "$@"',
-    ['--data-dir', dataIn(member.folder), `--listen-peer-urls=http://${host}:2380`, ...urls],
-    {},
-  );
+  await startFrom(t, host, await backupDriver.copy(cluster.endpoints(), access));
   assert.deepEqual(await until('it serves', () => dump(fresh).catch(() => false)), expected);
 
   const route = async (endpoint: string) => ({
@@ -87,4 +96,36 @@ test('keys, leases, users and roles are restored and compared', async (t) => {
   });
   await fresh('role grant-permission reader readwrite a z');
   assert.partialDeepStrictEqual(await differences(source, copy), ['role reader is different in the copy']);
+});
+
+test('an etcd with its own authentication is copied once, keeps it, and is compared', async (t) => {
+  const cluster = await startEtcdProcesses({ count: 1 });
+  t.after(() => cluster.stop());
+  const [[endpoint = ''], [host = '']] = [cluster.endpoints(), loopbackHosts(1)];
+  const [old, fresh] = [etcdctl(endpoint), etcdctl(`${host}:2379`)];
+  for (const words of [
+    'put a 1',
+    'user add root:secret',
+    'user add mover:moves',
+    'role add root',
+    'user grant-role root root',
+    'user grant-role mover root',
+    'auth enable',
+  ])
+    await old(words);
+  // What the pods get.
+  const source = { host: endpoint.split(':')[0] ?? '', port: Number(endpoint.split(':')[1]), tls: false };
+  const { folder } = scriptedMember(t, host);
+  Object.assign(folders, { source: `${folder}/source`, password: `${folder}/password` });
+  for (const each of [folders.source, folders.password]) mkdirSync(each);
+  writeFileSync(`${folders.source}/username`, 'mover');
+  writeFileSync(`${folders.source}/password`, 'moves');
+  process.env[jobVariable] = JSON.stringify({ engine: 'etcd', hosts: [host], port: 2379, source });
+
+  await startFrom(t, host, await backupDriver.copy([source.host], sourceAccess(source, t.signal)));
+  await until('it serves', () => fresh('--user root:secret get a').catch(() => false));
+  await assert.rejects(fresh('get a'), /user name is empty/);
+  assert.equal((await compareWithSource(t.signal)).checked, '1 objects, and the contents of 1');
+  await fresh('--user root:secret put a 2');
+  await assert.rejects(compareWithSource(t.signal), /the key space has other contents/);
 });

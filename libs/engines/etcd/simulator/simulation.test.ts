@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { resourceTypes } from '../../../kube/object.ts';
+import { stateAnnotation } from '../../../members/state.ts';
 import type { Observed } from '../../../reconciler/contract.ts';
 import { type Forecast, forecast, spareOf } from '../../../reconciler/forecast.ts';
 import type { EtcdFacts } from '../facts.ts';
 import { engine as etcd } from '../index.ts';
-import type { EtcdSpec } from '../resource.ts';
+import { type EtcdSpec, etcdResourceType } from '../resource.ts';
 import { clusterOf } from '../testing/cluster.ts';
 
 /** Forecasts an edit of the observed cluster. */
@@ -118,4 +119,34 @@ test('unreadable facts allow no forecast', async () => {
   const { facts, ...rest } = await observe();
   const pods = { ok: false as const, error: 'x' };
   assert.equal(await forecast(etcd, { ...rest, facts: { ...facts, pods } }), undefined);
+});
+
+const copied = { source: { host: 'legacy' }, backup: { to: { claim: { name: 'backups' } } } };
+
+test('the forecast of a one-time copy ends at the pod that reads the source', async () => {
+  const found = await simulateEdit(await (await clusterOf(copied, 0)).observe());
+  assert.match(stepsOf(found).join(), /^createPod example-find-\w+$/);
+  assert.deepEqual([found.end, found.reason], ['rests', 'FindingInitialData']);
+});
+
+test('a forecast does not assume that a one-time copy is equal, and removing spec.source accepts it', async () => {
+  const { node, observe } = await clusterOf();
+  const resource = node.kube.kept(etcdResourceType)[0] ?? assert.fail();
+  const { annotations = {} } = resource.metadata;
+  annotations[stateAnnotation] = JSON.stringify({
+    ...JSON.parse(annotations[stateAnnotation] ?? ''),
+    copyCheck: 'due',
+  });
+  Object.assign(resource['spec'] as object, copied);
+  const outcomeOf = ({ reason, status }: Forecast) => [
+    reason,
+    status?.conditions.find(({ type }) => type === 'Available')?.status,
+  ];
+  const pending = await simulateEdit(await observe());
+  assert.match(stepsOf(pending).join(), /^createPod example-compare-\w+$/);
+  assert.deepEqual(outcomeOf(pending), ['ComparingCopy', 'False']);
+  assert.deepEqual(outcomeOf(await simulateEdit(await observe(), { source: undefined })), [
+    'Healthy',
+    'True',
+  ]);
 });
