@@ -59,7 +59,7 @@ test("source.tlsMode applies to queries and to replication, when the source's ce
       await assert.rejects(write(link, ''), refusal);
       assert.match(await until('the relay fails', () => relay.error), refusal);
     } else {
-      await write(link, mode);
+      await write(link, String(mode));
       await until('it replicates', async () => (await member.get('mode').catch(() => '')) === mode);
     }
   }
