@@ -11,8 +11,9 @@ import { bound, endChild } from './child.ts';
 const isRoot = process.getuid?.() === 0;
 const fsGroup = 54_320;
 
-/** A uid that has no passwd entry, and no capabilities. */
-const asPod = isRoot ? ['setpriv', '--reuid=54321', `--regid=${fsGroup}`, '--clear-groups', '--'] : [];
+/** Without capabilities. */
+const asPod = (uid: number): string[] =>
+  isRoot ? ['setpriv', `--reuid=${uid}`, `--regid=${fsGroup}`, '--clear-groups', '--'] : [];
 
 /** Members use fixed ports, so each gets an address of its own. */
 export function loopbackHosts(count: number): string[] {
@@ -30,7 +31,8 @@ export interface ScriptedMember {
   output(): string;
 }
 
-export function scriptedMember(t: TestContext, host: string): ScriptedMember {
+/** The default uid has no passwd entry. */
+export function scriptedMember(t: TestContext, host: string, uid = 54_321): ScriptedMember {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-member-'));
   if (isRoot) chownSync(folder, 0, fsGroup);
   chmodSync(folder, 0o2775);
@@ -48,7 +50,7 @@ export function scriptedMember(t: TestContext, host: string): ScriptedMember {
     async start(script, args, variables) {
       await endChild(child, 'SIGTERM');
       const text = script.replaceAll(/\/data\b/g, folder).replaceAll('0.0.0.0', host);
-      const [program = '', ...rest] = [...asPod, ...bound, 'sh', '-c', text, 'member', ...args];
+      const [program = '', ...rest] = [...asPod(uid), ...bound, 'sh', '-c', text, 'member', ...args];
       child = spawn(program, rest, { env: { PATH: `${process.env['PATH']}:/usr/sbin`, ...variables } });
       for (const stream of [child.stdout, child.stderr])
         stream?.on('data', (text: Buffer) => {
