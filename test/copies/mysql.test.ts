@@ -2,6 +2,7 @@ import './mysql/programs.ts';
 import assert from 'node:assert/strict';
 import { appendFileSync, cpSync, createWriteStream, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { test } from 'node:test';
 import { log } from '../../libs/engines/mysql/backup/binlog.ts';
@@ -123,6 +124,52 @@ test('backups', async (t) => {
       await assertEqual(await witnessAt(gtids), restored, t.signal);
     });
   t.diagnostic(`${workload.accepted} statements were accepted`);
+});
+
+test('a dump that overlaps another backup stalls no write, also while DDL waits', async (t) => {
+  const source = await primaryFor(t);
+  await source.sql(
+    'CREATE DATABASE shop',
+    'CREATE TABLE shop.big (id SERIAL PRIMARY KEY, text LONGTEXT)',
+    ...Array<string>(60).fill("INSERT INTO shop.big (text) VALUES (REPEAT('x', 1e6))"),
+  );
+  const sessions = async (condition: string): Promise<number> =>
+    Number(await source.sql(`SELECT COUNT(*) FROM information_schema.processlist WHERE ${condition}`));
+  const waiting = "state REGEXP '^(User lock|Waiting for (table flush|global read lock))'";
+  const write = () => source.sql('SET lock_wait_timeout = 30', "INSERT INTO shop.big (text) VALUES ('')");
+  const open = async (way: 'copy' | 'copyFiles', signal: AbortSignal) =>
+    (await backupDriver[way]?.([source.host], { password, signal }))?.parts[0]?.open() ?? assert.fail();
+  async function waitingDdl(name: string): Promise<{ done: Promise<string> }> {
+    const done = source.sql(`CREATE TABLE shop.${name} (id INT PRIMARY KEY)`);
+    await until('the DDL waits', () => sessions("state = 'Waiting for backup lock'").then(Boolean));
+    return { done };
+  }
+
+  for (const way of ['copy', 'copyFiles'] as const)
+    await t.test(`it waits for a ${way === 'copy' ? 'dump' : 'clone'}`, async ({ signal }) => {
+      // It stops in the middle, as with a slow destination.
+      const first = (await open(way, signal))[Symbol.asyncIterator]();
+      for (let bytes = 0; bytes < 10e6; ) bytes += (await first.next()).value.length;
+      const ddl = await waitingDdl(way);
+      const second = text(await open('copy', signal));
+      await until('the second waits', () => sessions(waiting).then(Boolean));
+      await write();
+      await Array.fromAsync(first);
+      assert.match((await second).slice(-100), /Dump completed/);
+      await ddl.done;
+    });
+
+  await t.test("it gives up behind another tool's backup lock", async (t) => {
+    const tool = await source.connect();
+    t.after(() => tool.destroy());
+    await tool.query('LOCK INSTANCE FOR BACKUP');
+    const ddl = await waitingDdl('other');
+    const failed = assert.rejects(text(await open('copy', t.signal)), /Lock wait timeout/);
+    await until('the dump waits', () => sessions(waiting).then(Boolean));
+    await Promise.all([write(), failed]);
+    await tool.query('UNLOCK INSTANCE');
+    await ddl.done;
+  });
 });
 
 test('a migration equals its source', async (t) => {

@@ -53,6 +53,6 @@ export async function* outputOf(
   } finally {
     running.kill();
     input?.destroy();
-    await rm(settingsFile);
+    await rm(settingsFile, { force: true });
   }
 }

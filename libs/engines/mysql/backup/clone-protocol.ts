@@ -1,8 +1,10 @@
+import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { byteReader } from '../../../members/backup/byte-reader.ts';
 import type { BackupAccess } from '../../../reconciler/backup.ts';
 import { openSession, sessionWith } from '../client/session.ts';
+import { awaitOtherBackups } from './lock.ts';
 
 /**
  * The recipient's side of the clone plugin's protocol, with one task. The donor sends descriptors, which are InnoDB's
@@ -28,12 +30,12 @@ function uint32(value: number): Buffer {
   return bytes;
 }
 
-/** Opens a connection that is logged in. */
-export type Donor = () => Promise<{ socket: Duplex; close(): void }>;
+/** Opens a connection that is logged in, and has run this statement. */
+export type Donor = (statement?: string) => Promise<{ socket: Duplex; close(): void }>;
 
 export const donorAt =
   (host: string, { password, signal }: BackupAccess): Donor =>
-  async () => {
+  async (statement) => {
     const session = await openSession(sessionWith({ host, password }));
     // A lost connection also fails the next read.
     session.on('error', () => undefined);
@@ -45,6 +47,7 @@ export const donorAt =
     };
     signal.addEventListener('abort', close);
     await session.query(`SET SESSION net_write_timeout = ${writeTimeoutSeconds}`);
+    if (statement) await Promise.race([session.query(statement), once(socket, 'close')]);
     // The driver would refuse these packets, whose sequence numbers all are 0.
     return { socket: socket.removeAllListeners('data'), close };
   };
@@ -103,7 +106,7 @@ async function acknowledge(donor: Donor, locator: Buffer, state: Buffer): Promis
 
 /** Ends only once the donor has reported success. */
 export async function* cloneOf(donor: Donor): AsyncGenerator<CloneMessage> {
-  const { request, ask, close } = await connect(donor);
+  const { request, ask, close } = await connect(() => donor(awaitOtherBackups));
   try {
     const greeting = await ask(commands.init, uint32(protocolVersion), uint32(lockTimeoutSeconds));
     const locator = greeting.find(([type]) => type === responses.locators)?.subarray(5);

@@ -9,6 +9,7 @@ import { loadingProgram } from '../compat/restore.ts';
 import { mysqlError } from '../errors.ts';
 import { clientPort, membersUser } from '../pod/start.ts';
 import { unlistedOf } from '../unlisted.ts';
+import { awaitOtherBackups } from './lock.ts';
 
 /** Dumps with mysqldump and loads with the mysql client. */
 
@@ -44,13 +45,15 @@ export async function* withoutStraySemicolons(blocks: AsyncIterable<Uint8Array>)
   yield rest;
 }
 
+const first = (statement: string): string => `--init-command-add=${statement}`;
+
 const dump = (host: string, access: BackupAccess, args: string[]): Readable =>
   Readable.from(
     withoutStraySemicolons(
       run(
         dumpingProgram,
         host,
-        ['--single-transaction', '--routines', '--triggers', '--hex-blob', ...args],
+        ['--single-transaction', '--routines', '--triggers', '--hex-blob', first(awaitOtherBackups), ...args],
         access,
       ),
     ),
@@ -61,9 +64,14 @@ const dump = (host: string, access: BackupAccess, args: string[]): Readable =>
  * A snapshot does not cover the schema, so DDL would fail the dump or make it differ from its GTID set. The backup lock comes
  * last, because DDL that waits for it would block mysqldump's read lock. mysqldump releases only the read lock.
  */
-const blockingDdl = ['FLUSH LOCAL TABLES', 'FLUSH TABLES WITH READ LOCK', 'LOCK INSTANCE FOR BACKUP'].map(
-  (statement) => `--init-command-add=${statement}`,
-);
+const blockingDdl = [
+  'FLUSH LOCAL TABLES',
+  // Writes queue behind the read lock while it waits.
+  'SET SESSION lock_wait_timeout = 10',
+  'FLUSH TABLES WITH READ LOCK',
+  'LOCK INSTANCE FOR BACKUP',
+  'SET SESSION lock_wait_timeout = DEFAULT',
+].map(first);
 
 /**
  * Includes the users and the GTID set, so members that join a restored server copy all of it too. With --source-data,
