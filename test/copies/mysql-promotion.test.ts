@@ -117,6 +117,7 @@ test('a migration', async (t) => {
       /setting time_zone: "UTC"/,
       /FLOAT in shop.odd/,
       /JSON in shop.odd/,
+      /AUTO_INCREMENT counters/,
       /here: grant of UPDATE on shop.odd.gone to clerk@%,/,
     ])
       assert.match(String(skipped), named);
@@ -126,6 +127,10 @@ test('a migration', async (t) => {
       await member.sql('SELECT character_set_client, status FROM information_schema.events'),
       'latin1,ENABLED',
     );
+    // Equal rows are enough: the counter cannot be set below them.
+    await tamper(member, 'ALTER TABLE shop.odd AUTO_INCREMENT = 1');
+    const [, next] = /AUTO_INCREMENT=(\d+)/.exec(await member.sql('SHOW CREATE TABLE shop.odd')) ?? [];
+    assert.ok(Number(next) > Number(await source.sql('SELECT MAX(id) FROM shop.odd')));
     assert.match((await follower.order('CleaningUp')).warning ?? '', /^accounts are locked .*clerk@%/);
   });
 

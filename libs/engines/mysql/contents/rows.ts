@@ -32,6 +32,13 @@ const inexact: Record<string, string> = {
   json: 'SQL types, numbers with a fraction, and all but the size of a document above 32 KiB',
 };
 
+/** A rollback raises a counter on one server only. InnoDB keeps each above its table's rows, and those are compared. */
+const counters: Rows = {
+  name: 'AUTO_INCREMENT counters',
+  skipped: "each is above its table's rows, but may be below the source's",
+  ...{ table: '', created: '', columns: [], key: [] },
+};
+
 export async function tablesAt({ ask }: Session): Promise<Rows[]> {
   const byTable = async <Row extends object>(fields: string, view: string, rest: string) =>
     Map.groupBy(
@@ -43,8 +50,8 @@ export async function tablesAt({ ask }: Session): Promise<Rows[]> {
     );
   // Cached sizes can be a day old.
   await ask('SET SESSION information_schema_stats_expiry = 0');
-  const tables = await byTable<{ bytes: number; created: string }>(
-    'data_length AS bytes, CAST(create_time AS CHAR) AS created',
+  const tables = await byTable<{ bytes: number; created: string; counter: unknown }>(
+    'data_length AS bytes, CAST(create_time AS CHAR) AS created, auto_increment AS counter',
     'tables',
     "table_type = 'BASE TABLE'",
   );
@@ -58,7 +65,8 @@ export async function tablesAt({ ask }: Session): Promise<Rows[]> {
     'statistics',
     "index_name = 'PRIMARY' ORDER BY seq_in_index",
   );
-  return [...tables.values()].flat().flatMap(({ db, tab, bytes, created }): Rows[] => {
+  const all = [...tables.values()].flat();
+  const ranges = all.flatMap(({ db, tab, bytes, created }): Rows[] => {
     const table = quoted(db, tab);
     const columns = (stored.get(table) ?? []).map(({ name, type, collation }) => ({
       name,
@@ -78,6 +86,7 @@ export async function tablesAt({ ask }: Session): Promise<Rows[]> {
       }));
     return [{ name: `table ${db}.${tab}`, bytes: Number(bytes), table, created, columns, key }, ...rests];
   });
+  return all.some(({ counter }) => counter !== null) ? [...ranges, counters] : ranges;
 }
 
 interface KeyPart {
