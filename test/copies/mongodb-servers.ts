@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -69,15 +70,32 @@ export async function startSet(t: TestContext, folders: string[]): Promise<Repli
   return { hosts, folders, client, access: { password, signal: t.signal } };
 }
 
+function runRestore(folder: string, prelude = ''): Promise<unknown> {
+  const script = `trap 'mongod --dbpath $data --shutdown >/dev/null 2>&1 || true' EXIT\n${prelude}\n${restore.replaceAll(dataFolder, folder)}`;
+  return promisify(execFile)('sh', ['-c', script, 'restore'], { env: { PATH } });
+}
+
 /** Starts a member from the backup in this folder, by the members' restore script. A second run is as after a crash. */
 export async function restored(t: TestContext, folder: string, runs = 1): Promise<ReplicaSet> {
-  const script = `trap 'mongod --dbpath $data --shutdown >/dev/null 2>&1 || true' EXIT\n${restore.replaceAll(dataFolder, folder)}`;
   for (const _run of Array(runs))
-    await promisify(execFile)('sh', ['-c', script, 'restore'], { env: { PATH } }).catch(
-      ({ stdout, stderr }) => {
-        throw new Error(`the restore failed: ${stdout}${stderr}`);
-      },
-    );
+    await runRestore(folder).catch(({ stdout, stderr }) => {
+      throw new Error(`the restore failed: ${stdout}${stderr}`);
+    });
   await backupDriver.settle?.(folder);
   return startSet(t, [folder]);
+}
+
+/** Runs the restore script until just before the end of an archived file, another one each time, and kills its server. */
+export async function interruptReplay(folder: string): Promise<void> {
+  const interrupted = `mongorestore() {
+    [ "$5" = --oplogFile ] && mkdir "cut-$(basename "$file")" || { command mongorestore "$@"; return; }
+    head -c -1 "$6" >restored/cut.bson
+    command mongorestore "$1" "$2" "$3" "$4" "$5" restored/cut.bson "$7" "$8"
+    send backup/log/fsync
+    kill -9 "$(cat $data/mongod.lock)"
+    flock $data/mongod.lock true
+    trap - EXIT
+    exit 137
+  }`;
+  await assert.rejects(runRestore(folder, interrupted), { code: 137 });
 }

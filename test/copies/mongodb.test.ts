@@ -13,7 +13,7 @@ import type { OpenBackup } from '../../libs/reconciler/backup.ts';
 import { drawCommand, dumpOf, everyType } from '../explore/workloads/mongodb.ts';
 import { createRandom } from '../support/random.ts';
 import { assertEqual, assertNoticed, differences, numbers, routedTo, saveIn } from './copying.ts';
-import { newFolder, type ReplicaSet, restored, startSet } from './mongodb-servers.ts';
+import { interruptReplay, newFolder, type ReplicaSet, restored, startSet } from './mongodb-servers.ts';
 
 const first = Number(process.env['SEED'] ?? randomInt(1e9));
 const seeds = numbers(Number(process.env['SEEDS'] ?? 3)).map((each) => first + each);
@@ -90,6 +90,32 @@ test('every type, and a role that was granted to app by hand, is copied with the
 
   await db.createIndex('notes', { text: 'text' }, { expireAfterSeconds: 9000 });
   await assert.rejects(backupDriver.copy(old.hosts, foreign), /a text index with a TTL: app.notes/);
+});
+
+test('a dump restores every type of _id that a clustered collection got meanwhile', async (t) => {
+  const old = await startSet(t, [newFolder()]);
+  const [db, folder] = [old.client.db('app'), newFolder()];
+  for (const create of ['single', 'batch', 'transaction'])
+    await db.command({ create, clusteredIndex: { key: { _id: 1 }, unique: true } });
+  const backup = await backupDriver.copy(old.hosts, old.access);
+  const documents = everyType
+    .filter((each) => !Array.isArray(each) && !(each instanceof BSONRegExp))
+    .map((_id) => ({ _id }));
+  for (const each of documents) await db.command({ insert: 'single', documents: [each] });
+  await db.command({ insert: 'batch', documents });
+  await using session = old.client.startSession();
+  await session.withTransaction(async () => {
+    // It takes two oplog entries.
+    for (const each of documents)
+      await db.command(
+        { insert: 'transaction', documents: [{ ...each, text: 'x'.repeat(600_000) }] },
+        { session },
+      );
+  });
+  await saveIn(folder, backup);
+  const found = await dumpOf((await restored(t, folder)).client, 'app');
+  assert.equal(found, await dumpOf(old.client, 'app'));
+  assert.equal(found.match(/ document /g)?.length, 3 * documents.length);
 });
 
 /** Runs so many more commands of each seed, each in its own database. */
@@ -198,13 +224,22 @@ test('PITR from a dump across random commands is equal', async (t) => {
   await assertRestores(t, folder, expected);
 });
 
-test('a physical backup during random commands is equal, and so is PITR from it', async (t) => {
+test('a physical backup during random commands is equal, and so is an interrupted PITR from it', async (t) => {
   const old = await startSet(t, numbers(5).map(newFolder));
   const [work, folder, later] = [workloadOn(old, 'physical'), newFolder(), newFolder()];
+  const seats = old.client.db('app').collection('seats');
+  await seats.createIndex({ seat: 1 }, { unique: true });
   await work(40);
   const expected = await linesAt(old);
   const backup =
     (await backupDriver.volume?.copy(old.hosts[4] ?? '', old.folders[4] ?? '', old.access)) ?? assert.fail();
+  // A second replay of these would violate the index.
+  await seats.insertOne({ seat: 1 });
+  await seats.deleteOne({ seat: 1 });
+  await seats.insertOne({ seat: 1 });
+  // The replay is interrupted before its temporary collection is renamed.
+  await seats.aggregate([{ $out: 'sold' }]).toArray();
+  await seats.insertOne({ seat: 2 });
   // An index build waits for the locked member.
   await Promise.all([work(30), saveIn(folder, backup).finally(backup.close)]);
   execFileSync('tar', ['-xf', 'db.tar', '--one-top-level'], { cwd: join(folder, 'backup') });
@@ -212,7 +247,15 @@ test('a physical backup during random commands is equal, and so is PITR from it'
   execFileSync('cp', ['-r', folder, later]);
   await assertRestores(t, folder, expected, 2);
   await addLog(old, later, backup, Date.now());
-  const copy = await assertRestores(t, later, await linesAt(old));
+  for (const _file of numbers(2)) await interruptReplay(later);
+  const copy = await assertRestores(t, later, await linesAt(old), 2);
+  assert.deepEqual(
+    await copy.client
+      .db('admin')
+      .listCollections({ name: /quorate/ })
+      .toArray(),
+    [],
+  );
   assert.deepEqual(
     (await contentsDriver.replicaSets?.(old.hosts.toReversed(), old.access))?.[0]?.[0],
     old.hosts[0],

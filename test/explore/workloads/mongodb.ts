@@ -57,16 +57,13 @@ export const everyType: unknown[] = [
   ],
 ];
 
-/** mongod 8.0 cannot replay an insert onto itself if a clustered collection has a fraction or infinity as `_id`. */
-const ids = everyType.map((each) => (each instanceof Double || each instanceof Decimal128 ? 41 : each));
-
 export function drawCommand(random: Random, database: string): { db: string; command: Document } {
   const { below, pick } = random;
   const [name, other, field, index] = [pick(collections), pick(collections), pick(fields), pick(indexes)];
   const [user, role, value] = [pick(users), pick(roles), pick(everyType)];
   const document = (): Map<string, unknown> =>
     new Map([
-      ['_id', below(4) ? below(40) : pick(ids)],
+      ['_id', below(4) ? below(40) : pick(everyType)],
       ['at', new Date(1.7e12 + below(1e7))],
       ['n', below(99)],
       [pick(fields), pick(everyType)],

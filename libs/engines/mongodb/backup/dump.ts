@@ -8,7 +8,7 @@ import { digest } from '../../../reconciler/digest.ts';
 import { tlsOptions } from '../client/client.ts';
 import { driver } from '../client/driver.ts';
 import { mongoError } from '../errors.ts';
-import { accountsMark, entriesBefore, entryOf } from './entries.ts';
+import { accountsMark, deletionOf, entriesBefore, entryOf, trackTransactions } from './entries.ts';
 import { jsonFieldsOf, objectJson } from './extended-json.ts';
 
 /**
@@ -188,6 +188,7 @@ export async function dumpOf(
         each.db('admin').collection(collection).aggregate(pipeline, { raw: true }),
       ),
     );
+    const listed = new Map<string, Document>();
     for (const name of ['admin', ...names]) {
       for (const raw of await rawOf(client.db(name).listCollections({}, { raw: true }))) {
         const { name: collection, type, options } = driver().BSON.deserialize(raw, { bsonRegExp: true });
@@ -200,6 +201,7 @@ export async function dumpOf(
               ? []
               : await rawOf(client.db(name).collection(collection).listIndexes({ raw: true }));
           refuseUnrestorable(name, collection, options, indexes);
+          listed.set(`${name}.${collection}`, options);
           parts.push(text(`${stemOf(name, collection)}.metadata.json`, metadataOf(collection, raw, indexes)));
         }
         if (type === 'collection')
@@ -210,7 +212,7 @@ export async function dumpOf(
           );
       }
     }
-    parts.push(part(oplogName, (each) => oplogSince(each, begin)));
+    parts.push(part(oplogName, (each) => oplogSince(each, begin, listed)));
     return { version: String(version), parts, logFile: logFileAt(begin) };
   } catch (error) {
     signal.throwIfAborted();
@@ -278,7 +280,12 @@ async function oplogStartOf(client: MongoClient): Promise<Timestamp> {
   return begin;
 }
 
-async function* oplogSince(client: MongoClient, begin: Timestamp): AsyncGenerator<unknown> {
+/** `listed`: the options of each dumped collection. */
+async function* oplogSince(
+  client: MongoClient,
+  begin: Timestamp,
+  listed: Map<string, Document>,
+): AsyncGenerator<unknown> {
   const log = oplogOf(client);
   const [last] = await log.find().sort({ $natural: -1 }).limit(1).toArray();
   if (!(await log.findOne({ ts: begin })))
@@ -300,6 +307,13 @@ async function* oplogSince(client: MongoClient, begin: Timestamp): AsyncGenerato
     throw new Error(`${what} during the backup (${name}): retry the backup`);
   }
   yield accountsMark(begin);
-  for await (const raw of log.find<Buffer>(since, { raw: true }))
-    yield* [...entriesBefore(entryOf(raw)), raw];
+  // The dump may already have an inserted document. mongod then relies on a DuplicateKey error, which it fails to
+  // build in a clustered collection if the `_id` has a fraction, NaN or a very large number.
+  const deletions = trackTransactions((each) =>
+    each.op === 'i' && listed.get(each.ns)?.['clusteredIndex'] ? [deletionOf(each, begin)] : [],
+  );
+  for await (const raw of log.find<Buffer>(since, { raw: true })) {
+    const entry = entryOf(raw);
+    yield* [...entriesBefore(entry), ...deletions.committedBy(entry), raw];
+  }
 }

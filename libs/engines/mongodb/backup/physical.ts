@@ -169,8 +169,8 @@ async function refuseUnfinished(ask: Ask, ts: Timestamp): Promise<void> {
 }
 
 /**
- * The restored files must forget their replica set. An image may have no shell, so mongorestore replays these as the
- * first oplog entries. PITR appends the later ones.
+ * The restored files must forget their replica set. An image may have no shell, so mongorestore replays these as
+ * oplog entries.
  */
 function droppingLocal(ts: Timestamp): BackupFile {
   const command = (database: string, o: Document): Uint8Array =>

@@ -1,11 +1,11 @@
-import { createReadStream } from 'node:fs';
+import { createReadStream, existsSync } from 'node:fs';
 import { appendFile, open, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Document } from 'mongodb';
 import { byteReader } from '../../../members/backup/byte-reader.ts';
 import { driver } from '../client/driver.ts';
 import { logFileAt, oplogName } from './dump.ts';
-import { entriesBefore, entryOf, isOfAccounts } from './entries.ts';
+import { commandIn, entriesBefore, entryOf, isOfAccounts, trackTransactions } from './entries.ts';
 
 /**
  * Turns the archived oplog into the files that pod/restore.sh replays in order. mongorestore builds indexes only at its end, on
@@ -40,6 +40,46 @@ function messageOf(command: Document): Buffer {
   return Buffer.concat([header, body]);
 }
 
+const progressCollection = 'quorate.replay';
+
+/**
+ * A physical backup has no second copy to start again from, and a second replay can violate a unique index. So each entry is followed
+ * by a write of the offset at which to resume. The journal keeps the two in order.
+ */
+function progressMarks(): (raw: Buffer, entries: Buffer[], file: string) => Buffer[] | undefined {
+  const builds = trackTransactions((each) => {
+    const { createIndexes, commitIndexBuild } = commandIn(each);
+    return createIndexes || commitIndexBuild ? [true] : [];
+  });
+  let [current, offset] = ['', 0];
+  // `undefined` ends the file: no mark may pass an index that mongorestore has yet to build.
+  return (raw, entries, file) => {
+    const entry = entryOf(raw);
+    if (file !== current) [current, offset] = [file, 0];
+    for (const { length } of entries) offset += length;
+    if (builds.committedBy(entry).length > 0) return undefined;
+    if (builds.isAnyOpen() || entry.op === 'n') return [];
+    const update = { o2: { _id: 0 }, o: { _id: 0, at: `${file}@${offset}` } };
+    const mark = driver().BSON.serialize({
+      ts: entry.ts,
+      op: 'u',
+      ns: `admin.${progressCollection}`,
+      ...update,
+    });
+    offset += mark.length;
+    return [Buffer.from(mark)];
+  };
+}
+
+/** Also creates the document that the marks update. */
+const readProgress = {
+  findAndModify: progressCollection,
+  query: { _id: 0 },
+  update: { $setOnInsert: { at: '' } },
+  upsert: true,
+  $db: 'admin',
+};
+
 /** Replaces the archived files in `folder`, from the end of the dump's own oplog to the target time. */
 export async function prepareReplay(folder: string, atMs: number, logFile = ''): Promise<void> {
   let [last, number, isOver, hasAccounts] = [logFile, 0, false, false];
@@ -55,6 +95,14 @@ export async function prepareReplay(folder: string, atMs: number, logFile = ''):
     await appendFile(join(folder, name), Buffer.concat(blocks));
   }
   const stem = (): string => String(number).padStart(9, '0');
+  const marksAfter = existsSync(join(folder, '../db')) ? progressMarks() : undefined;
+  /** Returns whether the file may go on. */
+  function keep(raw: Buffer, kept: Buffer[]): boolean {
+    const entries = [...entriesBefore(entryOf(raw)), raw];
+    const marks = marksAfter ? marksAfter(raw, entries, `${stem()}.bson`) : [];
+    kept.push(...entries, ...(marks ?? []));
+    return marks !== undefined;
+  }
   for (const name of (await readdir(folder)).sort()) {
     const kept: Buffer[] = [];
     for await (const raw of documentsIn(join(folder, name))) {
@@ -64,16 +112,17 @@ export async function prepareReplay(folder: string, atMs: number, logFile = ''):
       if (isOver || logFileAt(ts) <= last || (isOfAccounts(entry) && !hasAccounts)) continue;
       last = logFileAt(ts);
       const command = op === 'c' && commandOf(raw);
-      if (!command) {
-        kept.push(...entriesBefore(entry), raw);
-        continue;
-      }
+      if (!command && keep(raw, kept)) continue;
       await add(`${stem()}.bson`, kept.splice(0));
-      await add(`${stem()}.msg`, [messageOf(command)]);
+      if (command) await add(`${stem()}.msg`, [messageOf(command)]);
       number += 1;
     }
     await add(`${stem()}.bson`, kept);
     await rm(join(folder, name));
+  }
+  if (marksAfter) {
+    await add('progress', [messageOf(readProgress)]);
+    await add(`${stem()}.msg`, [messageOf({ drop: progressCollection, $db: 'admin' })]);
   }
   await add('fsync', [messageOf({ fsync: 1, $db: 'admin' })]);
   for (const name of written) {

@@ -44,25 +44,39 @@ load() {
     { tail -n 3 restored/log.load; exit 1; }
 }
 # Sends a file of the wire protocol, because not every image has a MongoDB shell. A repeated command finds its object gone.
+# Prints the replay's progress, if the reply has it.
 send() {
   perl -MIO::Socket::UNIX -e 'my $server = IO::Socket::UNIX->new(shift) or die "$!\n"; local $/; print $server <STDIN>;
     read($server, my $size, 4) == 4 or die "mongod has ended\n"; read($server, my $reply, unpack("V", $size) - 4);
-    die "$1\n" if $reply !~ /(Namespace|Index)NotFound/ && $reply =~ /errmsg\0.{4}([^\0]*)/s' "$socket" <"$1"
+    die "$1\n" if $reply !~ /(Namespace|Index)NotFound/ && $reply =~ /errmsg\0.{4}([^\0]*)/s;
+    print $1 if $reply =~ /(\d+\.bson\@\d+)/' "$socket" <"$1"
 }
 # The oplog has the deletions of expired documents, and may still update others.
 start --setParameter ttlMonitorEnabled=false "$@"
-load --dir restored/dump
+[ $data = backup/db ] || load --dir restored/dump
 # For PITR, see backup/replay.ts.
 mkdir restored/dump/empty
+replay() {
+  progress=
+  [ ! -e backup/log/progress ] || progress=$(send backup/log/progress)
+  rest=$1
+  if [ "backup/log/${progress%@*}" = "$1" ]; then
+    rest=restored/log.bson
+    tail -c "+$((${progress#*@} + 1))" "$1" >$rest
+  fi
+  load --oplogFile "$rest" --dir restored/dump/empty
+}
 for file in backup/log/*.*; do
   [ -e "$file" ] || continue
-  case $file in *.bson) load --oplogFile "$file" --dir restored/dump/empty ;; *) send "$file" ;; esac
-  # What precedes a rename must not be replayed after it.
-  if [ $data = backup/db ] && [ -e "${file%.*}.msg" ]; then
+  case $file in *.bson) replay "$file" ;; *) send "$file" ;; esac
+  # A restart must not replay this file again.
+  if [ $data = backup/db ]; then
     send backup/log/fsync
     rm "$file"
     sync backup/log
   fi
 done
+# This drops the replica set's config. Without that, a restart would drop the temporary collections of a half-replayed $out.
+[ $data != backup/db ] || load --dir restored/dump
 mongod --dbpath $data --shutdown >/dev/null
 rm -rf restored/dump restored/log*
