@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { resourceTypes } from '../../kube/object.ts';
+import type { Facts } from '../../members/facts/facts.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { scenarioWith } from '../../members/testing/scenario.ts';
 import type { Engine, Plan } from '../../reconciler/contract.ts';
@@ -136,4 +137,23 @@ test('the cluster is recovering until a replacement has finished its repair', as
   assert.equal(recovering(await scenario.settle())?.status, 'False');
   Object.assign(reported, { caughtUpAtMs: undefined });
   assert.equal(recovering(await scenario.pass())?.status, 'False', 'Cassandra forgets old repairs');
+});
+
+test("a replacement at the dead node's address gets a new pod, but not for ever", async () => {
+  const { scenario } = await begin({ members: 3 });
+  const { engine, node } = scenario;
+  const { podIP } = Object(scenario.pods()[1]?.['status']);
+  for (const type of [resourceTypes.pod, resourceTypes.claim])
+    for (const each of node.kube.kept(type))
+      if (each.metadata.name === 'example-2') node.kube.remove(type, each);
+  const observe = engine.observe.bind(engine);
+  const uids = new Set<string>();
+  engine.observe = async (context) => {
+    const facts = (await observe(context)) as Facts;
+    for (const pod of facts.pods.ok ? facts.pods.value : [])
+      if (pod.name === 'example-4') uids.add(Object.assign(pod, { ip: podIP }).uid);
+    return facts;
+  };
+  await scenario.settle();
+  assert.equal(uids.size, 4);
 });

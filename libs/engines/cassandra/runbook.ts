@@ -39,6 +39,7 @@ import { cassandraRules } from './rules.ts';
 import { catchingUp } from './situations/catch-up.ts';
 import { cleaningUp } from './situations/cleanups.ts';
 import {
+  addressReused,
   allLost,
   correcting,
   joinerHeldUp,
@@ -82,6 +83,7 @@ const runbook: Situation<World>[] = [
     finish(ringNoted),
     finish(left),
     repair(joinerHeldUp),
+    repair(addressReused),
     repair(replacingDeadNode),
     repair(correcting),
     finish(joining),

@@ -11,6 +11,8 @@ export const cassandraState = z.object({
         id: z.string(),
         /** The last address of the dead node that this member replaces, until it has joined. */
         replaces: z.string().optional(),
+        /** How often its pod was deleted for having that address. */
+        readdressed: z.number().int().optional(),
         /** It has replaced a dead node, and has not finished the repair that follows. */
         unrepaired: z.literal(true).optional(),
       }),

@@ -30,6 +30,10 @@ while [ -n "$1" ] && [ "$SECONDS" -lt 60 ] && ! getent hosts $1 >/dev/null; do
   sleep 2
 done
 [ -z "$3" ] || [ -e joined ] || { echo "$3" >replaces && sync replaces .; }
+while [ "$3" = "$POD_IP" ] && [ ! -e joined ] && [ "$SECONDS" -lt 120 ]; do
+  echo "waiting for Quorate to recreate this pod, which has the address of the node that it replaces" >&2
+  sleep 5
+done
 
 # Cassandra rewrites the Statistics.db of a streamed SSTable without a sync, and does not start if a power loss has emptied it.
 # A node that has not joined streams that data again. A running node syncs these files, see obey().

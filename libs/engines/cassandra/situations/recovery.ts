@@ -148,6 +148,32 @@ export const replacingDeadNode: Situation<World> = {
   },
 };
 
+/** Some network plugins give the same address every time. */
+const maxReaddressed = 3;
+
+/**
+ * A replacement at the dead node's own address gets no writes while it streams. If it fails once, the others may never gossip with
+ * it again. A rebooted node hands out old addresses, so the pod is deleted for a new one. The start script waits for that.
+ */
+export const addressReused: Situation<World> = {
+  reason: 'PlaceTaken',
+  decide(world) {
+    const { pods, notes, resource } = world;
+    const pod = pods.find(({ name, ip, deleting }) => !deleting && ip === notes?.places?.[name]?.replaces);
+    const place = pod && notes?.places?.[pod.name];
+    const readdressed = (place?.readdressed ?? 0) + 1;
+    if (!pod || !notes || !place || readdressed > maxReaddressed || resource.rollout === undefined)
+      return undefined;
+    const why = `${pod.name}: recreating its pod, because it has the address of the member that it replaces`;
+    const places = { ...notes.places, [pod.name]: { ...place, readdressed } };
+    return {
+      message: why,
+      steps: [recordState(world, { ...notes, places }, why), deletePod(pod, why)],
+      requeueAfterMs: 500,
+    };
+  },
+};
+
 /** Removes a dead node that needs no replacement. */
 export const removingDeadNode: Situation<World> = {
   reason: 'PlaceGivenUp',
