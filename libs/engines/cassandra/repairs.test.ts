@@ -152,8 +152,10 @@ test("a replacement at the dead node's address gets a new pod, but not for ever"
     const facts = (await observe(context)) as Facts;
     for (const pod of facts.pods.ok ? facts.pods.value : [])
       if (pod.name === 'example-4') uids.add(Object.assign(pod, { ip: podIP }).uid);
+    // It is still streaming.
+    delete facts.members['example-4'];
     return facts;
   };
-  await scenario.settle();
+  for (let pass = 0; pass < 60; pass++) await scenario.pass();
   assert.equal(uids.size, 4);
 });
