@@ -1,10 +1,17 @@
+import { randomUUID } from 'node:crypto';
 import type { Readable } from 'node:stream';
-import { BlobServiceClient, StorageSharedKeyCredential } from '@azure/storage-blob';
+import {
+  BlobServiceClient,
+  type ListBlobsHierarchySegmentResponse as Page,
+  StorageSharedKeyCredential,
+} from '@azure/storage-blob';
 import { QuorateError } from '../errors/catalogue.ts';
 import { workloadIdentity } from './azure-identity.ts';
+import { chunksOf } from './chunks.ts';
 import type { StoreDestination } from './destination.ts';
+import type { Send } from './requests.ts';
 import { entryOf } from './secret.ts';
-import { checkRange, prefixOf, type Store } from './store.ts';
+import { type Backend, checkRange, prefixOf } from './store.ts';
 
 /** There are 50,000 blocks at most, so a blob has up to 781 GiB. */
 const blockBytes = 16 << 20;
@@ -19,7 +26,8 @@ const clouds: Record<string, string> = {
 export function openAzure(
   { container: name, endpoint, secret }: NonNullable<StoreDestination['azure']>,
   entries: Record<string, string>,
-): Store {
+  send: Send,
+): Backend {
   const identity = secret === undefined ? workloadIdentity(process.env) : undefined;
   if (identity && endpoint === undefined)
     throw new QuorateError(
@@ -34,31 +42,59 @@ export function openAzure(
     { retryOptions: { maxTries: 4, retryDelayInMs: 500 } },
   ).getContainerClient(name);
   return {
-    async write(name, source, abortSignal) {
-      await container.getBlockBlobClient(name).uploadStream(source, blockBytes, 2, { abortSignal });
+    async write(name, source, signal) {
+      const blob = container.getBlockBlobClient(name);
+      const ids: string[] = [];
+      let sending: Promise<unknown> = Promise.resolve();
+      for await (const { chunk, isLast } of chunksOf(source, () => blockBytes)) {
+        if (isLast && ids.length === 0)
+          return void (await send(signal, ({ signal: abortSignal, paced }) =>
+            blob.upload(() => paced(chunk), chunk.length, { abortSignal }),
+          ));
+        // One block is sent while the next is read.
+        await sending;
+        // A blob's block ids must be of one length, also those that an SDK has left uncommitted.
+        const id = btoa(randomUUID().padEnd(48, '0'));
+        ids.push(id);
+        sending = send(signal, ({ signal: abortSignal, paced }) =>
+          blob.stageBlock(id, () => paced(chunk), chunk.length, { abortSignal }),
+        );
+        sending.catch(() => undefined);
+      }
+      await sending;
+      await send(signal, ({ signal: abortSignal }) => blob.commitBlockList(ids, { abortSignal }));
     },
-    async read(name, abortSignal, offset = 0) {
+    async read(name, signal, offset = 0) {
       // Reads are resumed in open.ts, for all stores alike.
-      const options = { abortSignal, maxRetryRequests: 0 };
-      const { readableStreamBody, contentRange } = await container
-        .getBlobClient(name)
-        .download(offset, undefined, options);
+      const { readableStreamBody, contentRange } = await send(signal, ({ signal: abortSignal }) =>
+        container.getBlobClient(name).download(offset, undefined, { abortSignal, maxRetryRequests: 0 }),
+      );
       checkRange(offset, contentRange);
       return readableStreamBody as Readable;
     },
-    async list(folder, abortSignal) {
-      const found = [];
-      for await (const { name, properties } of container.listBlobsFlat({
-        prefix: prefixOf(folder),
-        abortSignal,
-      }))
-        found.push({ name, sizeBytes: properties.contentLength ?? 0 });
-      return found;
+    async *scan(folder, signal, { isShallow, pageSize: maxPageSize = 1000 } = {}) {
+      let continuationToken: string | undefined;
+      do {
+        const page: Page = await send(signal, async ({ signal: abortSignal }) => {
+          const options = { prefix: prefixOf(folder), abortSignal };
+          const listing = isShallow
+            ? container.listBlobsByHierarchy('/', options)
+            : container.listBlobsFlat(options);
+          return (
+            await listing.byPage({ maxPageSize, ...(continuationToken && { continuationToken }) }).next()
+          ).value;
+        });
+        const { blobItems, blobPrefixes = [] } = page.segment;
+        yield [...blobItems, ...blobPrefixes].map(({ name }) => name);
+        ({ continuationToken } = page);
+      } while (continuationToken);
     },
     // Only Azure's management API shows lifecycle policies.
     mayExpire: async () => true,
-    async delete(name, abortSignal) {
-      await container.getBlobClient(name).deleteIfExists({ abortSignal });
+    async delete(name, signal) {
+      await send(signal, ({ signal: abortSignal }) =>
+        container.getBlobClient(name).deleteIfExists({ abortSignal }),
+      );
     },
   };
 }

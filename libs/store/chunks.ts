@@ -11,9 +11,19 @@ export async function* chunksOf(
   let index = 0;
   const bufferFor = (used?: Buffer) =>
     used?.length === bytesOf(index) ? used : Buffer.allocUnsafeSlow(bytesOf(index));
-  let [buffer, other]: [Buffer, Buffer | undefined] = [bufferFor(), undefined];
+  let [buffer, other]: [Buffer, Buffer | undefined] = [Buffer.alloc(0), undefined];
   let filled = 0;
-  for await (const block of source as AsyncIterable<Buffer>)
+  for await (const block of source as AsyncIterable<Buffer>) {
+    // Most objects are one block, and need no buffer.
+    if (filled === 0 && block.length < bytesOf(0)) {
+      [buffer, filled] = [block, block.length];
+      continue;
+    }
+    if (buffer.length < bytesOf(index)) {
+      const first = buffer;
+      buffer = bufferFor();
+      first.copy(buffer);
+    }
     for (let rest = block; rest.length > 0; ) {
       if (filled === buffer.length) {
         yield { chunk: buffer, isLast: false };
@@ -24,5 +34,6 @@ export async function* chunksOf(
       filled += copied;
       rest = rest.subarray(copied);
     }
+  }
   yield { chunk: buffer.subarray(0, filled), isLast: true };
 }

@@ -25,14 +25,23 @@ export function storeErrorOf(error: unknown, notFound: 'BACKUP_MISSING' | 'STORE
   });
 }
 
+/** Whether the same request may succeed later. One that belongs to a forgotten upload never will. */
+export function isOutage(error: unknown): boolean {
+  if (error instanceof QuorateError) return false;
+  const { code, fields } = storeErrorOf(error, 'STORE_MISSING');
+  return code === 'STORE_UNREACHABLE' && !forgottenUpload.includes(String(fields['reason']));
+}
+
 const aboutFsGroup =
   'If the volume ignores fsGroup, as hostPath and NFS do, run chown -R 65532 on it, or set ' +
   'spec.pod.securityContext.runAsUser of the cluster to the owner of its files';
 
+/** After a restart of the store, or by a lifecycle rule. */
+const forgottenUpload = ['NoSuchUpload', 'InvalidPart', 'InvalidBlockList'];
+
 /** Retryable 4xx errors. */
 const retryableReasons = new Set([
-  // The store has forgotten the upload, after a restart or by a lifecycle rule.
-  ...['NoSuchUpload', 'InvalidPart', 'InvalidBlockList'],
+  ...forgottenUpload,
   // The request was cut or damaged on its way.
   ...['RequestTimeout', 'IncompleteBody', 'BadDigest', 'XAmzContentSHA256Mismatch', 'Md5Mismatch'],
   ...['OperationAborted', 'ConditionalRequestConflict'],

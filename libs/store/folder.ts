@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { createWriteStream } from 'node:fs';
-import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
-import { dirname, join, relative } from 'node:path';
+import { mkdir, open, opendir, readdir, rename, rm, stat } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { storeErrorOf } from './errors.ts';
-import { prefixOf, type Store } from './store.ts';
+import { prefixOf, type ScanOptions, type Store, withList } from './store.ts';
 
 /** Holds objects until they are complete. */
 const unfinishedFolder = '.unfinished';
@@ -13,7 +13,8 @@ const abandonedMs = 24 * 3_600_000;
 
 /** Stores objects as plain files, so that they can be found without Quorate. */
 export function folderStore(root: string): Store {
-  return {
+  return withList({
+    isUnordered: true,
     async write(name, source, signal) {
       const unfinished = join(root, unfinishedFolder);
       await mkdir(unfinished, { recursive: true });
@@ -37,28 +38,42 @@ export function folderStore(root: string): Store {
       );
       return file.createReadStream({ start, highWaterMark: 1 << 20 });
     },
-    async list(folder) {
-      const beginning = prefixOf(folder);
-      const home = join(root, beginning.slice(0, beginning.lastIndexOf('/') + 1));
-      const entries = await readdir(home, { recursive: true, withFileTypes: true }).catch((error) => {
-        if (error.code === 'ENOENT') return [];
-        throw error;
-      });
-      const paths = entries
-        .filter((entry) => entry.isFile())
-        .map(({ parentPath, name }) => join(parentPath, name))
-        .filter((path) => dirname(path) !== join(root, unfinishedFolder))
-        .filter((path) => relative(root, path).startsWith(beginning));
-      return Promise.all(
-        paths.map(async (path) => ({
-          name: relative(root, path),
-          // It may have been deleted meanwhile. It did exist when the listing began.
-          sizeBytes: (await stat(path).catch(() => undefined))?.size ?? 0,
-        })),
-      );
-    },
+    scan: (folder, signal, options = {}) => walk(root, prefixOf(folder), signal, options),
     delete: (name) => rm(join(root, name), { force: true }),
-  };
+  });
+}
+
+async function* walk(
+  root: string,
+  prefix: string,
+  signal: AbortSignal,
+  options: ScanOptions,
+): AsyncGenerator<string[]> {
+  const { isShallow, pageSize = 1000 } = options;
+  const home = prefix.slice(0, prefix.lastIndexOf('/') + 1);
+  const beginning = prefix.slice(home.length);
+  const entries = await opendir(join(root, home), { bufferSize: pageSize }).catch((error) => {
+    if (error.code === 'ENOENT') return [];
+    throw error;
+  });
+  const page: string[] = [];
+  for await (const entry of entries) {
+    signal.throwIfAborted();
+    const name = home + entry.name;
+    if (!entry.name.startsWith(beginning) || name === unfinishedFolder) continue;
+    if (entry.isFile()) page.push(name);
+    else if (!entry.isDirectory()) continue;
+    else if (!isShallow) yield* walk(root, `${name}/`, signal, options);
+    else if (await hasFiles(root, name, signal)) page.push(`${name}/`);
+    if (page.length === pageSize) yield page.splice(0);
+  }
+  if (page.length > 0) yield page;
+}
+
+/** Directories outlast their files. */
+async function hasFiles(root: string, folder: string, signal: AbortSignal): Promise<boolean> {
+  for await (const _page of walk(root, `${folder}/`, signal, { pageSize: 1 })) return true;
+  return false;
 }
 
 async function deleteAbandoned(unfinished: string): Promise<void> {

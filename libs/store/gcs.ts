@@ -1,11 +1,12 @@
 import { Readable } from 'node:stream';
-import type { ReadableStream } from 'node:stream/web';
+import { ReadableStream } from 'node:stream/web';
 import { GoogleAuth, type gaxios, type JWTInput, OAuth2Client } from 'google-auth-library';
 import { QuorateError } from '../errors/catalogue.ts';
 import { chunksOf } from './chunks.ts';
 import type { StoreDestination } from './destination.ts';
+import type { Send } from './requests.ts';
 import { entryOf } from './secret.ts';
-import { checkRange, prefixOf, rangeFrom, type Store } from './store.ts';
+import { type Backend, checkRange, prefixOf, rangeFrom } from './store.ts';
 
 /** A multiple of 256 KiB, which Google asks for. */
 const chunkBytes = 8 << 20;
@@ -16,8 +17,11 @@ interface Bucket {
   retentionPolicy?: object;
 }
 
+type Request = gaxios.GaxiosOptions & { signal: AbortSignal; body?: Buffer };
+
 interface Page {
-  items?: { name: string; size: string }[];
+  items?: { name: string }[];
+  prefixes?: string[];
   nextPageToken?: string;
 }
 
@@ -28,21 +32,32 @@ interface Page {
 export function openGcs(
   { bucket, endpoint = 'https://storage.googleapis.com', secret }: NonNullable<StoreDestination['gcs']>,
   entries: Record<string, string>,
-): Store {
+  send: Send,
+): Backend {
   const client = secret === undefined ? new GoogleAuth({ scopes }) : clientWith(entries);
   const objects = `/storage/v1/b/${encodeURIComponent(bucket)}/o`;
   const urlOf = (name: string) => `${endpoint}${objects}/${encodeURIComponent(name)}`;
-  const request = <Answer>(options: gaxios.GaxiosOptions) =>
-    client.request<Answer>({
-      ...options,
-      // The bundled fetch crashes the process if it is aborted before it starts.
-      fetchImplementation: fetch,
-      // All these requests are safe to repeat.
-      retryConfig: { retry: 3, noResponseRetries: 3, httpMethodsToRetry: ['GET', 'POST', 'PUT', 'DELETE'] },
-    });
+  const request = <Answer>({ body, ...options }: Request) =>
+    send(options.signal, ({ signal, paced }) =>
+      client.request<Answer>({
+        ...options,
+        signal,
+        ...(body && { headers: { ...options.headers, 'content-length': String(body.length) } }),
+        // The bundled fetch crashes the process if it is aborted before it starts.
+        fetchImplementation: (url, init) =>
+          fetch(
+            url,
+            body?.length
+              ? ({ ...init, body: ReadableStream.from(paced(body)), duplex: 'half' } as RequestInit)
+              : init,
+          ),
+        // All these requests are safe to repeat.
+        retryConfig: { retry: 3, noResponseRetries: 3, httpMethodsToRetry: ['GET', 'POST', 'PUT', 'DELETE'] },
+      }),
+    );
 
   /** Uploads a chunk at offset `start`. `size` is the total, once known. */
-  async function send(url: string, start: number, chunk: Buffer, size: number | '*', signal: AbortSignal) {
+  async function upload(url: string, start: number, chunk: Buffer, size: number | '*', signal: AbortSignal) {
     for (let sent = 0; ; ) {
       const body = chunk.subarray(sent);
       const range = body.length === 0 ? '*' : `${start + sent}-${start + chunk.length - 1}`;
@@ -68,17 +83,24 @@ export function openGcs(
 
   return {
     async write(name, source, signal) {
-      const { headers } = await request({
+      const begin = (uploadType: string) => ({
         url: `${endpoint}/upload${objects}`,
-        params: { uploadType: 'resumable', name },
+        params: { uploadType, name },
         method: 'POST',
         signal,
       });
-      const url = headers.get('location') ?? '';
+      let url: string | undefined;
       let start = 0;
       for await (const { chunk, isLast } of chunksOf(source, () => chunkBytes)) {
+        if (isLast && start === 0 && chunk.length > 0)
+          return void (await request({
+            ...begin('media'),
+            headers: { 'content-type': 'application/octet-stream' },
+            body: chunk,
+          }));
+        url ??= (await request(begin('resumable'))).headers.get('location') ?? '';
         // The object appears only with the last chunk.
-        await send(url, start, chunk, isLast ? start + chunk.length : '*', signal);
+        await upload(url, start, chunk, isLast ? start + chunk.length : '*', signal);
         start += chunk.length;
       }
     },
@@ -94,20 +116,24 @@ export function openGcs(
       checkRange(offset, headers.get('content-range'));
       return Readable.fromWeb(data);
     },
-    async list(folder, signal) {
-      const found = [];
+    async *scan(folder, signal, { isShallow, pageSize: maxResults = 1000 } = {}) {
       let pageToken: string | undefined;
       do {
-        const params = { prefix: prefixOf(folder), ...(pageToken && { pageToken }) };
+        const params = {
+          prefix: prefixOf(folder),
+          maxResults,
+          fields: 'items(name),prefixes,nextPageToken',
+          ...(isShallow && { delimiter: '/' }),
+          ...(pageToken && { pageToken }),
+        };
         const { data } = await request<Page>({
           url: endpoint + objects,
           params,
           signal,
         });
-        found.push(...(data.items ?? []).map(({ name, size }) => ({ name, sizeBytes: Number(size) })));
+        yield [...(data.items ?? []).map(({ name }) => name), ...(data.prefixes ?? [])];
         pageToken = data.nextPageToken;
       } while (pageToken);
-      return found;
     },
     async mayExpire(_name, signal) {
       const { status, data } = await request<Bucket>({

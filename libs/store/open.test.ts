@@ -41,6 +41,6 @@ test('the prefix of a PVC is a folder, however it is spelt, and stays inside the
   const opened = (prefix: string) => openStore({ claim: { name: 'backups', prefix } }, {}, folder);
   await (await opened('/nightly')).write('a/data', Readable.from(['one']), signal);
   for (const prefix of ['/nightly', 'nightly/', './nightly', '//nightly//'])
-    assert.deepEqual(await (await opened(prefix)).list('a', signal), [{ name: 'a/data', sizeBytes: 3 }]);
+    assert.deepEqual(await (await opened(prefix)).list('a', signal), [{ name: 'a/data' }]);
   await assert.rejects(opened('../up'), /must not contain "\.\."/);
 });

@@ -4,21 +4,25 @@ import { QuorateError } from '../errors/catalogue.ts';
 import type { StoreDestination } from './destination.ts';
 import { storeErrorOf } from './errors.ts';
 import { patient } from './idle-timeout.ts';
+import { sender, silenceMs } from './requests.ts';
 import { resuming } from './resume.ts';
-import type { Store } from './store.ts';
+import { type Backend, type Store, withList } from './store.ts';
 
 /**
  * Sends no request, and loads only the SDK that is needed. `secret` has the entries of the destination's Secret;
- * without one, ambient credentials are used. `mounted` is the mount path of a PVC.
+ * without one, ambient credentials are used. `mounted` is the mount path of a PVC. For `outageMs`, see `sender`.
  */
 export async function openStore(
   { s3, azure, gcs, claim }: StoreDestination,
   secret: Record<string, string>,
   mounted: string,
+  outageMs = 0,
 ): Promise<Store> {
-  if (s3) return below(s3.prefix, await (await import('./s3.ts')).openS3(s3, secret));
-  if (azure) return below(azure.prefix, (await import('./azure.ts')).openAzure(azure, secret));
-  if (gcs) return below(gcs.prefix, (await import('./gcs.ts')).openGcs(gcs, secret));
+  const send = sender(outageMs);
+  if (s3) return below(s3.prefix, await (await import('./s3.ts')).openS3(s3, secret, send), silenceMs);
+  if (azure)
+    return below(azure.prefix, (await import('./azure.ts')).openAzure(azure, secret, send), silenceMs);
+  if (gcs) return below(gcs.prefix, (await import('./gcs.ts')).openGcs(gcs, secret, send), silenceMs);
   if (claim) return below(folderOf(claim.prefix), (await import('./folder.ts')).folderStore(mounted));
   throw new QuorateError('CONFIG_INVALID', 'the backup destination names no storage');
 }
@@ -31,7 +35,7 @@ function folderOf(prefix = ''): string {
 }
 
 /** Adds the prefix, error codes and detection of truncated streams to any store. */
-function below(prefix: string | undefined, store: Store): Store {
+function below(prefix: string | undefined, store: Backend, idleMs?: number): Store {
   const start = prefix ? `${prefix.replace(/\/$/, '')}/` : '';
   const named = async <Answer>(
     signal: AbortSignal,
@@ -61,7 +65,8 @@ function below(prefix: string | undefined, store: Store): Store {
       end();
     }
   }
-  return {
+  return withList({
+    isUnordered: store.isUnordered,
     async write(name, source, given) {
       const { signal, moved, end } = patient(given);
       let failure: { error: unknown } | undefined;
@@ -87,7 +92,7 @@ function below(prefix: string | undefined, store: Store): Store {
       const from = (at: number) =>
         named(signal, () => store.read(start + name, signal, at), 'BACKUP_MISSING');
       try {
-        const source = resuming(await from(offset), (readBytes) => from(offset + readBytes), signal);
+        const source = resuming(await from(offset), (readBytes) => from(offset + readBytes), signal, idleMs);
         const body = passOn(source, signal, moved, (error) => storeErrorOf(error, 'BACKUP_MISSING'));
         return body.once('close', () => {
           end();
@@ -98,9 +103,22 @@ function below(prefix: string | undefined, store: Store): Store {
         throw error;
       }
     },
-    async list(folder, given) {
-      const found = await limited(given, (signal) => store.list(start + folder, signal));
-      return found.map(({ name, sizeBytes }) => ({ name: name.slice(start.length), sizeBytes }));
+    async *scan(folder, given, options) {
+      const closed = new AbortController();
+      const pages = store
+        .scan(start + folder, AbortSignal.any([given, closed.signal]), options)
+        [Symbol.asyncIterator]();
+      try {
+        for (;;) {
+          const page = await limited(given, () => pages.next());
+          if (page.done) return;
+          yield page.value.map((name) => name.slice(start.length));
+        }
+      } finally {
+        closed.abort();
+        // Not awaited, because it queues behind a page that hangs.
+        pages.return?.().catch(() => undefined);
+      }
     },
     delete: (name, given) => limited(given, (signal) => store.delete(start + name, signal)),
     mayExpire: (name, given) =>
@@ -109,7 +127,7 @@ function below(prefix: string | undefined, store: Store): Store {
       limited(given, async (signal) =>
         store.abortUploads?.(start + folder, (name) => isAbandoned(name.slice(start.length)), signal),
       ),
-  };
+  });
 }
 
 /** Maps a stream's errors. A premature close is an error too. */

@@ -2,13 +2,14 @@ import { createHash } from 'node:crypto';
 import { Agent } from 'node:http';
 import { Agent as SecureAgent } from 'node:https';
 import type { Readable } from 'node:stream';
-import { type CompletedPart, paginateListObjectsV2, S3 } from '@aws-sdk/client-s3';
+import { type CompletedPart, S3 } from '@aws-sdk/client-s3';
 import { messageOf, QuorateError } from '../errors/catalogue.ts';
 import { chunksOf } from './chunks.ts';
 import type { StoreDestination } from './destination.ts';
 import { hasProxy } from './proxy.ts';
+import type { Attempt, Send } from './requests.ts';
 import { entryOf } from './secret.ts';
-import { checkRange, prefixOf, rangeFrom, type Store } from './store.ts';
+import { type Backend, checkRange, prefixOf, rangeFrom } from './store.ts';
 
 /**
  * Parts are small, because two are in memory. S3 allows 10,000, so they grow after 78 GiB, for up to 703 GiB.
@@ -19,7 +20,9 @@ const partBytes = (index: number): number => (index < 5000 ? 16 : 128) << 20;
 /** A bucket with Object Lock refuses uploads without a checksum, and every store knows this one. */
 const withMd5 = (Body: Buffer) => ({ Body, ContentMD5: createHash('md5').update(Body).digest('base64') });
 
-const proxied = (Kind: typeof Agent): Agent => new Kind({ keepAlive: true, proxyEnv: process.env });
+/** The SDK's own agents queue requests beyond 50, which would look like silence. */
+const agentOf = (Kind: typeof Agent): Agent =>
+  new Kind({ keepAlive: true, ...(hasProxy() && { proxyEnv: process.env }) });
 
 const abortTimeoutMs = 10_000;
 
@@ -35,7 +38,8 @@ const partError = (error: unknown, number: number): unknown =>
 export async function openS3(
   { bucket: Bucket, region, endpoint, forcePathStyle = false, secret }: NonNullable<StoreDestination['s3']>,
   entries: Record<string, string>,
-): Promise<Store> {
+  send: Send,
+): Promise<Backend> {
   const client = new S3({
     region: region ?? (await knownRegion()),
     followRegionRedirects: true,
@@ -48,13 +52,35 @@ export async function openS3(
     responseChecksumValidation: 'WHEN_REQUIRED',
     requestHandler: {
       connectionTimeout: 10_000,
-      ...(hasProxy() && { httpAgent: proxied(Agent), httpsAgent: proxied(SecureAgent) }),
+      httpAgent: agentOf(Agent),
+      httpsAgent: agentOf(SecureAgent),
     },
+    // It costs each upload a round trip.
+    expectContinueHeader: false,
     // Retries for a few seconds. The default three attempts take 0.1 s.
     maxAttempts: 8,
   });
+  const pacers = new WeakMap<Buffer, Attempt['paced']>();
+  // The last step, because the SDK neither signs nor repeats a body that is a stream.
+  client.middlewareStack.add(
+    (next) => (args) => {
+      const request = args.request as { body: Buffer; clone(): object };
+      const body = pacers.get(request.body)?.(request.body);
+      return next(body ? { ...args, request: Object.assign(request.clone(), { body }) } : args);
+    },
+    { step: 'deserialize', priority: 'low' },
+  );
+  const call = <Answer>(
+    signal: AbortSignal,
+    work: (options: { abortSignal: AbortSignal }) => Promise<Answer>,
+    body?: Buffer,
+  ) =>
+    send(signal, ({ signal: abortSignal, paced }) => {
+      if (body) pacers.set(body, paced);
+      return work({ abortSignal });
+    });
   return {
-    async write(Key, source, abortSignal) {
+    async write(Key, source, signal) {
       let UploadId: string | undefined;
       let sending: Promise<unknown> = Promise.resolve();
       const Parts: CompletedPart[] = [];
@@ -62,23 +88,33 @@ export async function openS3(
         for await (const { chunk, isLast } of chunksOf(source, partBytes)) {
           const body = withMd5(chunk);
           if (isLast && !UploadId)
-            return void (await client.putObject({ Bucket, Key, ...body }, { abortSignal }));
-          UploadId ??= (await client.createMultipartUpload({ Bucket, Key }, { abortSignal })).UploadId;
+            return void (await call(
+              signal,
+              (options) => client.putObject({ Bucket, Key, ...body }, options),
+              chunk,
+            ));
+          UploadId ??= (
+            await call(signal, (options) => client.createMultipartUpload({ Bucket, Key }, options))
+          ).UploadId;
           // One part is sent while the next is read.
           await sending;
           const part = { PartNumber: Parts.length + 1, ETag: '' };
           Parts.push(part);
-          sending = client
-            .uploadPart({ Bucket, Key, UploadId, ...body, PartNumber: part.PartNumber }, { abortSignal })
-            .then(
-              ({ ETag }) => Object.assign(part, { ETag }),
-              (error: unknown) => Promise.reject(partError(error, part.PartNumber)),
-            );
+          const input = { Bucket, Key, UploadId, ...body, PartNumber: part.PartNumber };
+          sending = call(signal, (options) => client.uploadPart(input, options), chunk).then(
+            ({ ETag }) => Object.assign(part, { ETag }),
+            (error: unknown) => Promise.reject(partError(error, part.PartNumber)),
+          );
           sending.catch(() => undefined);
         }
         await sending;
         const whole = { Bucket, Key, UploadId, MultipartUpload: { Parts } };
-        await client.completeMultipartUpload(whole, { abortSignal });
+        // Some stores copy all parts before they answer.
+        await send(
+          signal,
+          ({ signal: abortSignal }) => client.completeMultipartUpload(whole, { abortSignal }),
+          Parts.length * 1000,
+        );
       } catch (error) {
         // A part that arrives after the abort would stay, and be billed.
         await sending.catch(() => undefined);
@@ -88,32 +124,31 @@ export async function openS3(
         throw error;
       }
     },
-    async read(Key, abortSignal, offset = 0) {
-      const { Body, ContentRange } = await client.getObject(
-        { Bucket, Key, Range: rangeFrom(offset) },
-        { abortSignal },
+    async read(Key, signal, offset = 0) {
+      const { Body, ContentRange } = await call(signal, (options) =>
+        client.getObject({ Bucket, Key, Range: rangeFrom(offset) }, options),
       );
       checkRange(offset, ContentRange);
       return Body as Readable;
     },
-    async list(folder, abortSignal) {
-      const found = [];
-      const Prefix = prefixOf(folder);
-      for await (const { Contents = [] } of paginateListObjectsV2(
-        { client },
-        { Bucket, Prefix },
-        { abortSignal },
-      ))
-        found.push(...Contents.map(({ Key = '', Size = 0 }) => ({ name: Key, sizeBytes: Size })));
-      return found;
+    async *scan(folder, signal, { isShallow, pageSize: MaxKeys } = {}) {
+      const input = { Bucket, Prefix: prefixOf(folder), Delimiter: isShallow && '/', MaxKeys };
+      let ContinuationToken: string | undefined;
+      do {
+        const page = await call(signal, (options) =>
+          client.listObjectsV2({ ...input, ContinuationToken }, options),
+        );
+        const { Contents = [], CommonPrefixes = [] } = page;
+        yield [...Contents.map(({ Key = '' }) => Key), ...CommonPrefixes.map(({ Prefix = '' }) => Prefix)];
+        ContinuationToken = page.NextContinuationToken;
+      } while (ContinuationToken);
     },
-    async delete(Key, abortSignal) {
-      await client.deleteObject({ Bucket, Key }, { abortSignal });
+    async delete(Key, signal) {
+      await call(signal, (options) => client.deleteObject({ Bucket, Key }, options));
     },
-    async mayExpire(Key, abortSignal) {
-      const { Expiration, ObjectLockRetainUntilDate } = await client.headObject(
-        { Bucket, Key },
-        { abortSignal },
+    async mayExpire(Key, signal) {
+      const { Expiration, ObjectLockRetainUntilDate } = await call(signal, (options) =>
+        client.headObject({ Bucket, Key }, options),
       );
       return Boolean(Expiration ?? ObjectLockRetainUntilDate);
     },

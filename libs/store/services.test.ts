@@ -7,7 +7,11 @@ import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
 import { isError } from '../errors/catalogue.ts';
+import { openAzure } from './azure.ts';
+import { openGcs } from './gcs.ts';
 import { openStore } from './open.ts';
+import { type Send, sender } from './requests.ts';
+import { openS3 } from './s3.ts';
 
 /** What the real services do and their emulators do not, each played by a small server on loopback. */
 
@@ -29,12 +33,15 @@ const places = {
 
 type Serve = (request: IncomingMessage, reply: ServerResponse, body: Buffer) => unknown;
 
-async function storeThat(t: TestContext, kind: keyof typeof places, serve: Serve) {
+async function serving(t: TestContext, serve: Serve): Promise<string> {
   const server = createServer(async (request, reply) => serve(request, reply, await buffer(request)));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   t.after(() => server.close().closeAllConnections());
-  return openStore(places[kind](`http://127.0.0.1:${(server.address() as AddressInfo).port}`), secret, '');
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
+
+const storeThat = async (t: TestContext, kind: keyof typeof places, serve: Serve, outageMs = 0) =>
+  openStore(places[kind](await serving(t, serve)), secret, '', outageMs);
 
 const bytes = (size: number) => Readable.from([Buffer.alloc(size, 'data')], { objectMode: false });
 const refuse = (reply: ServerResponse, code: string) =>
@@ -86,7 +93,7 @@ for (const status of [404, 410])
     const store = await storeThat(t, 'gcs', ({ method, headers }, reply) =>
       reply.writeHead(method === 'POST' ? 200 : status, { location: `http://${headers.host}/session` }).end(),
     );
-    await assert.rejects(store.write('object', bytes(10), signal), isWorthRetrying);
+    await assert.rejects(store.write('object', bytes(9 << 20), signal), isWorthRetrying);
   });
 
 test('RequestTimeout of S3 is worth another attempt', async (t) => {
@@ -130,6 +137,90 @@ test('a list or deletion without a response times out', async (t) => {
   const calls = [store.list('', signal), store.delete('object', signal)];
   t.mock.timers.tick(15 * 60_000);
   await Promise.all(calls.map((call) => assert.rejects(call, isWorthRetrying)));
+});
+
+for (const kind of ['s3', 'gcs', 'azure'] as const) {
+  test(`an upload to ${kind} without a response is repeated after 10 s`, async (t) => {
+    const sizes: number[] = [];
+    const store = await storeThat(t, kind, (_request, reply, body) =>
+      sizes.push(body.length) === 1
+        ? t.mock.timers.tick(10_000)
+        : reply.writeHead(kind === 'azure' ? 201 : 200).end(),
+    );
+    t.mock.timers.enable({ apis: ['setTimeout'] });
+    await store.write('object', bytes(1 << 20), signal);
+    assert.deepEqual(sizes, [1 << 20, 1 << 20]);
+  });
+
+  test(`an upload to ${kind} reports its progress`, async (t) => {
+    let paces = 0;
+    const send: Send = (given, work) =>
+      sender(0)(given, (attempt) =>
+        work({ ...attempt, paced: (body) => attempt.paced(body).on('end', () => paces++) }),
+      );
+    const endpoint = await serving(t, (_request, reply) =>
+      reply.writeHead(kind === 'azure' ? 201 : 200).end(),
+    );
+    const open = {
+      s3: () => openS3(places.s3(endpoint).s3, secret, send),
+      gcs: () => openGcs(places.gcs(endpoint).gcs, secret, send),
+      azure: () => openAzure(places.azure(endpoint).azure, secret, send),
+    };
+    await (await open[kind]()).write('object', bytes(1 << 20), signal);
+    assert.equal(paces, 1);
+  });
+
+  test(`a download from ${kind} that falls silent resumes after 10 s`, async (t) => {
+    let requests = 0;
+    const store = await storeThat(t, kind, (request, reply, body) =>
+      ++requests === 1
+        ? reply.writeHead(200, { etag: 'x', 'content-length': object.length }).write(object.subarray(0, 2000))
+        : cutting(true)(request, reply, body),
+    );
+    t.mock.timers.enable({ apis: ['setTimeout'] });
+    const source = await store.read('object', signal);
+    const blocks: Buffer[] = [];
+    for await (const block of source)
+      if (blocks.push(block) === 1)
+        setImmediate(() => {
+          t.mock.timers.tick(10_000);
+          t.mock.timers.reset();
+        });
+    assert.deepEqual([Buffer.concat(blocks), requests], [object, 2]);
+  });
+}
+
+test('a slow upload is left alone while it moves', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  let attempts = 0;
+  await sender(0)(signal, async ({ paced }) => {
+    attempts++;
+    const body = paced(Buffer.alloc(16 << 20));
+    for (let left = 16 << 20; left > 1 << 20; await new Promise(setImmediate)) {
+      left -= body.read()?.length ?? 0;
+      t.mock.timers.tick(4000);
+    }
+  });
+  assert.equal(attempts, 1);
+});
+
+test('a request outlasts an outage up to its limit, unless the store has never answered', async (t) => {
+  t.mock.method(Math, 'random', () => 0);
+  t.mock.method(console, 'error', () => undefined);
+  t.mock.timers.enable({ apis: ['Date'], now: Date.now() });
+  let backAtMs = Number.POSITIVE_INFINITY;
+  const serve: Serve = (_request, reply) => {
+    t.mock.timers.tick(20_000);
+    return Date.now() < backAtMs ? reply.destroy() : reply.end('data');
+  };
+  const store = await storeThat(t, 's3', serve, 600_000);
+  const readAfter = async (awayMs: number) => {
+    backAtMs = Date.now() + awayMs;
+    return String(await buffer(await store.read('object', signal)));
+  };
+  await assert.rejects(readAfter(400_000), isWorthRetrying);
+  assert.deepEqual([await readAfter(0), await readAfter(400_000)], ['data', 'data']);
+  await assert.rejects(readAfter(1_200_000), isWorthRetrying);
 });
 
 test('only abandoned uploads are aborted', async (t) => {

@@ -7,6 +7,7 @@ import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { after, describe, test } from 'node:test';
 import { type ErrorCode, isError } from '../../libs/errors/catalogue.ts';
+import { foldersIn } from '../../libs/store/store.ts';
 import { until } from '../support/wait.ts';
 import { stores } from './store-setup.ts';
 
@@ -41,9 +42,7 @@ for (const [kind, start] of Object.entries(stores))
         await store.write('same/object', streamOf(content), signal);
         const read = await buffer(await store.read('same/object', signal));
         assert.ok(read.equals(content), `${content.length} bytes came back as ${read.length}`);
-        assert.deepEqual(await store.list('same', signal), [
-          { name: 'same/object', sizeBytes: content.length },
-        ]);
+        assert.deepEqual(await store.list('same', signal), [{ name: 'same/object' }]);
       }
     });
 
@@ -61,6 +60,18 @@ for (const [kind, start] of Object.entries(stores))
       assert.deepEqual(await namesIn('none'), []);
       for (const beginning of ['many2*', 'many2/o*'])
         assert.deepEqual(await namesIn(beginning), ['many2/other']);
+    });
+
+    test('lists subfolders without their objects, and follows small pages', async () => {
+      const names = ['tree/a/1', 'tree/a/deep/2', 'tree/ab/3', 'tree/b/deep/4', 'tree/file'];
+      for (const name of names) await store.write(name, streamOf(Buffer.from('x')), signal);
+      assert.deepEqual(await foldersIn(store, 'tree', signal), ['tree/a', 'tree/ab', 'tree/b']);
+      assert.deepEqual(await foldersIn(store, 'tree/a*', signal), ['tree/a', 'tree/ab']);
+      assert.deepEqual(await foldersIn(store, 'none', signal), []);
+      assert.deepEqual(
+        (await Array.fromAsync(store.scan('tree', signal, { pageSize: 2 }))).flat().sort(),
+        names,
+      );
     });
 
     test('deletes idempotently', async () => {
