@@ -158,6 +158,11 @@ export interface BackupFile {
   mayBeEmpty?: true;
   /** A tar archive named `NAME.tar`. A restore unpacks it as it arrives, into `backup/NAME`. */
   isTar?: true;
+  /**
+   * Adjacent files of one group, such as a member's, are read in order, and several groups in parallel. A file without a
+   * group is opened after all before it have been read.
+   */
+  group?: string;
   /** The stream must fail if the content is incomplete. */
   open(): Readable;
 }

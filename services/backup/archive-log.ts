@@ -3,16 +3,12 @@ import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { constants, createZstdCompress } from 'node:zlib';
 import { isError, messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
-import {
-  type ArchiveSegment,
-  logFolder,
-  segmentName,
-  segmentsIn,
-} from '../../libs/members/backup/archive-segments.ts';
+import { type ArchiveSegment, logFolder, segmentName } from '../../libs/members/backup/archive-segments.ts';
 import { clusterFolder, type LogJob, type LogProgress } from '../../libs/members/backup/job.ts';
 import { timeInName, timeName } from '../../libs/members/backup/time-name.ts';
 import type { BackupAccess, LogArchiving, LogBlock } from '../../libs/reconciler/backup.ts';
 import type { Store } from '../../libs/store/store.ts';
+import { batchesOf, latestStretch } from './archive/stretch.ts';
 import { keyIdOf } from './chunks/objects.ts';
 import { readSegment } from './read-log.ts';
 import type { Cipher } from './read-object.ts';
@@ -47,7 +43,7 @@ export async function archiveLog(keeping: ArchiveContext): Promise<never> {
   const checkKey = keyCheck(keeping);
   for (let isKnown = false; ; ) {
     try {
-      if (!isKnown) last = await lastOf(keeping, home);
+      if (!isKnown) last = await lastOf(keeping);
       isKnown = true;
       // A stretch without segments starts now.
       if (!last?.number) last = firstOf(`${home}/${timeName(Date.now())}-${job.life}`);
@@ -111,12 +107,11 @@ const firstOf = (stretch: string): ArchiveSegment => ({
  * Two pods may briefly archive the same range, so resume after the shorter segment. If another incarnation of the
  * cluster wrote last, start a new stretch: later backups belong to that incarnation.
  */
-async function lastOf({ job, store, signal }: ArchiveContext, home: string) {
-  const pieces = segmentsIn((await store.list(home, signal)).map(({ name }) => name));
-  const { stretch, number } = pieces.at(-1) ?? {};
-  if (!stretch?.endsWith(`-${job.life}`)) return undefined;
-  return pieces
-    .filter((piece) => piece.stretch === stretch && piece.number === number)
+async function lastOf(place: ArchiveContext) {
+  const stretch = await latestStretch(place, clusterFolder(place.job.cluster));
+  if (!stretch?.folder.endsWith(`-${place.job.life}`)) return undefined;
+  return (await Array.fromAsync(batchesOf(stretch, stretch.last.number)))
+    .flat()
     .sort((a, b) => a.offset + a.sizeBytes - (b.offset + b.sizeBytes))[0];
 }
 

@@ -1,41 +1,29 @@
+import { basename } from 'node:path';
 import { messageOf } from '../../libs/errors/catalogue.ts';
-import { type ArchiveSegment, segmentsIn } from '../../libs/members/backup/archive-segments.ts';
-import { type Manifest, manifestName } from '../../libs/members/backup/manifest.ts';
+import type { Manifest } from '../../libs/members/backup/manifest.ts';
 import type { Store } from '../../libs/store/store.ts';
-import { readManifest } from './manifests.ts';
-
-/** What a cluster's directory holds. */
+import { concurrency, inOrder } from './concurrency.ts';
+import { attemptsIn, manifestIfAny } from './manifests.ts';
 
 export interface Listed {
   folder: string;
-  files: string[];
-  /** Absent if the backup is unfinished, or has an `error`. */
-  manifest?: Manifest;
+  /** Absent if the backup is unfinished, or has an `error`. Without its lists, which may be long. */
+  manifest?: Omit<Manifest, 'parts'>;
   error?: string;
 }
 
-export interface Catalog {
-  /** Newest first. */
-  backups: Listed[];
-  segments: ArchiveSegment[];
-}
-
-export async function readCatalog(store: Store, home: string, signal: AbortSignal): Promise<Catalog> {
-  const names = (await store.list(home, signal)).map(({ name }) => name);
-  const byFolder = Map.groupBy(names, (name) => name.slice(home.length + 1).split('/')[0] ?? '');
-  const backups: Listed[] = [];
-  for (const name of [...byFolder.keys()]
-    .filter((each) => /^\d{8}T/.test(each))
-    .sort()
-    .reverse()) {
-    const [folder, files = []] = [`${home}/${name}`, byFolder.get(name)];
-    const read =
-      files.includes(`${folder}/${manifestName}`) &&
-      (await readManifest(store, folder, signal).then(
-        (manifest) => ({ manifest }),
-        (error: unknown) => ({ error: messageOf(error) }),
-      ));
-    backups.push({ folder, files, ...read });
+/** The backups in a cluster's directory, newest first. */
+export async function readCatalog(store: Store, home: string, signal: AbortSignal): Promise<Listed[]> {
+  const folders = (await attemptsIn(store, home, signal)).filter((each) => /^\d{8}T/.test(basename(each)));
+  async function read(folder: string): Promise<Listed> {
+    try {
+      const found = await manifestIfAny(store, folder, signal);
+      if (!found) return { folder };
+      const { parts: _parts, index: _index, ...manifest } = { index: undefined, ...found };
+      return { folder, manifest };
+    } catch (error) {
+      return { folder, error: messageOf(error) };
+    }
   }
-  return { backups, segments: segmentsIn(names) };
+  return Array.fromAsync(inOrder(folders.reverse(), concurrency, read));
 }

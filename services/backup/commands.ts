@@ -69,12 +69,15 @@ export const commands: Record<string, Command> = {
   find,
 };
 
+/** How long each waits for the store. A backup holds a lease and a snapshot, and its next attempt reuses its chunks. */
+const [backingUp, restoring] = [{ outageMs: 90_000 }, { outageMs: 10 * 60_000 }];
+
 const whole: z.infer<typeof verified> = { isWhole: true };
 
 async function verify(readsAll: boolean, signal: AbortSignal): Promise<typeof whole> {
   const job = jobAs(verifyJob);
   const file = job.fileOf && (await backupDriverOf(job.fileOf)).file;
-  const place = await placeOf(job);
+  const place = await placeOf(job, restoring);
   await markNeeded(job, place.store, new Date(), signal);
   const reading = { ...place, job, ...(file && { file }), signal };
   await assertRestorable(reading);
@@ -105,7 +108,7 @@ async function fetchShare(signal: AbortSignal): Promise<undefined> {
   const { hasBegun, beginAgain, file, log, isEachAlone } = await backupDriverOf(job.engine);
   if (hasBegun?.(job.dataFolder)) return;
   shareWithGroup();
-  const place = await placeOf(job);
+  const place = await placeOf(job, restoring);
   await markNeeded(job, place.store, new Date(), signal);
   await beginAgain?.(job.dataFolder);
   await fetchBackup({ ...place, job, file, isEachAlone, signal });
@@ -128,7 +131,7 @@ async function find(signal: AbortSignal): Promise<object> {
 
 async function loadDatabases(signal: AbortSignal): Promise<typeof whole> {
   const job = jobAs(loadJob);
-  const [copying, place] = await Promise.all([backupDriverOf(job.into.engine), placeOf(job)]);
+  const [copying, place] = await Promise.all([backupDriverOf(job.into.engine), placeOf(job, restoring)]);
   const { load } = databasesOf(copying, job.into.engine);
   await verifyBackup({ ...place, job, file: copying.file, signal });
   if (Date.now() > job.notAfterMs)
@@ -139,7 +142,7 @@ async function loadDatabases(signal: AbortSignal): Promise<typeof whole> {
 
 async function fillCluster(signal: AbortSignal): Promise<typeof whole> {
   const job = jobAs(fillJob);
-  const place = await placeOf(job);
+  const place = await placeOf(job, restoring);
   await markNeeded(job, place.store, new Date(), signal);
   const reported: Partial<FillProgress> = {};
   serveProgress((_request, reply) => reply.end(JSON.stringify(reported)));
@@ -156,7 +159,7 @@ async function takeFrom(ended: AbortSignal): Promise<object> {
   serveProgress((_request, reply) => reply.end(JSON.stringify(progress)));
   return take({
     // A new backup is never under an older name.
-    ...(await placeOf({ ...job, folder: undefined })),
+    ...(await placeOf({ ...job, folder: undefined }, backingUp)),
     job,
     copying: await backupDriverOf(job.engine),
     now: () => new Date(),

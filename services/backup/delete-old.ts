@@ -1,13 +1,16 @@
 import { messageOf } from '../../libs/errors/catalogue.ts';
-import { segmentName, segmentsBefore } from '../../libs/members/backup/archive-segments.ts';
+import { segmentName } from '../../libs/members/backup/archive-segments.ts';
 import type { BackupJob } from '../../libs/members/backup/job.ts';
 import { clusterFolder } from '../../libs/members/backup/job.ts';
 import { manifestName } from '../../libs/members/backup/manifest.ts';
 import { timeInName } from '../../libs/members/backup/time-name.ts';
 import type { Store } from '../../libs/store/store.ts';
 import { abandonedMs } from './abandoned.ts';
+import { segmentsBefore } from './archive/ranges.ts';
+import { stretchesIn } from './archive/stretch.ts';
 import { readCatalog } from './catalog.ts';
-import { inBatches } from './concurrency.ts';
+import { concurrency, inOrder, inParallel } from './concurrency.ts';
+import { deleteFolder } from './manifests.ts';
 import { isNeeded } from './needed.ts';
 import { retained } from './retention.ts';
 
@@ -37,7 +40,11 @@ export async function deleteOld({ job, store, signal }: Old, earlier: string[] =
   const deleted = [...earlier];
   if (keep === undefined) return { deleted };
   try {
-    const { backups: all, segments } = await readCatalog(store, clusterFolder(job.cluster), signal);
+    const home = clusterFolder(job.cluster);
+    const [all, stretches] = await Promise.all([
+      readCatalog(store, home, signal),
+      stretchesIn({ store, signal }, home),
+    ]);
     // A newer backup applies its own retention.
     const backups = all.filter(({ folder }) => folder <= job.folder);
     // The time in the folder's name, because this node's clock may be wrong.
@@ -45,7 +52,7 @@ export async function deleteOld({ job, store, signal }: Old, earlier: string[] =
     const complete = backups.flatMap(({ manifest, ...rest }) =>
       manifest?.cluster.uid === job.cluster.uid ? { ...rest, manifest } : [],
     );
-    const { window, kept } = retained(complete, { ...job, keep, nowMs, hasArchive: segments.length > 0 });
+    const { window, kept } = retained(complete, { ...job, keep, nowMs, hasArchive: stretches.length > 0 });
     const leaving = [
       ...complete.filter(({ folder }) => !kept.has(folder) && !job.spared?.includes(folder)),
       ...backups.filter(
@@ -53,29 +60,39 @@ export async function deleteOld({ job, store, signal }: Old, earlier: string[] =
       ),
     ];
     for (const { folder } of leaving.reverse().slice(0, maxAtOnce - deleted.length)) {
-      const own = (await store.list(folder, signal)).map(({ name }) => name);
-      // A restore may have started since the first list.
-      if (isNeeded(own, nowMs)) continue;
+      if (await isNeeded(store, folder, nowMs, signal)) continue;
       // Delete the manifest first, so that a partial backup never looks complete.
       await store.delete(`${folder}/${manifestName}`, signal);
       deleted.push(folder);
-      await inBatches(own, (name) => store.delete(name, signal));
+      await deleteFolder(store, folder, signal);
     }
     // An unreadable backup may still need the archive.
     const unread = backups.find(({ error }) => error)?.error;
     if (unread) return { deleted, trouble: unread.slice(0, 500) };
-    const oldest = complete
-      .filter(({ folder, manifest }) => manifest.logFile !== undefined && !deleted.includes(folder))
-      .findLast(
-        ({ folder, files }) =>
-          window.has(folder) || !kept.has(folder) || job.spared?.includes(folder) || isNeeded(files, nowMs),
-      );
+    const bases = complete.filter(
+      ({ folder, manifest }) => manifest.logFile !== undefined && !deleted.includes(folder),
+    );
+    const needsArchive = async (folder: string) =>
+      window.has(folder) ||
+      !kept.has(folder) ||
+      job.spared?.includes(folder) ||
+      isNeeded(store, folder, nowMs, signal);
+    const oldest = await firstWhere(bases.reverse(), ({ folder }) => needsArchive(folder));
     if (oldest)
-      await inBatches(segmentsBefore(oldest.manifest, segments).map(segmentName), (name) =>
-        store.delete(name, signal),
+      await inParallel(segmentsBefore({ store, signal }, home, oldest.manifest), (segment) =>
+        store.delete(segmentName(segment), signal),
       );
     return { deleted };
   } catch (error) {
     return { deleted, trouble: messageOf(error).slice(0, 500) };
   }
+}
+
+async function firstWhere<Item>(
+  items: Item[],
+  test: (item: Item) => Promise<boolean>,
+): Promise<Item | undefined> {
+  for await (const found of inOrder(items, concurrency, async (item) => (await test(item)) && item))
+    if (found) return found;
+  return undefined;
 }

@@ -36,9 +36,9 @@ export function sourceAccess(
 
 export const placeOf = async (
   job: Pick<BackupSource, 'to' | 'isEncrypted'> & { folder?: string | undefined },
-  { followsRotation = false } = {},
+  { followsRotation = false, outageMs = 0 } = {},
 ): Promise<Pick<Reading, 'store' | 'cipher'>> => ({
-  store: await storeOf(job),
+  store: await storeOf(job, outageMs),
   // Loading age takes 0.15 s of CPU.
   cipher: job.isEncrypted
     ? (await import('./cipher.ts')).cipherOf(
@@ -48,16 +48,17 @@ export const placeOf = async (
 });
 
 /** Until 0.2.0 Kubernetes made `$` of `$$` in a job, so older backups are under that name. */
-export async function storeOf({
-  to,
-  folder,
-}: Pick<BackupSource, 'to'> & { folder?: string | undefined }): Promise<Store> {
+export async function storeOf(
+  { to, folder }: Pick<BackupSource, 'to'> & { folder?: string | undefined },
+  outageMs = 0,
+): Promise<Store> {
   const open = (place: BackupSource['to']) =>
-    openStore(place, entriesIn(folders.credentials), folders.backups);
+    openStore(place, entriesIn(folders.credentials), folders.backups, outageMs);
   const [store, text] = [await open(to), JSON.stringify(to)];
   if (folder === undefined || !text.includes('$$')) return store;
-  const isThere = (await store.list(`${folder}*`, new AbortController().signal)).length > 0;
-  return isThere ? store : open(JSON.parse(text.replaceAll('$$', () => '$')));
+  for await (const names of store.scan(`${folder}*`, new AbortController().signal))
+    if (names.length > 0) return store;
+  return open(JSON.parse(text.replaceAll('$$', () => '$')));
 }
 
 export function jobAs<Job>(schema: z.ZodType<Job>): Job {

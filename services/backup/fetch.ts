@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { type FetchJob, shareOf } from '../../libs/members/backup/job.ts';
 import { freeing } from './chunks/memory.ts';
-import { partsOf, type Reading } from './read.ts';
+import { type Part, partsOf, type Reading, readingAhead } from './read.ts';
 import { untar } from './untar.ts';
 
 /** The subfolder of the data directory that holds the backup during a restore. */
@@ -23,9 +23,9 @@ export async function fetchBackup(
   await mkdir(folder, { recursive: true });
   const { index } = job.share;
   const own = options.isEachAlone ? parts.slice(index, index + 1) : shareOf(parts, job.share);
-  for (const { name, isTar, read } of own) {
-    const path = join(folder, isTar ? name.replace(/\.tar$/, '') : name);
-    if (existsSync(path)) continue;
+  const pathOf = ({ name, isTar }: Part) => join(folder, isTar ? name.replace(/\.tar$/, '') : name);
+  for await (const part of readingAhead(own.filter((each) => !existsSync(pathOf(each))))) {
+    const [{ isTar, read }, path] = [part, pathOf(part)];
     const half = `${path}.half`;
     await rm(half, { recursive: true, force: true });
     await (isTar

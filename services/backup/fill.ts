@@ -3,7 +3,7 @@ import { pipeline } from 'node:stream/promises';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
 import type { FillJob, FillProgress } from '../../libs/members/backup/job.ts';
 import type { BackupAccess, BackupDriver, StoredFile } from '../../libs/reconciler/backup.ts';
-import { type Part, partsOf, type Reading } from './read.ts';
+import { type Part, partsOf, type Reading, readingAhead } from './read.ts';
 import { drain } from './read-object.ts';
 
 /** Loads a backup into a new, running cluster, after verifying all of it. */
@@ -19,7 +19,7 @@ export async function fill(
   const sizeBytes = parts.reduce((sum, part) => sum + part.sizeBytes, 0);
 
   const checked = counting(sizeBytes, (percent) => progress({ stage: 'checking', percent, sizeBytes }));
-  for (const part of parts) await drain(checked(part));
+  for await (const part of readingAhead(parts)) await drain(checked(part));
 
   const sent = counting(sizeBytes, (percent) => progress({ stage: 'sending', percent, sizeBytes }));
   const left = new Set(parts.map(({ name }) => name));

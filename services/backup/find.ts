@@ -1,10 +1,11 @@
 import { dirname } from 'node:path';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
-import { segmentsIn, segmentsSince } from '../../libs/members/backup/archive-segments.ts';
 import type { FindJob, Found } from '../../libs/members/backup/job.ts';
 import { isoSeconds, timeInName } from '../../libs/members/backup/time-name.ts';
 import type { Store } from '../../libs/store/store.ts';
-import { backupsAmong, readManifest } from './manifests.ts';
+import { logSince } from './archive/ranges.ts';
+import { type Archive, latestStretch, openStretch, stretchesIn } from './archive/stretch.ts';
+import { attemptsIn, clustersIn, firstComplete, newestFirst, readManifest } from './manifests.ts';
 
 /**
  * The newest backup of any cluster that had this name, and how far its archive reaches. It answers that there is none
@@ -15,8 +16,9 @@ export async function findNewest(
   store: Store,
   signal: AbortSignal,
 ): Promise<Found> {
-  const names = (await store.list(home, signal)).map(({ name }) => name);
-  const folder = backupsAmong(names).at(-1);
+  const clusters = await clustersIn(store, home, signal);
+  const attempts = await Promise.all(clusters.map((each) => attemptsIn(store, each, signal)));
+  const folder = await firstComplete(store, newestFirst(attempts.flat()), signal);
   if (folder === undefined) return { folder: null };
   const manifest = await readManifest(store, folder, signal);
   if (manifest.isEncrypted !== isEncrypted) {
@@ -26,12 +28,13 @@ export async function findNewest(
     throw new QuorateError('BACKUP_KEY_WRONG', `${folder} ${remedy}`);
   }
   if (!replays) return { folder };
-  const own = names.filter((name) => name.startsWith(`${dirname(folder)}/`));
-  const [segments, endedMs] = [segmentsIn(own), Date.parse(manifest.endedAt)];
-  const endMs = Math.max(endedMs, segmentsSince(manifest, segments).at(-1)?.untilMs ?? 0);
-  const firstMs = spanOf(own).firstMs;
-  for (const [uid, files] of Map.groupBy(names, (name) => name.slice(home.length + 1).split('/')[0])) {
-    const other = spanOf(files);
+  const [archive, own, endedMs] = [{ store, signal }, dirname(folder), Date.parse(manifest.endedAt)];
+  // Before the end is read, because the archive may still grow.
+  const spans = new Map<string, Span>();
+  for (const cluster of clusters) spans.set(cluster, await spanOf(archive, cluster));
+  const endMs = Math.max(endedMs, (await logSince(archive, own, manifest))?.last.untilMs ?? 0);
+  const firstMs = spans.get(own)?.firstMs ?? 0;
+  for (const [cluster, other] of spans) {
     // An older cluster that wrote on beside this one is the original, and this one only a rehearsal.
     if (
       other.lastMs > Math.max(endMs, timeInName(folder)) ||
@@ -39,17 +42,31 @@ export async function findNewest(
     )
       throw new QuorateError(
         'BACKUP_AMBIGUOUS',
-        `the newest backup is ${folder}, which reaches ${isoSeconds(endMs)}. It lacks what was written after ${backupsAmong(files).at(-1) ?? `the start of ${home}/${uid}`}, until ${isoSeconds(other.lastMs)}`,
+        `the newest backup is ${folder}, which reaches ${isoSeconds(endMs)}. It lacks what was written after ${other.newest ?? `the start of ${cluster}`}, until ${isoSeconds(other.lastMs)}`,
       );
   }
   return { folder, ...(endMs > endedMs && { at: new Date(endMs).toISOString() }) };
 }
 
 /** From when to when one cluster has stored data. */
-function spanOf(names: string[]): { firstMs: number; lastMs: number } {
+interface Span {
+  firstMs: number;
+  lastMs: number;
+  /** Its last backup. */
+  newest: string | undefined;
+}
+
+async function spanOf(archive: Archive, cluster: string): Promise<Span> {
+  const { store, signal } = archive;
+  const attempts = await attemptsIn(store, cluster, signal);
+  const oldest = await firstComplete(store, attempts, signal);
+  const newest = await firstComplete(store, attempts.toReversed(), signal);
   const times = [
-    ...backupsAmong(names).map(timeInName),
-    ...segmentsIn(names).map(({ untilMs }) => untilMs),
-  ].sort((a, b) => a - b);
-  return { firstMs: times[0] ?? 0, lastMs: times.at(-1) ?? 0 };
+    ...[oldest, newest].flatMap((folder) => (folder ? timeInName(folder) : [])),
+    (await openStretch(archive, await stretchesIn(archive, cluster)))?.first.untilMs,
+    (await latestStretch(archive, cluster))?.last.untilMs,
+  ]
+    .filter((ms) => ms !== undefined)
+    .sort((a, b) => a - b);
+  return { firstMs: times[0] ?? 0, lastMs: times.at(-1) ?? 0, newest };
 }

@@ -31,12 +31,20 @@ test('a standby finds each new segment without listing the whole archive again',
     listed.push(found.length);
     return found;
   };
-  const place = { store: { ...files, list }, cipher: undefined, kind: 'Shop', cluster: 'ns/orders', signal };
+  const scan: typeof files.scan = (...args) =>
+    expected > 1 ? assert.fail('it lists the stretch again') : files.scan(...args);
+  const place = {
+    store: { ...files, list, scan },
+    cipher: undefined,
+    kind: 'Shop',
+    cluster: 'ns/orders',
+    signal,
+  };
   let expected = 1;
   for await (const { data } of followArchive(place, { file: 'log.1', offset: 0 })) {
     assert.equal(data.toString(), String(expected));
     if (expected === 198) await Promise.all([199, 200, 201].map(archive));
     if (++expected > 201) break;
   }
-  assert.deepEqual(listed, [198, 100, 2]);
+  assert.deepEqual(listed, [100, 2]);
 });

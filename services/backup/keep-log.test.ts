@@ -107,7 +107,7 @@ test('a restore that does not fit the volume is refused', async () => {
       { job: { ...place, folder: `${home}/backup`, roomBytes }, store, cipher, signal },
       new Date().toISOString(),
     );
-  assert.equal((await within(204)).length, 1);
+  assert.equal((await within(204)).sizeBytes, 4);
   await assert.rejects(within(203), /203 bytes are less than twice 100 bytes of the backup, plus 4 bytes/);
 });
 

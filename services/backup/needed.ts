@@ -26,6 +26,13 @@ export async function markNeeded(
   await store.write(name, Readable.from(['restoring'], { objectMode: false }), signal).catch(() => undefined);
 }
 
-/** Whether these files include a current marker. */
-export const isNeeded = (files: readonly string[], nowMs: number): boolean =>
-  files.some((name) => name.includes(`/${beginning}`) && nowMs - timeInName(name) < neededMs);
+/** Whether this backup has a current marker. */
+export const isNeeded = async (
+  store: Store,
+  folder: string,
+  nowMs: number,
+  signal: AbortSignal,
+): Promise<boolean> =>
+  (await store.list(`${folder}/${beginning}*`, signal)).some(
+    ({ name }) => nowMs - timeInName(name) < neededMs,
+  );

@@ -1,19 +1,14 @@
-import { createWriteStream, existsSync } from 'node:fs';
+import { constants, existsSync } from 'node:fs';
 import { mkdir, open, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isError } from '../../libs/errors/catalogue.ts';
-import {
-  type ArchiveSegment,
-  logFolder,
-  segmentName,
-  segmentsIn,
-  segmentsUntil,
-} from '../../libs/members/backup/archive-segments.ts';
+import { type ArchiveSegment, segmentName } from '../../libs/members/backup/archive-segments.ts';
 import type { FetchJob } from '../../libs/members/backup/job.ts';
 import type { LogArchiving } from '../../libs/reconciler/backup.ts';
-import { inBatches } from './concurrency.ts';
+import { type LogRange, logUntil, segmentsWithin } from './archive/ranges.ts';
+import { inParallel } from './concurrency.ts';
 import { fetchedFolder } from './fetch.ts';
 import { readManifest } from './manifests.ts';
 import type { Reading } from './read.ts';
@@ -31,14 +26,13 @@ const isRecent = (ms: number): boolean => Math.abs(Date.now() - ms) < timeoutMs;
  * Rejects with LOG_MISSING if the archive does not cover the target time, and with VOLUME_TOO_SMALL if the restore
  * would not fit.
  */
-export async function findLog({ job, store, signal }: Reading, at: string): Promise<ArchiveSegment[]> {
+export async function findLog({ job, store, signal }: Reading, at: string): Promise<LogRange> {
   const backup = await readManifest(store, job.folder, signal);
   for (const atMs = Date.parse(at); ; await sleep(1000, undefined, { signal })) {
-    const names = await store.list(join(dirname(job.folder), logFolder), signal);
     try {
-      const pieces = segmentsUntil(atMs, backup, segmentsIn(names.map(({ name }) => name)));
-      checkDiskSpace(job, backup, pieces);
-      return pieces;
+      const range = await logUntil({ store, signal }, dirname(job.folder), backup, atMs);
+      checkDiskSpace(job, backup, [range]);
+      return range;
     } catch (error) {
       if (!isError(error, 'LOG_MISSING') || !isRecent(atMs)) throw error;
     }
@@ -55,7 +49,7 @@ export const readSegment = (place: Omit<Reading, 'job'>, segment: ArchiveSegment
   });
 
 export async function verifyLog(reading: Reading, at: string): Promise<void> {
-  await inBatches(await findLog(reading, at), (piece) => drain(readSegment(reading, piece)));
+  await inParallel(segmentsWithin(await findLog(reading, at)), (piece) => drain(readSegment(reading, piece)));
 }
 
 /** Downloads once into the folder `log`, and writes the target time to the file `until`. */
@@ -69,16 +63,9 @@ export async function fetchLog(
   const half = join(folder, 'log.half');
   await rm(half, { recursive: true, force: true });
   await mkdir(half, { recursive: true });
-  const pieces = await findLog(reading, at);
-  for (const file of new Set(pieces.map(({ file: each }) => each)))
-    await (await open(join(half, file), 'w')).close();
-  await inBatches(pieces, (piece) => {
-    const target = createWriteStream(join(half, piece.file), {
-      flags: 'r+',
-      start: piece.offset,
-      flush: true,
-    });
-    return pipeline(readSegment(reading, piece), target);
+  await inParallel(segmentsWithin(await findLog(reading, at)), async (piece) => {
+    const file = await open(join(half, piece.file), constants.O_WRONLY | constants.O_CREAT);
+    await pipeline(readSegment(reading, piece), file.createWriteStream({ start: piece.offset, flush: true }));
   });
   const { logFile } = await readManifest(reading.store, reading.job.folder, reading.signal);
   await reading.log?.endAt?.(half, Date.parse(at), logFile);

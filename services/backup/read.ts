@@ -2,6 +2,7 @@ import type { VerifyJob } from '../../libs/members/backup/job.ts';
 import type { BackupDriver } from '../../libs/reconciler/backup.ts';
 import type { Store } from '../../libs/store/store.ts';
 import { chunkedParts } from './chunks/read.ts';
+import { concurrency, inOrder } from './concurrency.ts';
 import { readManifest } from './manifests.ts';
 import { type Cipher, checkSha256, drain, readObject } from './read-object.ts';
 
@@ -22,6 +23,9 @@ export interface Part {
   isTar?: true | undefined;
   /** Throws BACKUP_DAMAGED, at the latest after the last block. */
   read(): AsyncIterable<Buffer>;
+  /** If it is stored in chunks: how many, and a function for each that downloads it. */
+  chunks?: number;
+  loads?(): AsyncIterable<() => Promise<Buffer>>;
 }
 
 export async function partsOf({ job, file, store, cipher, signal }: Reading): Promise<Part[]> {
@@ -43,7 +47,23 @@ export async function partsOf({ job, file, store, cipher, signal }: Reading): Pr
   }));
 }
 
+/** Downloads ahead across files, or each small one would cost a round trip. Read each file once, to its end. */
+export async function* readingAhead(parts: Part[]): AsyncGenerator<Part> {
+  async function* loads() {
+    for (const part of parts) yield* part.loads?.() ?? [];
+  }
+  const blocks = inOrder(loads(), concurrency, (load) => load());
+  async function* next(count: number): AsyncGenerator<Buffer> {
+    for (let left = count; left > 0; left--) yield (await blocks.next()).value;
+  }
+  try {
+    for (const part of parts) yield part.loads ? { ...part, read: () => next(part.chunks ?? 0) } : part;
+  } finally {
+    await blocks.return(undefined);
+  }
+}
+
 /** Reads a whole backup. */
 export async function verifyBackup(reading: Reading): Promise<void> {
-  for (const part of await partsOf(reading)) await drain(part.read());
+  for await (const part of readingAhead(await partsOf(reading))) await drain(part.read());
 }

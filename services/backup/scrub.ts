@@ -3,12 +3,14 @@ import { Readable } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import { z } from 'zod';
 import { isError, messageOf } from '../../libs/errors/catalogue.ts';
-import { segmentName, segmentsSince } from '../../libs/members/backup/archive-segments.ts';
+import { segmentName } from '../../libs/members/backup/archive-segments.ts';
 import { type BackupJob, clusterFolder, intervalMs, type Taken } from '../../libs/members/backup/job.ts';
 import { isoSeconds, timeInName } from '../../libs/members/backup/time-name.ts';
-import { type Catalog, type Listed, readCatalog } from './catalog.ts';
+import { latestStretch, measure, openStretch, segmentsOf, split, stretchesIn } from './archive/stretch.ts';
+import { type Listed, readCatalog } from './catalog.ts';
 import { sharedFolder, verifyChunks } from './chunks/read.ts';
-import { inBatches } from './concurrency.ts';
+import { inParallel } from './concurrency.ts';
+import { readManifest } from './manifests.ts';
 import { type Reading, verifyBackup } from './read.ts';
 import { readSegment } from './read-log.ts';
 import { drain } from './read-object.ts';
@@ -20,8 +22,30 @@ type Scrubbing = Omit<Reading, 'job'> & { job: BackupJob };
 /** The last scrub. It is in the store, because each destination has its own. */
 const record = z.object({ atMs: z.number(), isIntact: z.boolean() });
 
-/** Why it cannot be restored, by a backup's directory or a segment's name. */
-type Damage = Map<string, string>;
+/** What cannot be restored. It stays small, also if every segment is damaged. */
+class Damage {
+  readonly backups = new Set<string>();
+  /** The number of the last damaged segment, by stretch. */
+  readonly lastSegment = new Map<string, number>();
+  readonly #names: string[] = [];
+  #count = 0;
+  #cause: string | undefined;
+
+  add(name: string, cause: string): void {
+    console.error(`${name} cannot be restored: ${cause}`);
+    this.#cause ??= cause;
+    if (++this.#count <= 10)
+      this.#names.push(basename(name).replace(/^(\d{9}_\w{15})_.*/, 'archive segment $1'));
+  }
+
+  /** It must fit into the termination message. The pod's log has all. */
+  get text(): string {
+    const more = this.#count > 10 ? ` and ${this.#count - 10} more` : '';
+    return this.#cause
+      ? `${this.#names.join(', ')}${more} cannot be restored: ${this.#cause.slice(0, 300)}`
+      : '';
+  }
+}
 
 /** Any other error says nothing of the data, and ends the scrub. */
 function damageOf(error: unknown): string {
@@ -30,60 +54,75 @@ function damageOf(error: unknown): string {
   throw error;
 }
 
-async function scrub(place: Scrubbing, { backups, segments }: Catalog): Promise<Damage> {
-  const { job, cipher } = place;
-  const damage: Damage = new Map();
+async function scrubBackups(place: Scrubbing, backups: Listed[], damage: Damage): Promise<void> {
+  const { job, cipher, store, signal } = place;
   const intact = new Set<string>();
-  const check = (name: string, work: Promise<void>) =>
-    work.catch((error: unknown) => damage.set(name, damageOf(error)));
   // A backup with the key of another Secret is restored with that Secret, which this pod does not have.
   const hasKey = ({ manifest }: Listed): boolean =>
     !manifest?.isEncrypted ||
     (cipher !== undefined && (manifest.keySecret ?? job.keySecret) === job.keySecret);
-  for (const { folder, manifest, error } of backups.filter(hasKey)) {
+  async function verify(folder: string): Promise<undefined> {
+    const manifest = await readManifest(store, folder, signal);
     const own = {
       ...place,
-      cipher: manifest?.isEncrypted ? cipher : undefined,
+      cipher: manifest.isEncrypted ? cipher : undefined,
       folder,
       job: { ...job, folder },
     };
-    if (error !== undefined) damage.set(folder, error);
-    else if (manifest && folder !== job.folder)
-      await check(folder, manifest.format === 2 ? verifyChunks(own, manifest, intact) : verifyBackup(own));
+    await (manifest.format === 2 ? verifyChunks(own, manifest, intact) : verifyBackup(own));
   }
+  for (const { folder, manifest, error } of backups.filter(hasKey)) {
+    const cause = manifest && folder !== job.folder ? await verify(folder).catch(damageOf) : error;
+    if (cause === undefined) continue;
+    damage.add(folder, cause);
+    damage.backups.add(folder);
+  }
+}
+
+async function scrubArchive(place: Scrubbing, home: string, damage: Damage): Promise<void> {
+  const folders = await stretchesIn(place, home);
   // Another life of the archive may have another Secret too.
   const lifeOf = (stretch = ''): string => stretch.slice(stretch.lastIndexOf('-'));
-  const current = segments.filter(({ stretch }) => lifeOf(stretch) === lifeOf(segments.at(-1)?.stretch));
-  await inBatches(current, (segment) => check(segmentName(segment), drain(readSegment(place, segment))));
-  for (const [index, segment] of current.entries()) {
-    const before = current[index - 1];
-    if (before?.stretch === segment.stretch && segment.number > before.number + 1)
-      damage.set(segmentName(segment), 'the segment before it is missing');
+  for (const folder of folders.filter((each) => lifeOf(each) === lifeOf(folders.at(-1)))) {
+    const stretch = await openStretch(place, [folder]);
+    if (!stretch) continue;
+    await inParallel(segmentsOf(stretch), (segment) =>
+      drain(readSegment(place, segment)).catch((error: unknown) => {
+        damage.add(segmentName(segment), damageOf(error));
+        damage.lastSegment.set(folder, Math.max(segment.number, damage.lastSegment.get(folder) ?? 0));
+      }),
+    );
+    const { missing } = await measure(stretch);
+    const next = missing && (await split(stretch, ({ number }) => number < missing.last)).after;
+    if (next) damage.add(segmentName(next), 'the segment before it is missing');
   }
-  return damage;
 }
 
 /** The end of the oldest backup from which the archive leads to the present. */
-function pitrSince({ backups, segments }: Catalog, damage: Damage): string | undefined {
-  const oldest = backups.findLast(({ folder, manifest }) => {
-    const log = manifest && !damage.has(folder) ? segmentsSince(manifest, segments) : [];
-    return (
-      log.length > 0 &&
-      log.at(-1) === segments.at(-1) &&
-      !(damage.size > 0 && log.some((each) => damage.has(segmentName(each))))
-    );
-  });
-  return oldest?.manifest && isoSeconds(Date.parse(oldest.manifest.endedAt) + 999);
-}
-
-/** It must fit into the termination message. The pod's log has all. */
-function textOf(damage: Damage): string {
-  const names = [...damage.keys()].map((name) =>
-    basename(name).replace(/^(\d{9}_\w{15})_.*/, 'archive segment $1'),
+async function pitrSince(
+  place: Scrubbing,
+  home: string,
+  backups: Listed[],
+  damage: Damage,
+): Promise<string | undefined> {
+  const stretch = await latestStretch(place, home);
+  if (!stretch) return undefined;
+  const broken = Math.max(
+    (await measure(stretch)).missing?.last ?? 0,
+    damage.lastSegment.get(stretch.folder) ?? 0,
   );
-  const more = names.length > 10 ? ` and ${names.length - 10} more` : '';
-  const [cause] = damage.values();
-  return cause ? `${names.slice(0, 10).join(', ')}${more} cannot be restored: ${cause.slice(0, 300)}` : '';
+  // A file is needed from its beginning, so the one with the damage is lost as a whole.
+  const lost = broken > 0 && (await split(stretch, ({ number }) => number <= broken)).before;
+  const first = lost ? (await split(stretch, ({ file }) => file <= lost.file)).after : stretch.first;
+  const oldest = backups.findLast(
+    ({ folder, manifest }) =>
+      first &&
+      manifest?.logFile !== undefined &&
+      manifest.logFile >= first.file &&
+      Date.parse(manifest.takenAt) >= timeInName(stretch.folder) &&
+      !damage.backups.has(folder),
+  );
+  return oldest?.manifest && isoSeconds(Date.parse(oldest.manifest.endedAt) + 999);
 }
 
 /** `isSuspect`: the backup has met a damaged chunk. Never rejects, because the new backup is complete. */
@@ -113,11 +152,14 @@ export async function survey(
   try {
     if (isDue) await note(false);
     const catalog = await readCatalog(store, home, signal);
-    const damage: Damage = isDue ? await scrub(place, catalog) : new Map();
-    for (const [object, cause] of damage) console.error(`${object} cannot be restored: ${cause}`);
-    if (isDue && damage.size === 0) await note(true);
-    const since = pitrSince(catalog, damage);
-    return { ...(isDue && { damage: textOf(damage) }), ...(since && { pitrSince: since }) };
+    const damage = new Damage();
+    if (isDue) {
+      await scrubBackups(place, catalog, damage);
+      await scrubArchive(place, home, damage);
+      if (damage.text === '') await note(true);
+    }
+    const since = await pitrSince(place, home, catalog, damage);
+    return { ...(isDue && { damage: damage.text }), ...(since && { pitrSince: since }) };
   } catch (error) {
     return isDue ? { damage: `the older backups could not be read: ${messageOf(error).slice(0, 300)}` } : {};
   }

@@ -8,11 +8,10 @@ import { leaseForBackup } from './chunks/lease.ts';
 import { pruneChunks } from './chunks/prune.ts';
 import { chunkFolder } from './chunks/read.ts';
 import { similarChunks, writeParts } from './chunks/write.ts';
-import { inBatches } from './concurrency.ts';
 import { datedName, deleteOldFiles } from './dated.ts';
 import { deleteOld, type Tidied } from './delete-old.ts';
 import { contentsAt, noteContents } from './known-contents.ts';
-import { writeManifest } from './manifests.ts';
+import { deleteFolder, writeManifest } from './manifests.ts';
 import type { Cipher } from './read-object.ts';
 import { survey } from './scrub.ts';
 import { writeFile } from './take-file.ts';
@@ -133,7 +132,12 @@ async function takeChunks(
     const noted = await noting(taking);
     const takenAt = now().toISOString();
     copy = await copyFor(taking);
-    const written = await writeParts(place, copy.parts, similar, progressOf(taking, copy));
+    const progress = progressOf(taking, copy);
+    const written = await writeParts(place, copy.parts, similar, (doneBytes) => {
+      // After a long outage, the next attempt need not wait for the end of this one.
+      lease?.assertHeld();
+      progress(doneBytes);
+    });
     await copy.close?.();
     const endedAt = now().toISOString();
     const counts = await countsOf(copy);
@@ -201,7 +205,7 @@ async function discard(folder: string, store: Store): Promise<void> {
   const signal = AbortSignal.timeout(discardTimeoutMs);
   try {
     await store.delete(`${folder}/${manifestName}`, signal);
-    await inBatches(await store.list(folder, signal), ({ name }) => store.delete(name, signal));
+    await deleteFolder(store, folder, signal);
   } catch {
     // The failure that led here is the one to report.
   }

@@ -3,7 +3,7 @@ import { dirname, join, normalize } from 'node:path';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
 import { byteReader } from '../../libs/members/backup/byte-reader.ts';
 import { blockBytes, changeIn, entryOf, padded } from '../../libs/members/backup/tar.ts';
-import { inBatches } from './concurrency.ts';
+import { inParallel } from './concurrency.ts';
 
 /** Unpacks a tar archive as it arrives, and syncs it. Quorate's image has no tar. */
 export async function untar(source: AsyncIterable<Buffer>, folder: string): Promise<void> {
@@ -56,7 +56,7 @@ export async function untar(source: AsyncIterable<Buffer>, folder: string): Prom
   }
   // Last, so that no file is written through one.
   for (const [target, path] of links) await symlink(target, path);
-  await inBatches([...made], async (path) => {
+  await inParallel([...made], async (path) => {
     await using file = await open(path);
     await file.sync();
   });

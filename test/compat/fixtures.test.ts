@@ -9,7 +9,7 @@ import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import { parseKey } from '../../libs/kube/key.ts';
 import { createMemoryKube } from '../../libs/kube/memory-kube.ts';
 import { type KubeObject, labels, resourceTypes } from '../../libs/kube/object.ts';
-import { segmentsIn, segmentsSince } from '../../libs/members/backup/archive-segments.ts';
+import { segmentsIn } from '../../libs/members/backup/archive-segments.ts';
 import { blockedStateOf } from '../../libs/reconciler/blocked-status.ts';
 import { type Engine, labelsOf } from '../../libs/reconciler/contract.ts';
 import { type Decision, readDecision } from '../../libs/reconciler/decision.ts';
@@ -18,6 +18,7 @@ import { decodeRecording } from '../../libs/reconciler/recording.ts';
 import { replay } from '../../libs/reconciler/replay.ts';
 import { everything } from '../../libs/reconciler/scope.ts';
 import { folderStore } from '../../libs/store/folder.ts';
+import { logSince } from '../../services/backup/archive/ranges.ts';
 import { cipherOf } from '../../services/backup/cipher.ts';
 import { readManifest } from '../../services/backup/manifests.ts';
 import { verifyBackup } from '../../services/backup/read.ts';
@@ -259,7 +260,8 @@ describe('backups', () => {
       }
       const names = (await store.list(join(dirname(oldest), 'log'), signal)).map(({ name }) => name);
       const pieces = segmentsIn(names);
-      assert.equal(segmentsSince(await readManifest(store, oldest, signal), pieces).length > 0, hasArchive);
+      const log = await logSince(place, dirname(oldest), await readManifest(store, oldest, signal));
+      assert.equal(log !== undefined, hasArchive);
       assert.equal(
         names.some((name) => name.includes('/format-2/')),
         hasArchive && format === 2,

@@ -10,6 +10,12 @@ import { certificateFiles } from '../tls/certificates.ts';
 /** The variable of the pod that holds the job. */
 export const jobVariable = 'QUORATE_JOB';
 
+/** Set only if the spec has a `concurrency`. */
+export const concurrencyVariable = 'QUORATE_JOB_CONCURRENCY';
+
+/** It hides 50 ms of latency at the speed of two cores, and fits the default memory limit. */
+export const defaultConcurrency = 16;
+
 /** Mount paths of the Secrets and the backup PVC. */
 export const folders = {
   credentials: '/etc/quorate/credentials',

@@ -332,7 +332,12 @@ test('backups with different keys share nothing, and a full one has all in its o
 test('credentials that may not list get full backups', async (t) => {
   const { store, backUp, chunks } = destination(t);
   const refuse = () => Promise.reject(new QuorateError('STORE_REFUSED', 'AccessDenied'));
-  const blind: Store = { ...store, list: refuse, read: (...asked) => store.read(...asked).catch(refuse) };
+  const blind: Store = {
+    ...store,
+    list: refuse,
+    scan: () => ({ [Symbol.asyncIterator]: () => ({ next: refuse }) }),
+    read: (...asked) => store.read(...asked).catch(refuse),
+  };
   await (await backUp('a', Buffer.from('one'), { store: blind })).verify();
   assert.deepEqual(chunks(), []);
 });

@@ -90,9 +90,11 @@ async function* byContent(part: string, reader: ByteReader, first: Buffer): Asyn
     const window = await reader.read(maxChunkBytes - rest.length, rest);
     free(rest);
     if (window.length === 0) return;
-    const data = window.subarray(0, cutIn(window));
-    // A copy, because the chunk is freed.
-    rest = Buffer.from(window.subarray(data.length));
+    const cut = cutIn(window);
+    // Copies, so that a chunk holds no more memory than its size while it waits.
+    const data = Buffer.from(window.subarray(0, cut));
+    rest = Buffer.from(window.subarray(cut));
+    free(window);
     key ??= keyOf(part, data.toString('latin1', 0, 64));
     yield { key, data };
     key = rest.length === 0 ? keyOf(key) : undefined;

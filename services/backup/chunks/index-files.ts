@@ -15,6 +15,7 @@ const linesPerFile = 4096;
 export interface IndexLine {
   key: string;
   chain: Chain;
+  part: string;
 }
 
 interface IndexPlace {
@@ -40,22 +41,26 @@ async function readFile(
     .split('\n')
     .slice(0, -1)
     .map((line) => {
-      const [key = '', ids = ''] = line.split('\t');
-      return { key, chain: ids.split(' ') };
+      const [key = '', ids = '', ...part] = line.split('\t');
+      return { key, chain: ids.split(' '), part: part.join('\t') };
     });
 }
 
 export interface IndexWriter {
-  add(line: IndexLine, part: string): Promise<void>;
+  add(line: IndexLine): Promise<void>;
   /** Resolves with the SHA-256 of each file, which has been read back. */
   end(): Promise<string[]>;
+  /** In place of `end`: yields all lines again, and deletes the files. */
+  takeBack(): AsyncGenerator<IndexLine>;
 }
 
 export function indexWriter(place: IndexPlace): IndexWriter {
   const sums: string[] = [];
-  let lines: string[] = [];
+  let lines: IndexLine[] = [];
   async function flush(): Promise<void> {
-    const content = lines.join('');
+    const content = lines
+      .map(({ key, chain, part }) => `${key}\t${chain.join(' ')}\t${part.replaceAll('\n', ' ')}\n`)
+      .join('');
     lines = [];
     const index = sums.push(hash('sha256', content)) - 1;
     const source = Readable.from([Buffer.from(content)], { objectMode: false });
@@ -63,9 +68,16 @@ export function indexWriter(place: IndexPlace): IndexWriter {
     await readFile(place, index, sums[index]);
   }
   return {
-    async add({ key, chain }, part) {
-      if (lines.push(`${key}\t${chain.join(' ')}\t${part.replaceAll('\n', ' ')}\n`) === linesPerFile)
-        await flush();
+    async add(line) {
+      if (lines.push(line) === linesPerFile) await flush();
+    },
+    async *takeBack() {
+      for (const [index, sum] of sums.entries()) {
+        yield* await readFile(place, index, sum);
+        // The credentials may not delete, and the file does no harm.
+        await place.store.delete(nameOf(place.folder, index), place.signal).catch(() => undefined);
+      }
+      yield* lines;
     },
     async end() {
       if (lines.length > 0) await flush();

@@ -5,6 +5,7 @@ import { promisify } from 'node:util';
 import { constants, zstdCompress, zstdDecompress } from 'node:zlib';
 import { isError, QuorateError } from '../../../libs/errors/catalogue.ts';
 import type { Store } from '../../../libs/store/store.ts';
+import { concurrency, semaphore } from '../concurrency.ts';
 import type { Cipher } from '../read-object.ts';
 import { maxChunkBytes } from './cut.ts';
 import { free } from './memory.ts';
@@ -19,6 +20,7 @@ export type Chain = string[];
 
 /** A patch must be read with all before it. With daily backups, a chunk that keeps changing is stored anew weekly. */
 const maxPatches = 6;
+const maxChainBytes = 1.5 * maxChunkBytes;
 
 export const objectsOf = (chain: Chain): string[] =>
   chain.map((id, index) => (index === 0 ? `${id}.zst` : `${id}-${chain[index - 1]}.zst`));
@@ -33,7 +35,7 @@ export interface ChunkPlace {
   onDamage?(): void;
 }
 
-/** Sixteen subfolders keep each listing small. */
+/** Sixteen subfolders keep each directory smaller. */
 const pathOf = ({ folder }: ChunkPlace, object: string): string => `${folder}/${object[0]}/${object}`;
 
 /** The threads of libuv do the work, so chunks use all cores. */
@@ -67,7 +69,7 @@ export function idOf(data: Buffer, cipher: Cipher | undefined): string {
 /** Tells whether two backups have the same encryption key. */
 export const keyIdOf = (cipher: Cipher | undefined): string => idOf(Buffer.alloc(0), cipher);
 
-/** A short outage must not end a backup or restore of hours. */
+/** For what the store cannot repeat by itself, such as an I/O error of a volume. */
 const pausesMs = [500, 1000, 2000, 4000, 8000];
 
 async function retrying<Result>(signal: AbortSignal, work: () => Promise<Result>): Promise<Result> {
@@ -90,34 +92,59 @@ async function concatenated(source: AsyncIterable<Buffer>): Promise<Buffer> {
 
 const streamOf = (data: Buffer): Readable => Readable.from([data], { objectMode: false });
 
-async function download(place: ChunkPlace, object: string, dictionary: Buffer | undefined) {
+/** Many chunks wait for the store, in compressed form. Only these few have zstd's buffers at a time. */
+const cores = semaphore(Math.ceil(concurrency / 4));
+
+async function computing<Result>(work: () => Promise<Result>): Promise<Result> {
+  const release = await cores();
+  return work().finally(release);
+}
+
+/** A zstd file. */
+interface Packed {
+  name: string;
+  packed: Buffer;
+}
+
+async function download(place: ChunkPlace, object: string): Promise<Packed & { storedBytes: number }> {
   const { store, cipher, signal } = place;
   const name = pathOf(place, object);
   const stored = await retrying(signal, async () => concatenated(await store.read(name, signal)));
-  const packed = cipher ? await concatenated(streamOf(stored).pipe(cipher.decrypt())) : stored;
+  const storedBytes = stored.length;
+  if (!cipher) return { name, packed: stored, storedBytes };
+  const packed = await computing(() => concatenated(streamOf(stored).pipe(cipher.decrypt())));
+  free(stored);
+  return { name, packed, storedBytes };
+}
+
+/** All objects at once, so that a chain of any length takes one round trip. */
+async function downloadChain(place: ChunkPlace, chain: Chain): Promise<Packed[]> {
+  const downloads = objectsOf(chain).map((object) => download(place, object));
+  await Promise.allSettled(downloads);
+  return Promise.all(downloads);
+}
+
+function unpack({ name, packed }: Packed, dictionary: Buffer | undefined): Promise<Buffer> {
   const options = {
     chunkSize: bufferBytes,
     maxOutputLength: maxChunkBytes,
     ...(dictionary && { dictionary }),
   };
-  const data = await decompress(packed, options).catch(() => {
+  return decompress(packed, options).catch(() => {
     throw new QuorateError('BACKUP_DAMAGED', `${name} is not a valid zstd file`);
   });
-  const storedBytes = stored.length;
-  for (const used of new Set([stored, packed])) free(used);
-  return { data, storedBytes };
 }
 
-/** `wholeBytes`: the size of the chain's first object. */
-async function follow(place: ChunkPlace, chain: Chain): Promise<{ data: Buffer; wholeBytes: number }> {
-  const [first = '', ...patches] = objectsOf(chain);
-  let { data, storedBytes: wholeBytes } = await download(place, first, undefined);
-  for (const patch of patches) {
+/** Frees the links. */
+async function unpackChain(links: Packed[]): Promise<Buffer> {
+  let data: Buffer | undefined;
+  for (const link of links) {
     const base = data;
-    ({ data } = await download(place, patch, base));
+    data = await unpack(link, base);
     free(base);
+    free(link.packed);
   }
-  return { data, wholeBytes };
+  return data ?? Buffer.alloc(0);
 }
 
 /** Throws BACKUP_MISSING or BACKUP_DAMAGED. A backup that found the chain broken may have stored a later link whole. */
@@ -129,7 +156,8 @@ export const readChunk = (place: ChunkPlace, chain: Chain): Promise<Buffer> =>
   });
 
 async function readChain(place: ChunkPlace, chain: Chain): Promise<Buffer> {
-  const { data } = await follow(place, chain);
+  const links = await downloadChain(place, chain);
+  const data = await computing(() => unpackChain(links));
   if (idOf(data, place.cipher) === chain.at(-1)) return data;
   const name = pathOf(place, objectsOf(chain).at(-1) ?? '');
   throw new QuorateError('BACKUP_DAMAGED', `${name} failed its integrity check`);
@@ -144,33 +172,71 @@ function unlessUnusable(error: unknown): undefined {
 
 /**
  * Stores a chunk, as a patch to the `similar` one if that is much smaller. Whatever the result needs has been read
- * from the store and compared with `data`, also if an earlier backup or attempt wrote it.
+ * from the store and compared, also if an earlier backup or attempt wrote it. Frees `data`.
  */
 export async function writeChunk(
   place: ChunkPlace,
   data: Buffer,
   similar: Chain | undefined,
 ): Promise<{ chain: Chain; storedBytes: number }> {
-  const id = idOf(data, place.cipher);
-  const base = similar && (await follow(place, similar).catch(unlessUnusable));
-  try {
-    if (similar?.at(-1) === id && base?.data.equals(data)) return { chain: similar, storedBytes: 0 };
-    const isIntact = similar && base && idOf(base.data, place.cipher) === similar.at(-1);
-    if (similar && !isIntact) place.onDamage?.();
-    // A patch to a damaged base would break when that base is repaired.
-    if (isIntact && similar.length <= maxPatches) {
-      const options = { ...packing(data, patchParams), dictionary: base.data };
-      // zstd refuses a base that begins like one of its own dictionaries.
-      const patch = await compress(data, options).then(kept, () => undefined);
-      if (patch && patch.length / data.length < base.wholeBytes / base.data.length / 2)
-        return await ensure(place, [...similar, id], data, base.data, async () => patch);
-    }
-    return await ensure(place, [id], data, undefined, () =>
-      compress(data, packing(data, wholeParams)).then(kept),
-    );
-  } finally {
-    free(base?.data);
+  const { store, cipher, signal } = place;
+  const id = idOf(data, cipher);
+  const known = similar ?? [id];
+  const links = await downloadChain(place, known).catch(unlessUnusable);
+  const { chain, packed, isBaseIntact } = await computing(() => pack(place, { id, data }, known, links));
+  free(data);
+  if (similar && !isBaseIntact) place.onDamage?.();
+  if (!packed) return { chain, storedBytes: 0 };
+  const object = objectsOf(chain).at(-1) ?? '';
+  const name = pathOf(place, object);
+  async function verifiedBytes(wanted: Buffer): Promise<number> {
+    const read = await download(place, object);
+    const isEqual = read.packed.equals(wanted);
+    free(read.packed);
+    if (!isEqual) throw new QuorateError('BACKUP_DAMAGED', `${name} differs from what was written`);
+    return read.storedBytes;
   }
+  if (similar && (await verifiedBytes(packed).catch(unlessUnusable))) return { chain, storedBytes: 0 };
+  const content = () => (cipher ? streamOf(packed).pipe(cipher.encrypt()) : streamOf(packed));
+  await retrying(signal, () => store.write(name, content(), signal));
+  return { chain, storedBytes: await verifiedBytes(packed) };
+}
+
+/** The object to store, unless the `known` chain has the data. It has been decompressed again and compared. */
+async function pack(
+  { cipher }: ChunkPlace,
+  { id, data }: { id: string; data: Buffer },
+  known: Chain,
+  links: Packed[] | undefined,
+): Promise<{ chain: Chain; packed?: Buffer; isBaseIntact: boolean }> {
+  const sizes = links?.map(({ packed }) => packed.length) ?? [];
+  const base = links && (await unpackChain(links).catch(unlessUnusable));
+  try {
+    if (known.at(-1) === id && base?.equals(data)) return { chain: known, isBaseIntact: true };
+    // A patch to a damaged base would break when that base is repaired.
+    const isBaseIntact = base !== undefined && idOf(base, cipher) === known.at(-1);
+    const patch = isBaseIntact ? await patchOf(data, base, sizes) : undefined;
+    const packed = patch ?? kept(await compress(data, packing(data, wholeParams)));
+    const again = await unpack({ name: id, packed }, patch && base);
+    if (!again.equals(data))
+      throw new QuorateError('BACKUP_DAMAGED', `chunk ${id} was changed by its compression`);
+    free(again);
+    return { chain: patch ? [...known, id] : [id], packed, isBaseIntact };
+  } finally {
+    free(base);
+  }
+}
+
+/** `sizes` are those of the base's objects. They are all in memory at once, which limits their sum. */
+async function patchOf(data: Buffer, base: Buffer, sizes: number[]): Promise<Buffer | undefined> {
+  if (sizes.length > maxPatches) return undefined;
+  // zstd refuses a base that begins like one of its own dictionaries.
+  const patch = await compress(data, { ...packing(data, patchParams), dictionary: base }).then(
+    kept,
+    () => undefined,
+  );
+  if (!patch || sizes.reduce((sum, size) => sum + size, patch.length) > maxChainBytes) return undefined;
+  return patch.length / data.length < (sizes[0] ?? 0) / base.length / 2 ? patch : undefined;
 }
 
 /** A copy without the unused rest of the output buffer. A store may hold on to it. */
@@ -178,28 +244,4 @@ function kept(packed: Buffer): Buffer {
   const copy = Buffer.from(packed);
   free(packed);
   return copy;
-}
-
-async function ensure(
-  place: ChunkPlace,
-  chain: Chain,
-  data: Buffer,
-  base: Buffer | undefined,
-  pack: () => Promise<Buffer>,
-): Promise<{ chain: Chain; storedBytes: number }> {
-  const { store, cipher, signal } = place;
-  const object = objectsOf(chain).at(-1) ?? '';
-  const name = pathOf(place, object);
-  async function verifiedBytes(): Promise<number> {
-    const read = await download(place, object, base);
-    const isEqual = read.data.equals(data);
-    free(read.data);
-    if (!isEqual) throw new QuorateError('BACKUP_DAMAGED', `${name} differs from what was written`);
-    return read.storedBytes;
-  }
-  if ((await verifiedBytes().catch(unlessUnusable)) !== undefined) return { chain, storedBytes: 0 };
-  const packed = await pack();
-  const content = () => (cipher ? streamOf(packed).pipe(cipher.encrypt()) : streamOf(packed));
-  await retrying(signal, () => store.write(name, content(), signal));
-  return { chain, storedBytes: await verifiedBytes() };
 }

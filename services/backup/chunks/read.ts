@@ -1,14 +1,12 @@
 import { hash } from 'node:crypto';
 import { dirname } from 'node:path';
 import type { ChunkedManifest } from '../../../libs/members/backup/manifest.ts';
-import { inOrder } from '../concurrency.ts';
+import { concurrency, inOrder } from '../concurrency.ts';
+import type { Part } from '../read.ts';
 import { drain } from '../read-object.ts';
 import { type IndexLine, indexReader } from './index-files.ts';
 import { free } from './memory.ts';
 import { type ChunkPlace, keyIdOf, readChunk } from './objects.ts';
-
-/** How many chunks are compressed and transferred at a time. Each takes up to 30 MiB of memory. */
-export const chunksAtOnce = 6;
 
 /**
  * The chunks that a cluster's backups share. It is beside the cluster's directory, so that listing the backups stays
@@ -48,7 +46,7 @@ export async function verifyChunks(
 ): Promise<void> {
   const chunks = chunksOf(place, manifest);
   await drain(
-    inOrder(allLines(place, manifest), chunksAtOnce, async ({ chain }) => {
+    inOrder(allLines(place, manifest), concurrency, async ({ chain }) => {
       const name = hash('sha1', `${chunks.folder} ${chain}`, 'base64');
       if (intact.has(name)) return;
       free(await readChunk(chunks, chain));
@@ -58,19 +56,16 @@ export async function verifyChunks(
 }
 
 /** The backup's files. Each block that they yield is verified. */
-export function chunkedParts(
-  place: ChunkPlace,
-  manifest: ChunkedManifest,
-): (ChunkedManifest['parts'][number] & { read(): AsyncGenerator<Buffer> })[] {
+export function chunkedParts(place: ChunkPlace, manifest: ChunkedManifest): Part[] {
   const lines = indexReader(place, manifest.index);
   const chunks = chunksOf(place, manifest);
   let next = 0;
   return manifest.parts.map((part) => {
     const from = next;
     next += part.chunks;
-    return {
-      ...part,
-      read: () => inOrder(lines(from, part.chunks), chunksAtOnce, ({ chain }) => readChunk(chunks, chain)),
-    };
+    async function* loads() {
+      for await (const { chain } of lines(from, part.chunks)) yield () => readChunk(chunks, chain);
+    }
+    return { ...part, loads, read: () => inOrder(loads(), concurrency, (load) => load()) };
   });
 }

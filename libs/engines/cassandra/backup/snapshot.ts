@@ -70,6 +70,7 @@ async function take(host: string, tables: string[], access: BackupAccess): Promi
     }
     return {
       name: partOf(table, host.split('.')[0] ?? ''),
+      group: host,
       expectedBytes: sizeBytes,
       open: () => Readable.from(content(), { objectMode: false }),
     };

@@ -8,6 +8,9 @@ import { batchOf, inBatches } from './messages.ts';
 import { askAbout, messagesOf, type Position, positionsOf, type Topic, topicsOf, versionOf } from './read.ts';
 import { fill } from './restore.ts';
 
+/** Groups are read in parallel. With one for each topic, every small topic would wait for its own upload. */
+const topicGroups = 16;
+
 /**
  * Backs up topics through the consumer API, with group positions. A restore rebuilds the internal topics from these.
  */
@@ -35,7 +38,8 @@ export const backupDriver: BackupDriver = {
           lasts.push((await askAbout(brokers, topic, index, offsetAt(topic.name, index, ends.last))) ?? 0n);
         const readers = positions.filter((each) => each.topic === topic.name);
         const content = () => framesOf(openBrokers(kafka, hosts, access), topic, lasts, readers);
-        files.push({ ...part(topic.file, content), mayBeEmpty: true });
+        const group = String(Math.floor((files.length * topicGroups) / topics.length));
+        files.push({ ...part(topic.file, content), mayBeEmpty: true, group });
       }
       // The two JSON files describe what was backed up, so they are written last.
       const whole = () => topics.filter(({ isDeleted }) => !isDeleted);

@@ -56,6 +56,7 @@ export const backupDriver: BackupDriver = {
       from: `${shards.length} shard(s)`,
       parts: shards.map((shard, index) => ({
         name: `shard-${String(index + 1).padStart(3, '0')}.rdb`,
+        group: shard.primary.host,
         open: () => Readable.from(partOf(shard, index), { objectMode: false }),
       })),
       async counts() {
