@@ -10,6 +10,7 @@ import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { installedImages } from '../../services/cli/toolchain/images.ts';
 import { programsNeeded } from '../../services/cli/toolchain/programs.ts';
 import { measureBackup } from './backup/backup.ts';
+import { measureDistance } from './backup/distance.ts';
 import { compareWithBaseline } from './compare.ts';
 import { measureHeap } from './heap.ts';
 import { measureLoad } from './load/load.ts';
@@ -37,6 +38,8 @@ import { measureSandbox } from './sandbox.ts';
  *
  * `npm run bench -- backup` measures backup and restore beside the databases' own tools, at 1 and 10 GiB. GIB=1
  * LIFE=postgres measures less. STORE=s3 and ENCRYPTED=yes choose another destination than a plain PVC.
+ *
+ * `npm run bench -- distance` compares backup and restore with and without 50 ms to the store. GIB and LIFE apply.
  */
 const rounds = Number(process.env['ROUNDS'] ?? 5);
 const { KUBECONFIG, NATS_URL, REDIS_URL, ...environment } = process.env;
@@ -48,6 +51,7 @@ try {
   else if (process.argv[2] === 'price') await price();
   else if (process.argv[2] === 'heap') await measureHeap(await ownServers(), log);
   else if (process.argv[2] === 'backup') await measureBackup(log);
+  else if (process.argv[2] === 'distance') await measureDistance(log);
   else if (process.argv[2] === 'failover') onFourNodes(['--failover']);
   else if (process.argv[2] === 'nodes')
     onFourNodes(['--chart-defaults', 'node-failures', 'standby'], {
