@@ -36,7 +36,7 @@ import { fetchLog, findLog, verifyLog } from './read-log.ts';
 import { checkDiskSpace } from './room.ts';
 import { entriesIn } from './secrets.ts';
 import { runSource } from './source.ts';
-import { unlessStalled } from './stall.ts';
+import { forDatabase, ioBytes, unlessStalled } from './stall.ts';
 import { databasesOf, take } from './take.ts';
 
 /** Its result becomes the pod's termination message. */
@@ -54,7 +54,7 @@ export const commands: Record<string, Command> = {
   /** Turns that into the member's data directory. */
   settle: () => unlessStalled(settle()),
   /** Reads a restored cluster. */
-  read: readRestored,
+  read: (signal) => unlessStalled(readRestored(signal), ioBytes, forDatabase),
   /** Restores some databases into a running cluster. */
   load: loadDatabases,
   /** Restores a whole backup into a new, running cluster. */
@@ -147,7 +147,13 @@ async function fillCluster(signal: AbortSignal): Promise<typeof whole> {
   const reported: Partial<FillProgress> = {};
   serveProgress((_request, reply) => reply.end(JSON.stringify(reported)));
   const progress = (report: FillProgress) => Object.assign(reported, report);
-  await fill({ ...place, job, signal, progress }, await backupDriverOf(job.engine), accessFor(job, signal));
+  const filling = fill(
+    { ...place, job, signal, progress },
+    await backupDriverOf(job.engine),
+    accessFor(job, signal),
+  );
+  // Members may take any time to apply what was sent.
+  await unlessStalled(filling, () => (reported.stage === 'finishing' ? undefined : ioBytes()), forDatabase);
   return whole;
 }
 

@@ -18,10 +18,43 @@ export interface DeleteRequest {
   uid: string;
 }
 
+/** The stages of a drill: verifying, downloading, unpacking, loading and reading. */
+export interface DrillFact {
+  /** Of those that have succeeded. */
+  finishedAtMs: number[];
+  runningSinceMs: number[];
+  /** A much older drill that still uses the same cluster name. */
+  earlier?: string;
+}
+
+/** For what cannot tell that it has stalled, such as a user's init container. */
+const longestStageMs = 7 * 24 * 3_600_000;
+
+/** A stage that began in time is left to finish, because it fails by itself once it stalls. Its retries extend nothing. */
+function isOverdue(
+  createdAtMs: number,
+  drill: DrillFact | undefined,
+  cluster: Target | undefined,
+  reader: BackupPodFact | undefined,
+  nowMs: number,
+): boolean {
+  if (!drill) return nowMs - createdAtMs >= drillTimeoutMs;
+  const dueMs = Math.max(createdAtMs, cluster?.createdAtMs ?? 0, ...drill.finishedAtMs) + drillTimeoutMs;
+  if (nowMs < dueMs) return false;
+  if (nowMs >= dueMs + longestStageMs) return true;
+  if (!cluster?.formed) return !drill.runningSinceMs.some((ms) => ms < dueMs);
+  // The pod that loaded the data is gone by now, so the read gets one attempt whenever it begins.
+  if (!reader) return !cluster.members?.hosts.length;
+  return reader.phase === 'Pending'
+    ? nowMs - reader.createdAtMs >= drillTimeoutMs
+    : reader.phase !== 'Running';
+}
+
 /** Ends a drill: reports the result to the source cluster, and deletes everything that the drill created. */
 export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
-  const { resource, source, target, pods } = facts;
+  const { resource, source, target, pods, drill } = facts;
   if (!resource || !source.ok || !target.ok || !pods.ok) return undefined;
+  if (drill && !drill.ok) return waiting('Unreadable', drill.error);
   const found = target.value?.isOurs ? target.value : undefined;
   const end = (outcome: Omit<Outcome, 'name' | 'at'>, isReported = true): Plan => {
     const { name, uid } = resource;
@@ -47,14 +80,15 @@ export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
   const refuted = (message: string, isReported?: boolean) => end({ isComplete: false, message }, isReported);
   // A backup deleted by retention in the meantime has not failed the drill.
   if ('missing' in source.value) return refuted(source.value.missing, !source.value.isGone);
+  if (drill?.value.earlier) return refuted(`the drill ${drill.value.earlier} is still running`, false);
   const unfit = found ? undefined : pods.value.find(({ failed }) => failed?.retryable === false)?.failed;
   if (unfit) return refuted(`the backup cannot be restored: ${unfit.message}`);
-  const isLate = nowMs - resource.createdAtMs >= drillTimeoutMs;
+  const reader = pods.value.find(({ name }) => name === readerName(resource));
+  const isLate = isOverdue(resource.createdAtMs, drill?.value, found, reader, nowMs);
   if (!found?.formed || !('origin' in source.value))
     return isLate
       ? refuted(`the restored cluster did not become available within ${drillTimeoutMs / 3_600_000} h`)
       : undefined;
-  const reader = pods.value.find(({ name }) => name === readerName(resource));
   if (reader?.counts) {
     // The counts are of the backup, and PITR may replay a DROP.
     const lost = found.restored?.at ? undefined : lostOf(source.value.counts, reader.counts);

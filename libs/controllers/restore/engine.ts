@@ -40,6 +40,7 @@ import type { RestoreActions } from './builder.ts';
 import type { DeleteRequest } from './drill.ts';
 import { grownSizeOf, growsByItself, withSize } from './grown.ts';
 import { lastBackupOf } from './last-backup.ts';
+import { observeDrill } from './observe-drill.ts';
 import { type CreateCluster, type RestoreFacts, type Source, sizeIn, type Target } from './plan.ts';
 import { planner } from './planner.ts';
 import type { ReplaceData } from './replace.ts';
@@ -267,12 +268,15 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
         spec?.cluster && source.ok ? targetOf(spec, source.value, context) : null,
       );
       const pods = await answer(() => jobPodsOf(context));
+      const database = source.ok && 'kind' in source.value ? databaseOf(source.value.kind) : undefined;
       return {
         namespace: key.namespace,
         resource: resource ? ownFacts(resource.metadata) : null,
         source,
         target,
         pods,
+        ...(spec?.drill &&
+          database && { drill: await answer(() => observeDrill(spec, database.name, context)) }),
       };
     },
     // No event reports the cluster's progress to the Restore.

@@ -4,6 +4,8 @@ import type { BackupPodFact } from '../../members/backup/facts.ts';
 import { restoreSpec } from '../../members/backup/restore-resource.ts';
 import { digest } from '../../reconciler/digest.ts';
 import type { AnnotateCluster } from '../backup/plan.ts';
+import type { DrillFact } from './drill.ts';
+import { stagesOf } from './observe-drill.ts';
 import { plan, type RestoreFacts, type Target } from './plan.ts';
 
 const nowMs = Date.parse('2026-12-17T03:00:00Z');
@@ -166,8 +168,14 @@ test('a drill reads the restored data, reports the result on the cluster, and cl
     hosts: ['orders-drill-0.orders-drill.ns.svc'],
   };
   /** `formed` is `null` before there is a cluster. */
-  const endOf = (formed: boolean | null, afterMs: number, pod?: Partial<BackupPodFact>) => {
+  const endOf = (
+    formed: boolean | null,
+    afterMs: number,
+    pod?: Partial<BackupPodFact>,
+    drill?: DrillFact,
+  ) => {
     const facts: RestoreFacts = {
+      ...(drill && { drill: { ok: true, value: drill } }),
       namespace: 'ns',
       resource: {
         name: 'd',
@@ -225,6 +233,36 @@ test('a drill reads the restored data, reports the result on the cluster, and cl
   assert.deepEqual(endOf(true, 60_000, lost), ['Reading', ['deletePod'], undefined]);
   const unread = 'the backup was restored, and could not be read: it does not answer';
   assert.deepEqual(endOf(true, 12 * hourMs, lost), ['Refuted', reported, unread]);
+
+  const at = (hours: number) => new Date(nowMs + hours * hourMs).toISOString();
+  const fetching = (state: object, restartPolicy?: string) =>
+    stagesOf([
+      {
+        apiVersion: 'v1',
+        kind: 'Pod',
+        metadata: { name: 'm' },
+        spec: { initContainers: [{ name: 'fetch', restartPolicy }] },
+        status: { initContainerStatuses: [{ name: 'fetch', state }] },
+      },
+    ]);
+  const after = (hours: number, drill: DrillFact) => endOf(false, hours * hourMs, undefined, drill)[0];
+  assert.equal(after(40, fetching({ running: { startedAt: at(1) } })), 'Beginning');
+  assert.equal(after(40, fetching({ running: { startedAt: at(39) } })), 'Refuted', 'a late retry');
+  assert.equal(after(40, fetching({ running: { startedAt: at(1) } }, 'Always')), 'Refuted', 'a sidecar');
+  const ended = (exitCode: number) => fetching({ terminated: { exitCode, finishedAt: at(40) } });
+  assert.deepEqual(
+    [after(51, ended(0)), after(52, ended(0)), after(41, ended(1))],
+    ['Beginning', 'Refuted', 'Refuted'],
+  );
+  const none = stagesOf([]);
+  assert.deepEqual(endOf(true, 40 * hourMs, undefined, none), ['Reading', ['createPod'], undefined]);
+  assert.deepEqual(endOf(true, 40 * hourMs, { phase: 'Running' }, none), ['Reading', [], undefined]);
+  assert.deepEqual(endOf(true, 40 * hourMs, lost, none), ['Refuted', reported, unread]);
+  assert.deepEqual(endOf(null, 0, undefined, { ...none, earlier: 'e' }), [
+    'Refuted',
+    ['deleteRequest'],
+    undefined,
+  ]);
 });
 
 test('a cluster that follows a source is not restored in place', () => {

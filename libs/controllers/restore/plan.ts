@@ -11,10 +11,11 @@ import {
   type RestoreSpec,
   restoreResource,
 } from '../../members/backup/restore-resource.ts';
+import type { ClusterBackup } from '../../members/backup/spec.ts';
 import type { Counts } from '../../reconciler/backup.ts';
 import type { Answer, Plan, Step } from '../../reconciler/contract.ts';
 import { restoreStep } from './builder.ts';
-import { drilled } from './drill.ts';
+import { type DrillFact, drilled } from './drill.ts';
 import { replaced } from './replace.ts';
 import { recordResult, type StoredRestore } from './state.ts';
 import { blocked, failed, served, waiting } from './status.ts';
@@ -40,6 +41,8 @@ export interface RestoreFacts {
   target: Answer<Target | null>;
   /** Pods that verify the backup before an in-place restore, or read a drill's data. */
   pods: Answer<BackupPodFact[]>;
+  /** Only for a drill. Absent in the records of earlier releases. */
+  drill?: Answer<DrillFact>;
 }
 
 /** The backup, as far as it is known. */
@@ -254,14 +257,20 @@ export function sizeIn(spec: object): string | undefined {
 
 /** The smallest cluster that the database allows, with no data retained. */
 const drillSpec = (
-  clusterSpec: { storage?: object; config?: object; tls?: { secret?: string } } | null,
+  clusterSpec: {
+    storage?: object;
+    config?: object;
+    tls?: { secret?: string };
+    backup?: ClusterBackup;
+  } | null,
   smallest: { config?: object },
 ) => ({
   ...smallest,
   ...(smallest.config && { config: { ...clusterSpec?.config, ...smallest.config } }),
   // The user's certificate does not cover the drill's names.
   ...(clusterSpec?.tls?.secret !== undefined && { tls: {} }),
-  backup: undefined,
+  // Without a schedule, it writes nothing there.
+  backup: clusterSpec?.backup?.pods && { to: clusterSpec.backup.to, pods: clusterSpec.backup.pods },
   deletionProtection: undefined,
   maintenance: undefined,
   pooler: undefined,

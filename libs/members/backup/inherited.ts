@@ -7,11 +7,14 @@ import { parseRollout } from '../rollout/state.ts';
 import { fallenBack } from '../rollout/target.ts';
 import { type PodSpec, podSpec } from '../spec/pod.ts';
 import type { World } from '../world.ts';
+import { type BackupPods, backupPods } from './spec.ts';
 
 /** What backup and restore pods take from their cluster's spec. Pure. */
 
 export interface Inherited {
   pod: PodSpec;
+  /** `spec.backup.pods`. */
+  sizing?: BackupPods | undefined;
   metadata?: InheritedMetadata | undefined;
   /** The cluster has never run as root, so neither have its backups. */
   isNonRoot?: true | undefined;
@@ -52,21 +55,28 @@ export function inheritedPod(pod: PodSpec): PodSpec {
 export const inheritedIn = (world: World): Inherited => ({
   pod: inheritedPod((world.rollout?.trial.refusal === undefined ? world : fallenBack(world)).template.pod),
   isNonRoot: world.resource.isNonRoot,
+  ...(world.template.backup?.pods && { sizing: world.template.backup.pods }),
 });
 
 /** For a cluster of any kind. */
 export function inheritedFrom(cluster: Pick<KubeObject, 'metadata'> & { spec?: unknown }): Inherited {
-  const spec = (cluster.spec ?? {}) as { pod?: unknown; inheritedMetadata?: unknown };
+  const spec = (cluster.spec ?? {}) as {
+    pod?: unknown;
+    inheritedMetadata?: unknown;
+    backup?: { pods?: unknown };
+  };
+  const sizing = backupPods.safeParse(spec.backup?.pods).data;
   const metadata = inheritedMetadata.safeParse(spec.inheritedMetadata).data;
   const rollout = parseRollout(cluster.metadata);
   const pod = rollout?.trial?.refusal === undefined ? spec.pod : rollout.working['pod'];
   return {
     pod: inheritedPod(podSpec().safeParse(pod).data ?? {}),
+    ...(sizing && { sizing }),
     ...(metadata && { metadata }),
     ...(cluster.metadata.annotations?.[nonRootAnnotation] !== undefined && { isNonRoot: true }),
   };
 }
 
 /** Without the values of variables, which are secret. */
-export const inheritedDigest = ({ pod }: Inherited = { pod: {} }): string =>
-  digest({ ...pod, env: namesOf(pod.env) });
+export const inheritedDigest = ({ pod, sizing }: Inherited = { pod: {} }): string =>
+  digest({ ...pod, env: namesOf(pod.env), ...(sizing && { sizing }) });

@@ -14,6 +14,7 @@ import {
 import { script } from '../scripts/load.ts';
 import type { SourceJob } from '../source/job.ts';
 import type { PodSpec } from '../spec/pod.ts';
+import { amountOf, quantityOf } from '../spec/quantity.ts';
 import { sharedStep } from '../steps/builder.ts';
 import type { DeleteObject } from '../steps/objects.ts';
 import type { BackupPodFact, CopiedProgram, MemberVolume } from './facts.ts';
@@ -21,6 +22,8 @@ import { type Inherited, inheritedPod } from './inherited.ts';
 import {
   type BackupJob,
   type BackupSource,
+  concurrencyVariable,
+  defaultConcurrency,
   type FetchJob,
   type FillJob,
   type FindJob,
@@ -34,7 +37,7 @@ import {
   type VerifyJob,
 } from './job.ts';
 import type { Origin } from './origin.ts';
-import type { BackupDestination } from './spec.ts';
+import type { BackupDestination, BackupPods } from './spec.ts';
 
 /** The pods that access the backup storage. Pure. */
 
@@ -72,7 +75,15 @@ export function jobPod(asked: JobPod): KubeObject {
   const mounted = { ...asked.mounted, ...(volume && { [folders.volume]: readOnlyClaim(volume) }) };
   const { env: _env, volumeMounts: _mounts, containerSecurityContext: _context, ...ofPod } = inherited.pod;
   const { volumes = [], nodeSelector, securityContext: _ofPod, ...passedOn } = ofPod;
-  const container = jobContainer({ name: ownContainer, image, command, job, place, pod: inherited.pod });
+  const container = jobContainer({
+    name: ownContainer,
+    image,
+    command,
+    job,
+    place,
+    pod: inherited.pod,
+    sizing: inherited.sizing,
+  });
   const annotations = { ...metadata.annotations, ...defaultUid(inherited.pod, volume?.uid || nonRootUid) };
   const env = [...container.env, ...(program?.variables ?? [])];
   const mounts = [
@@ -201,6 +212,7 @@ export function restoringContainers(options: {
   /** The member's own variables, which the restore command gets too. */
   env: object[];
   pod: PodSpec;
+  sizing: BackupPods | undefined;
   security: MemberSecurity;
   data: { name: string; mountPath: string };
 }): object[] {
@@ -215,6 +227,7 @@ export function restoringContainers(options: {
       job,
       place: origin,
       pod: inheritedPod(pod),
+      sizing: options.sizing,
     });
     const { volumeMounts, securityContext } = container;
     return {
@@ -264,9 +277,34 @@ interface JobContainer {
   place: BackupDestination;
   /** The inherited part of `spec.pod`. */
   pod?: PodSpec;
+  sizing?: BackupPods | undefined;
 }
 
-export function jobContainer({ name, image, command, job, place, pod = {} }: JobContainer) {
+const resourcesOf = ({
+  resources,
+  concurrency = 0,
+}: BackupPods = {}): { limits?: { memory?: unknown } | null; requests?: object } =>
+  resources ?? {
+    requests: { cpu: '100m', memory: '128Mi' },
+    limits: { memory: quantityOf(Math.max(concurrency, defaultConcurrency) * 32 * 2 ** 20) },
+  };
+
+/** Half of the limit, because chunks are outside the heap. Node does that by itself, but only for small limits. */
+function heapFlags(sizing: BackupPods | undefined): string[] {
+  const bytes = sizing && amountOf(String(resourcesOf(sizing).limits?.memory));
+  return bytes ? [`--max-old-space-size=${Math.ceil(bytes / 2 ** 21)}`] : [];
+}
+
+/** The threads of libuv do the compression. */
+const concurrencyVariables = ({ concurrency }: BackupPods = {}) =>
+  concurrency === undefined
+    ? []
+    : [
+        { name: concurrencyVariable, value: String(concurrency) },
+        { name: 'UV_THREADPOOL_SIZE', value: String(Math.max(4, Math.ceil(concurrency / 4))) },
+      ];
+
+export function jobContainer({ name, image, command, job, place, pod = {}, sizing }: JobContainer) {
   return {
     name,
     image,
@@ -274,6 +312,7 @@ export function jobContainer({ name, image, command, job, place, pod = {} }: Job
       'node',
       // Buffers are short-lived, and a small young generation frees them sooner.
       '--max-semi-space-size=1',
+      ...heapFlags(sizing),
       '/app/services/backup/main.ts',
       command,
       // The sandbox replaces this address with the pod's IP.
@@ -284,13 +323,14 @@ export function jobContainer({ name, image, command, job, place, pod = {} }: Job
       ...(pod.env ?? []),
       { name: jobVariable, value: JSON.stringify(job).replaceAll('$', '\\u0024') },
       ...(place.to.s3?.secret ? awsFiles : []),
+      ...concurrencyVariables(sizing),
     ],
     ...terminationMessage,
     securityContext: {
       ...restrictedContainer,
       ...(userAsked(pod) !== 'root' && pod.containerSecurityContext),
     },
-    resources: { requests: { cpu: '100m', memory: '128Mi' }, limits: { memory: '512Mi' } },
+    resources: resourcesOf(sizing),
     volumeMounts: [
       { name: 'password', mountPath: folders.password, readOnly: true },
       ...('tls' in job && job.tls ? [{ name: 'tls', mountPath: folders.tls, readOnly: true }] : []),

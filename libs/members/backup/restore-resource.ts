@@ -63,7 +63,7 @@ export const restoreSpec = z.object({
     .boolean()
     .default(false)
     .describe(
-      'Runs a restore test only. The backup is restored into a one-member cluster. After all its data has been ' +
+      'Runs a restore test only. The backup is restored into a temporary cluster. After all its data has been ' +
         'read, the cluster and this Restore are deleted.',
     ),
 });
@@ -124,5 +124,5 @@ export function ownerOf(
   return { apiVersion: `${group}/${version}`, kind, name, uid, controller: true, blockOwnerDeletion: false };
 }
 
-/** A drill fails if restoring and reading the backup takes longer. */
+/** A drill fails if none of its stages succeeds for this long, and none is at work. */
 export const drillTimeoutMs = 12 * 3_600_000;

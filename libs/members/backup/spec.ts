@@ -1,7 +1,8 @@
 import { Cron } from 'croner';
 import { z } from 'zod';
 import { storeDestination } from '../../store/destination.ts';
-import { alsoKeep, drillQuery, interval, keepSchema } from './job.ts';
+import { passedOn } from '../spec/pod.ts';
+import { alsoKeep, defaultConcurrency, drillQuery, interval, keepSchema } from './job.ts';
 
 /** The backup settings in the specs of clusters and Backups. */
 
@@ -60,6 +61,25 @@ export const timeZone = z
   .refine((zone) => isSchedule('@daily', zone), { error: 'must be a time zone, e.g. "Europe/Berlin"' })
   .default('UTC');
 
+export const backupPods = z.object({
+  resources: passedOn
+    .optional()
+    .describe(
+      'Requests and limits, as in a container. They replace the defaults. The heap gets half of the memory limit.',
+    ),
+  concurrency: z
+    .number()
+    .int()
+    .min(1)
+    .max(128)
+    .optional()
+    .describe(
+      `Chunks or archive segments in flight. A quarter as many members are backed up in parallel. Defaults to ${defaultConcurrency}. Allow 32 MiB of memory for each.`,
+    ),
+});
+
+export type BackupPods = z.infer<typeof backupPods>;
+
 /** `spec.backup` of a cluster. */
 export const clusterBackup = backupDestination
   .extend({
@@ -84,6 +104,7 @@ export const clusterBackup = backupDestination
       .describe(
         'How often a backup also reads all older backups and the archive. The condition BackedUp names what is broken.',
       ),
+    pods: backupPods.optional().describe('Settings of the backup, restore, archiver and drill pods.'),
     recover: z
       .boolean()
       .optional()
@@ -93,7 +114,7 @@ export const clusterBackup = backupDestination
     drill: interval
       .optional()
       .describe(
-        'Interval between restore tests. Each restores the latest backup into a one-member cluster, replays the archive, ' +
+        'Interval between restore tests. Each restores the latest backup into a temporary cluster, replays the archive, ' +
           "compares the data with the source's, and deletes that cluster.",
       ),
     drillQueries: z

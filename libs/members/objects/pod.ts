@@ -167,6 +167,7 @@ export function memberPod<Spec, Start>(
           restore,
           env: own,
           pod,
+          sizing: template.backup?.pods,
           security,
           data,
         })

@@ -148,6 +148,8 @@ export function valuesFor({ name, spec, config }: Engine): Record<string, Values
     'backup.timeZone': { good: ['Europe/Berlin'], bad: ['Europe/Atlantis'] },
     // MongoDB needs five members for it.
     'backup.type': { good: ['logical'], bad: ['physical'] },
+    'backup.pods.resources': resources,
+    'backup.pods.concurrency': { good: [2, 32], bad: [0] },
     'backup.keep': { good: [1, '1d'] },
     'backup.to.claim.name': missing,
     'backup.to.claim.prefix': { good: ['nightly'] },

@@ -2,7 +2,6 @@ import { Readable } from 'node:stream';
 import type { BackupDriver, BackupFile } from '../../../reconciler/backup.ts';
 import { type Brokers, ends, offsetAt, openBrokers } from '../brokers.ts';
 import { loadKafka } from '../client/connection.ts';
-import { replicationDefaults } from '../config.ts';
 import { formatFrame, groupsFile, savedPositions, savedTopics, topicsFile } from './files.ts';
 import { batchOf, inBatches } from './messages.ts';
 import { askAbout, messagesOf, type Position, positionsOf, type Topic, topicsOf, versionOf } from './read.ts';
@@ -15,13 +14,8 @@ const topicGroups = 16;
  * Backs up topics through the consumer API, with group positions. A restore rebuilds the internal topics from these.
  */
 export const backupDriver: BackupDriver = {
-  smallest: {
-    members: 1,
-    config: replicationDefaults(1),
-    controllers: undefined,
-    topics: undefined,
-    externalAccess: undefined,
-  },
+  // It takes all brokers to hold what they held.
+  smallest: { topics: undefined, externalAccess: undefined },
 
   async copy(hosts, access) {
     const kafka = await loadKafka();
