@@ -503,13 +503,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -1950,13 +1967,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -3228,13 +3262,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -4959,13 +5010,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -6094,13 +6162,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -7939,13 +8024,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -9204,13 +9306,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -10435,13 +10554,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -11898,13 +12034,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -12925,8 +13078,8 @@ spec:
                   description: The cluster to restore into.
                 drill:
                   default: false
-                  description: Runs a restore test only. The backup is restored into a one-member cluster. After all its data
-                    has been read, the cluster and this Restore are deleted.
+                  description: Runs a restore test only. The backup is restored into a temporary cluster. After all its data has
+                    been read, the cluster and this Restore are deleted.
                   type: boolean
               required:
                 - cluster
@@ -13524,13 +13677,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily

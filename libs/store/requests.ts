@@ -28,7 +28,7 @@ export type Send = <Answer>(
 
 /** Requests wait up to `outageMs` for a store that has answered before. So a wrong endpoint still fails at once. */
 export function sender(outageMs: number): Send {
-  let hasAnswered = false;
+  let [hasAnswered, loggedAtMs] = [false, 0];
   /** The longest silence of the latest requests that succeeded. */
   let usualMs = 0;
   return async (signal, work, extraMs = 0) => {
@@ -45,8 +45,10 @@ export function sender(outageMs: number): Send {
       signal.throwIfAborted();
       const { error, hasHung } = outcome;
       if (!hasHung && !isOutage(error)) throw error;
-      if (untilMs === undefined && hasAnswered && outageMs > 0)
+      if (hasAnswered && outageMs > 0 && Date.now() - loggedAtMs > 60_000) {
+        loggedAtMs = Date.now();
         console.error(`waiting for the backup storage: ${messageOf(error)}`);
+      }
       untilMs ??= Date.now() + (hasAnswered ? outageMs : 0);
       if (hasHung && ++hangs < silenceFactors.length) continue;
       if (Date.now() >= untilMs) {

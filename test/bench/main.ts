@@ -11,6 +11,7 @@ import { installedImages } from '../../services/cli/toolchain/images.ts';
 import { programsNeeded } from '../../services/cli/toolchain/programs.ts';
 import { measureBackup } from './backup/backup.ts';
 import { measureDistance } from './backup/distance.ts';
+import { countRoundTrips } from './backup/round-trips.ts';
 import { compareWithBaseline } from './compare.ts';
 import { measureHeap } from './heap.ts';
 import { measureLoad } from './load/load.ts';
@@ -40,6 +41,7 @@ import { measureSandbox } from './sandbox.ts';
  * LIFE=postgres measures less. STORE=s3 and ENCRYPTED=yes choose another destination than a plain PVC.
  *
  * `npm run bench -- distance` compares backup and restore with and without 50 ms to the store. GIB and LIFE apply.
+ * `npm run bench -- round-trips` counts their sequential round trips.
  */
 const rounds = Number(process.env['ROUNDS'] ?? 5);
 const { KUBECONFIG, NATS_URL, REDIS_URL, ...environment } = process.env;
@@ -52,6 +54,7 @@ try {
   else if (process.argv[2] === 'heap') await measureHeap(await ownServers(), log);
   else if (process.argv[2] === 'backup') await measureBackup(log);
   else if (process.argv[2] === 'distance') await measureDistance(log);
+  else if (process.argv[2] === 'round-trips') await countRoundTrips(log);
   else if (process.argv[2] === 'failover') onFourNodes(['--failover']);
   else if (process.argv[2] === 'nodes')
     onFourNodes(['--chart-defaults', 'node-failures', 'standby'], {

@@ -37,13 +37,13 @@ export async function measureDistance(log: (line: string) => void): Promise<void
   const [near, far] = [await storeAt(0), await storeAt(50)];
   async function compare(title: string, command: 'take' | 'fetch', day: number): Promise<number> {
     // The distant one first, so that it pays for the checkpoint and the cold cache.
-    const [{ seconds, cpuSeconds = 0, memoryMib = 0, requests, roundTrips }, base] = [
+    const [{ seconds, cpuSeconds = 0, memoryMib = 0, requests }, base] = [
       await far(command, day),
       await near(command, day),
     ];
     log(
       `${title} ${day}: ${base.seconds.toFixed(1)} s, with 50 ms ${seconds.toFixed(1)} s, ${(seconds / base.seconds).toFixed(2)} x; ` +
-        `${requests} requests in ${roundTrips} round trips; ${cpuSeconds.toFixed(1)} s CPU, ${Math.round(memoryMib)} MiB; load ${loadavg()[0]}`,
+        `${requests} requests; ${cpuSeconds.toFixed(1)} s CPU, ${Math.round(memoryMib)} MiB; load ${loadavg()[0]}`,
     );
     return requests;
   }

@@ -12,8 +12,7 @@ import { folderStore } from '../../../libs/store/folder.ts';
 export async function distantStore(dir: string, latencyMs: number) {
   const files = folderStore(dir);
   const { signal } = new AbortController();
-  /** `roundTrips` is the longest series of requests of which each began after the one before had ended. */
-  const counted = { requests: 0, roundTrips: 0 };
+  let requests = 0;
   let outage: { atRequest: number; ms: number } | undefined;
   let backAtMs = 0;
   async function listing(query: URLSearchParams): Promise<string> {
@@ -47,18 +46,16 @@ export async function distantStore(dir: string, latencyMs: number) {
   }
   const server = createServer(async (request, reply) => {
     if (Date.now() < backAtMs) return void reply.destroy();
-    if (++counted.requests === outage?.atRequest) backAtMs = Date.now() + outage.ms;
-    const own = counted.roundTrips + 1;
+    if (++requests === outage?.atRequest) backAtMs = Date.now() + outage.ms;
     await serve(request, reply).catch(() => reply.destroy());
-    counted.roundTrips = Math.max(counted.roundTrips, own);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return {
     endpoint: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     /** Counts the requests of this work. During `away`, each new request is cut. */
     async counting<Result>(work: () => Promise<Result>, away?: typeof outage) {
-      [counted.requests, counted.roundTrips, outage] = [0, 0, away];
-      return { ...(await work()), ...counted };
+      [requests, outage] = [0, away];
+      return { ...(await work()), requests };
     },
     stop: () => server.close().closeAllConnections(),
   };

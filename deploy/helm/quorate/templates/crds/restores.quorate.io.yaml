@@ -205,8 +205,8 @@ spec:
                   description: The cluster to restore into.
                 drill:
                   default: false
-                  description: Runs a restore test only. The backup is restored into a one-member cluster. After all its data
-                    has been read, the cluster and this Restore are deleted.
+                  description: Runs a restore test only. The backup is restored into a temporary cluster. After all its data has
+                    been read, the cluster and this Restore are deleted.
                   type: boolean
               required:
                 - cluster

@@ -274,13 +274,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
