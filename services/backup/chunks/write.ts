@@ -77,7 +77,8 @@ export async function writeParts(
   const chunks = { ...place, folder: chunkFolder(place.folder, isIncremental) };
   const failed = new AbortController();
   const signal = AbortSignal.any([place.signal, failed.signal]);
-  const memory = semaphore(concurrency * maxChunkBytes);
+  // Encryption needs more copies of each chunk.
+  const memory = semaphore(Math.ceil(concurrency * (place.cipher ? 0.75 : 1)) * maxChunkBytes);
   const sources = files.map((file) => ({
     file,
     part: { name: file.name, sizeBytes: 0, chunks: 0, ...(file.isTar && { isTar: file.isTar }) },
