@@ -7,7 +7,9 @@ import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { after, describe, test } from 'node:test';
 import { type ErrorCode, isError } from '../../libs/errors/catalogue.ts';
+import { segmentName } from '../../libs/members/backup/archive-segments.ts';
 import { foldersIn } from '../../libs/store/store.ts';
+import { logSince } from '../../services/backup/archive/ranges.ts';
 import { until } from '../support/wait.ts';
 import { stores } from './store-setup.ts';
 
@@ -72,6 +74,18 @@ for (const [kind, start] of Object.entries(stores))
         (await Array.fromAsync(store.scan('tree', signal, { pageSize: 2 }))).flat().sort(),
         names,
       );
+    });
+
+    test('finds a range of an archive by name prefixes', async () => {
+      for (const [index, file] of [...'aabbbc'].entries()) {
+        const name = segmentName({
+          ...{ stretch: 'c/log/20260101T000000-first', number: 2_999_996 + index, file, untilMs: 0 },
+          ...{ offset: 0, sizeBytes: 1, sha256: '0'.repeat(64), ...(index > 2 && { isCompressed: true }) },
+        });
+        await store.write(name, streamOf(Buffer.from('x')), signal);
+      }
+      const range = await logSince({ store, signal }, 'c', { takenAt: '2026-01-02T00:00:00Z', logFile: 'b' });
+      assert.deepEqual([range?.from, range?.last.number, range?.sizeBytes], [2_999_998, 3_000_001, 4]);
     });
 
     test('deletes idempotently', async () => {
