@@ -503,13 +503,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -1956,13 +1973,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -3240,13 +3274,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -4983,13 +5034,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -6124,13 +6192,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -7975,13 +8060,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -9246,13 +9348,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -10483,13 +10602,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -11952,13 +12088,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -12985,8 +13138,8 @@ spec:
                   description: The cluster to restore into.
                 drill:
                   default: false
-                  description: Runs a restore test only. The backup is restored into a one-member cluster. After all its data
-                    has been read, the cluster and this Restore are deleted.
+                  description: Runs a restore test only. The backup is restored into a temporary cluster. After all its data has
+                    been read, the cluster and this Restore are deleted.
                   type: boolean
               required:
                 - cluster
@@ -13584,13 +13737,30 @@ spec:
                         - daily
                         - weekly
                         - monthly
+                    pods:
+                      description: Settings of the backup, restore, archiver and drill pods.
+                      type: object
+                      properties:
+                        resources:
+                          description: Requests and limits, as in a container. They replace the defaults. The heap gets half of the
+                            memory limit.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        concurrency:
+                          description: Chunks or archive segments in flight. A quarter as many members are backed up in parallel.
+                            Defaults to 16. Allow 32 MiB of memory for each.
+                          type: integer
+                          minimum: 1
+                          maximum: 128
+                          format: int32
                     recover:
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
                         It starts empty only if there is none.
                       type: boolean
                     drill:
-                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster,
-                        replays the archive, compares the data with the source's, and deletes that cluster.
+                      description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
+                        the archive, compares the data with the source's, and deletes that cluster.
                       type: string
                       enum:
                         - daily

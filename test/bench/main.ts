@@ -12,6 +12,8 @@ import { programsNeeded } from '../../services/cli/toolchain/programs.ts';
 import { measureAge } from './age/age.ts';
 import { measureFullStreams } from './age/streams.ts';
 import { measureBackup } from './backup/backup.ts';
+import { measureDistance } from './backup/distance.ts';
+import { countRoundTrips } from './backup/round-trips.ts';
 import { compareWithBaseline } from './compare.ts';
 import { measureCrowd } from './crowd/crowd.ts';
 import { measureHeap } from './heap.ts';
@@ -48,6 +50,9 @@ import { measureScale } from './scale/scale.ts';
  *
  * `npm run bench -- backup` measures backup and restore beside the databases' own tools, at 1 and 10 GiB. GIB=1
  * LIFE=postgres measures less. STORE=s3 and ENCRYPTED=yes choose another destination than a plain PVC.
+ *
+ * `npm run bench -- distance` compares backup and restore with and without 50 ms to the store. GIB and LIFE apply.
+ * `npm run bench -- round-trips` counts their sequential round trips.
  */
 const rounds = Number(process.env['ROUNDS'] ?? 5);
 const { KUBECONFIG, NATS_URL, REDIS_URL, ...environment } = process.env;
@@ -63,6 +68,8 @@ try {
   else if (process.argv[2] === 'crowd') await measureCrowd(rounds, log);
   else if (process.argv[2] === 'age') await measureAge(log);
   else if (process.argv[2] === 'streams') await measureFullStreams(log);
+  else if (process.argv[2] === 'distance') await measureDistance(log);
+  else if (process.argv[2] === 'round-trips') await countRoundTrips(log);
   else if (process.argv[2] === 'failover') onFourNodes(['--failover']);
   else if (process.argv[2] === 'nodes')
     onFourNodes(['--chart-defaults', 'node-failures', 'standby'], {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { connectorFor } from '../../../libs/engines/kafka/client/connection.ts';
 import { brokersOf } from '../../../libs/engines/kafka/client/queries.ts';
 import { partitionsFor, startLargeBroker } from '../../../libs/engines/kafka/testing/large-broker.ts';
+import { backupDimensions } from './backups.ts';
 import type { Dimension } from './dimension.ts';
 import { memberDimensions } from './members.ts';
 import { serverDimensions } from './servers.ts';
@@ -22,4 +23,9 @@ const partitions: Dimension = {
   },
 };
 
-export const dimensions: Dimension[] = [partitions, ...serverDimensions, ...memberDimensions];
+export const dimensions: Dimension[] = [
+  partitions,
+  ...serverDimensions,
+  ...backupDimensions,
+  ...memberDimensions,
+];

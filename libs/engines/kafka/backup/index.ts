@@ -2,23 +2,20 @@ import { Readable } from 'node:stream';
 import type { BackupDriver, BackupFile } from '../../../reconciler/backup.ts';
 import { type Brokers, ends, offsetAt, openBrokers } from '../brokers.ts';
 import { loadKafka } from '../client/connection.ts';
-import { replicationDefaults } from '../config.ts';
 import { formatFrame, groupsFile, savedPositions, savedTopics, topicsFile } from './files.ts';
 import { batchOf, inBatches } from './messages.ts';
 import { askAbout, messagesOf, type Position, positionsOf, type Topic, topicsOf, versionOf } from './read.ts';
 import { fill } from './restore.ts';
 
+/** Groups are read in parallel. With one for each topic, every small topic would wait for its own upload. */
+const topicGroups = 16;
+
 /**
  * Backs up topics through the consumer API, with group positions. A restore rebuilds the internal topics from these.
  */
 export const backupDriver: BackupDriver = {
-  smallest: {
-    members: 1,
-    config: replicationDefaults(1),
-    controllers: undefined,
-    topics: undefined,
-    externalAccess: undefined,
-  },
+  // It takes all brokers to hold what they held.
+  smallest: { topics: undefined, externalAccess: undefined },
 
   async copy(hosts, access) {
     const kafka = await loadKafka();
@@ -35,7 +32,8 @@ export const backupDriver: BackupDriver = {
           lasts.push((await askAbout(brokers, topic, index, offsetAt(topic.name, index, ends.last))) ?? 0n);
         const readers = positions.filter((each) => each.topic === topic.name);
         const content = () => framesOf(openBrokers(kafka, hosts, access), topic, lasts, readers);
-        files.push({ ...part(topic.file, content), mayBeEmpty: true });
+        const group = String(Math.floor((files.length * topicGroups) / topics.length));
+        files.push({ ...part(topic.file, content), mayBeEmpty: true, group });
       }
       // The two JSON files describe what was backed up, so they are written last.
       const whole = () => topics.filter(({ isDeleted }) => !isDeleted);
