@@ -15090,7 +15090,7 @@ spec:
               memory: 768Mi
             requests:
               cpu: 100m
-              memory: 160Mi
+              memory: 256Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -15144,7 +15144,7 @@ spec:
               memory: 512Mi
             requests:
               cpu: 50m
-              memory: 64Mi
+              memory: 192Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -15317,7 +15317,7 @@ spec:
               memory: 512Mi
             requests:
               cpu: 50m
-              memory: 64Mi
+              memory: 192Mi
           volumeMounts:
             - name: nats-claim
               mountPath: /data
@@ -15396,7 +15396,7 @@ spec:
               memory: 768Mi
             requests:
               cpu: 100m
-              memory: 160Mi
+              memory: 256Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -15450,7 +15450,7 @@ spec:
               memory: 512Mi
             requests:
               cpu: 50m
-              memory: 64Mi
+              memory: 192Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -67,7 +67,7 @@ operator:
     # Resources that the scheduler reserves.
     requests:
       cpu: 100m
-      memory: 160Mi
+      memory: 256Mi
     # The container is restarted above the memory limit, and throttled above the CPU limit.
     limits:
       cpu: "2"
@@ -224,7 +224,7 @@ nats:
     # Resources that the scheduler reserves.
     requests:
       cpu: 50m
-      memory: 64Mi
+      memory: 192Mi
     # The container is restarted above the memory limit, and throttled above the CPU limit.
     limits:
       cpu: "1"
