@@ -4,7 +4,7 @@ import { createServer, type Socket } from 'node:net';
 import { test } from 'node:test';
 import { until } from '../../../../test/support/wait.ts';
 import { ports } from '../pod/start.ts';
-import { connectCassandra } from './client.ts';
+import { connectCassandra, withoutReplaced } from './client.ts';
 
 /** A loopback address that no sandbox pod uses. */
 const host = '127.94.2.1';
@@ -81,4 +81,12 @@ test("reports the login error of Quorate's user, not that of the default superus
   await once(server.listen(ports.client, host), 'listening');
   const asked = connectCassandra(host, AbortSignal.timeout(10_000)).look();
   await assert.rejects(asked, /wrong password/);
+});
+
+test('a peer whose tokens a newer one has is no longer in the ring', () => {
+  const row = (id: string, tokens: string, at: string) =>
+    [id, 'ip', 'rack', tokens, at].map((text) => Buffer.from(text));
+  const [dead, other, replacement] = [row('a', 'x', '1'), row('b', 'y', '1'), row('c', 'x', '2')];
+  assert.deepEqual(withoutReplaced([dead, other, replacement]), [other, replacement]);
+  assert.deepEqual(withoutReplaced([dead, other]), [dead, other]);
 });

@@ -104,8 +104,8 @@ export const connectCassandra: Connect = (ip, signal, { tls, passwords } = {}) =
 async function factOf(session: Session): Promise<MemberFact> {
   const { query } = session;
   const [[id, version] = []] = await query('SELECT host_id, release_version FROM system.local');
-  const peers = await query('SELECT host_id, peer, rack FROM system.peers_v2');
-  const known = peers
+  const peers = await query('SELECT host_id, peer, rack, tokens, WRITETIME(host_id) FROM system.peers_v2');
+  const known = withoutReplaced(peers)
     // Cassandra writes these rows column by column.
     .filter(([peer]) => peer)
     .map(([peer, address, rack]) => ({ id: uuidOf(peer), ip: inetOf(address), rack: textOf(rack) }))
@@ -143,6 +143,15 @@ async function factOf(session: Session): Promise<MemberFact> {
     ...(await cleanupIn(session)),
   };
 }
+
+/** A node that was down during a replacement may keep the dead node's row, beside a newer one with the same tokens. */
+export const withoutReplaced = (peers: Value[][]): Value[][] =>
+  peers.filter(
+    ([, , , tokens, at]) =>
+      !tokens ||
+      !at ||
+      !peers.some(([, , , same, later]) => same?.equals(tokens) && later?.compare(at) === 1),
+  );
 
 export { systemKeyspace };
 
