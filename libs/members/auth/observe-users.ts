@@ -4,7 +4,7 @@ import type { Facts } from '../facts/facts.ts';
 import type { Rules, Template } from '../rules.ts';
 import { type Passwords, passwordSecretName } from './password.ts';
 import { readUserBindings } from './user-bindings.ts';
-import { readUserPasswords, usersFact } from './users.ts';
+import { nextUsers, readUserPasswords, usersFact } from './users.ts';
 
 /** Keys the versions of the users' passwords. */
 export const versionKeyOf = ({ members, password }: Passwords): string => members ?? password;
@@ -20,16 +20,23 @@ export async function observeUsers(
 ): Promise<Pick<Facts, 'users' | 'userBindings' | 'refusedUsers'>> {
   const { users } = template;
   const read = await answer(async () => {
-    const passwords = await readUserPasswords(context, users ?? []);
+    const some = nextUsers(context, users ?? []);
+    const passwords = await readUserPasswords(context, some);
     const all = new Map([...passwords, [passwordSecretName(context.key.name), own.password]]);
-    const logins = (users ?? []).flatMap(({ name, secret }) => {
+    const logins = some.flatMap(({ name, secret }) => {
       const password = passwords.get(secret);
       return password === undefined ? [] : { name, password };
     });
     return {
       refused: new Set(await refusedOf(logins)),
       versions: usersFact(users ?? [], passwords, versionKeyOf(own)),
-      userBindings: await readUserBindings(rules, context, template, all, await authority()),
+      userBindings: await readUserBindings(
+        rules,
+        context,
+        { ...template, users: some },
+        all,
+        await authority(),
+      ),
     };
   });
   if (!read.ok) return users ? { users: read } : {};

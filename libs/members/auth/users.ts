@@ -134,23 +134,26 @@ export const noAccess: AccessFact = { users: {}, databases: {} };
 export const passwordVersion = (password: string, secret: string): string =>
   createHmac('sha256', secret).update(password).digest('hex').slice(0, 12);
 
-/** Passwords read per reconcile, each with its bindings. With more users, reconciles rotate through them. */
+/** Users read per reconcile, each with its password, binding and login. With more users, reconciles rotate through them. */
 const maxRead = 20;
 
 /** Each cluster's position in that rotation. Any position is valid, so it may be lost. */
 const turns = new RecentlyUsed<number>();
 
-/** Reads the current batch only. Returns the passwords by the name of their Secret. */
+/** The users whose turn it is. */
+export function nextUsers({ key }: ObserveContext, asked: User[]): User[] {
+  if (asked.length <= maxRead) return asked;
+  const turn = ((turns.get(formatKey(key)) ?? -1) + 1) % Math.ceil(asked.length / maxRead);
+  turns.set(formatKey(key), turn);
+  return asked.slice(turn * maxRead, (turn + 1) * maxRead);
+}
+
+/** Returns the passwords by the name of their Secret. */
 export async function readUserPasswords(
   { key, kube, signal }: ObserveContext,
   asked: User[],
 ): Promise<Map<string, string | undefined>> {
-  let names = [...new Set(asked.map(({ secret: name }) => name))];
-  if (names.length > maxRead) {
-    const turn = ((turns.get(formatKey(key)) ?? -1) + 1) % Math.ceil(names.length / maxRead);
-    turns.set(formatKey(key), turn);
-    names = names.slice(turn * maxRead, (turn + 1) * maxRead);
-  }
+  const names = [...new Set(asked.map(({ secret: name }) => name))];
   const read = names.map(async (name) => {
     const { password } = entriesOf(await kube.get(resourceTypes.secret, key.namespace, name, signal));
     return [name, password] as const;
