@@ -1,5 +1,6 @@
 import { systemKeyspace } from '../client/client.ts';
 import { quoted, textIn } from '../client/cql.ts';
+import { peersIn } from '../client/peers.ts';
 import { type Session, textOf, textsOf, uuidOf } from '../client/session.ts';
 import { cassandraError } from '../errors.ts';
 
@@ -26,7 +27,7 @@ export interface SchemaAgreement {
 export async function schemaAgreement({ query }: Session): Promise<SchemaAgreement> {
   const columns = 'host_id, schema_version, release_version';
   const local = await query(`SELECT ${columns} FROM system.local`);
-  const all = [...local, ...(await query(`SELECT ${columns} FROM system.peers_v2`)).filter(([id]) => id)];
+  const all = [...local, ...(await peersIn({ query }, columns))];
   const schemas = new Set(all.map(([, schema]) => uuidOf(schema)));
   if (schemas.size > 1) throw new Error('there is no schema agreement yet');
   const ids = all.map(([id]) => uuidOf(id)).sort();

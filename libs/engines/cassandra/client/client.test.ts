@@ -4,7 +4,8 @@ import { createServer, type Socket } from 'node:net';
 import { test } from 'node:test';
 import { until } from '../../../../test/support/wait.ts';
 import { ports } from '../pod/start.ts';
-import { connectCassandra, withoutReplaced } from './client.ts';
+import { connectCassandra } from './client.ts';
+import { peersIn } from './peers.ts';
 
 /** A loopback address that no sandbox pod uses. */
 const host = '127.94.2.1';
@@ -83,10 +84,11 @@ test("reports the login error of Quorate's user, not that of the default superus
   await assert.rejects(asked, /wrong password/);
 });
 
-test('a peer whose tokens a newer one has is no longer in the ring', () => {
+test('a peer whose tokens a newer one has is no longer in the ring', async () => {
   const row = (id: string, tokens: string, at: string) =>
     [id, 'ip', 'rack', tokens, at].map((text) => Buffer.from(text));
+  const ringOf = (...rows: Buffer[][]) => peersIn({ query: async () => rows }, 'host_id, peer, rack');
   const [dead, other, replacement] = [row('a', 'x', '1'), row('b', 'y', '1'), row('c', 'x', '2')];
-  assert.deepEqual(withoutReplaced([dead, other, replacement]), [other, replacement]);
-  assert.deepEqual(withoutReplaced([dead, other]), [dead, other]);
+  assert.deepEqual(await ringOf(dead, other, replacement), [other, replacement]);
+  assert.deepEqual(await ringOf(dead, other), [dead, other]);
 });

@@ -8,6 +8,7 @@ import type { MemberFact } from '../facts.ts';
 import { ports } from '../pod/start.ts';
 import { app, systemKeyspace } from '../resource.ts';
 import { textIn } from './cql.ts';
+import { peersIn } from './peers.ts';
 import { cleanupIn, repairPercent, streamsIn } from './progress.ts';
 import {
   inetOf,
@@ -104,10 +105,7 @@ export const connectCassandra: Connect = (ip, signal, { tls, passwords } = {}) =
 async function factOf(session: Session): Promise<MemberFact> {
   const { query } = session;
   const [[id, version] = []] = await query('SELECT host_id, release_version FROM system.local');
-  const peers = await query('SELECT host_id, peer, rack, tokens, WRITETIME(host_id) FROM system.peers_v2');
-  const known = withoutReplaced(peers)
-    // Cassandra writes these rows column by column.
-    .filter(([peer]) => peer)
+  const known = (await peersIn(session, 'host_id, peer, rack'))
     .map(([peer, address, rack]) => ({ id: uuidOf(peer), ip: inetOf(address), rack: textOf(rack) }))
     .sort((a, b) => (a.id < b.id ? -1 : 1));
   const keyspaces = await query(
@@ -143,15 +141,6 @@ async function factOf(session: Session): Promise<MemberFact> {
     ...(await cleanupIn(session)),
   };
 }
-
-/** A node that was down during a replacement may keep the dead node's row, beside a newer one with the same tokens. */
-export const withoutReplaced = (peers: Value[][]): Value[][] =>
-  peers.filter(
-    ([, , , tokens, at]) =>
-      !tokens ||
-      !at ||
-      !peers.some(([, , , same, later]) => same?.equals(tokens) && later?.compare(at) === 1),
-  );
 
 export { systemKeyspace };
 
