@@ -1,13 +1,29 @@
+import { formatKey } from '../../kube/key.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
+import { RecentlyUsed } from '../client/expiring.ts';
 import { answer } from '../facts/answer.ts';
 import type { Facts } from '../facts/facts.ts';
 import type { Rules, Template } from '../rules.ts';
 import { type Passwords, passwordSecretName } from './password.ts';
 import { readUserBindings } from './user-bindings.ts';
-import { nextUsers, readUserPasswords, usersFact } from './users.ts';
+import { readUserPasswords, type User, usersFact } from './users.ts';
 
 /** Keys the versions of the users' passwords. */
 export const versionKeyOf = ({ members, password }: Passwords): string => members ?? password;
+
+/** Users read per reconcile, each with its password, binding and login. With more users, reconciles rotate through them. */
+const maxRead = 20;
+
+/** Each cluster's position in that rotation. Any position is valid, so it may be lost. */
+const turns = new RecentlyUsed<number>();
+
+/** The users whose turn it is. */
+function nextUsers({ key }: ObserveContext, asked: User[]): User[] {
+  if (asked.length <= maxRead) return asked;
+  const turn = ((turns.get(formatKey(key)) ?? -1) + 1) % Math.ceil(asked.length / maxRead);
+  turns.set(formatKey(key), turn);
+  return asked.slice(turn * maxRead, (turn + 1) * maxRead);
+}
 
 /** Reads the users' Secrets and their bindings. `authority` gives the CA certificate if clients use TLS. */
 export async function observeUsers(

@@ -1,10 +1,8 @@
 import { createHmac } from 'node:crypto';
 import { z } from 'zod';
-import { formatKey } from '../../kube/key.ts';
 import { resourceTypes } from '../../kube/object.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
-import { RecentlyUsed } from '../client/expiring.ts';
 import type { Cause } from '../status/degraded.ts';
 import type { World } from '../world.ts';
 import { entriesOf } from './password.ts';
@@ -133,20 +131,6 @@ export const noAccess: AccessFact = { users: {}, databases: {} };
 /** Identifies a password without revealing it. `secret` keys the digest. */
 export const passwordVersion = (password: string, secret: string): string =>
   createHmac('sha256', secret).update(password).digest('hex').slice(0, 12);
-
-/** Users read per reconcile, each with its password, binding and login. With more users, reconciles rotate through them. */
-const maxRead = 20;
-
-/** Each cluster's position in that rotation. Any position is valid, so it may be lost. */
-const turns = new RecentlyUsed<number>();
-
-/** The users whose turn it is. */
-export function nextUsers({ key }: ObserveContext, asked: User[]): User[] {
-  if (asked.length <= maxRead) return asked;
-  const turn = ((turns.get(formatKey(key)) ?? -1) + 1) % Math.ceil(asked.length / maxRead);
-  turns.set(formatKey(key), turn);
-  return asked.slice(turn * maxRead, (turn + 1) * maxRead);
-}
 
 /** Returns the passwords by the name of their Secret. */
 export async function readUserPasswords(
