@@ -40,10 +40,11 @@ describe('the bus', { concurrency: 4 }, () => {
   test('lastEvents keeps little of a deleted object', () =>
     withBus(async ({ bus }) => {
       const { data, ...added } = event('pod', 1);
-      const large = { ...data, spec: 'x'.repeat(20_000) };
+      const metadata = { name: 'pod', uid: 'its-uid', resourceVersion: '7' };
+      const large = { ...data, metadata, spec: 'x'.repeat(20_000) };
       await bus.publishEvent(parts('pod'), { ...added, type: 'io.quorate.kube.deleted', data: large });
       const [last] = (await bus.lastEvents('local')).values();
-      assert.equal(last?.data.metadata.uid, data.metadata.uid);
+      assert.deepEqual(last?.data.metadata, metadata);
       assert.ok(JSON.stringify(last).length < 1000);
     }));
 

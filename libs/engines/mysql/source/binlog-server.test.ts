@@ -4,7 +4,7 @@ import { connect, type Socket } from 'node:net';
 import { type TestContext, test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
 import { dumpCommand, logMagic } from '../backup/binlog-events.ts';
-import { createConnection } from '../client/driver.ts';
+import { driver } from '../client/driver.ts';
 import { archivedEvents } from './archived-events.ts';
 import { type Serving, serveBinlog } from './binlog-server.ts';
 
@@ -15,7 +15,9 @@ const host = '127.0.0.1';
 async function serving(t: TestContext, events: Serving['events']) {
   const { port, password, close } = await serveBinlog({ address: host, tls: undefined, events });
   t.after(close);
-  const login = (given = password) => createConnection({ host, port, user: 'archive', password: given });
+  // Not Quorate's own sessions: they read nothing after `end()`.
+  const login = (given = password) =>
+    driver().createConnection({ host, port, user: 'archive', password: given });
   async function replica(): Promise<Socket> {
     const session = (await login()).on('error', () => undefined);
     return (session as unknown as { connection: { stream: Socket } }).connection.stream
