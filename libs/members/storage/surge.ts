@@ -25,7 +25,7 @@ export function withSurge<Where extends World>(world: Where): Where {
 export function recordMove(world: World, storageMove: StoredState['storageMove'], why: string): Decided {
   const { storageMove: _before, ...notes } = world.notes as StoredState;
   const steps = [recordState(world, { ...notes, ...(storageMove && { storageMove }) }, why)];
-  return { message: why, steps, requeueAfterMs: 100 };
+  return { message: why, ...(storageMove && { about: [storageMove.member] }), steps, requeueAfterMs: 100 };
 }
 
 /** An autoscaler may add a node meanwhile. */
