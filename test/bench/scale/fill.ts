@@ -57,6 +57,7 @@ export const collections: Fill = async (count, host, { password = '' }) => {
   const client = new MongoClient(`mongodb://${host}`, {
     directConnection: true,
     auth: { username: 'app', password },
+    authSource: 'app',
   });
   await inBatches(count, 4, (names) =>
     Promise.all(names.map((name) => client.db('app').collection(name).insertOne({}))),

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { resourceTypes } from '../../../libs/kube/object.ts';
 import { entriesOf, passwordSecretName } from '../../../libs/members/auth/password.ts';
 import { fromLaptop } from '../../e2e/command-line.ts';
-import { allLifecycles } from '../../e2e/lifecycles/all.ts';
+import { allLifecycles, inGate } from '../../e2e/lifecycles/all.ts';
 import { addressesOf } from '../../e2e/lifecycles/running-cluster.ts';
 import { conditionOf } from '../../e2e/stage.ts';
 import { type Installation, install, namespace, patiently } from '../installation.ts';
@@ -25,7 +25,9 @@ const served = (
   size,
   on: 'real',
   async prepare(count, opened) {
-    const lifecycle = allLifecycles[of] ?? assert.fail(of);
+    const known = allLifecycles[of] ?? assert.fail(of);
+    // The older ZooKeeper cannot be backed up.
+    const lifecycle = of === 'zookeeper' ? inGate(known) : known;
     const installation = await install(opened, [lifecycle]);
     const { kube, create, stack } = installation;
     const { engine, key, type, pods, untilReady } = await create(name, lifecycle, specOf(count));
