@@ -126,7 +126,9 @@ describe('no failover', () => {
 
 describe('a member whose volume takes no writes is replaced after replaceAfter', () => {
   const cases = [
-    ...allSimulated.filter((each) => each !== 'app').map((engine) => [engine, 'failed'] as const),
+    ...allSimulated
+      .filter((each) => each !== 'app')
+      .flatMap((engine) => [[engine, 'failed'] as const, [engine, 'unmountable'] as const]),
     ...(['postgres', 'mysql', 'mongodb', 'zookeeper', 'cassandra'] as const).map(
       (engine) => [engine, 'hung'] as const,
     ),
@@ -136,7 +138,7 @@ describe('a member whose volume takes no writes is replaced after replaceAfter',
       const cluster = await reconciled(engine);
       const [sick = '', ...others] = names(cluster);
       breakDisk(cluster.node, sick, kind);
-      if (kind === 'failed') cluster.node.kill(sick);
+      if (kind !== 'hung') cluster.node.kill(sick);
       await live(cluster, 20);
       assert.match(cluster.condition('Degraded'), /^True Disk(Failed|Stalled)/);
       assert.ok(names(cluster).includes(sick));

@@ -113,9 +113,12 @@ function withNodeLoss(pod: PodFact, { nodes }: Pick<Facts, 'nodes'>): PodFact {
 }
 
 const waitingOf = (pods: PodFact[], claims: PvcFact[]): { uid: string; sinceMs: number }[] => [
-  ...pods.flatMap(({ uid, startingSinceMs: sinceMs, hindrance }) =>
-    sinceMs === undefined || hindrance ? [] : { uid, sinceMs },
-  ),
+  ...pods.flatMap(({ uid, startingSinceMs: sinceMs, hindrance, nodeResetAtMs }) => {
+    // A reboot has ended the container. That does not explain why no other starts, as when its volume cannot be mounted.
+    if (nodeResetAtMs !== undefined && hindrance?.runsSinceMs === null)
+      return { uid, sinceMs: nodeResetAtMs };
+    return sinceMs === undefined || hindrance ? [] : { uid, sinceMs };
+  }),
   ...claims.flatMap(({ uid, growing }) => (growing ? { uid, sinceMs: growing.sinceMs } : [])),
 ];
 

@@ -12,7 +12,7 @@ import {
 import { type MemberTls, parseMemberTls, tlsAnnotation } from '../tls/certificates.ts';
 import { type Machines, simulatedMachines } from './machines.ts';
 import { isDeleting, type Pod, pvcName, uidOf } from './pod.ts';
-import { type Flaw, failedMount, podStatus } from './pod-status.ts';
+import { afterReboot, type Flaw, failedMount, podStatus } from './pod-status.ts';
 import { exposeServices } from './services.ts';
 import type { BadDisk } from './volumes.ts';
 
@@ -219,8 +219,14 @@ export function simulatedNode(
     if (!member || isDeleting(pod)) return;
     const { image } = member;
     if (has(pod, 'unmounted') && !pod.status?.containerStatuses?.[0]?.containerID) {
-      kube.put(resourceTypes.event, failedMount(pod));
+      kube.put(resourceTypes.event, failedMount(pod, 'the source of a volume was not found'));
       tell(pod, { state: { waiting: { reason: 'ContainerCreating' } } }, false);
+      return;
+    }
+    const badDisk = badDiskOf(pod);
+    if (badDisk?.kind === 'unmountable') {
+      kube.put(resourceTypes.event, failedMount(pod, 'stat: input/output error'));
+      tell(pod, afterReboot(pod, badDisk.sinceMs), false);
       return;
     }
     if (disturbances.missingImages.has(image)) {

@@ -44,12 +44,23 @@ export function podStatus(
   return { conditions, containerStatuses };
 }
 
-export const failedMount = (pod: Pod): KubeObject => ({
+export const failedMount = (pod: Pod, message: string): KubeObject => ({
   apiVersion: 'v1',
   kind: 'Event',
   metadata: { namespace: pod.metadata.namespace ?? '', name: pod.metadata.name, uid: `event-${uidOf(pod)}` },
   involvedObject: { uid: uidOf(pod) },
   type: 'Warning',
   reason: 'FailedMount',
-  message: 'the source of a volume was not found',
+  message,
 });
+
+/** The member's container, until the kubelet can start it again. */
+export function afterReboot(pod: Pod, atMs: number): object {
+  const [{ containerID } = {}] = pod.status?.containerStatuses ?? [];
+  if (!containerID) return { state: { waiting: { reason: 'ContainerCreating' } } };
+  const finishedAt = new Date(atMs).toISOString();
+  return {
+    containerID,
+    state: { terminated: { containerID, reason: 'Unknown', exitCode: 255, finishedAt } },
+  };
+}

@@ -24,8 +24,11 @@ export function readingsFrom(observed: Facts): (name: string) => VolumeReading |
       : { usedBytes: Math.max(...used) };
 }
 
-/** On a disk that is `hung`, a deleted pod stays Terminating. On one that is `unkillable`, its process runs on too. */
+/**
+ * On a disk that is `hung`, a deleted pod stays Terminating. On one that is `unkillable`, its process runs on too. One that is
+ * `unmountable` has failed with a reboot of its node.
+ */
 export interface BadDisk {
-  kind: 'slow' | 'hung' | 'unkillable' | 'silent' | 'failed';
+  kind: 'slow' | 'hung' | 'unkillable' | 'silent' | 'failed' | 'unmountable';
   sinceMs: number;
 }
