@@ -28,7 +28,7 @@ import {
   settingsFile,
 } from '../pod/files.ts';
 import type { Setup } from '../setup.ts';
-import { sqlRunner } from './connection.ts';
+import { sqlSessions } from './connection.ts';
 import { diskOf } from './disk-probe.ts';
 import { hasFreeSpace, volumeOf } from './disk-space.ts';
 import { driftCheck } from './drift.ts';
@@ -110,13 +110,13 @@ const pollTimeoutMs = 3000;
 
 export const connectPostgres: Connect = (ip, options) => {
   const { signal } = options;
-  const ask = sqlRunner(ip, options);
+  const { run: ask, query } = sqlSessions(ip, options);
 
   const queryValue = async <Value>(expression: string): Promise<Value> =>
-    ((await ask<{ value: Value }>(`SELECT ${expression} AS value`))[0] as { value: Value }).value;
+    ((await query<{ value: Value }>(`SELECT ${expression} AS value`))[0] as { value: Value }).value;
 
   async function positionAt(location: string): Promise<Position> {
-    const [found] = await ask<{ digits: string; location: string }>(
+    const [found] = await query<{ digits: string; location: string }>(
       `SELECT ${timeline} AS digits, ${location} AS location`,
     );
     return positionOf(found?.digits ?? '', found?.location ?? '0/0');
@@ -130,7 +130,7 @@ export const connectPostgres: Connect = (ip, options) => {
       await sleep(20, undefined, { signal })
     ) {
       if (await queryValue<boolean>(expression)) return true;
-      if (help) await ask(help);
+      if (help) await query(help);
     }
     return false;
   }
@@ -138,7 +138,7 @@ export const connectPostgres: Connect = (ip, options) => {
   /** ALTER SYSTEM cannot run in a transaction. */
   async function set(settings: Record<string, string>): Promise<void> {
     for (const [name, value] of Object.entries(settings))
-      await ask(`ALTER SYSTEM SET ${name} = ${escapeLiteral(value)}`);
+      await query(`ALTER SYSTEM SET ${name} = ${escapeLiteral(value)}`);
     await ask('SELECT pg_reload_conf()');
   }
 
@@ -220,12 +220,12 @@ export const connectPostgres: Connect = (ip, options) => {
       await set({ primary_conninfo: '' });
       if (!(await awaitTrue(`current_setting('primary_conninfo') = ''`))) return false;
       // Once replay has paused, the startup process, which starts WAL receivers, has reloaded too.
-      await ask('SELECT pg_wal_replay_pause()');
+      await query('SELECT pg_wal_replay_pause()');
       const hasPaused = await awaitTrue(
         `pg_get_wal_replay_pause_state() = 'paused'`,
         terminateBlockingQueries,
       );
-      await ask('SELECT pg_wal_replay_resume()');
+      await query('SELECT pg_wal_replay_resume()');
       return hasPaused && (await awaitTrue(isDetached, terminateBlockingQueries));
     },
 
@@ -237,7 +237,7 @@ export const connectPostgres: Connect = (ip, options) => {
       await set({ synchronous_standby_names: formatSyncStandbys(confirming) });
       await skipTimelines(ask, position.timeline, number);
       const isThere = `${isDetached} AND pg_last_wal_replay_lsn() = '${locationOf(position.bytes)}'`;
-      const [promoted] = await ask<{ done: boolean }>(`SELECT pg_promote(true, 3) AS done WHERE ${isThere}`);
+      const [promoted] = await query<{ done: boolean }>(`SELECT pg_promote(true, 3) AS done WHERE ${isThere}`);
       return (
         promoted?.done === true || (promoted !== undefined && (await awaitTrue('NOT pg_is_in_recovery()')))
       );

@@ -69,20 +69,50 @@ function errorOf(host: string, error: unknown, isLogin: boolean): QuorateError {
 /** Runs SQL and returns the rows of its last statement. The default database is `postgres`. */
 export type RunSql = <Row extends object>(text: string, database?: string) => Promise<Row[]>;
 
-/** Opens a new connection per query, because an existing session sees a reload late. */
-export const sqlRunner =
-  (host: string, { timeoutMs, signal, password, tls }: MemberOptions): RunSql =>
-  async <Row extends object>(text: string, database = 'postgres'): Promise<Row[]> => {
-    const limits = { connectionTimeoutMillis: timeoutMs, query_timeout: timeoutMs };
-    const config = { host, database, password, application_name: 'quorate', options: ownSettings, ...limits };
-    let client: Client | undefined;
+/** How long a session waits for the next statement of a series. */
+const lingerMs = 50;
+
+/**
+ * `run` opens a session per statement, because an existing session sees a reload late. A login costs more than most
+ * statements, so successive calls of `query` share one. They must leave no state in it. It ends with the next `run`.
+ */
+export function sqlSessions(
+  host: string,
+  { timeoutMs, signal, password, tls }: MemberOptions,
+): { run: RunSql; query: <Row extends object>(text: string) => Promise<Row[]> } {
+  const limits = { connectionTimeoutMillis: timeoutMs, query_timeout: timeoutMs };
+  const config = { host, password, application_name: 'quorate', options: ownSettings, ...limits };
+  const end = (client: Client | undefined): void => void client?.end().catch(() => undefined);
+  let idle: { client: Client; timer: NodeJS.Timeout } | undefined;
+  function takeIdle(): Client | undefined {
+    const taken = idle;
+    idle = undefined;
+    clearTimeout(taken?.timer);
+    return taken?.client;
+  }
+  async function execute<Row extends object>(
+    text: string,
+    database: string,
+    isShared: boolean,
+  ): Promise<Row[]> {
+    if (!isShared) end(takeIdle());
+    let client = takeIdle();
     try {
-      client = await openClient({ ...config, ...tlsOptions(tls) }, signal);
-      return [await client.query<Row>(text)].flat().at(-1)?.rows ?? [];
+      client ??= await openClient({ ...config, database, ...tlsOptions(tls) }, signal);
+      const rows = [await client.query<Row>(text)].flat().at(-1)?.rows ?? [];
+      if (isShared && !idle) idle = { client, timer: setTimeout(() => end(takeIdle()), lingerMs) };
+      else end(client);
+      return rows;
     } catch (error) {
+      end(client);
       signal.throwIfAborted();
       throw errorOf(host, error, client === undefined);
-    } finally {
-      void client?.end().catch(() => undefined);
     }
+  }
+  return {
+    run: (text, database = 'postgres') => execute(text, database, false),
+    query: (text) => execute(text, 'postgres', true),
   };
+}
+
+export const sqlRunner = (host: string, options: MemberOptions): RunSql => sqlSessions(host, options).run;
