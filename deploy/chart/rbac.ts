@@ -123,7 +123,13 @@ export function rightsTemplates(engines: readonly Engine[]): string {
         why: 'To delete expired Backups and finished drills.',
       },
       ...rulesFor(related, ['list']),
-      ...rulesFor(related, ['patch'], '/status', 'To record that their work begins, before it does.'),
+      ...rulesFor(
+        related.filter(({ kind }) => kind !== 'User'),
+        ['get', 'patch'],
+        '',
+        'For deletionPolicy: Delete.',
+      ),
+      ...rulesFor(related, ['patch'], '/status', 'The reconcile of their cluster writes it.'),
       ...rulesFor(
         ...([kinds, ['update'], '/finalizers'] as [typeof kinds, string[], string]),
         'For the admission plugin OwnerReferencesPermissionEnforcement, as on OpenShift.',
@@ -168,10 +174,10 @@ export function rightsTemplates(engines: readonly Engine[]): string {
       },
     ]),
     // Kubernetes adds `view` to `edit`, and `edit` to `admin`.
-    template('view.engineRules', rulesFor(kinds, reading)),
+    template('view.engineRules', rulesFor(definitions, reading)),
     template('edit.engineRules', [
       ...rulesFor(
-        kinds.filter((kind) => kind !== presetResource),
+        definitions.filter((kind) => kind !== presetResource),
         writing,
       ),
       ...rulesFor(

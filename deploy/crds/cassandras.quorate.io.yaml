@@ -113,6 +113,30 @@ spec:
                       description: Secret with the password in the key "password". If unset, a password is generated.
                       type: string
                       minLength: 1
+                tenants:
+                  description: Other namespaces that may have resources in this cluster. The cluster's own always may.
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      namespace:
+                        type: string
+                        pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                        description: The namespace.
+                      prefix:
+                        description: Its names start with this prefix and one of "_", "-", "." or ":". Whatever has such a name
+                          belongs to it. Defaults to the namespace, with "_" for "-".
+                        type: string
+                        maxLength: 40
+                      maxUsers:
+                        description: How many User resources it may have. Defaults to none.
+                        type: integer
+                        minimum: 0
+                        maximum: 250
+                        format: int32
+                    required:
+                      - namespace
                 users:
                   description: Users in addition to "app". They have their grants, and the permissions that "app" gives them.
                   type: array

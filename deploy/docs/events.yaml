@@ -42,6 +42,14 @@ steps:
   changeMode: Switches between single-primary and multi-primary mode.
   changePassword: Advances a password rotation by one phase.
   changeRights: Updates ACLs.
+  bindUser: Writes the binding Secret of a User.
+  deleteTopics: "Deletes the topics of deleted Topics with `deletionPolicy: Delete`."
+  expireUserPassword: Removes a User's previous password from its Secret.
+  generateUserPassword: Generates a User's password.
+  recordTenants: Records the namespaces that have Users, Databases or Topics.
+  reportTenants: Writes the status and finalizers of Users, Databases and Topics.
+  setQuotas: Sets the quotas of Kafka users.
+  setReplicationFactor: Reassigns partitions to a new replication factor.
   changeTopics: Creates or updates topics.
   command: Has a member's pod run a `nodetool` command.
   confirm: Sets the synchronous standbys, or waits until a majority has all writes.

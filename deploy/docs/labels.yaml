@@ -30,6 +30,11 @@ Internal annotations on resources:
   identity: The first release's name for `quorate.io/notes`.
   disks: The members whose volumes take no writes, and since when.
   rollout: The pod spec that last worked, and the trial of a later one.
+  config-keys: On a Topic, the config keys that it has set.
+  rotation: On a User's password Secret, the `spec.rotation` that it was generated for.
+  tenants: The other namespaces that have Users, Databases or Topics in the cluster.
+  user: On a Secret, the User that it belongs to.
+  delete-data: A finalizer. It holds a Database or Topic until its data is deleted.
   inherited-metadata: The `spec.inheritedMetadata` that the objects have.
   issuer: The cert-manager issuer in use.
   last-backup: The result of the latest backup.

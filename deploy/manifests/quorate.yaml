@@ -1749,6 +1749,30 @@ spec:
                       description: Secret with the password in the key "password". If unset, a password is generated.
                       type: string
                       minLength: 1
+                tenants:
+                  description: Other namespaces that may have resources in this cluster. The cluster's own always may.
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      namespace:
+                        type: string
+                        pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                        description: The namespace.
+                      prefix:
+                        description: Its names start with this prefix and one of "_", "-", "." or ":". Whatever has such a name
+                          belongs to it. Defaults to the namespace, with "_" for "-".
+                        type: string
+                        maxLength: 40
+                      maxUsers:
+                        description: How many User resources it may have. Defaults to none.
+                        type: integer
+                        minimum: 0
+                        maximum: 250
+                        format: int32
+                    required:
+                      - namespace
                 users:
                   description: Users in addition to "app". They have their grants, and the permissions that "app" gives them.
                   type: array
@@ -2783,6 +2807,172 @@ spec:
           type: string
           jsonPath: .status.phase
           description: Creating, Running or Failed.
+        - name: Age
+          type: date
+          jsonPath: .metadata.creationTimestamp
+          description: Time since creation.
+---
+# Source: quorate/templates/crds/databases.quorate.io.yaml
+# Generated from the engine's schemas by "npm run generate".
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: databases.quorate.io
+  annotations:
+    helm.sh/resource-policy: keep
+  labels:
+    app.kubernetes.io/managed-by: quorate
+spec:
+  group: quorate.io
+  scope: Namespaced
+  names:
+    kind: Database
+    listKind: DatabaseList
+    plural: databases
+    singular: database
+    shortNames: []
+    categories:
+      - quorate
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          description: A database in a PostgreSQL, MySQL or MongoDB cluster.
+          type: object
+          required:
+            - spec
+          properties:
+            apiVersion:
+              type: string
+              description: The group and version of the API that this object is written in.
+            kind:
+              type: string
+              description: The kind of this object.
+            metadata:
+              type: object
+            spec:
+              type: object
+              properties:
+                cluster:
+                  type: object
+                  properties:
+                    kind:
+                      type: string
+                      enum:
+                        - Postgres
+                        - Cluster
+                        - MongoDB
+                      description: Resource kind of the cluster.
+                    name:
+                      type: string
+                      pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                      description: Name of the cluster.
+                    namespace:
+                      description: Namespace of the cluster. Defaults to that of this resource.
+                      type: string
+                      pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                  required:
+                    - kind
+                    - name
+                  description: The cluster. One in another namespace must list this namespace in spec.tenants.
+                name:
+                  description: The name in the database. Defaults to that of this resource, with "_" for "-".
+                  type: string
+                  minLength: 1
+                  maxLength: 249
+                owner:
+                  type: string
+                  minLength: 1
+                  maxLength: 63
+                  description: The name in the database of a User in this namespace. It gets all privileges.
+                deletionPolicy:
+                  default: Retain
+                  description: With Delete, deleting this resource deletes the data.
+                  type: string
+                  enum:
+                    - Retain
+                    - Delete
+              required:
+                - cluster
+                - owner
+            status:
+              default:
+                conditions:
+                  - type: Ready
+                    status: Unknown
+                    reason: Pending
+                    message: waiting for the cluster. If it is in another namespace, its spec.tenants must list this one
+                    lastTransitionTime: 1970-01-01T00:00:00Z
+              type: object
+              properties:
+                conditions:
+                  description: Current conditions.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      type:
+                        type: string
+                        description: "Ready: the cluster has it as specified."
+                      status:
+                        type: string
+                        enum:
+                          - "True"
+                          - "False"
+                          - Unknown
+                        description: Status of the condition.
+                      reason:
+                        description: Machine-readable reason for the status.
+                        type: string
+                      message:
+                        description: Human-readable explanation.
+                        type: string
+                      lastTransitionTime:
+                        description: When the status last changed.
+                        type: string
+                      lastUpdateTime:
+                        description: When the condition was last written.
+                        type: string
+                      observedGeneration:
+                        description: The metadata.generation that it is based on.
+                        type: integer
+                        format: int64
+                    required:
+                      - type
+                      - status
+                observedGeneration:
+                  description: The metadata.generation that it is based on.
+                  type: integer
+                  format: int64
+                name:
+                  description: The name in the database.
+                  type: string
+                binding:
+                  description: A User's connection Secret, as the Service Binding Specification expects it.
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      description: Name of the Secret.
+                  required:
+                    - name
+      subresources:
+        status: {}
+      additionalPrinterColumns:
+        - name: Cluster
+          type: string
+          jsonPath: .spec.cluster.name
+          description: Name of the cluster.
+        - name: Ready
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].status
+          description: Whether the cluster has it as specified.
+        - name: Reason
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].reason
+          description: Why it is ready or not.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
@@ -4830,6 +5020,11 @@ spec:
                         type: integer
                         minimum: 1
                         format: int64
+                      replicationFactor:
+                        description: Replication factor. A change reassigns the partitions. If unset, an existing topic keeps its own.
+                        type: integer
+                        minimum: 1
+                        format: int64
                       config:
                         description: "Topic configuration, e.g. {retention.ms: 86400000}."
                         type: object
@@ -4847,6 +5042,41 @@ spec:
                       description: Secret with the password in the key "password". If unset, a password is generated.
                       type: string
                       minLength: 1
+                tenants:
+                  description: Other namespaces that may have resources in this cluster. The cluster's own always may.
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      namespace:
+                        type: string
+                        pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                        description: The namespace.
+                      prefix:
+                        description: Its names start with this prefix and one of "_", "-", "." or ":". Whatever has such a name
+                          belongs to it. Defaults to the namespace, with "_" for "-".
+                        type: string
+                        maxLength: 40
+                      maxUsers:
+                        description: How many User resources it may have. Defaults to none.
+                        type: integer
+                        minimum: 0
+                        maximum: 250
+                        format: int32
+                      maxTopics:
+                        description: How many Topic resources it may have. Defaults to none.
+                        type: integer
+                        minimum: 0
+                        maximum: 10000
+                        format: int32
+                      maxPartitions:
+                        description: The most partitions of one Topic. Defaults to 100.
+                        type: integer
+                        minimum: 1
+                        format: int64
+                    required:
+                      - namespace
                 users:
                   type: array
                   items:
@@ -4881,6 +5111,30 @@ spec:
                         items:
                           type: string
                           pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                      quotas:
+                        description: Kafka throttles the user beyond these rates.
+                        type: object
+                        properties:
+                          producer_byte_rate:
+                            description: Bytes per second that it can write to each broker.
+                            type: integer
+                            minimum: 1
+                            format: int64
+                          consumer_byte_rate:
+                            description: Bytes per second that it can read from each broker.
+                            type: integer
+                            minimum: 1
+                            format: int64
+                          request_percentage:
+                            description: Its share of each broker's threads, in percent of one thread.
+                            type: integer
+                            minimum: 1
+                            format: int64
+                          controller_mutation_rate:
+                            description: Partitions per second that it can create or delete.
+                            type: integer
+                            minimum: 1
+                            format: int64
                     required:
                       - name
                       - secret
@@ -5994,6 +6248,36 @@ spec:
                     required:
                       - name
                       - secret
+                tenants:
+                  description: Other namespaces that may have resources in this cluster. The cluster's own always may.
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      namespace:
+                        type: string
+                        pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                        description: The namespace.
+                      prefix:
+                        description: Its names start with this prefix and one of "_", "-", "." or ":". Whatever has such a name
+                          belongs to it. Defaults to the namespace, with "_" for "-".
+                        type: string
+                        maxLength: 40
+                      maxUsers:
+                        description: How many User resources it may have. Defaults to none.
+                        type: integer
+                        minimum: 0
+                        maximum: 250
+                        format: int32
+                      maxDatabases:
+                        description: How many Database resources it may have. Defaults to none.
+                        type: integer
+                        minimum: 0
+                        maximum: 250
+                        format: int32
+                    required:
+                      - namespace
                 databases:
                   description: Databases in addition to "app". Removing one from the list does not drop it.
                   type: array
@@ -7750,6 +8034,36 @@ spec:
                     required:
                       - name
                       - secret
+                tenants:
+                  description: Other namespaces that may have resources in this cluster. The cluster's own always may.
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      namespace:
+                        type: string
+                        pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                        description: The namespace.
+                      prefix:
+                        description: Its names start with this prefix and one of "_", "-", "." or ":". Whatever has such a name
+                          belongs to it. Defaults to the namespace, with "_" for "-".
+                        type: string
+                        maxLength: 40
+                      maxUsers:
+                        description: How many User resources it may have. Defaults to none.
+                        type: integer
+                        minimum: 0
+                        maximum: 250
+                        format: int32
+                      maxDatabases:
+                        description: How many Database resources it may have. Defaults to none.
+                        type: integer
+                        minimum: 0
+                        maximum: 250
+                        format: int32
+                    required:
+                      - namespace
                 databases:
                   description: Databases to create. Removing one from the list does not drop it.
                   type: array
@@ -10327,6 +10641,36 @@ spec:
                     required:
                       - name
                       - secret
+                tenants:
+                  description: Other namespaces that may have resources in this cluster. The cluster's own always may.
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      namespace:
+                        type: string
+                        pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                        description: The namespace.
+                      prefix:
+                        description: Its names start with this prefix and one of "_", "-", "." or ":". Whatever has such a name
+                          belongs to it. Defaults to the namespace, with "_" for "-".
+                        type: string
+                        maxLength: 40
+                      maxUsers:
+                        description: How many User resources it may have. Defaults to none.
+                        type: integer
+                        minimum: 0
+                        maximum: 250
+                        format: int32
+                      maxDatabases:
+                        description: How many Database resources it may have. Defaults to none.
+                        type: integer
+                        minimum: 0
+                        maximum: 250
+                        format: int32
+                    required:
+                      - namespace
                 databases:
                   description: Databases in addition to "app". Removing one from the list does not drop it.
                   type: array
@@ -11871,6 +12215,30 @@ spec:
                       description: Secret with the password in the key "password". If unset, a password is generated.
                       type: string
                       minLength: 1
+                tenants:
+                  description: Other namespaces that may have resources in this cluster. The cluster's own always may.
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      namespace:
+                        type: string
+                        pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                        description: The namespace.
+                      prefix:
+                        description: Its names start with this prefix and one of "_", "-", "." or ":". Whatever has such a name
+                          belongs to it. Defaults to the namespace, with "_" for "-".
+                        type: string
+                        maxLength: 40
+                      maxUsers:
+                        description: How many User resources it may have. Defaults to none.
+                        type: integer
+                        minimum: 0
+                        maximum: 250
+                        format: int32
+                    required:
+                      - namespace
                 users:
                   type: array
                   items:
@@ -13252,6 +13620,181 @@ spec:
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
 ---
+# Source: quorate/templates/crds/topics.quorate.io.yaml
+# Generated from the engine's schemas by "npm run generate".
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: topics.quorate.io
+  annotations:
+    helm.sh/resource-policy: keep
+  labels:
+    app.kubernetes.io/managed-by: quorate
+spec:
+  group: quorate.io
+  scope: Namespaced
+  names:
+    kind: Topic
+    listKind: TopicList
+    plural: topics
+    singular: topic
+    shortNames: []
+    categories:
+      - quorate
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          description: A topic in a Kafka cluster.
+          type: object
+          required:
+            - spec
+          properties:
+            apiVersion:
+              type: string
+              description: The group and version of the API that this object is written in.
+            kind:
+              type: string
+              description: The kind of this object.
+            metadata:
+              type: object
+            spec:
+              type: object
+              properties:
+                cluster:
+                  type: object
+                  properties:
+                    kind:
+                      type: string
+                      enum:
+                        - Kafka
+                      description: Resource kind of the cluster.
+                    name:
+                      type: string
+                      pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                      description: Name of the cluster.
+                    namespace:
+                      description: Namespace of the cluster. Defaults to that of this resource.
+                      type: string
+                      pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                  required:
+                    - kind
+                    - name
+                  description: The cluster. One in another namespace must list this namespace in spec.tenants.
+                name:
+                  description: The name in the database. Defaults to that of this resource.
+                  type: string
+                  minLength: 1
+                  maxLength: 249
+                partitions:
+                  default: 1
+                  description: Number of partitions. It can be increased, but not decreased.
+                  type: integer
+                  minimum: 1
+                  maximum: 10000
+                  format: int32
+                replicationFactor:
+                  description: Replication factor. A change reassigns the partitions. If unset, an existing topic keeps its own.
+                  type: integer
+                  minimum: 1
+                  format: int64
+                config:
+                  description: "Topic configuration, e.g. {retention.ms: 86400000}."
+                  type: object
+                  additionalProperties:
+                    x-kubernetes-preserve-unknown-fields: true
+                deletionPolicy:
+                  default: Retain
+                  description: With Delete, deleting this resource deletes the data.
+                  type: string
+                  enum:
+                    - Retain
+                    - Delete
+              required:
+                - cluster
+            status:
+              default:
+                conditions:
+                  - type: Ready
+                    status: Unknown
+                    reason: Pending
+                    message: waiting for the cluster. If it is in another namespace, its spec.tenants must list this one
+                    lastTransitionTime: 1970-01-01T00:00:00Z
+              type: object
+              properties:
+                conditions:
+                  description: Current conditions.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      type:
+                        type: string
+                        description: "Ready: the cluster has it as specified."
+                      status:
+                        type: string
+                        enum:
+                          - "True"
+                          - "False"
+                          - Unknown
+                        description: Status of the condition.
+                      reason:
+                        description: Machine-readable reason for the status.
+                        type: string
+                      message:
+                        description: Human-readable explanation.
+                        type: string
+                      lastTransitionTime:
+                        description: When the status last changed.
+                        type: string
+                      lastUpdateTime:
+                        description: When the condition was last written.
+                        type: string
+                      observedGeneration:
+                        description: The metadata.generation that it is based on.
+                        type: integer
+                        format: int64
+                    required:
+                      - type
+                      - status
+                observedGeneration:
+                  description: The metadata.generation that it is based on.
+                  type: integer
+                  format: int64
+                name:
+                  description: The name in the database.
+                  type: string
+                binding:
+                  description: A User's connection Secret, as the Service Binding Specification expects it.
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      description: Name of the Secret.
+                  required:
+                    - name
+      subresources:
+        status: {}
+      additionalPrinterColumns:
+        - name: Cluster
+          type: string
+          jsonPath: .spec.cluster.name
+          description: Name of the cluster.
+        - name: Ready
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].status
+          description: Whether the cluster has it as specified.
+        - name: Reason
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].reason
+          description: Why it is ready or not.
+        - name: Age
+          type: date
+          jsonPath: .metadata.creationTimestamp
+          description: Time since creation.
+---
 # Source: quorate/templates/crds/upgrades.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
 apiVersion: apiextensions.k8s.io/v1
@@ -13456,6 +13999,253 @@ spec:
           type: string
           jsonPath: .status.upgraded
           description: Healthy clusters on the new version.
+        - name: Age
+          type: date
+          jsonPath: .metadata.creationTimestamp
+          description: Time since creation.
+---
+# Source: quorate/templates/crds/users.quorate.io.yaml
+# Generated from the engine's schemas by "npm run generate".
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: users.quorate.io
+  annotations:
+    helm.sh/resource-policy: keep
+  labels:
+    app.kubernetes.io/managed-by: quorate
+spec:
+  group: quorate.io
+  scope: Namespaced
+  names:
+    kind: User
+    listKind: UserList
+    plural: users
+    singular: user
+    shortNames: []
+    categories:
+      - quorate
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          description: A database user with a generated password, and the connection Secret <name>-binding in this
+            namespace.
+          type: object
+          required:
+            - spec
+          properties:
+            apiVersion:
+              type: string
+              description: The group and version of the API that this object is written in.
+            kind:
+              type: string
+              description: The kind of this object.
+            metadata:
+              type: object
+            spec:
+              type: object
+              properties:
+                cluster:
+                  type: object
+                  properties:
+                    kind:
+                      type: string
+                      enum:
+                        - Postgres
+                        - Cluster
+                        - MongoDB
+                        - Cassandra
+                        - Redis
+                        - Kafka
+                      description: Resource kind of the cluster.
+                    name:
+                      type: string
+                      pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                      description: Name of the cluster.
+                    namespace:
+                      description: Namespace of the cluster. Defaults to that of this resource.
+                      type: string
+                      pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                  required:
+                    - kind
+                    - name
+                  description: The cluster. One in another namespace must list this namespace in spec.tenants.
+                name:
+                  description: The name in the database. Defaults to that of this resource, with "_" for "-".
+                  type: string
+                  minLength: 1
+                  maxLength: 249
+                rotation:
+                  description: Any text, such as a date. Each new value generates a new password.
+                  type: string
+                  maxLength: 100
+                keepPreviousPassword:
+                  default: 1h
+                  description: How long the previous password still works, if the database can have two.
+                  x-kubernetes-int-or-string: true
+                grants:
+                  description: Rights to all data of a database, including what is created later. A grant that is removed is
+                    revoked.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      database:
+                        type: string
+                        maxLength: 63
+                        pattern: ^[a-z][a-z0-9_]*$
+                        description: Name of the database.
+                      access:
+                        type: string
+                        enum:
+                          - read
+                          - readWrite
+                        description: Whether the user can only read the data, or also change it.
+                    required:
+                      - database
+                      - access
+                access:
+                  type: string
+                  enum:
+                    - read
+                    - readWrite
+                  description: Whether the user can only read and subscribe, or also write, publish and run scripts.
+                keys:
+                  description: Patterns of the keys that the user can access, e.g. "cart:*". Defaults to all.
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$
+                channels:
+                  description: Patterns of the Pub/Sub channels that the user can access. Defaults to all.
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$
+                reads:
+                  description: Topics that the user can read. "shop*" matches all names that start with "shop".
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                writes:
+                  description: Topics that the user can write to and create. "shop*" matches all names that start with "shop".
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                groups:
+                  description: The user's consumer groups and transactional IDs. Defaults to those that start with the user
+                    name. "shop*" matches all names that start with "shop".
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                quotas:
+                  description: Kafka throttles the user beyond these rates.
+                  type: object
+                  properties:
+                    producer_byte_rate:
+                      description: Bytes per second that it can write to each broker.
+                      type: integer
+                      minimum: 1
+                      format: int64
+                    consumer_byte_rate:
+                      description: Bytes per second that it can read from each broker.
+                      type: integer
+                      minimum: 1
+                      format: int64
+                    request_percentage:
+                      description: Its share of each broker's threads, in percent of one thread.
+                      type: integer
+                      minimum: 1
+                      format: int64
+                    controller_mutation_rate:
+                      description: Partitions per second that it can create or delete.
+                      type: integer
+                      minimum: 1
+                      format: int64
+              required:
+                - cluster
+            status:
+              default:
+                conditions:
+                  - type: Ready
+                    status: Unknown
+                    reason: Pending
+                    message: waiting for the cluster. If it is in another namespace, its spec.tenants must list this one
+                    lastTransitionTime: 1970-01-01T00:00:00Z
+              type: object
+              properties:
+                conditions:
+                  description: Current conditions.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      type:
+                        type: string
+                        description: "Ready: the cluster has it as specified."
+                      status:
+                        type: string
+                        enum:
+                          - "True"
+                          - "False"
+                          - Unknown
+                        description: Status of the condition.
+                      reason:
+                        description: Machine-readable reason for the status.
+                        type: string
+                      message:
+                        description: Human-readable explanation.
+                        type: string
+                      lastTransitionTime:
+                        description: When the status last changed.
+                        type: string
+                      lastUpdateTime:
+                        description: When the condition was last written.
+                        type: string
+                      observedGeneration:
+                        description: The metadata.generation that it is based on.
+                        type: integer
+                        format: int64
+                    required:
+                      - type
+                      - status
+                observedGeneration:
+                  description: The metadata.generation that it is based on.
+                  type: integer
+                  format: int64
+                name:
+                  description: The name in the database.
+                  type: string
+                binding:
+                  description: A User's connection Secret, as the Service Binding Specification expects it.
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      description: Name of the Secret.
+                  required:
+                    - name
+      subresources:
+        status: {}
+      additionalPrinterColumns:
+        - name: Cluster
+          type: string
+          jsonPath: .spec.cluster.name
+          description: Name of the cluster.
+        - name: Ready
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].status
+          description: Whether the cluster has it as specified.
+        - name: Reason
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].reason
+          description: Why it is ready or not.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
@@ -14626,7 +15416,7 @@ rules:
     resources: [etcdclusters, etcdbackups, etcdrestores]
     verbs: [get, list, watch]
   - apiGroups: [quorate.io]
-    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades]
+    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades, users, databases, topics]
     verbs: [get, list, watch]
   - apiGroups: [mysql.oracle.com]
     resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
@@ -14648,7 +15438,7 @@ rules:
     resources: [etcdclusters, etcdbackups, etcdrestores]
     verbs: [create, delete, deletecollection, patch, update]
   - apiGroups: [quorate.io]
-    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, upgrades]
+    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, upgrades, users, databases, topics]
     verbs: [create, delete, deletecollection, patch, update]
   - apiGroups: [mysql.oracle.com]
     resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
@@ -14695,7 +15485,7 @@ rules:
     resources: [etcdclusters, etcdbackups, etcdrestores]
     verbs: [list, watch]
   - apiGroups: [quorate.io]
-    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades]
+    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades, users, databases, topics]
     verbs: [list, watch]
   - apiGroups: [mysql.oracle.com]
     resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
@@ -14709,7 +15499,7 @@ rules:
   # To check at startup that the CRDs are installed and current.
   - apiGroups: [apiextensions.k8s.io]
     resources: [customresourcedefinitions]
-    resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com, mysqlbackups.mysql.oracle.com, mysqlbackupschedules.mysql.oracle.com, mysqlrestores.mysql.oracle.com, presets.quorate.io, upgrades.quorate.io]
+    resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com, mysqlbackups.mysql.oracle.com, mysqlbackupschedules.mysql.oracle.com, mysqlrestores.mysql.oracle.com, presets.quorate.io, upgrades.quorate.io, users.quorate.io, databases.quorate.io, topics.quorate.io]
     verbs: [get]
   # To begin a switchover when a node is cordoned.
   - apiGroups: [""]
@@ -14755,6 +15545,17 @@ rules:
   - apiGroups: [quorate.io]
     resources: [backups, restores]
     verbs: [delete]
+  - apiGroups: [quorate.io]
+    resources: [users, databases, topics]
+    verbs: [list]
+  # For deletionPolicy: Delete.
+  - apiGroups: [quorate.io]
+    resources: [databases, topics]
+    verbs: [get, patch]
+  # The reconcile of their cluster writes it.
+  - apiGroups: [quorate.io]
+    resources: [users/status, databases/status, topics/status]
+    verbs: [patch]
   # For the admission plugin OwnerReferencesPermissionEnforcement, as on OpenShift.
   - apiGroups: [etcd.database.coreos.com]
     resources: [etcdclusters/finalizers, etcdbackups/finalizers, etcdrestores/finalizers]

@@ -7,12 +7,13 @@ import { etcdRequests } from './etcd/compat/index.ts';
 import { mysqlRequests } from './mysql/compat/index.ts';
 import { engineNames } from './names.ts';
 import { checkDistinct, outsideEngines } from './outside.ts';
+import { withTenantResources } from './tenant-resources.ts';
 
 /** The databases that Quorate runs. */
 export const databases: Engine[] = await Promise.all(
   engineNames.map(async (name) => {
     const { engine } = (await import(`./${name}/index.ts`)) as { engine: Engine };
-    return withPresets(engine);
+    return withTenantResources(withPresets(engine));
   }),
 );
 

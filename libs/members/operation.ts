@@ -1,4 +1,5 @@
 import type { ClusterStatus, Reason } from '../reconciler/contract.ts';
+import type { AccessFact } from './auth/users.ts';
 import type { Replacing } from './nodes/replace.ts';
 import type { Survives } from './nodes/survival.ts';
 import type { Rules } from './rules.ts';
@@ -20,6 +21,8 @@ export interface Operation<
   status?(world: Where, reason: Reason, decided: Decided): ClusterStatus;
   /** Problems that the database itself reports, most significant first. */
   causes?(world: Where): Cause[];
+  /** With `Rules.tenants`: the users on each member that is changed for them. Empty while none answers. */
+  access?(world: Where): AccessFact[];
   /** By default, the cluster survives while `Rules.needed` members are available. */
   survives?: Survives<Where>;
   /** Why the switchover in `notes.switchover` cannot start. Such a request is refused at once. */

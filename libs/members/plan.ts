@@ -28,6 +28,7 @@ import { degraded } from './status/degraded.ts';
 import { statusOf } from './status/status.ts';
 import { withOutgoing } from './storage/migration.ts';
 import { surgeDueMs, withSurge } from './storage/surge.ts';
+import { goneSteps, tenantCauses } from './tenants/plan.ts';
 import { unissuedCause } from './tls/certificates.ts';
 import { withUpkeep } from './upkeep.ts';
 import { type Decided, type World, worldOf } from './world.ts';
@@ -59,7 +60,8 @@ export const planBy =
     ].filter((answer) => !answer.ok);
     if (unread.length > 0) return unreadable(unread);
     if (facts.resource === null || facts.resource.deleting) {
-      return complete('Deleted', goneDecision(facts, nowMs), undefined);
+      const { steps = [], ...gone } = goneDecision(facts, nowMs);
+      return complete('Deleted', { ...gone, steps: [...steps, ...goneSteps(facts, nowMs)] }, undefined);
     }
     // A cluster is deleted because its resource is, never because its spec is missing.
     if (spec === undefined) throw new Error('the resource exists, but there is no spec to plan for');
@@ -109,6 +111,7 @@ function planOf<Where extends World>(seen: World, turn: Turn<Where>): Plan {
     ...(causes?.(world) ?? []),
     ...replacements.causes,
     ...invalidTimes(world),
+    ...tenantCauses(world),
   ]);
   const upkeep = withUpkeep(seen, turn, [reason, decided]);
   // First, because a step on a member whose disk hangs fails, and ends the reconcile.

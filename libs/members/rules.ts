@@ -13,6 +13,7 @@ import type { ExternalAccess, ServiceAccess } from './spec/external-access.ts';
 import type { PodSpec } from './spec/pod.ts';
 import type { Versions } from './spec/version-support.ts';
 import type { StoredState } from './state.ts';
+import type { TenantRules } from './tenants/access.ts';
 import type { MemberTls } from './tls/certificates.ts';
 import type { World } from './world.ts';
 
@@ -107,6 +108,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   copiesSource?: true;
   /** Additions to the binding Secrets. */
   binding?: BindingDialect;
+  /** The cluster accepts Users and Databases from the namespaces in `spec.tenants`, see tenants/. */
+  tenants?: TenantRules;
   /** Where `spec.monitoring` gets its metrics. Without it, the template must have a port named `metrics`. */
   metrics?: MetricsSource;
   /** The spec fields that shape a pod, besides `pod`, `monitoring`, `image` and `config`. See rollout/target.ts. */

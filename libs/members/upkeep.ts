@@ -16,25 +16,28 @@ import { sourceSteps } from './source/pod.ts';
 import { isOpen } from './state.ts';
 import { deleteExpiredPvcs } from './storage/keep-until.ts';
 import { ensurePvcs, withState } from './storage/pvc-retention.ts';
+import { tenantSteps } from './tenants/plan.ts';
 import { certificateSteps } from './tls/certificates.ts';
 import type { Choice, World } from './world.ts';
 
 /** Surrounds the chosen steps with those that every cluster needs, whatever its situation. `dueMs`: when the next one is due. Pure. */
 export function withUpkeep<Where extends World>(
   seen: World,
-  { world, ruling, replacements }: Turn<Where>,
+  { world, operation, ruling, replacements }: Turn<Where>,
   choice: Choice,
 ): { steps: Step[]; dueMs?: number } {
   const { facts, notes, resource, nowMs } = seen;
   const { steps: own = [] } = choice[1];
   // The data that a restore replaced may be the last good copy until the cluster has formed again.
-  const expired = isOpen(notes) && !resource.replacement ? deleteExpiredPvcs(facts, nowMs) : { steps: [] };
+  const expired =
+    isOpen(notes) && !resource.replacement ? deleteExpiredPvcs(facts, nowMs) : { steps: [], dueMs: Infinity };
   if (world.template.paused) return { ...expired, steps: own };
   const has = (...names: string[]): boolean => own.some(({ step }) => names.includes(step));
   // State is written to the PVCs as they were observed, so no earlier step may change them.
   const noted = has('recordNotes') ? withState(seen).map(({ name }) => name) : [];
   // No runbook ensures the objects of a cluster that is still forming, but its pods wait for their certificate.
   const isForming = notes?.formed === false && world.pods.length > 0 && resource.rollout !== undefined;
+  const tenants = tenantSteps(world, operation.access?.(world) ?? []);
   const steps = [
     ...ensurePvcs(seen).filter(({ subject }) => !noted.includes(subject ?? '')),
     ...archiverSteps(seen),
@@ -55,11 +58,13 @@ export function withUpkeep<Where extends World>(
   ];
   const proven = isIdle(choice) && steps.length === 0 ? recordWorkingConfig(world) : [];
   return {
-    ...expired,
+    dueMs: Math.min(expired.dueMs, tenants.dueMs ?? Infinity),
     steps: [
       ...steps,
       ...proven,
       ...(has('recordRollout', 'tryPod') || choice[1].class === 'guard' ? [] : recordWorking(world)),
+      // Last, so that no team's namespace can fail a step of the cluster.
+      ...tenants.steps,
     ],
   };
 }

@@ -19,6 +19,7 @@ import type { Rollout } from './rollout/target.ts';
 import type { Rules, Template } from './rules.ts';
 import { type SharedSpec, sharedOf } from './spec/cluster-fields.ts';
 import type { StoredState } from './state.ts';
+import { withTenants } from './tenants/facts.ts';
 
 /** The input of every situation: the state of an existing cluster whose objects could be read. */
 // biome-ignore lint/suspicious/noExplicitAny: see `Rules`
@@ -159,7 +160,7 @@ export function worldOf<Spec, MemberStatus>(
     shared.monitoring,
   );
   const template = {
-    ...withPassword(asked, facts),
+    ...withPassword(withTenants(asked, facts), facts),
     ...(exposed && { exposed }),
     // If the resource is deleted in spite of it, as before Kubernetes 1.30, the data stays.
     ...(deletionProtection && { keepAfterDelete: '3650d' }),

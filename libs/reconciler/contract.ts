@@ -71,8 +71,10 @@ export interface Engine<Spec = unknown, Facts = unknown> {
 /** A kind whose objects each belong to a cluster. Several engines may name it. */
 export interface Related {
   resource: ResourceDefinition;
-  /** The cluster's name in the object's namespace, which must never change. `undefined` for another engine's cluster. */
+  /** The cluster's name. `undefined` for another engine's cluster. */
   clusterOf(object: KubeObject): string | undefined;
+  /** The cluster's namespace, if it can differ from the object's. */
+  namespaceOf?(object: KubeObject): string | undefined;
 }
 
 /** A health poll: checks whether the members of an idle cluster have changed. */

@@ -257,6 +257,15 @@ export const sharedReasons = {
     Retrying: 'An attempt failed, and is retried.',
     UnknownKind: '`spec.cluster.kind` is not a kind that can be backed up.',
   },
+  'Users, Databases and Topics': {
+    ChangeFailed: 'The database has refused the change. It is tried again after 30 s.',
+    DatabaseMissing: 'A grant names a database that does not exist. The other rights apply.',
+    NameConflict: "The name belongs to another resource or namespace, or is in the cluster's spec.",
+    NotAllowed: "The cluster's `spec.tenants` does not allow the resource, or one of its rights.",
+    OwnerMissing: "No User in the Database's namespace has the name of its owner.",
+    Pending: 'The resource waits for its cluster, or is being applied.',
+    TenantsUnreadable: 'RBAC keeps Quorate from listing the Users, Databases or Topics of a cluster.',
+  },
   'Restores and drills': {
     BackupUnfit: 'The backup failed verification. Fix the cause, and create another Restore.',
     ClusterEnding: 'The target cluster is being deleted. The Restore waits.',

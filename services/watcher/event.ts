@@ -13,7 +13,7 @@ export interface WatchedKind {
   /** The engine whose clusters these are. */
   engine?: string;
   /** The engines to whose clusters such an object may belong. */
-  related?: { engine: string; clusterOf: Related['clusterOf'] }[];
+  related?: ({ engine: string } & Omit<Related, 'resource'>)[];
 }
 
 /** What every event of one watcher has in common. */
@@ -34,9 +34,9 @@ export function placeOf(
   { kube, engines }: EventContext,
 ): { subject: string } | { reason: 'unlabelled' | 'bad-name'; detail: string } {
   const { name, namespace } = object.metadata;
-  const { engine, cluster } = clusterOf(object, kind, engines);
+  const { engine, cluster, home = namespace } = clusterOf(object, kind, engines);
   const unlabelled = (detail: string) => ({ reason: 'unlabelled', detail }) as const;
-  if (namespace === undefined) return unlabelled('the object is in no namespace');
+  if (home === undefined) return unlabelled('the object is in no namespace');
   if (kind.related && !cluster) return unlabelled('the object names no cluster of a known engine');
   if (!engine) return unlabelled(`the label ${labels.engine} is missing`);
   if (![...engines.values()].includes(engine))
@@ -44,7 +44,9 @@ export function placeOf(
   if (!cluster) return unlabelled(`the label ${labels.cluster} is missing`);
   try {
     const resource = kind.type.plural;
-    return { subject: eventSubject({ kube, engine, namespace, cluster, resource, object: name }) };
+    // Two namespaces may have an object of this name for one cluster. No name contains a colon.
+    const unique = home === namespace ? name : `${namespace}:${name}`;
+    return { subject: eventSubject({ kube, engine, namespace: home, cluster, resource, object: unique }) };
   } catch (error) {
     if (!isError(error, 'BUS_SUBJECT')) throw error;
     return { reason: 'bad-name', detail: messageOf(error) };
@@ -55,11 +57,15 @@ function clusterOf(
   object: KubeObject,
   kind: WatchedKind,
   engines: EventContext['engines'],
-): { engine?: string | undefined; cluster?: string | undefined } {
+): { engine?: string | undefined; cluster?: string | undefined; home?: string | undefined } {
   const { name, labels: given = {} } = object.metadata;
   if (kind.engine !== undefined) return { engine: kind.engine, cluster: name };
   if (kind.related) {
-    const places = kind.related.map((each) => ({ engine: each.engine, cluster: each.clusterOf(object) }));
+    const places = kind.related.map((each) => ({
+      engine: each.engine,
+      cluster: each.clusterOf(object),
+      home: each.namespaceOf?.(object),
+    }));
     return places.find(({ cluster }) => cluster !== undefined) ?? {};
   }
   const owner = controllerOf(object);

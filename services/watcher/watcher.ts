@@ -136,7 +136,7 @@ export function watchedKinds(engines: WatchedEngine[]): WatchedKind[] {
     const related = engines.flatMap((engine) =>
       (engine.related ?? [])
         .filter((each) => pathOf(resourceTypeOf(each.resource)) === pathOf(type))
-        .map(({ clusterOf }) => ({ engine: engine.name, clusterOf })),
+        .map(({ resource: _, ...each }) => ({ engine: engine.name, ...each })),
     );
     return { type, related };
   });

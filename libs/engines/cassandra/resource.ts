@@ -7,6 +7,7 @@ import { podSpec } from '../../members/spec/pod.ts';
 import { ownKind } from '../../members/spec/resource.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
+import { checkTenants, tenantsWithUsers } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
 
@@ -73,6 +74,7 @@ const fields = z.object({
     .describe(
       'Password of the user "app", which can create keyspaces. It is published in the Secret <name>-app.',
     ),
+  tenants: tenantsWithUsers,
   users: usersWithGrants('keyspace')
     .optional()
     .describe(
@@ -93,6 +95,7 @@ const fields = z.object({
 });
 
 export const cassandraSpec = fields
+  .superRefine(checkTenants)
   .superRefine(checkAccess(app, /^(cassandra|quorate)$/))
   .superRefine(checkGrants((name) => !systemKeyspace.test(name), 'is a system keyspace'));
 

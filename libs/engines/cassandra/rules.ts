@@ -21,6 +21,7 @@ export type Start =
 export const cassandraRules: Rules<CassandraSpec, CassandraMemberStatus, Start> = {
   name: 'cassandra',
   resource: cassandraResource,
+  tenants: { userFields: ['grants'] },
   binding,
   state: cassandraState,
   membersInState: ({ places = {} }: State) => Object.keys(places),

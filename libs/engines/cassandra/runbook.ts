@@ -49,7 +49,7 @@ import {
 } from './situations/recovery.ts';
 import { healthyUntilRepair, repaired, repairing } from './situations/repairs.ts';
 import { joining, leaving, left, ringNoted, scalingOut } from './situations/scaling.ts';
-import { passwordSet, securingSuperuser, usersChanged } from './situations/users.ts';
+import { access, passwordSet, securingSuperuser, usersChanged } from './situations/users.ts';
 import { withTls } from './tls.ts';
 import { numbersIn, ringOf, type World } from './topology.ts';
 
@@ -115,6 +115,7 @@ const usualQuorum = 2;
 
 export const plan = planBy<CassandraSpec, CassandraMemberStatus, World>({
   rules: cassandraRules,
+  access,
   survives,
   whyIrreplaceable,
   surge: 'drain',

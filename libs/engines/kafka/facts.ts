@@ -1,6 +1,6 @@
 import type { Facts } from '../../members/facts/facts.ts';
 import type { Answer } from '../../reconciler/contract.ts';
-import type { TopicsFact } from './topics.ts';
+import type { Topic, TopicsFact } from './topics.ts';
 import type { UsersStatus } from './users.ts';
 
 /** Facts reported by Kafka members. Values that change in a steady state are omitted. */
@@ -8,8 +8,10 @@ import type { UsersStatus } from './users.ts';
 export type KafkaMemberStatus = Answer<MemberFact>;
 
 export interface KafkaFacts extends Facts<KafkaMemberStatus> {
-  /** The actual state of the topics in the spec. */
+  /** The actual state of the topics in the spec, and of `topicsDue`. */
   topics?: Answer<TopicsFact>;
+  /** The next Topic resources to change. Kafka has validated them. */
+  topicsDue?: Topic[];
   /** Set only if the spec has users. */
   access?: Answer<UsersStatus>;
 }

@@ -7,6 +7,7 @@ import { type Connect, connectKafka } from './client/client.ts';
 import { withWaitingDisks } from './client/disk-progress.ts';
 import { example } from './example.ts';
 import type { KafkaFacts } from './facts.ts';
+import { observeTopics } from './observe-topics.ts';
 import { planner } from './planner.ts';
 import { kafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
@@ -16,26 +17,25 @@ import { overviewOf } from './topology.ts';
 
 const answerTimeoutMs = 5000;
 
-/** Observes the topics in the spec, the users, and the restore pods. */
+/** Observes the topics, the users, and the restore pods. */
 async function observeMore(
   facts: KafkaFacts,
   context: ObserveContext,
   connect: Connect,
   ask: PollLoader | undefined,
-): Promise<Pick<KafkaFacts, 'topics' | 'access' | 'loaders'>> {
+): Promise<Partial<KafkaFacts>> {
   const { resource, signal } = context;
-  const { topics = [], users } = kafkaSpec.safeParse(resource?.['spec']).data ?? {};
+  const { users } = kafkaSpec.safeParse(resource?.['spec']).data ?? {};
   const loaders = await observeLoaders(ask)(facts, context);
   const { place } = (facts.pods.ok && overviewOf(facts, facts.pods.value)) || {};
-  if (!place) return loaders;
-  const broker = connect(
-    (place.broker ?? place).ip,
-    AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs)]),
-  );
+  const open =
+    place &&
+    (() =>
+      connect((place.broker ?? place).ip, AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs)])));
   return {
     ...loaders,
-    ...(topics.length > 0 && { topics: await answer(() => broker.topics(topics)) }),
-    ...(users && { access: await answer(() => broker.users.read()) }),
+    ...(await observeTopics(facts, context, open)),
+    ...(users && open && { access: await answer(() => open().users.read()) }),
   };
 }
 

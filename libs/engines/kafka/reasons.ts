@@ -28,6 +28,8 @@ export const kafkaReasons = {
   'TLS, users and hooks': {
     ListenersChanging: "The controllers' listeners are being switched to or from TLS.",
     MemberStrange: "The members' certificate has the wrong subject for `spec.users`.",
+    QuotasChanged: "The quotas of Kafka's users are being updated.",
+    ReplicationFactorChanged: "Partitions are being reassigned to a topic's new `replicationFactor`.",
     RightsChanged: 'ACLs are being updated to match `spec.users`.',
     UsersUnread: 'The list of users could not be read, so none is changed.',
   },

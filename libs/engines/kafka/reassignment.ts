@@ -112,6 +112,46 @@ function movablePartitions(
   };
 }
 
+/**
+ * The next batch of moves toward these replication factors, by topic. A new replica goes to another zone if possible, and
+ * there to the broker with the fewest. The leader and the in-sync replicas are the last to go.
+ */
+export function resizingMoves(
+  partitions: Partition[],
+  factors: Map<string, number>,
+  members: number[],
+  zones: Zones = {},
+): Move[] {
+  const copies = new Map<number, number>();
+  const count = (member: number) => copies.get(member) ?? 0;
+  const add = (member: number, change: number) => copies.set(member, count(member) + change);
+  for (const { wanted } of partitions) for (const number of wanted) add(number, 1);
+  const due = partitions.filter(
+    (each) =>
+      hasLeader(each) &&
+      !isMoving(each) &&
+      (factors.get(each.topic) ?? each.copies.length) !== each.copies.length,
+  );
+  return due.slice(0, maxMovesPerBatch).map(({ topic, index, copies: before, leader, inSync }) => {
+    const worth = (number: number) =>
+      number === leader ? 3 : inSync.includes(number) ? 2 : Number(before.includes(number));
+    const after: number[] = [];
+    for (const number of before) add(number, -1);
+    while (after.length < (factors.get(topic) ?? 0)) {
+      const spread = (number: number) => zonesIn([...after, number], zones);
+      const [best] = members
+        .filter((number) => !after.includes(number))
+        .sort((a, b) => worth(b) - worth(a) || spread(b) - spread(a) || count(a) - count(b) || a - b);
+      if (best === undefined) break;
+      after.push(best);
+      add(best, 1);
+    }
+    // The preferred leader stays first.
+    const place = (number: number) => (before.includes(number) ? before.indexOf(number) : before.length);
+    return { topic, index, before, after: after.sort((a, b) => place(a) - place(b)) };
+  });
+}
+
 /** Kafka throttles only the listed replicas, each given as `<partition>:<member>`. */
 export function throttledReplicas(moves: Move[]): Map<string, { senders: string; receivers: string }> {
   const listed = (some: Move[], of: (move: Move) => number[]) =>

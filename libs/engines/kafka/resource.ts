@@ -6,6 +6,7 @@ import { checkExternalAccess, externalAccess } from '../../members/spec/external
 import { password, paused, quantity, replaceAfter, repository } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
+import { checkTenants, tenantsWithTopics } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { checkSettings, checkTlsSettings } from './config.ts';
 import { checkTopics, topics } from './topics.ts';
@@ -87,6 +88,7 @@ const fields = z.object({
     .describe(
       `Password of the user "${app}", if spec.users is set. It is published in the Secret <name>-app.`,
     ),
+  tenants: tenantsWithTopics,
   users: users.optional(),
   backup: clusterBackup.optional(),
   source: copiedSource.optional(),
@@ -99,6 +101,7 @@ const fields = z.object({
 export const kafkaSpec = fields
   .superRefine(checkTopics)
   .superRefine(checkTlsSettings)
+  .superRefine(checkTenants)
   .superRefine(checkUsers)
   .superRefine(checkExternalAccess);
 

@@ -14,7 +14,7 @@ import { tie } from './replication.ts';
 import { groups, type KafkaSpec, kafkaResource, maxMembers } from './resource.ts';
 import { kafkaState } from './state.ts';
 import { listenerSettings, portsOf } from './tls.ts';
-import { app } from './users.ts';
+import { app, tenantRules } from './users.ts';
 import { usersOption, usersPort } from './users-listener.ts';
 import { authModeOf } from './users-migration.ts';
 
@@ -24,6 +24,7 @@ export type Start = number[];
 export const kafkaRules: Rules<KafkaSpec, KafkaMemberStatus, Start> = {
   name: 'kafka',
   resource: kafkaResource,
+  tenants: tenantRules,
   binding,
   state: kafkaState,
   versions: () => versions.kafka,

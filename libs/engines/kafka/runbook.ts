@@ -43,6 +43,7 @@ import {
   movesCancelled,
   movesPaused,
   rateChanged,
+  replicationFactorChanged,
   restoringCopies,
   spreading,
   throttleEnded,
@@ -71,8 +72,16 @@ import {
   voting,
 } from './situations/scaling.ts';
 import { listenersChanging } from './situations/tls.ts';
-import { settingsNoted, topicsChanged } from './situations/topics.ts';
-import { aclsChanged, passwordSet, usersChanged, usersUnread, wrongSubject } from './situations/users.ts';
+import { settingsNoted, topicResourcesChanged, topicsChanged } from './situations/topics.ts';
+import {
+  access,
+  aclsChanged,
+  passwordSet,
+  quotasChanged,
+  usersChanged,
+  usersUnread,
+  wrongSubject,
+} from './situations/users.ts';
 import { withTls } from './tls.ts';
 import { topicCauses } from './topics.ts';
 import { brokersIn, initialVotersOf, isReadable, overviewOf, type World } from './topology.ts';
@@ -136,6 +145,8 @@ const runbook: Situation<World>[] = [
     change(passwordSet),
     change(usersChanged),
     change(aclsChanged),
+    change(quotasChanged),
+    change(topicResourcesChanged),
     repair(voterGone),
     repairOrChange(scalingOut),
     finish(voting),
@@ -152,6 +163,7 @@ const runbook: Situation<World>[] = [
     change(listenersChanging),
     plannedUpdate(rolling),
     planned(spreading),
+    planned(unlessPaused(replicationFactorChanged)),
     change(featuresNoted),
     change(featuresRaised),
     change(topicsChanged),
@@ -161,6 +173,7 @@ const runbook: Situation<World>[] = [
     change(awaitingClients),
     repair(restoringCopies),
     planned(leaving),
+    planned(replicationFactorChanged),
     planned(movesPaused),
     idle(settingsNoted),
     idle(healthy),
@@ -169,6 +182,7 @@ const runbook: Situation<World>[] = [
 
 export const plan = planBy<KafkaSpec, KafkaMemberStatus, World>({
   rules: kafkaRules,
+  access,
   survives,
   whyIrreplaceable,
   surge: 'drain',

@@ -28,6 +28,14 @@ const topic = z.object({
     .describe(
       'Replication factor at topic creation. Defaults to 3, or to the number of members if that is lower.',
     ),
+  replicationFactor: z
+    .number()
+    .int()
+    .min(1)
+    .optional()
+    .describe(
+      'Replication factor. A change reassigns the partitions. If unset, an existing topic keeps its own.',
+    ),
   config: z
     .record(z.string(), z.unknown())
     .superRefine(
@@ -41,7 +49,12 @@ const topic = z.object({
     .describe('Topic configuration, e.g. {retention.ms: 86400000}.'),
 });
 
-export type Topic = z.infer<typeof topic>;
+export const topicOfResource = topic.omit({ copies: true });
+
+export type Topic = z.infer<typeof topic> & {
+  /** Config keys to reset to their defaults. */
+  unset?: string[];
+};
 
 export const topics = z
   .array(topic)
@@ -54,17 +67,27 @@ export function checkTopics(
   context: z.RefinementCtx,
 ): void {
   const names = new Set<string>();
-  for (const [index, { name, copies = 1 }] of asked.entries()) {
+  for (const [index, { name, copies, replicationFactor }] of asked.entries()) {
     const refuse = (field: string, message: string) =>
       context.addIssue({ code: 'custom', path: ['topics', index, field], message });
     if (names.has(name)) refuse('name', `${name} is listed twice`);
     names.add(name);
-    if (copies > members) refuse('copies', `replication factor ${copies} exceeds the ${members} members`);
+    for (const [field, factor = 1] of Object.entries({ copies, replicationFactor }))
+      if (factor > members) refuse(field, `replication factor ${factor} exceeds the ${members} members`);
   }
 }
 
 /** The actual state of the spec's topics. Missing topics are omitted. */
-export type TopicsFact = Record<string, { partitions: number; config: Record<string, string> }>;
+export type TopicsFact = Record<string, TopicFact>;
+
+export interface TopicFact {
+  partitions: number;
+  /** The values of the keys that it asks for, and of those to reset that are still set. */
+  config: Record<string, string>;
+  /** With `replicationFactor`: the distinct factors of its partitions, counting reassignments as complete. */
+  factors?: number[];
+  isMoving?: true;
+}
 
 export interface TopicsChange {
   created: Topic[];
@@ -74,14 +97,16 @@ export interface TopicsChange {
   configs: Record<string, Record<string, string | null>>;
 }
 
-/** Kafka normalizes values: `1` may become `1.0`, and lists lose their spaces. */
+/** Kafka normalizes values: `1` and `1d` may become `1.0`, and lists lose their spaces and duplicates. */
 function isSame(one = '', other = ''): boolean {
-  const [a, b] = [one, other].map((text) => text.replaceAll(/\s/g, '').toLowerCase());
+  const [a, b] = [one, other].map((text) =>
+    [...new Set(text.replaceAll(/\s/g, '').toLowerCase().split(','))].join().replace(/(?<=[\d.])[df]$/, ''),
+  );
   return a === b || (a !== '' && b !== '' && Number(a) === Number(b));
 }
 
 /** A topic may be called `constructor`. */
-const entryOf = <Value>(byTopic: Record<string, Value>, name: string): Value | undefined =>
+export const entryOf = <Value>(byTopic: Record<string, Value>, name: string): Value | undefined =>
   Object.hasOwn(byTopic, name) ? byTopic[name] : undefined;
 
 const textsOf = ({ config = {} }: Topic): [string, string][] =>
@@ -98,8 +123,11 @@ export function topicsChange(
   });
   const created = asked.filter(({ name }) => !entryOf(present, name));
   const grown = there.filter(({ wanted, found }) => wanted.partitions > found.partitions);
-  const configs = there.flatMap(({ wanted, found }): [string, Record<string, string>][] => {
-    const other = textsOf(wanted).filter(([name, value]) => !isSame(found.config[name], value));
+  const configs = there.flatMap(({ wanted, found }): [string, Record<string, string | null>][] => {
+    const other = [
+      ...textsOf(wanted).filter(([name, value]) => !isSame(entryOf(found.config, name), value)),
+      ...(wanted.unset ?? []).filter((name) => Object.hasOwn(found.config, name)).map((name) => [name, null]),
+    ];
     return other.length === 0 ? [] : [[wanted.name, Object.fromEntries(other)]];
   });
   const why = [
@@ -116,15 +144,25 @@ export function topicsChange(
   };
 }
 
+export const replicasDiffer = ({ name, replicationFactor }: Topic, present: TopicsFact): boolean =>
+  replicationFactor !== undefined &&
+  entryOf(present, name)?.factors?.some((each) => each !== replicationFactor) === true;
+
 export const topicsAmong = (present: TopicsFact, asked: Topic[]): TopicsFact =>
-  Object.fromEntries(Object.entries(present).filter(([name]) => asked.some((topic) => topic.name === name)));
+  Object.fromEntries(
+    asked.flatMap(({ name }) => (Object.hasOwn(present, name) ? [[name, present[name] as TopicFact]] : [])),
+  );
 
 export function topicsAfter(present: TopicsFact, { created, grown, configs }: TopicsChange): TopicsFact {
-  const before = Object.entries(present).map(([name, { partitions, config }]) => {
+  const before = Object.entries(present).map(([name, { partitions, config, ...rest }]) => {
     const texts = Object.entries({ ...config, ...configs[name] }).flatMap(([each, value]) =>
       value === null ? [] : [[each, value] as const],
     );
-    const found = { partitions: entryOf(grown, name) ?? partitions, config: Object.fromEntries(texts) };
+    const found = {
+      ...rest,
+      partitions: entryOf(grown, name) ?? partitions,
+      config: Object.fromEntries(texts),
+    };
     return [name, found] as const;
   });
   const made = created.map((each) => {

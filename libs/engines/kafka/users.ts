@@ -1,5 +1,7 @@
+import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { type AccessFact, checkAccess, usersNamed } from '../../members/auth/users.ts';
+import { type AccessFact, checkAccess, type User, usersNamed } from '../../members/auth/users.ts';
+import type { TenantRules } from '../../sdk/plan.ts';
 
 /** `spec.users`: Kafka users and their ACLs. */
 
@@ -22,15 +24,33 @@ const names = (what: string) =>
     .optional()
     .describe(`${what} "shop*" matches all names that start with "shop".`);
 
-const user = usersNamed().element.extend({
+const rate = (what: string) => z.number().int().min(1).optional().describe(what);
+
+/** The keys are Kafka's. */
+export const quotas = z.object({
+  producer_byte_rate: rate('Bytes per second that it can write to each broker.'),
+  consumer_byte_rate: rate('Bytes per second that it can read from each broker.'),
+  request_percentage: rate("Its share of each broker's threads, in percent of one thread."),
+  controller_mutation_rate: rate('Partitions per second that it can create or delete.'),
+});
+
+export type Quotas = z.infer<typeof quotas>;
+
+export const user = usersNamed().element.extend({
   reads: names('Topics that the user can read.'),
   writes: names('Topics that the user can write to and create.'),
   groups: names(
     "The user's consumer groups and transactional IDs. Defaults to those that start with the user name.",
   ),
+  quotas: quotas.optional().describe('Kafka throttles the user beyond these rates.'),
 });
 
-export type KafkaUser = z.infer<typeof user>;
+export type KafkaUser = z.infer<typeof user> & Pick<User, 'origin'>;
+
+export const tenantRules: TenantRules = {
+  userFields: ['reads', 'writes', 'groups', 'quotas'],
+  userDefaults: (name) => ({ groups: [`${name}*`] }),
+};
 
 export const users = z
   .array(user)
@@ -67,6 +87,8 @@ export interface UsersStatus {
   access: AccessFact;
   /** Their ACLs, each as `<user> <ALLOW|DENY> <operation> <resource type> <pattern type> <name>`. */
   rights: string[];
+  /** The quotas that Quorate has set, by user. */
+  quotas?: Record<string, Quotas>;
 }
 
 const isPrefix = (name: string): boolean => name.length > 1 && name.endsWith('*');
@@ -75,13 +97,14 @@ const patternOf = (name: string): string =>
   isPrefix(name) ? `PREFIXED ${name.slice(0, -1)}` : `LITERAL ${name}`;
 
 /** READ and WRITE imply DESCRIBE. */
-function aclsOf({ name, reads = [], writes = [], groups = [`${name}*`] }: KafkaUser): string[] {
+function aclsOf({ name, reads = [], writes = [], groups = [`${name}*`], origin }: KafkaUser): string[] {
   const may = (what: string, some: string[]) =>
     some.map((each) => `${name} ALLOW ${what} ${patternOf(each)}`);
   return [
     ...may('READ TOPIC', reads),
     ...may('WRITE TOPIC', writes),
-    ...may('CREATE TOPIC', writes),
+    // A User's topics are Topics, which `spec.tenants` limits.
+    ...may('CREATE TOPIC', origin ? [] : writes),
     ...may('READ GROUP', groups),
     ...may('WRITE TRANSACTIONAL_ID', groups),
   ];
@@ -92,11 +115,26 @@ export interface AclChange {
   taken: string[];
 }
 
-/** Returns `undefined` if the ACLs of all existing users match the spec. */
-export function aclChange(asked: KafkaUser[], { access, rights }: UsersStatus): AclChange | undefined {
+/** Returns `undefined` if the ACLs of all existing users match. `mayRevoke`: for users that are not asked for. */
+export function aclChange(
+  asked: KafkaUser[],
+  { access, rights }: UsersStatus,
+  mayRevoke = (_name: string) => true,
+): AclChange | undefined {
   const there = asked.filter(({ name }) => Object.hasOwn(access.users, name));
   const wanted = new Set(there.flatMap(aclsOf));
-  const given = [...wanted].filter((right) => !rights.includes(right)).sort();
-  const taken = rights.filter((right) => !wanted.has(right)).sort();
+  const [present, names] = [new Set(rights), new Set(asked.map(({ name }) => name))];
+  const isKnown = (name: string) => names.has(name) || mayRevoke(name);
+  const given = [...wanted.difference(present)].sort();
+  const taken = rights.filter((right) => !wanted.has(right) && isKnown(right.replace(/ .*/, ''))).sort();
   return given.length + taken.length === 0 ? undefined : { given, taken };
 }
+
+export type QuotaChange = [user: string, quotas: Quotas][];
+
+/** Quotas that were set by hand stay, until the user has some in its spec. */
+export const quotaChange = (asked: KafkaUser[], { access, quotas: present = {} }: UsersStatus): QuotaChange =>
+  asked.flatMap(({ name, quotas: wanted = {} }): QuotaChange => {
+    const isSame = isDeepStrictEqual({ ...(Object.hasOwn(present, name) && present[name]) }, { ...wanted });
+    return Object.hasOwn(access.users, name) && !isSame ? [[name, wanted]] : [];
+  });

@@ -6,6 +6,7 @@ import { copiedSource } from '../../members/source/spec.ts';
 import { paused, replaceAfter, repository } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
+import { checkTenants, tenantsWithDatabases } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
 import { whyNoPhysicalBackup } from './facts.ts';
@@ -67,6 +68,7 @@ const fields = z.object({
     .describe(
       'Users in addition to "app". They authenticate against the database "app" and can write to the databases they own.',
     ),
+  tenants: tenantsWithDatabases,
   databases: databasesOf('app')
     .optional()
     .describe('Databases in addition to "app". Removing one from the list does not drop it.'),
@@ -83,6 +85,7 @@ const fields = z.object({
 });
 
 export const mongodbSpec = fields
+  .superRefine(checkTenants)
   .superRefine(checkAccess('app', reserved))
   .superRefine(checkGrants((name) => name === 'app'))
   .superRefine(({ backup, version, members }, context) => {

@@ -15,6 +15,7 @@ import { canSwitchOnline, modeIn } from './tls.ts';
 export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   name: 'mongodb',
   resource: mongodbResource,
+  tenants: { hasDatabases: true, userFields: ['grants'] },
   binding,
   versions: () => versions.mongodb,
   uid: mongodbUid,

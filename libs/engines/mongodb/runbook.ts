@@ -3,7 +3,7 @@ import { certificateFirst } from '../../members/situations/certificates.ts';
 import { configCorrected, configReloaded } from '../../members/situations/config.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
 import { stateOutdated } from '../../members/situations/state.ts';
-import { usersUpdated } from '../../members/situations/users.ts';
+import { accessAt, usersUpdated } from '../../members/situations/users.ts';
 import {
   change,
   correctingDown,
@@ -94,10 +94,12 @@ const lockAbandoned: Situation<World> = {
   },
 };
 
-const usersChanged = usersUpdated<World, MongodbActions>(({ primary }) => {
+function usersAt({ primary }: World) {
   const { access } = primary?.report ?? {};
   return primary && access && { name: primary.name, access, place: endpointOf(primary) };
-});
+}
+
+const usersChanged = usersUpdated<World, MongodbActions>(usersAt);
 
 const runbook: Situation<World>[] = [
   ...opening({
@@ -148,6 +150,7 @@ const runbook: Situation<World>[] = [
 
 export const plan = planBy<MongodbSpec, MongodbMemberStatus, World>({
   rules: mongodbRules,
+  access: accessAt(usersAt),
   see: (world) => see(withVoterConfig(withTls(world))),
   runbook,
   status: statusOf,

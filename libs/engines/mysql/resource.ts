@@ -17,6 +17,7 @@ import { partsOf } from '../../members/spec/versions.ts';
 import { memberColumns, memberScale, memberStatus } from '../../members/status/status.ts';
 import { tls } from '../../members/tls/certificates.ts';
 import type { ResourceDefinition } from '../../reconciler/contract.ts';
+import { checkTenants, tenantsWithDatabases } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 
 /**
@@ -113,6 +114,7 @@ const fields = z.looseObject({
     .describe(
       'Users in addition to "root". A user removed from the list can no longer log in. Its data is kept.',
     ),
+  tenants: tenantsWithDatabases,
   databases: databasesOf('root')
     .optional()
     .describe('Databases to create. Removing one from the list does not drop it.'),
@@ -132,6 +134,7 @@ const fields = z.looseObject({
 export const reservedNames = /^(quorate|mysql|sys|information_schema|performance_schema)$/;
 
 export const mysqlSpec = fields
+  .superRefine(checkTenants)
   .superRefine(checkAccess('root', reservedNames))
   .superRefine(checkGrants(() => false))
   .superRefine((spec, context) => {

@@ -20,6 +20,7 @@ export const roles = { primary: 'primary', replica: 'replica' };
 export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
   name: 'mysql',
   resource: mysqlResource,
+  tenants: { hasDatabases: true, userFields: ['grants'] },
   versions: () => versions.mysql,
   uid: 999,
   sizesMemory: true,

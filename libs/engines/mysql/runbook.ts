@@ -3,7 +3,7 @@ import { certificateFirst } from '../../members/situations/certificates.ts';
 import { configCorrected } from '../../members/situations/config.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
 import { awaitingClients } from '../../members/situations/tls.ts';
-import { usersUpdated } from '../../members/situations/users.ts';
+import { accessAt, usersUpdated } from '../../members/situations/users.ts';
 import { withoutUnusedTlsOption, withTlsMode } from '../../members/tls/modes.ts';
 import {
   amending,
@@ -104,10 +104,10 @@ const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
     return all.length > 0 ? { ...decided, steps: all } : decided;
   });
 
-const usersChanged = usersUpdated<World, ReturnType<typeof mysqlSteps>>(
-  ({ primary }) =>
-    primary && { name: primary.name, access: primary.report.access, place: processOf(primary) },
-);
+const usersAt = ({ primary }: World) =>
+  primary && { name: primary.name, access: primary.report.access, place: processOf(primary) };
+
+const usersChanged = usersUpdated<World, ReturnType<typeof mysqlSteps>>(usersAt);
 
 /** A member is unready until it joins, so an update that is blocked must not keep it out. */
 const hidesNoJoin = (world: World): boolean =>
@@ -154,6 +154,7 @@ const runbook: Situation<World>[] = [
 
 const planWithLines = planBy<MysqlSpec, MysqlStatus, World>({
   rules: mysqlRules,
+  access: accessAt(usersAt),
   survives,
   see(plain) {
     const world = withoutUnusedTlsOption(withTlsMode(plain));

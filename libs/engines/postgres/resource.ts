@@ -7,6 +7,7 @@ import { password, paused, replaceAfter, repository } from '../../members/spec/f
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { partsOf } from '../../members/spec/versions.ts';
 import { tls } from '../../members/tls/certificates.ts';
+import { checkTenants, tenantsWithDatabases } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
 import { pgHba } from './hba.ts';
@@ -58,6 +59,7 @@ const fields = z.object({
     .describe(
       'Users in addition to "app". A user removed from the list is set to NOLOGIN. The objects it owns are kept.',
     ),
+  tenants: tenantsWithDatabases,
   databases: z
     .array(databasesOf('app').element.extend(setupFields('this database')))
     .optional()
@@ -85,6 +87,7 @@ const fields = z.object({
 });
 
 export const postgresSpec = fields
+  .superRefine(checkTenants)
   .superRefine(checkAccess('app', reserved))
   .superRefine(checkGrants((name) => name === 'app'))
   .superRefine(({ version, image }, context) => {

@@ -36,6 +36,7 @@ const isMember = (report: PostgresStatus): report is Extract<PostgresStatus, { o
 export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   name: 'postgres',
   resource: postgresResource,
+  tenants: { hasDatabases: true, userFields: ['grants'] },
   binding,
   state: postgresState,
   versions: () => versions.postgres,

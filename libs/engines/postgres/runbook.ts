@@ -3,7 +3,7 @@ import { withEnsuredObjects } from '../../members/objects/ensure.ts';
 import { allLost } from '../../members/situations/bootstrap.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
-import { usersUpdated } from '../../members/situations/users.ts';
+import { accessAt, usersUpdated } from '../../members/situations/users.ts';
 import { partsOf } from '../../members/spec/versions.ts';
 import { amending, meanwhile } from '../../members/world.ts';
 import {
@@ -120,11 +120,12 @@ const promoting = [switchingOver, failingOver].map((first) =>
   meanwhile<World>(first, returning, settingsReloaded, correctingDown),
 );
 
-const usersChanged = usersUpdated<World, PostgresActions>(({ primary }) =>
+const usersAt = ({ primary }: World) =>
   isRunningPrimary(primary) && !primary.report.standby
     ? { name: primary.name, access: primary.report.access, place: processOf(primary) }
-    : undefined,
-);
+    : undefined;
+
+const usersChanged = usersUpdated<World, PostgresActions>(usersAt);
 
 /** Pausing during an upgrade's switchover would leave writes blocked, so the switchover finishes first. */
 const pausedAfterSwitchover: Situation<World> = {
@@ -216,6 +217,7 @@ function withOwnLines(world: Omit<World, 'keptLimits'>): Pick<World, 'template' 
 
 export const plan = planBy<PostgresSpec, PostgresStatus, World>({
   rules: postgresRules,
+  access: accessAt(usersAt),
   see(seen) {
     const world = withTls(seen);
     const { wantedVersion, template } = world;

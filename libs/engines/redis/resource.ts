@@ -6,6 +6,7 @@ import { password, paused, replaceAfter, repository } from '../../members/spec/f
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { partsOf } from '../../members/spec/versions.ts';
 import { tls } from '../../members/tls/certificates.ts';
+import { checkTenants, tenantsWithUsers } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { ownUser } from './account.ts';
 import { checkForPrimary, checkForTls, checkSettings } from './config.ts';
@@ -65,6 +66,7 @@ const fields = z.object({
       'Requires clients to authenticate with a password, which is published in the Secret <name>-app. Once ' +
         'enabled, it cannot be disabled.',
     ),
+  tenants: tenantsWithUsers,
   users: users.optional(),
   tls,
   backup: clusterBackup.optional(),
@@ -76,6 +78,7 @@ const fields = z.object({
 });
 
 export const redisSpec = fields
+  .superRefine(checkTenants)
   .superRefine(checkAccess('default', RegExp(`^(${ownUser}|health)$`)))
   .superRefine((spec, context) => {
     if (spec.users?.length && !spec.password) {

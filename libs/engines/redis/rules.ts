@@ -17,11 +17,12 @@ import { primaryRole } from './primary/steps/plan.ts';
 import { maxMembers, type RedisSpec, redisResource } from './resource.ts';
 import { settingsOf as sourceSettingsOf } from './source/settings.ts';
 import { wantedNodes } from './topology.ts';
-import { withAclRules } from './users.ts';
+import { tenantRules, withAclRules } from './users.ts';
 
 export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   name: 'redis',
   resource: redisResource,
+  tenants: tenantRules,
   binding,
   versions: ({ image }) => (/valkey/.test(image) ? versions.valkey : versions.redis),
   uid: 999,

@@ -47,6 +47,7 @@ import {
   scalingOut,
   stalePrimaryAddress,
 } from './situations/shards.ts';
+import { access } from './situations/users.ts';
 import { statusOf } from './status.ts';
 import { awaitingClients, tlsSwitchResumed, tlsSwitchStarted, withTls } from './tls.ts';
 import { type RedisSituation, ringOf, type World } from './topology.ts';
@@ -115,6 +116,7 @@ const runbook: RedisSituation[] = [
 
 export const plan = planBy<RedisSpec, RedisMemberStatus, World>({
   rules: redisRules,
+  access,
   see(world) {
     const ring = ringOf(world);
     return { ...withTls(withCurrentMode(world, Math.max(minShards, ring.shards.length))), ring };

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { accessLevel, type User, usersNamed } from '../../members/auth/users.ts';
+import type { TenantRules } from '../../sdk/plan.ts';
 
 /** `spec.users`: ACL users. Pure. */
 
@@ -8,7 +9,7 @@ const patterns = z.array(
   z.string().regex(/^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$/, 'may contain only letters, digits and _.:/@{}*?=+-'),
 );
 
-const user = usersNamed().element.extend({
+export const user = usersNamed().element.extend({
   access: accessLevel.describe(
     'Whether the user can only read and subscribe, or also write, publish and run scripts.',
   ),
@@ -21,6 +22,16 @@ const user = usersNamed().element.extend({
 });
 
 export const users = z.array(user).describe('ACL users in addition to "default". Requires spec.password.');
+
+export const tenantRules: TenantRules = {
+  userFields: ['access', 'keys', 'channels'],
+  userDefaults(_name, prefix) {
+    const own = [prefix === undefined ? '*' : `${prefix}:*`];
+    return { keys: own, channels: own };
+  },
+  // Key patterns do not limit the names that these return.
+  extraRules: ['-scan', '-randomkey', '-pubsub'],
+};
 
 const commands: Record<z.infer<typeof accessLevel>, string> = {
   read: '+@read +subscribe +psubscribe +unsubscribe +punsubscribe',

@@ -6,6 +6,7 @@ import { withMonitoring } from '../monitoring/source.ts';
 import { memberHost, memberNumber } from '../names.ts';
 import type { Rules } from '../rules.ts';
 import { sharedOf } from '../spec/cluster-fields.ts';
+import { observeTenants } from '../tenants/observe.ts';
 import { filesUsed, ownCertificate, publishedFiles } from '../tls/certificates.ts';
 import { readCertificates, secretReader } from '../tls/read.ts';
 import { observeUsers } from './observe-users.ts';
@@ -102,13 +103,21 @@ export async function observeWithCredentials<MemberStatus>(
     observed.pods.ok && isWhole ? observed.pods.value.flatMap(({ ip, ready }) => (ready && ip) || []) : [];
   const refusedOf = async (users: Parameters<RefusedUsers>[1]): Promise<string[]> =>
     (await Promise.all(ips.map((ip) => refusedUsers?.(ip, users, context.signal) ?? []))).flat();
+  const isCalm =
+    observed.pods.ok &&
+    observed.pods.value.every(({ name, ready }) => {
+      const report = observed.members[name];
+      return !ready || (report !== undefined && isAnswer(report));
+    });
+  const tenants = await observeTenants(rules, context, isCalm);
   const facts = {
     ...observed,
+    ...tenants,
     ...(fact && { password: fact }),
     ...ofSecrets,
     ...(template &&
       passwords &&
-      (await observeUsers(rules, context, template, passwords, published, refusedOf))),
+      (await observeUsers(rules, context, template, passwords, published, refusedOf, tenants))),
   };
   const isUsed = facts.pods.ok && filesUsed(facts.pods.value).length > 0;
   const noted = facts.resource?.notes;

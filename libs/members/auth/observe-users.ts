@@ -4,9 +4,12 @@ import { RecentlyUsed } from '../client/expiring.ts';
 import { answer } from '../facts/answer.ts';
 import type { Facts } from '../facts/facts.ts';
 import type { Rules, Template } from '../rules.ts';
+import { tenantsIn, type UserClaim, withTenants } from '../tenants/facts.ts';
+import { readSecrets, textOf } from '../tenants/secrets.ts';
+import { bindingEntries } from './binding.ts';
 import { type Passwords, passwordSecretName } from './password.ts';
-import { readUserBindings } from './user-bindings.ts';
-import { readUserPasswords, type User, usersFact } from './users.ts';
+import { addressOfUser, readUserBindings } from './user-bindings.ts';
+import { passwordVersion, readUserPasswords, usersFact } from './users.ts';
 
 /** Keys the versions of the users' passwords. */
 export const versionKeyOf = ({ members, password }: Passwords): string => members ?? password;
@@ -17,12 +20,30 @@ const maxRead = 20;
 /** Each cluster's position in that rotation. Any position is valid, so it may be lost. */
 const turns = new RecentlyUsed<number>();
 
-/** The users whose turn it is. */
-function nextUsers({ key }: ObserveContext, asked: User[]): User[] {
+/** The users whose turn it is. Each `list` has its own rotation. */
+function nextUsers<Each>({ key }: ObserveContext, asked: Each[], list = ''): Each[] {
   if (asked.length <= maxRead) return asked;
-  const turn = ((turns.get(formatKey(key)) ?? -1) + 1) % Math.ceil(asked.length / maxRead);
-  turns.set(formatKey(key), turn);
+  const turn = ((turns.get(formatKey(key) + list) ?? -1) + 1) % Math.ceil(asked.length / maxRead);
+  turns.set(formatKey(key) + list, turn);
   return asked.slice(turn * maxRead, (turn + 1) * maxRead);
+}
+
+/** Reads the Secrets of some Users, and first of those that wait. */
+async function readResources(
+  rules: Rules,
+  context: ObserveContext,
+  template: Template,
+  claims: UserClaim[],
+  authority: string | undefined,
+) {
+  const waiting = claims.filter(({ claim }) => (claim.shown?.reason ?? 'Pending') === 'Pending');
+  const some = new Set([...nextUsers(context, waiting, ' waiting'), ...nextUsers(context, claims, ' all')]);
+  const read = [...some].map(async ({ claim: { origin }, user, rotation }) => {
+    const address = addressOfUser(rules, context.key, template, user);
+    const entriesFor = (password: string) => bindingEntries(address, { password, authority }, rules.binding);
+    return [user.name, await readSecrets(context, { origin, rotation }, entriesFor)] as const;
+  });
+  return new Map(await Promise.all(read));
 }
 
 /** Reads the users' Secrets and their bindings. `authority` gives the CA certificate if clients use TLS. */
@@ -33,8 +54,17 @@ export async function observeUsers(
   own: Passwords,
   authority: () => Promise<string | undefined>,
   refusedOf: (users: { name: string; password: string }[]) => Promise<string[]>,
-): Promise<Pick<Facts, 'users' | 'userBindings' | 'refusedUsers'>> {
+  found: Pick<Facts, 'tenants'> = {},
+): Promise<Pick<Facts, 'users' | 'userBindings' | 'refusedUsers' | 'tenants'>> {
   const { users } = template;
+  const tenants = tenantsIn(found);
+  const ofResources = await answer(async () =>
+    tenants.users.length === 0
+      ? undefined
+      : readResources(rules, context, withTenants(template, found), tenants.users, await authority()),
+  );
+  const secrets = ofResources.ok ? ofResources.value : undefined;
+  const generated = [...(secrets ?? [])].flatMap(([name, { login }]) => (login ? { name, ...login } : []));
   const read = await answer(async () => {
     const some = nextUsers(context, users ?? []);
     const passwords = await readUserPasswords(context, some);
@@ -44,8 +74,13 @@ export async function observeUsers(
       return password === undefined ? [] : { name, password };
     });
     return {
-      refused: new Set(await refusedOf(logins)),
-      versions: usersFact(users ?? [], passwords, versionKeyOf(own)),
+      refused: new Set(await refusedOf([...logins, ...generated])),
+      versions: {
+        ...usersFact(users ?? [], passwords, versionKeyOf(own)),
+        ...Object.fromEntries(
+          generated.map((each) => [each.name, passwordVersion(textOf(each), versionKeyOf(own))]),
+        ),
+      },
       userBindings: await readUserBindings(
         rules,
         context,
@@ -57,8 +92,14 @@ export async function observeUsers(
   });
   if (!read.ok) return users ? { users: read } : {};
   const { versions, userBindings, refused } = read.value;
+  const withSecrets = (each: UserClaim): UserClaim => {
+    const { fact } = secrets?.get(each.user.name) ?? {};
+    return { ...each, ...(fact && { secrets: fact }) };
+  };
   return {
-    ...(users && { users: { ok: true, value: versions } }),
+    ...((users || secrets) && { users: { ok: true, value: versions } }),
+    ...(!ofResources.ok && { tenants: ofResources }),
+    ...(secrets && { tenants: { ok: true, value: { ...tenants, users: tenants.users.map(withSecrets) } } }),
     ...(refused.size > 0 && { refusedUsers: [...refused].sort() }),
     ...(Object.keys(userBindings).length > 0 && { userBindings }),
   };

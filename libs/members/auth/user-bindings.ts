@@ -22,13 +22,13 @@ export type UserBindingsFact = Record<string, Exclude<BindingFact['state'], 'cur
 
 /** The default user gets one too if the type of `<name>-app` is not the one that libraries expect. */
 function boundUsers(rules: Rules, cluster: ClusterName, { users: all = [], user }: Template): User[] {
-  const users = all.filter(({ isOwn }) => !isOwn);
+  const users = all.filter(({ isOwn, origin }) => !isOwn && !origin);
   const isRenamed = user !== undefined && rules.binding?.type !== undefined;
   return isRenamed ? [{ name: user, secret: passwordSecretName(cluster.name) }, ...users] : users;
 }
 
 /** The database is the first that the user owns, or else the first of its grants. */
-function addressOfUser(rules: Rules, cluster: ClusterName, template: Template, user: User): Address {
+export function addressOfUser(rules: Rules, cluster: ClusterName, template: Template, user: User): Address {
   const address = addressFor(rules, cluster, template);
   const owned = template.databases?.find(({ owner }) => owner === user.name)?.name;
   const database = user.name === template.user ? undefined : (owned ?? user.grants?.[0]?.database);

@@ -4,6 +4,7 @@ import { resourceTypes } from '../../kube/object.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
 import type { Cause } from '../status/degraded.ts';
+import { type Deletion, deletionsDue, mayRevoke, type Origin, restingIn } from '../tenants/facts.ts';
 import type { World } from '../world.ts';
 import { entriesOf } from './password.ts';
 import { userBindingCauses } from './user-bindings.ts';
@@ -73,8 +74,10 @@ export type User = z.infer<ReturnType<typeof usersWithGrants>>[number] & {
   rules?: string[];
   /** Quorate added this user, and creates its Secret. It gets no binding. */
   isOwn?: true;
+  /** The resource that asks for this user. `secret` is in its namespace. */
+  origin?: Origin;
 };
-export type Database = z.infer<ReturnType<typeof databasesOf>>[number];
+export type Database = z.infer<ReturnType<typeof databasesOf>>[number] & { origin?: Origin };
 
 interface Asked {
   users?: User[] | undefined;
@@ -166,25 +169,26 @@ export interface AccessChange {
   databases: Database[];
   /** These users can no longer log in. Their data is kept. */
   ended: string[];
+  dropped?: Deletion[];
+  /** Set if a change is for a resource, whose status tells of a failure. */
+  nowMs?: number;
 }
 
-/** `undefined` if the database matches the spec as far as possible. */
-export function accessChange(
-  { template, facts }: World,
+const versionsIn = ({ facts }: World): UsersFact => (facts.users?.ok ? facts.users.value : {});
+
+/** The users whose Secret was read, and whose password or rights differ. `created`: databases that come first. */
+export function outdatedUsers(
+  world: World,
   present: AccessFact,
-): (AccessChange & { why: string }) | undefined {
-  const { users: some = [], databases: others = [] } = template;
-  const versions = facts.users?.ok ? facts.users.value : {};
-  const isThere = (owner: string) =>
-    owner === template.user || Object.hasOwn(present.users, owner) || typeof versions[owner] === 'string';
-  const databases = others
-    .filter(({ name, owner }) => present.databases[name] !== owner && isThere(owner))
-    .map(({ name, owner }) => ({ name, owner }));
+  created: Database[] = [],
+): AccessChange['users'] {
+  const { template, facts } = world;
+  const versions = versionsIn(world);
   const owners = new Map([
     ...Object.entries(present.databases),
-    ...databases.map(({ name, owner }) => [name, owner] as const),
+    ...created.map(({ name, owner }) => [name, owner] as const),
   ]);
-  const wanted = some.flatMap(({ grants: asked = [], ...user }): AccessChange['users'] => {
+  return (template.users ?? []).flatMap(({ grants: asked = [], ...user }): AccessChange['users'] => {
     const version = versions[user.name];
     if (typeof version !== 'string') return [];
     // A grant waits for its database. It is renewed for a new owner, whose future tables it must cover.
@@ -195,12 +199,34 @@ export function accessChange(
       return [];
     return [{ ...user, version, ...(grants.length > 0 && { grants }), ...(withRights && { withRights }) }];
   });
+}
+
+/** `undefined` if the database matches the spec and the resources as far as possible. */
+export function accessChange(
+  world: World,
+  present: AccessFact,
+): (AccessChange & { why: string }) | undefined {
+  const { template, facts, nowMs } = world;
+  const { users: some = [], databases: others = [] } = template;
+  const [versions, resting] = [versionsIn(world), restingIn(facts, nowMs)];
+  const isDue = ({ origin }: User | Database) => !origin || !resting.has(origin.uid);
+  const asked = new Map(some.map((user) => [user.name, user]));
+  const isComing = (user: User | undefined) => user && typeof versions[user.name] === 'string' && isDue(user);
+  const isThere = (owner: string) =>
+    owner === template.user || Object.hasOwn(present.users, owner) || isComing(asked.get(owner));
+  const databases = others
+    .filter((each) => present.databases[each.name] !== each.owner && isThere(each.owner) && isDue(each))
+    .map(({ name, owner, origin }) => ({ name, owner, ...(origin && { origin }) }));
+  const users = outdatedUsers(world, present, databases).filter(isDue);
+  const dropped = deletionsDue(facts, 'Database', nowMs);
   const change: AccessChange = {
-    users: wanted,
+    users,
     databases,
     ended: Object.keys(present.users)
-      .filter((name) => !some.some((user) => user.name === name))
+      .filter((name) => !asked.has(name) && mayRevoke(facts, name))
       .sort(),
+    ...(dropped.length > 0 && { dropped }),
+    ...([...users, ...databases, ...dropped].some(({ origin }) => origin) && { nowMs }),
   };
   const report = [
     ...change.users.map(
@@ -208,6 +234,7 @@ export function accessChange(
     ),
     ...change.databases.map(({ name, owner }) => `database ${name} is owned by ${owner}`),
     ...change.ended.map((name) => `revoking the login of user ${name}`),
+    ...dropped.map(({ name }) => `dropping database ${name}`),
   ];
   return report.length === 0 ? undefined : { ...change, why: report.join('; ') };
 }
@@ -215,7 +242,7 @@ export function accessChange(
 /** Referenced Secrets that have no password, and bindings that cannot be written. */
 export function accessCauses(world: World): Cause[] {
   const { template, facts } = world;
-  const versions = facts.users?.ok ? facts.users.value : {};
+  const versions = versionsIn(world);
   const cause = (name: string, secret: string, otherwise: string): Cause => ({
     reason: 'PasswordMissing',
     object: `user ${name}`,
@@ -229,7 +256,7 @@ export function accessCauses(world: World): Cause[] {
       ? [cause(template.user ?? 'default', missingSecret, 'correct its name in the spec')]
       : []),
     ...(template.users ?? [])
-      .filter(({ name, isOwn }) => versions[name] === null && !isOwn)
+      .filter(({ name, isOwn, origin }) => versions[name] === null && !isOwn && !origin)
       .map(({ name, secret }) => cause(name, secret, 'remove the user from spec.users')),
     ...userBindingCauses(world),
   ];

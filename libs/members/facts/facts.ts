@@ -14,6 +14,7 @@ import type { RolloutState } from '../rollout/state.ts';
 import type { SourcePodFact } from '../source/facts.ts';
 import type { StateFact } from '../state.ts';
 import type { AskedStorage } from '../storage/marks.ts';
+import type { TenantsFact } from '../tenants/facts.ts';
 import type { MemberTls } from '../tls/certificates.ts';
 import type { IssuerRef } from '../tls/issuer.ts';
 import type { SourceFact } from '../tls/source.ts';
@@ -45,6 +46,8 @@ export interface Facts<MemberStatus = unknown> {
   refusedUsers?: string[];
   /** Absent if the bindings of all users are current. */
   userBindings?: UserBindingsFact;
+  /** The Users, Databases and Topics that name the cluster. */
+  tenants?: Answer<TenantsFact>;
   /** The log archiver, if the database has one. */
   log?: Answer<ArchiverFact>;
   /** Only if the cluster follows or followed `spec.source`. */

@@ -21,9 +21,25 @@ export const pollMembers = <MemberStatus>({
   isHealthy,
   watchesPrimary,
 }: PollOptions<MemberStatus>): Poll<Facts<MemberStatus>> => ({
-  answers({ pods, claims, services, budgets, password, binding, certificates, loaders, source, members }) {
+  answers({
+    pods,
+    claims,
+    services,
+    budgets,
+    password,
+    binding,
+    certificates,
+    loaders,
+    source,
+    members,
+    tenants,
+  }) {
     // An unreadable object may have changed, and its event is already consumed.
-    if (![claims, services, budgets, password, binding, certificates].every((read) => read?.ok !== false))
+    if (
+      ![claims, services, budgets, password, binding, certificates, tenants].every(
+        (read) => read?.ok !== false,
+      )
+    )
       return undefined;
     // Creating a Secret triggers no event.
     if (certificates?.ok && Object.values(certificates.value.found).includes(null)) return undefined;

@@ -9,6 +9,7 @@ import {
   configAnnotation,
   firstStartAnnotation,
 } from '../objects/pod.ts';
+import { tenantKinds, typeOf } from '../tenants/resources.ts';
 import { type MemberTls, parseMemberTls, tlsAnnotation } from '../tls/certificates.ts';
 import { type Machines, simulatedMachines } from './machines.ts';
 import { isDeleting, type Pod, pvcName, uidOf } from './pod.ts';
@@ -281,7 +282,9 @@ export function simulatedNode(
       nowMs += ms;
     },
     adopt(object, disk) {
-      const type = Object.values(resourceTypes).find(({ kind }) => kind === object.kind);
+      const type = [...Object.values(resourceTypes), ...tenantKinds.map(typeOf)].find(
+        ({ kind }) => kind === object.kind,
+      );
       if (!type) return;
       kube.put(type, structuredClone(object));
       // Members track the password Secret's version, and would restart if it changed.

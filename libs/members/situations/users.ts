@@ -15,11 +15,19 @@ function unread({ template, facts }: World, present: AccessFact): Decided | unde
   const read = facts.users?.ok ? facts.users.value : undefined;
   const missing =
     read &&
-    template.users?.filter(({ name }) => !Object.hasOwn(present.users, name) && !Object.hasOwn(read, name));
+    template.users?.filter(
+      ({ name, origin }) => !origin && !Object.hasOwn(present.users, name) && !Object.hasOwn(read, name),
+    );
   return missing?.length
     ? { message: `${missing.length} users are not created yet`, requeueAfterMs: 1000 }
     : undefined;
 }
+
+/** For `Operation.access`. */
+export const accessAt =
+  <Where>(leaderOf: (world: Where) => { access: AccessFact } | undefined) =>
+  (world: Where): AccessFact[] =>
+    [leaderOf(world)?.access ?? []].flat();
 
 /** Users and databases are changed on the primary, and reach the other members by replication. */
 export const usersUpdated = <Where extends World, Actions extends { changeAccess: unknown }>(

@@ -2,6 +2,8 @@ import type { ActionTable } from '../../reconciler/step.ts';
 import { backupType } from '../backup/backup-resource.ts';
 import { restoreType } from '../backup/restore-resource.ts';
 import type { Rules } from '../rules.ts';
+import { bindUser, expireUserPassword, generateUserPassword } from '../tenants/secrets.ts';
+import { recordTenants, reportTenants } from '../tenants/status.ts';
 import { applyBinding } from './binding.ts';
 import { changeIssuer, copyCertificate, issueCertificate } from './certificate.ts';
 import { recordDisks } from './disks.ts';
@@ -41,6 +43,11 @@ export const sharedSteps = (rules: Rules) =>
     inheritMetadata: inheritMetadata(rules),
     createRequest: createRequest([backupType, restoreType]),
     applyBinding: applyBinding(rules),
+    bindUser: bindUser(rules),
+    generateUserPassword,
+    expireUserPassword,
+    recordTenants: recordTenants(rules),
+    reportTenants,
     createPod: createPod(rules),
     tryPod: tryPod(rules),
     recordRollout: recordRollout(rules),

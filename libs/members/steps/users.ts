@@ -4,14 +4,27 @@ import type { ActContext, StepOutcome } from '../../reconciler/contract.ts';
 import { entriesOf } from '../auth/password.ts';
 
 import { userBindingName } from '../auth/user-bindings.ts';
-import { type AccessChange, type Grant, passwordVersion } from '../auth/users.ts';
+import { type AccessChange, type Grant, passwordVersion, type User } from '../auth/users.ts';
+import { type Login, readLogin, textOf } from '../tenants/secrets.ts';
+import { deleteData, onBehalfOf } from '../tenants/status.ts';
 
 /** Manages a database's users. Every method must be idempotent. */
 export interface UserAdmin {
-  /** Creates the user or changes its password, and stores `version` with it. */
-  keepUser(name: string, password: string, version: string, rules?: string[]): Promise<void>;
-  /** Creates the database or changes its owner. */
-  keepDatabase(name: string, owner: string): Promise<void>;
+  /**
+   * Creates the user or changes its password, and stores `version` with it. If the database can have two passwords,
+   * `previous` works too, without a gap. `null` removes such a second one.
+   */
+  keepUser(
+    name: string,
+    password: string,
+    version: string,
+    rules?: string[],
+    previous?: string | null,
+  ): Promise<void>;
+  /** Creates the database or changes its owner. `isPrivate`: other users get no access by default. */
+  keepDatabase(name: string, owner: string, isPrivate?: boolean): Promise<void>;
+  /** Needed with `TenantRules.hasDatabases`. */
+  dropDatabase?(name: string): Promise<void>;
   /** Replaces the rights that an earlier call gave, leaves all others, and then stores `version`. */
   keepGrants?(name: string, grants: Grant[], version: string): Promise<void>;
   endUser(name: string): Promise<void>;
@@ -24,22 +37,41 @@ const unfinished = '000000000000';
 const isOfCluster = (secret: KubeObject, { engine, name }: ClusterKey): boolean =>
   controllerOf(secret)?.name === name && secret.metadata.labels?.[labels.engine] === engine;
 
+async function loginOf({ origin, secret }: User, context: ActContext): Promise<Login | undefined> {
+  if (origin) return readLogin(context, origin);
+  const { key, kube, signal } = context;
+  const { password } = entriesOf(await kube.get(resourceTypes.secret, key.namespace, secret, signal));
+  return password === undefined ? undefined : { password };
+}
+
 /** Applies changed users and databases. `secret` keys the password versions. */
 export async function changeAccess(
   keeper: UserAdmin,
-  { users, databases, ended }: AccessChange,
+  { users, databases, ended, dropped = [], nowMs }: AccessChange,
   secret: string,
-  { key, kube, signal }: ActContext,
+  context: ActContext,
 ): Promise<StepOutcome> {
-  for (const { name, secret: from, version, withRights = version, rules } of users) {
-    const { password } = entriesOf(await kube.get(resourceTypes.secret, key.namespace, from, signal));
-    if (password === undefined || passwordVersion(password, secret) !== version)
-      return { outcome: 'moved', detail: `Secret ${from} has changed meanwhile` };
-    await keeper.keepUser(name, password, keeper.keepGrants ? unfinished : withRights, rules);
+  const { key, kube, signal } = context;
+  const acting = { context, nowMs };
+  for (const user of users) {
+    const { name, version, withRights = version, rules } = user;
+    const login = await loginOf(user, context);
+    if (!login || passwordVersion(textOf(login), secret) !== version)
+      return { outcome: 'moved', detail: `Secret ${user.secret} has changed meanwhile` };
+    const stored = keeper.keepGrants ? unfinished : withRights;
+    const previous = user.origin && (login.previous ?? null);
+    await onBehalfOf(user, { ...acting, secrets: Object.values(login) }, () =>
+      keeper.keepUser(name, login.password, stored, rules, previous),
+    );
   }
-  for (const { name, owner } of databases) await keeper.keepDatabase(name, owner);
-  for (const { name, grants = [], version, withRights = version } of users)
-    await keeper.keepGrants?.(name, grants, withRights);
+  for (const each of databases)
+    await onBehalfOf(each, acting, () =>
+      keeper.keepDatabase(each.name, each.owner, each.origin !== undefined),
+    );
+  for (const user of users) {
+    const { name, grants = [], version, withRights = version } = user;
+    await onBehalfOf(user, acting, () => keeper.keepGrants?.(name, grants, withRights));
+  }
   for (const name of ended) {
     // Secrets are never listed, so only the database knows of this one.
     const binding = await kube.get(
@@ -61,5 +93,6 @@ export async function changeAccess(
     }
     await keeper.endUser(name);
   }
+  for (const each of dropped) await deleteData(each, acting, (name) => keeper.dropDatabase?.(name));
   return { outcome: 'done' };
 }

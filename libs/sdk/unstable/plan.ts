@@ -61,6 +61,26 @@ export { statusOf } from '../../members/status/status.ts';
 export { sharedStep } from '../../members/steps/builder.ts';
 export { createMember, deletePod, deletePvc, recordNumber } from '../../members/steps/plan.ts';
 export { capacityOf, isFilling, type VolumeReading, volumeUseOf } from '../../members/storage/use.ts';
+export { problemsIn, type TenantRules } from '../../members/tenants/access.ts';
+export { admit, type Claims, type Holder } from '../../members/tenants/claims.ts';
+export {
+  type Deletion,
+  deletionsDue,
+  isResting,
+  mayRevoke,
+  noTenants,
+  type Report,
+  reportFor,
+  tenantsIn,
+  type Verdict,
+} from '../../members/tenants/facts.ts';
+export { pending, ready } from '../../members/tenants/plan.ts';
+export {
+  checkTenants,
+  tenantsWithDatabases,
+  tenantsWithTopics,
+  tenantsWithUsers,
+} from '../../members/tenants/spec.ts';
 export { type MemberTls, migrateTls, tls } from '../../members/tls/certificates.ts';
 export { certificateExpiredUnless } from '../../members/tls/expired.ts';
 export { modeOf, onlyTls, tlsIn, withoutUnusedTlsOption, withTlsMode } from '../../members/tls/modes.ts';

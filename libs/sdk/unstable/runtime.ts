@@ -21,3 +21,5 @@ export { observeSourcePod } from '../../members/source/observe.ts';
 export { sourceTls } from '../../members/source/tls.ts';
 export { sharedSteps } from '../../members/steps/table.ts';
 export { coarse, ofFiles } from '../../members/storage/measure.ts';
+export { asFact, batchSize, hostOf, listResources, withMore } from '../../members/tenants/observe.ts';
+export { deleteData } from '../../members/tenants/status.ts';

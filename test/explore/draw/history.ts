@@ -110,6 +110,7 @@ function drawRound(drawing: Drawing): Step[] {
     { do: 'watch' },
     ...sometimes(random, 4, { do: 'settle' }),
     { do: 'compare' },
+    ...(has('apply-resources') ? [{ do: 'check-resources' }] : []),
     ...sometimes(random, has('change-schema') ? 1 : 4, { do: 'verify' }),
     ...(has('backup') && !has('restore') ? [{ do: 'restore-copy' }] : []),
   ];
@@ -145,6 +146,11 @@ function drawOperation(drawing: Drawing): Step[] {
       ],
     ],
     [drawing.hasWorkload && 6, () => [{ do: 'change-schema', name: String(random.below(1e6)) }]],
+    [
+      'tenants' in (engine.schema.properties ?? {}) && 4,
+      () =>
+        [1, 2].flatMap((count) => [{ do: 'apply-resources', name: String(count + random.below(2)) }, soon]),
+    ],
     [4, () => [command(commandLines.changing)]],
     [2, () => [command(commandLines.reading)]],
     // An App cannot be restored in place.

@@ -4,6 +4,7 @@ import { contents } from './contents.ts';
 import { edits } from './edits.ts';
 import { faults, shortStalls } from './faults.ts';
 import type { Operation } from './operation.ts';
+import { resources } from './resources.ts';
 import { secrets } from './secrets.ts';
 import { changeUserPassword } from './users.ts';
 import { waits } from './waits.ts';
@@ -15,6 +16,7 @@ export const operations: Record<string, Operation> = {
   ...backups,
   ...contents,
   ...secrets,
+  ...resources,
   ...faults,
   'change-user-password': changeUserPassword,
   'short-stalls': shortStalls,

@@ -4,7 +4,7 @@
   resources: [etcdclusters, etcdbackups, etcdrestores]
   verbs: [list, watch]
 - apiGroups: [quorate.io]
-  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades]
+  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades, users, databases, topics]
   verbs: [list, watch]
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
@@ -25,7 +25,7 @@
 # To check at startup that the CRDs are installed and current.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
-  resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com, mysqlbackups.mysql.oracle.com, mysqlbackupschedules.mysql.oracle.com, mysqlrestores.mysql.oracle.com, presets.quorate.io, upgrades.quorate.io]
+  resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com, mysqlbackups.mysql.oracle.com, mysqlbackupschedules.mysql.oracle.com, mysqlrestores.mysql.oracle.com, presets.quorate.io, upgrades.quorate.io, users.quorate.io, databases.quorate.io, topics.quorate.io]
   verbs: [get]
 {{- range .Values.engines }}
 - apiGroups: [apiextensions.k8s.io]
@@ -63,6 +63,17 @@
 - apiGroups: [quorate.io]
   resources: [backups, restores]
   verbs: [delete]
+- apiGroups: [quorate.io]
+  resources: [users, databases, topics]
+  verbs: [list]
+# For deletionPolicy: Delete.
+- apiGroups: [quorate.io]
+  resources: [databases, topics]
+  verbs: [get, patch]
+# The reconcile of their cluster writes it.
+- apiGroups: [quorate.io]
+  resources: [users/status, databases/status, topics/status]
+  verbs: [patch]
 # For the admission plugin OwnerReferencesPermissionEnforcement, as on OpenShift.
 - apiGroups: [etcd.database.coreos.com]
   resources: [etcdclusters/finalizers, etcdbackups/finalizers, etcdrestores/finalizers]
@@ -119,7 +130,7 @@
   resources: [etcdclusters, etcdbackups, etcdrestores]
   verbs: [get, list, watch]
 - apiGroups: [quorate.io]
-  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades]
+  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades, users, databases, topics]
   verbs: [get, list, watch]
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
@@ -135,7 +146,7 @@
   resources: [etcdclusters, etcdbackups, etcdrestores]
   verbs: [create, delete, deletecollection, patch, update]
 - apiGroups: [quorate.io]
-  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, upgrades]
+  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, upgrades, users, databases, topics]
   verbs: [create, delete, deletecollection, patch, update]
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]

@@ -1,5 +1,5 @@
 import type { Situation } from '../../../members/index.ts';
-import { usersUpdated } from '../../../members/situations/users.ts';
+import { accessAt, usersUpdated } from '../../../members/situations/users.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { app } from '../resource.ts';
 import { type CassandraActions, cassandraStep } from '../steps/builder.ts';
@@ -39,10 +39,13 @@ export const passwordSet: Situation<World> = {
   },
 };
 
-export const usersChanged = usersUpdated<World, CassandraActions>(({ ring: { members } }) => {
+function usersAt({ ring: { members } }: World) {
   const [first] = members;
   if (!first) return undefined;
   const { [app]: _, ...users } = first.report.users ?? {};
   const databases = first.report.keyspaces ?? {};
   return { name: first.name, access: { users, databases }, place: { ip: first.ip } satisfies Endpoint };
-});
+}
+
+export const usersChanged = usersUpdated<World, CassandraActions>(usersAt);
+export const access = accessAt(usersAt);

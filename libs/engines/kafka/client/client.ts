@@ -21,7 +21,7 @@ import {
 } from './queries.ts';
 import { isRefusal } from './refusals.ts';
 import { requestsOf, timeoutMs } from './requests.ts';
-import { changeTopics, readTopics, set, topicResource } from './topics.ts';
+import { changeTopics, checkTopics, deleteTopic, readTopics, set, topicResource } from './topics.ts';
 import { type UserKeeper, userKeeper } from './users.ts';
 
 /** The admin client for one member. Voter changes go to the active controller, and all other changes to a broker. */
@@ -43,6 +43,9 @@ export interface KafkaMember extends Connection<MemberFact> {
   /** Omits topics that do not exist. */
   topics(asked: Topic[]): Promise<TopicsFact>;
   changeTopics(change: TopicsChange): Promise<void>;
+  /** Kafka's objections to the change, by topic. */
+  checkTopics(change: TopicsChange): Promise<Map<string, string>>;
+  deleteTopic(name: string): Promise<void>;
   users: UserKeeper;
   endThrottle(): Promise<void>;
   /** Upgrades all features to their highest supported level. `gone` are the IDs of permanently removed members. */
@@ -173,11 +176,11 @@ export const connectKafka: Connect = (ip, signal, { tls, member } = {}) => {
     topics: (asked) =>
       at(here.client, async (connection, kafka) => {
         const { partitions } = await partitionsOf(connection, kafka);
-        const all = Map.groupBy(partitions, ({ topic }) => topic);
-        const counts = new Map([...all].map(([topic, some]) => [topic, some.length]));
-        return readTopics(connection, kafka, asked, counts);
+        return readTopics(connection, kafka, asked, partitions);
       }),
     changeTopics: (change) => at(here.client, (connection, kafka) => changeTopics(connection, kafka, change)),
+    checkTopics: (change) => at(here.client, (connection, kafka) => checkTopics(connection, kafka, change)),
+    deleteTopic: (name) => at(here.client, (connection, kafka) => deleteTopic(connection, kafka, name)),
     users: userKeeper((use) => at(here.client, use)),
     endThrottle: () =>
       at(here.client, async (connection, kafka) => {

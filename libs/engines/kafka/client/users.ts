@@ -1,7 +1,7 @@
 import { pbkdf2Sync, randomBytes } from 'node:crypto';
 import type * as Kafka from '@platformatic/kafka';
 import type { UserAdmin } from '../../../members/steps/users.ts';
-import { type AclChange, app, type UsersStatus } from '../users.ts';
+import { type AclChange, app, type Quotas, quotas, type UsersStatus } from '../users.ts';
 import { isRefusal } from './refusals.ts';
 
 /**
@@ -12,6 +12,8 @@ import { isRefusal } from './refusals.ts';
 export interface UserKeeper extends UserAdmin {
   read(): Promise<UsersStatus>;
   changeRights(change: AclChange): Promise<void>;
+  /** Replaces all quotas of the user. */
+  setQuotas(name: string, values: Quotas): Promise<void>;
 }
 
 /** Runs the call on a new connection. */
@@ -27,6 +29,8 @@ const iterations = 8192;
 const changing = 'changing';
 /** The host prefix of a marker ACL. */
 const markStart = 'quorate:';
+/** The host of a marker ACL which says that Quorate has set the user's quotas. */
+const quotaHost = 'quorate-quotas';
 const anyHost = '*';
 const principalOf = (name: string) => `User:${name}`;
 
@@ -65,8 +69,28 @@ export function userKeeper(at: At): UserKeeper {
     const { resources } = await kafka.describeAclsV3.api.async(connection, all(kafka));
     return resources.flatMap(({ acls, ...target }) => acls.map((each) => ({ ...target, ...each })));
   };
+  async function setQuotas(
+    connection: Kafka.Connection,
+    kafka: typeof Kafka,
+    name: string,
+    values: Quotas,
+  ): Promise<void> {
+    const marks = [{ ...mark(kafka, name, ''), host: quotaHost }];
+    const ops = quotas.keyof().options.map((key) => {
+      const [value, known] = [values[key], key as Kafka.ClientQuotaKey];
+      return value === undefined
+        ? { key: known, remove: true as const }
+        : { key: known, value, remove: false as const };
+    });
+    const hasAny = ops.some(({ remove }) => !remove);
+    if (hasAny) await kafka.createAclsV3.api.async(connection, marks);
+    const entities = [{ entityType: 'user' as const, entityName: name }];
+    await kafka.alterClientQuotasV1.api.async(connection, [{ entities, ops }], false);
+    if (!hasAny) await kafka.deleteAclsV3.api.async(connection, marks);
+  }
 
   return {
+    setQuotas: (name, values) => at((connection, kafka) => setQuotas(connection, kafka, name, values)),
     read: () =>
       at(async (connection, kafka) => {
         const found = await present(connection, kafka);
@@ -79,7 +103,9 @@ export function userKeeper(at: At): UserKeeper {
         );
         const { [app]: ofApp = null, ...users } = Object.fromEntries([...versions].sort());
         const rights = found.filter((each) => each.host === anyHost && nameOf(each) in users);
+        const limited = found.filter(({ host }) => host === quotaHost).map(nameOf);
         return {
+          ...(limited.length > 0 && { quotas: await quotasOf(connection, kafka, limited.sort()) }),
           app: ofApp,
           access: { users, databases: {} },
           rights: rights.map((each) => formatAcl(kafka, each)).sort(),
@@ -104,6 +130,10 @@ export function userKeeper(at: At): UserKeeper {
         await ended.catch((error: unknown) => {
           if (!isRefusal(error, 'RESOURCE_NOT_FOUND')) throw error;
         });
+        if (
+          (await present(connection, kafka)).some((each) => each.host === quotaHost && nameOf(each) === name)
+        )
+          await setQuotas(connection, kafka, name, {});
         // Open connections survive, but lose all permissions.
         await kafka.deleteAclsV3.api.async(connection, [all(kafka, principalOf(name))]);
       }),
@@ -114,6 +144,18 @@ export function userKeeper(at: At): UserKeeper {
         if (taken.length > 0) await kafka.deleteAclsV3.api.async(connection, acls(taken));
       }),
   };
+}
+
+async function quotasOf(
+  connection: Kafka.Connection,
+  kafka: typeof Kafka,
+  names: string[],
+): Promise<Record<string, Quotas>> {
+  const everyUser = { entityType: 'user' as const, matchType: kafka.ClientQuotaMatchTypes.ANY };
+  const { entries } = await kafka.describeClientQuotasV0.api.async(connection, [everyUser], true);
+  const byUser = new Map((entries ?? []).map(({ entity, values }) => [entity[0]?.entityName, values]));
+  const valuesOf = (name: string) => (byUser.get(name) ?? []).map(({ key, value }) => [key, value]).sort();
+  return Object.fromEntries(names.map((name) => [name, Object.fromEntries(valuesOf(name))]));
 }
 
 const nameOf = ({ principal }: Kafka.Acl): string => principal.replace(/^User:/, '');

@@ -307,9 +307,20 @@ export function kafkaSimulator(
         });
       },
       cancelMoves: () => tellBroker(ip, cancelMoves),
-      topics: async (some) => at(ip) && topicsAmong(asked, some),
+      async topics(some) {
+        const partitions = at(ip).data.metadata?.partitions ?? [];
+        const simulated = partitions.map((each) => [
+          each.topic,
+          { partitions: 1, config: {}, factors: [each.wanted.length] },
+        ]);
+        return topicsAmong({ ...Object.fromEntries(simulated), ...asked }, some);
+      },
       async changeTopics(change) {
         asked = at(ip) && topicsAfter(asked, change);
+      },
+      checkTopics: async () => at(ip) && new Map(),
+      async deleteTopic(name) {
+        asked = at(ip) && Object.fromEntries(Object.entries(asked).filter(([each]) => each !== name));
       },
       users: users.keeperAt(() => at(ip).process),
       endThrottle: () => limit(ip, undefined),

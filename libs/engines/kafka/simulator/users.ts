@@ -27,7 +27,11 @@ export function usersSimulator(
         async endUser(name) {
           const { access, rights } = asked();
           delete access.users[name];
+          delete report.quotas?.[name];
           report.rights = rights.filter((right) => !isOf(name)(right));
+        },
+        async setQuotas(name, values) {
+          report.quotas = { ...asked().quotas, [name]: values };
         },
         async changeRights({ given, taken }) {
           report.rights = [...asked().rights.filter((right) => !taken.includes(right)), ...given].sort();

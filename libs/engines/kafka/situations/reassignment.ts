@@ -3,7 +3,8 @@ import { amountOf } from '../../../members/spec/quantity.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { replicasElsewhere } from '../reassignment.ts';
 import { kafkaStep } from '../steps/builder.ts';
-import type { Limit, MovePartitions } from '../steps/index.ts';
+import type { Limit, MovePartitions, SetReplicationFactor } from '../steps/index.ts';
+import { replicasDiffer } from '../topics.ts';
 import { type AdminEndpoints, brokersIn, type Overview, type World } from '../topology.ts';
 
 /** Partition reassignment, in batches. Kafka completes a batch even if Quorate is down. */
@@ -88,6 +89,28 @@ export const spreading: Situation<World> = {
     const why = `rebalancing: reassigning ${uneven} partitions to brokers with fewer replicas`;
     const steps = [movePartitions(world, overview, brokersIn(world), why)];
     return { message: why, steps, requeueAfterMs: 1000 };
+  },
+};
+
+/** It follows `spreading`, which waits for running reassignments. */
+export const replicationFactorChanged: Situation<World> = {
+  reason: 'ReplicationFactorChanged',
+  decide(world) {
+    const { overview, spec, facts } = world;
+    const { topics, topicsDue = [] } = facts;
+    const members = brokersIn(world);
+    const factors = [...(spec.topics ?? []), ...topicsDue]
+      .filter((each) => topics?.ok && replicasDiffer(each, topics.value))
+      .map(({ name, replicationFactor = 1 }): [string, number] => [name, replicationFactor])
+      .filter(([, factor]) => factor <= members.length);
+    if (!overview || factors.length === 0) return undefined;
+    const why = `changing the replication factor of ${factors
+      .slice(0, 3)
+      .map(([name, factor]) => `${name} to ${factor}`)
+      .join(', ')}`;
+    if (rateIn(world) === 0) return paused(why);
+    const args: SetReplicationFactor = { ...overview.place, factors, members, bytesPerSecond: rateIn(world) };
+    return { message: why, steps: [kafkaStep('setReplicationFactor', { why, args })], requeueAfterMs: 1000 };
   },
 };
 

@@ -1,9 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type Decided, recordState, type Situation } from '../../../members/index.ts';
+import { deletionsDue } from '../../../sdk/plan.ts';
 import { kafkaStep } from '../steps/builder.ts';
 import type { ChangeTopics } from '../steps/index.ts';
 import { topicsChange } from '../topics.ts';
 import type { World } from '../topology.ts';
+
+/** Each takes three requests, and all must fit into the step's time. */
+const maxDeletions = 50;
 
 /**
  * Stores which config keys come from the spec before applying them. A key removed from the spec is reset to its default
@@ -55,6 +59,27 @@ export const topicsChanged: Situation<World> = {
     const { why, ...reported } = change;
     const args: ChangeTopics = { ...overview.place, ...reported };
     return { message: why, steps: [kafkaStep('changeTopics', { why, args })], requeueAfterMs: 5000 };
+  },
+};
+
+/** Kafka has validated these changes, so they can come before work that takes hours. */
+export const topicResourcesChanged: Situation<World> = {
+  reason: 'TopicsChanged',
+  decide({ overview, facts, nowMs }) {
+    const { topics, topicsDue = [] } = facts;
+    if (!overview) return undefined;
+    const deletions = deletionsDue(facts, 'Topic', nowMs).slice(0, maxDeletions);
+    if (deletions.length > 0) {
+      const why = `deleting topic ${deletions.map(({ name }) => name).join(', ')}`;
+      const args = { ...overview.place, deletions, nowMs };
+      return { message: why, steps: [kafkaStep('deleteTopics', { why, args })], requeueAfterMs: 200 };
+    }
+    const change = topics?.ok && topicsChange(topicsDue, topics.value);
+    if (!change) return undefined;
+    const { why: all, ...reported } = change;
+    const why = topicsDue.length > 5 ? `creating or changing the topics of ${topicsDue.length} Topics` : all;
+    const args: ChangeTopics = { ...overview.place, ...reported };
+    return { message: why, steps: [kafkaStep('changeTopics', { why, args })], requeueAfterMs: 200 };
   },
 };
 

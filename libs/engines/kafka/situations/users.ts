@@ -3,10 +3,11 @@ import { usersUpdated } from '../../../members/situations/users.ts';
 import { hasBootstrapped } from '../../../members/state.ts';
 import { certificateIn, ownCertificate } from '../../../members/tls/certificates.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
+import { mayRevoke, tenantsIn } from '../../../sdk/plan.ts';
 import { type KafkaActions, kafkaStep } from '../steps/builder.ts';
 import type { ChangeRights, SetPassword } from '../steps/index.ts';
 import type { World } from '../topology.ts';
-import { aclChange, app, certificateUser } from '../users.ts';
+import { aclChange, app, certificateUser, type KafkaUser, quotaChange, type UsersStatus } from '../users.ts';
 import { authModeOf } from '../users-migration.ts';
 
 /** Users are stored in Kafka, and can be read once the leading member has authentication enabled. */
@@ -45,10 +46,45 @@ export const passwordSet: Situation<World> = {
   },
 };
 
-export const usersChanged = usersUpdated<World, KafkaActions>((world) => {
+function usersAt(world: World) {
   const report = usersIn(world);
   return report && world.overview && { name: 'users', access: report.access, place: world.overview.place };
-});
+}
+
+export const usersChanged = usersUpdated<World, KafkaActions>(usersAt);
+
+const askedIn = ({ spec, facts }: World): KafkaUser[] => [
+  ...(spec.users ?? []),
+  ...tenantsIn(facts).users.map(({ user }) => user),
+];
+
+const aclChangeIn = (world: World, report: UsersStatus) =>
+  aclChange(askedIn(world), report, (name) => mayRevoke(world.facts, name));
+
+/** A user is complete only with its ACLs and quotas. */
+export function access(world: World): UsersStatus['access'][] {
+  const report = usersIn(world);
+  if (!report) return [];
+  const { given = [], taken = [] } = aclChangeIn(world, report) ?? {};
+  const incomplete = new Set([
+    ...[...given, ...taken].map((right) => right.replace(/ .*/, '')),
+    ...quotaChange(askedIn(world), report).map(([name]) => name),
+  ]);
+  const users = Object.entries(report.access.users).filter(([name]) => !incomplete.has(name));
+  return [{ users: Object.fromEntries(users), databases: {} }];
+}
+
+export const quotasChanged: Situation<World> = {
+  reason: 'QuotasChanged',
+  decide(world) {
+    const report = usersIn(world);
+    const quotas = report ? quotaChange(askedIn(world), report) : [];
+    if (!world.overview || quotas.length === 0) return undefined;
+    const why = `setting the quotas of ${quotas.map(([name]) => name).join(', ')}`;
+    const args = { ...world.overview.place, quotas };
+    return { message: why, steps: [kafkaStep('setQuotas', { why, args })], requeueAfterMs: 200 };
+  },
+};
 
 /** All members are up to date, so the query should work. Poll, because no event signals when it does. */
 export const usersUnread: Situation<World> = {
@@ -63,9 +99,9 @@ export const usersUnread: Situation<World> = {
 export const aclsChanged: Situation<World> = {
   reason: 'RightsChanged',
   decide(world) {
-    const { overview, spec } = world;
+    const { overview } = world;
     const report = usersIn(world);
-    const change = report && aclChange(spec.users ?? [], report);
+    const change = report && aclChangeIn(world, report);
     if (!overview || !change) return undefined;
     const names = [...change.given, ...change.taken].map((right) => right.replace(/ .*/, ''));
     const why = `updating the ACLs of ${[...new Set(names)].sort().join(', ')} to match the spec`;

@@ -5,14 +5,16 @@ import { sharedSteps } from '../../../members/steps/table.ts';
 import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
 import type { ActionTable } from '../../../reconciler/step.ts';
+import { deleteData } from '../../../sdk/engine.ts';
+import type { Deletion } from '../../../sdk/plan.ts';
 import type { Connect, KafkaMember, Voter } from '../client/client.ts';
 import { isCurrent, type OverviewFact, whyNeeded } from '../facts.ts';
-import { nextMoves } from '../reassignment.ts';
+import { nextMoves, resizingMoves } from '../reassignment.ts';
 import { kafkaRules } from '../rules.ts';
 import type { Listener } from '../tls.ts';
 import type { TopicsChange } from '../topics.ts';
 import type { AdminEndpoints } from '../topology.ts';
-import { type AclChange, app } from '../users.ts';
+import { type AclChange, app, type QuotaChange } from '../users.ts';
 
 /** Cluster-wide steps. Each queries the active controller again before acting. */
 
@@ -26,6 +28,12 @@ export interface MovePartitions extends AdminEndpoints {
   members: number[];
   bytesPerSecond: number;
 }
+
+export interface SetReplicationFactor extends MovePartitions {
+  factors: [topic: string, factor: number][];
+}
+
+export type DeleteTopics = AdminEndpoints & { deletions: Deletion[]; nowMs: number };
 
 export interface Limit extends AdminEndpoints {
   bytesPerSecond: number;
@@ -129,6 +137,20 @@ export function kafkaSteps(connect: Connect, passwordsOf: (ip: string) => Passwo
         return { outcome: 'done', detail: `${moves.length} partitions` };
       }),
 
+    setReplicationFactor: ({ factors, members, bytesPerSecond, ...place }: SetReplicationFactor, context) =>
+      asLeader(place, context, async ({ broker }, { zones }) => {
+        const moves = resizingMoves(await broker.partitions(), new Map(factors), members, zones);
+        if (moves.length === 0) return nothing('no partition can be reassigned now');
+        await broker.move(moves, bytesPerSecond);
+        return { outcome: 'done', detail: `${moves.length} partitions` };
+      }),
+
+    deleteTopics: ({ deletions, nowMs, ...place }: DeleteTopics, context) =>
+      asLeader(place, context, async ({ broker }) => {
+        for (const each of deletions) await deleteData(each, { context, nowMs }, broker.deleteTopic);
+        return done;
+      }),
+
     cancelMoves: (place: AdminEndpoints, context) =>
       asLeader(place, context, async ({ broker }, { partitions }) => {
         if (partitions.moving === 0) return nothing('no reassignment is in progress');
@@ -171,6 +193,12 @@ export function kafkaSteps(connect: Connect, passwordsOf: (ip: string) => Passwo
     changeRights: ({ given, taken, ...place }: ChangeRights, context) =>
       asLeader(place, context, async ({ broker: { users } }) => {
         await users.changeRights({ given, taken });
+        return done;
+      }),
+
+    setQuotas: ({ quotas, ...place }: AdminEndpoints & { quotas: QuotaChange }, context) =>
+      asLeader(place, context, async ({ broker: { users } }) => {
+        for (const [name, values] of quotas) await users.setQuotas(name, values);
         return done;
       }),
 

@@ -322,7 +322,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
       await ask({ setFeatureCompatibilityVersion: version, ...confirm });
     },
 
-    ...accessKeeper((command) => ask(command, app), users),
+    ...accessKeeper((command, database = app) => ask(command, database), users),
 
     async releaseBackupLock() {
       await unlock(ask);

@@ -47,9 +47,9 @@ export function accessOf(known: KnownUser[]): AccessFact {
   };
 }
 
-/** `ask` runs a command in the application database. */
+/** `ask` runs a command, by default in the application database. */
 export function accessKeeper(
-  ask: (command: Document) => Promise<unknown>,
+  ask: (command: Document, database?: string) => Promise<unknown>,
   users: () => Promise<KnownUser[]>,
 ): UserAdmin {
   return {
@@ -71,6 +71,15 @@ export function accessKeeper(
       for (const each of await users())
         if (isManaged(each) && each.user !== owner && owns(each).includes(name))
           await ask({ revokeRolesFromUser: each.user, roles });
+    },
+
+    async dropDatabase(name) {
+      // The owner's next write would create it again.
+      for (const each of await users())
+        if (owns(each).includes(name))
+          await ask({ revokeRolesFromUser: each.user, roles: [{ role: ownerRole, db: name }] });
+      await ask({ dropAllUsersFromDatabase: 1 }, name);
+      await ask({ dropDatabase: 1 }, name);
     },
 
     async keepGrants(name, grants, version) {

@@ -273,6 +273,9 @@ export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map(
       async keepDatabase(name, owner) {
         (await atPrimary()).data.access.databases[name] = owner;
       },
+      async dropDatabase(name) {
+        delete (await atPrimary()).data.access.databases[name];
+      },
       async endUser(name) {
         delete (await atPrimary()).data.access.users[name];
       },

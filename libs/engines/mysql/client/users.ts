@@ -77,11 +77,15 @@ async function replaceGrants(ask: Ask, name: string, grants: Grant[]): Promise<v
 }
 
 export const userAdmin = (ask: Ask): UserAdmin => ({
-  async keepUser(name, password, version, rights = []) {
+  async keepUser(name, password, version, rights = [], previous = undefined) {
     await ask('CREATE USER IF NOT EXISTS ? IDENTIFIED BY ?', [name, password]);
     for (const each of rights) await ask(`GRANT ${each} TO ?`, [name]);
     const kept = JSON.stringify({ quorate: version });
-    await ask('ALTER USER ? IDENTIFIED BY ? ACCOUNT UNLOCK ATTRIBUTE ?', [name, password, kept]);
+    const retain = previous ? 'RETAIN CURRENT PASSWORD' : '';
+    // Only the current password can be retained. After an interruption that is the new one already.
+    if (previous) await ask(`ALTER USER ? IDENTIFIED BY ? ${retain}`, [name, previous]);
+    if (previous === null) await ask('ALTER USER ? DISCARD OLD PASSWORD', [name]);
+    await ask(`ALTER USER ? IDENTIFIED BY ? ${retain} ACCOUNT UNLOCK ATTRIBUTE ?`, [name, password, kept]);
   },
 
   async keepDatabase(name, owner) {
@@ -95,6 +99,15 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
       await ask(`REVOKE IF EXISTS ALL ON ${allOf(name)} FROM ? IGNORE UNKNOWN USER`, [before.owner]);
     if (owner !== 'root') await ask(`GRANT ALL ON ${allOf(name)} TO ?`, [owner]);
     await ask('ALTER USER ? ATTRIBUTE ?', [membersUser, JSON.stringify({ databases: { [name]: owner } })]);
+  },
+
+  async dropDatabase(name) {
+    await ask(`DROP DATABASE IF EXISTS \`${name}\``);
+    // A privilege outlasts its database, and would let the owner create it again.
+    const { databases: { [name]: owner = 'root' } = {} } = await attributesOf(ask, membersUser);
+    if (owner !== 'root')
+      await ask(`REVOKE IF EXISTS ALL ON ${allOf(name)} FROM ? IGNORE UNKNOWN USER`, [owner]);
+    await ask('ALTER USER ? ATTRIBUTE ?', [membersUser, JSON.stringify({ databases: { [name]: null } })]);
   },
 
   async keepGrants(name, grants, version) {

@@ -234,6 +234,9 @@ export function mysqlSimulator({
       async keepDatabase(name, owner) {
         (await access()).databases[name] = owner;
       },
+      async dropDatabase(name) {
+        delete (await access()).databases[name];
+      },
       async endUser(name) {
         delete (await access()).users[name];
       },

@@ -237,7 +237,9 @@ export const connectPostgres: Connect = (ip, options) => {
       await set({ synchronous_standby_names: formatSyncStandbys(confirming) });
       await skipTimelines(ask, position.timeline, number);
       const isThere = `${isDetached} AND pg_last_wal_replay_lsn() = '${locationOf(position.bytes)}'`;
-      const [promoted] = await query<{ done: boolean }>(`SELECT pg_promote(true, 3) AS done WHERE ${isThere}`);
+      const [promoted] = await query<{ done: boolean }>(
+        `SELECT pg_promote(true, 3) AS done WHERE ${isThere}`,
+      );
       return (
         promoted?.done === true || (promoted !== undefined && (await awaitTrue('NOT pg_is_in_recovery()')))
       );

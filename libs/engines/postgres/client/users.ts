@@ -43,7 +43,7 @@ export const userAdmin = (run: RunSql, isTrue: (expression: string) => Promise<b
     await run(`ALTER ROLE ${escapeIdentifier(name)} SET ${managedSetting} = ${escapeLiteral(version)}`);
   },
 
-  async keepDatabase(name, owner) {
+  async keepDatabase(name, owner, isPrivate) {
     const [database, role] = [escapeIdentifier(name), escapeIdentifier(owner)];
     const isThere = await isTrue(`EXISTS (SELECT FROM pg_database WHERE datname = ${escapeLiteral(name)})`);
     // A database is listed for its grants too, and app is only the default owner.
@@ -54,7 +54,12 @@ export const userAdmin = (run: RunSql, isTrue: (expression: string) => Promise<b
     await run(
       isThere ? `ALTER DATABASE ${database} OWNER TO ${role}` : `CREATE DATABASE ${database} OWNER ${role}`,
     );
+    if (isPrivate) await run(`REVOKE ALL ON DATABASE ${database} FROM PUBLIC`);
     await run(`ALTER DATABASE ${database} SET ${managedSetting} = 'yes'`);
+  },
+
+  async dropDatabase(name) {
+    await run(`DROP DATABASE IF EXISTS ${escapeIdentifier(name)} WITH (FORCE)`);
   },
 
   async endUser(name) {

@@ -280,6 +280,9 @@ export function postgresSimulator({
       async keepDatabase(name, owner) {
         (await at()).data.access.databases[name] = owner;
       },
+      async dropDatabase(name) {
+        delete (await at()).data.access.databases[name];
+      },
       async endUser(name) {
         delete (await at()).data.access.users[name];
       },

@@ -39,7 +39,13 @@ export interface RedisNode extends ClusterCommands, ReplicationCommands {
   /** Replaces the accepted passwords. The first is also used as `masterauth`. */
   authorize(passwords: Passwords): Promise<void>;
   /** Replaces an ACL user, and records its version. Open connections stay. */
-  setUser(name: string, password: string, version: string, rules?: string[]): Promise<void>;
+  setUser(
+    name: string,
+    password: string,
+    version: string,
+    rules?: string[],
+    previous?: string | null,
+  ): Promise<void>;
   deleteUser(name: string): Promise<void>;
   /** Enables or disables TLS for connections to peers. Call it on all members at once. */
   secure(isSecure: boolean): Promise<void>;
@@ -155,10 +161,12 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
   }
 
   return {
-    setUser(name, secret, version, rules = []) {
+    setUser(name, secret, version, rules = [], previous = null) {
       const marker = markerOf(name, version);
-      const hash = createHash('sha256').update(secret).digest('hex');
-      const user = ['acl', 'SETUSER', name, 'reset', 'resetchannels', 'on', `#${hash}`, ...rules];
+      const hashes = [secret, previous ?? []]
+        .flat()
+        .map((each) => `#${createHash('sha256').update(each).digest('hex')}`);
+      const user = ['acl', 'SETUSER', name, 'reset', 'resetchannels', 'on', ...hashes, ...rules];
       return changeUser(name, [user, ['acl', 'SETUSER', marker]], marker);
     },
     deleteUser: (name) => changeUser(name, [['acl', 'DELUSER', name]]),

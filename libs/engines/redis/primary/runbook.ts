@@ -34,6 +34,7 @@ import { modeChangeRefused, modeChangeRefusedAtBootstrap, withCurrentMode } from
 import { allLost } from '../situations/recovery.ts';
 import { correcting, refused, stranded, unready, versionProven } from '../situations/rolling-update.ts';
 import { scalingOut } from '../situations/shards.ts';
+import { access } from '../situations/users.ts';
 import { statusOf } from '../status.ts';
 import { awaitingClients, tlsSwitchResumed, tlsSwitchStarted, withTls } from '../tls.ts';
 import { survives, switchover, whyNoSwitchover } from './nodes.ts';
@@ -121,6 +122,7 @@ const runbook: Situation<World>[] = [
 
 export const plan = planBy<RedisSpec, RedisMemberStatus, World>({
   rules: redisRules,
+  access,
   see: (world) => ({ ...withTls(withCurrentMode(world, 1)), ...groupOf(world) }),
   runbook,
   status: (world, reason, decided) => statusOf(world, reason, decided, partition.causes(world).length > 0),

@@ -1,7 +1,12 @@
-import { accessChange } from '../../../members/auth/users.ts';
+import { type AccessFact, accessChange } from '../../../members/auth/users.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { redisStep } from '../steps/builder.ts';
 import type { World } from '../topology.ts';
+
+export const access = ({ facts }: World): AccessFact[] =>
+  Object.values(facts.members).flatMap((answer) =>
+    answer.ok ? { users: answer.value.users ?? {}, databases: {} } : [],
+  );
 
 /** Redis does not replicate ACLs, so each member gets them. A new member must have them before it is promoted. */
 export const userSteps = (world: World): Step[] =>

@@ -398,6 +398,11 @@ spec:
                         type: integer
                         minimum: 1
                         format: int64
+                      replicationFactor:
+                        description: Replication factor. A change reassigns the partitions. If unset, an existing topic keeps its own.
+                        type: integer
+                        minimum: 1
+                        format: int64
                       config:
                         description: "Topic configuration, e.g. {retention.ms: 86400000}."
                         type: object
@@ -415,6 +420,41 @@ spec:
                       description: Secret with the password in the key "password". If unset, a password is generated.
                       type: string
                       minLength: 1
+                tenants:
+                  description: Other namespaces that may have resources in this cluster. The cluster's own always may.
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      namespace:
+                        type: string
+                        pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                        description: The namespace.
+                      prefix:
+                        description: Its names start with this prefix and one of "_", "-", "." or ":". Whatever has such a name
+                          belongs to it. Defaults to the namespace, with "_" for "-".
+                        type: string
+                        maxLength: 40
+                      maxUsers:
+                        description: How many User resources it may have. Defaults to none.
+                        type: integer
+                        minimum: 0
+                        maximum: 250
+                        format: int32
+                      maxTopics:
+                        description: How many Topic resources it may have. Defaults to none.
+                        type: integer
+                        minimum: 0
+                        maximum: 10000
+                        format: int32
+                      maxPartitions:
+                        description: The most partitions of one Topic. Defaults to 100.
+                        type: integer
+                        minimum: 1
+                        format: int64
+                    required:
+                      - namespace
                 users:
                   type: array
                   items:
@@ -449,6 +489,30 @@ spec:
                         items:
                           type: string
                           pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                      quotas:
+                        description: Kafka throttles the user beyond these rates.
+                        type: object
+                        properties:
+                          producer_byte_rate:
+                            description: Bytes per second that it can write to each broker.
+                            type: integer
+                            minimum: 1
+                            format: int64
+                          consumer_byte_rate:
+                            description: Bytes per second that it can read from each broker.
+                            type: integer
+                            minimum: 1
+                            format: int64
+                          request_percentage:
+                            description: Its share of each broker's threads, in percent of one thread.
+                            type: integer
+                            minimum: 1
+                            format: int64
+                          controller_mutation_rate:
+                            description: Partitions per second that it can create or delete.
+                            type: integer
+                            minimum: 1
+                            format: int64
                     required:
                       - name
                       - secret

@@ -1,0 +1,243 @@
+# Generated from the engine's schemas by "npm run generate".
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: users.quorate.io
+  labels:
+    app.kubernetes.io/managed-by: quorate
+spec:
+  group: quorate.io
+  scope: Namespaced
+  names:
+    kind: User
+    listKind: UserList
+    plural: users
+    singular: user
+    shortNames: []
+    categories:
+      - quorate
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          description: A database user with a generated password, and the connection Secret <name>-binding in this
+            namespace.
+          type: object
+          required:
+            - spec
+          properties:
+            apiVersion:
+              type: string
+              description: The group and version of the API that this object is written in.
+            kind:
+              type: string
+              description: The kind of this object.
+            metadata:
+              type: object
+            spec:
+              type: object
+              properties:
+                cluster:
+                  type: object
+                  properties:
+                    kind:
+                      type: string
+                      enum:
+                        - Postgres
+                        - Cluster
+                        - MongoDB
+                        - Cassandra
+                        - Redis
+                        - Kafka
+                      description: Resource kind of the cluster.
+                    name:
+                      type: string
+                      pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                      description: Name of the cluster.
+                    namespace:
+                      description: Namespace of the cluster. Defaults to that of this resource.
+                      type: string
+                      pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                  required:
+                    - kind
+                    - name
+                  description: The cluster. One in another namespace must list this namespace in spec.tenants.
+                name:
+                  description: The name in the database. Defaults to that of this resource, with "_" for "-".
+                  type: string
+                  minLength: 1
+                  maxLength: 249
+                rotation:
+                  description: Any text, such as a date. Each new value generates a new password.
+                  type: string
+                  maxLength: 100
+                keepPreviousPassword:
+                  default: 1h
+                  description: How long the previous password still works, if the database can have two.
+                  x-kubernetes-int-or-string: true
+                grants:
+                  description: Rights to all data of a database, including what is created later. A grant that is removed is
+                    revoked.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      database:
+                        type: string
+                        maxLength: 63
+                        pattern: ^[a-z][a-z0-9_]*$
+                        description: Name of the database.
+                      access:
+                        type: string
+                        enum:
+                          - read
+                          - readWrite
+                        description: Whether the user can only read the data, or also change it.
+                    required:
+                      - database
+                      - access
+                access:
+                  type: string
+                  enum:
+                    - read
+                    - readWrite
+                  description: Whether the user can only read and subscribe, or also write, publish and run scripts.
+                keys:
+                  description: Patterns of the keys that the user can access, e.g. "cart:*". Defaults to all.
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$
+                channels:
+                  description: Patterns of the Pub/Sub channels that the user can access. Defaults to all.
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$
+                reads:
+                  description: Topics that the user can read. "shop*" matches all names that start with "shop".
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                writes:
+                  description: Topics that the user can write to and create. "shop*" matches all names that start with "shop".
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                groups:
+                  description: The user's consumer groups and transactional IDs. Defaults to those that start with the user
+                    name. "shop*" matches all names that start with "shop".
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                quotas:
+                  description: Kafka throttles the user beyond these rates.
+                  type: object
+                  properties:
+                    producer_byte_rate:
+                      description: Bytes per second that it can write to each broker.
+                      type: integer
+                      minimum: 1
+                      format: int64
+                    consumer_byte_rate:
+                      description: Bytes per second that it can read from each broker.
+                      type: integer
+                      minimum: 1
+                      format: int64
+                    request_percentage:
+                      description: Its share of each broker's threads, in percent of one thread.
+                      type: integer
+                      minimum: 1
+                      format: int64
+                    controller_mutation_rate:
+                      description: Partitions per second that it can create or delete.
+                      type: integer
+                      minimum: 1
+                      format: int64
+              required:
+                - cluster
+            status:
+              default:
+                conditions:
+                  - type: Ready
+                    status: Unknown
+                    reason: Pending
+                    message: waiting for the cluster. If it is in another namespace, its spec.tenants must list this one
+                    lastTransitionTime: 1970-01-01T00:00:00Z
+              type: object
+              properties:
+                conditions:
+                  description: Current conditions.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      type:
+                        type: string
+                        description: "Ready: the cluster has it as specified."
+                      status:
+                        type: string
+                        enum:
+                          - "True"
+                          - "False"
+                          - Unknown
+                        description: Status of the condition.
+                      reason:
+                        description: Machine-readable reason for the status.
+                        type: string
+                      message:
+                        description: Human-readable explanation.
+                        type: string
+                      lastTransitionTime:
+                        description: When the status last changed.
+                        type: string
+                      lastUpdateTime:
+                        description: When the condition was last written.
+                        type: string
+                      observedGeneration:
+                        description: The metadata.generation that it is based on.
+                        type: integer
+                        format: int64
+                    required:
+                      - type
+                      - status
+                observedGeneration:
+                  description: The metadata.generation that it is based on.
+                  type: integer
+                  format: int64
+                name:
+                  description: The name in the database.
+                  type: string
+                binding:
+                  description: A User's connection Secret, as the Service Binding Specification expects it.
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      description: Name of the Secret.
+                  required:
+                    - name
+      subresources:
+        status: {}
+      additionalPrinterColumns:
+        - name: Cluster
+          type: string
+          jsonPath: .spec.cluster.name
+          description: Name of the cluster.
+        - name: Ready
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].status
+          description: Whether the cluster has it as specified.
+        - name: Reason
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].reason
+          description: Why it is ready or not.
+        - name: Age
+          type: date
+          jsonPath: .metadata.creationTimestamp
+          description: Time since creation.

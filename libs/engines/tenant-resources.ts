@@ -1,0 +1,65 @@
+import { z } from 'zod';
+import { usersWithGrants } from '../members/auth/users.ts';
+import {
+  clusterNamedIn,
+  deletionPolicy,
+  passwordFields,
+  tenantResource,
+} from '../members/tenants/resources.ts';
+import type { Engine, Related } from '../reconciler/contract.ts';
+import { topicOfResource } from './kafka/topics.ts';
+import { user as kafkaUser } from './kafka/users.ts';
+import { user as redisUser } from './redis/users.ts';
+
+/** The kinds User, Database and Topic. Their fields are those of the lists in the clusters' specs. */
+
+const withDatabases = ['Postgres', 'Cluster', 'MongoDB'];
+
+const rightsIn = (user: z.ZodObject): z.ZodRawShape =>
+  user.omit({ name: true, secret: true }).partial().shape;
+
+const define = (...given: Parameters<typeof tenantResource>) => ({
+  resource: tenantResource(...given),
+  clusterKinds: given[2],
+});
+
+const kinds = [
+  define(
+    'User',
+    'A database user with a generated password, and the connection Secret <name>-binding in this namespace.',
+    [...withDatabases, 'Cassandra', 'Redis', 'Kafka'],
+    {
+      ...passwordFields,
+      ...rightsIn(usersWithGrants().element),
+      ...rightsIn(redisUser),
+      ...rightsIn(kafkaUser),
+    },
+  ),
+  define('Database', 'A database in a PostgreSQL, MySQL or MongoDB cluster.', withDatabases, {
+    owner: z
+      .string()
+      .min(1)
+      .max(63)
+      .describe('The name in the database of a User in this namespace. It gets all privileges.'),
+    deletionPolicy,
+  }),
+  define('Topic', 'A topic in a Kafka cluster.', ['Kafka'], {
+    ...topicOfResource.omit({ name: true }).shape,
+    deletionPolicy,
+  }),
+];
+
+/** A change of such a resource triggers a reconcile of its cluster. */
+export function withTenantResources(engine: Engine): Engine {
+  const { kind } = engine.resource;
+  const related = kinds
+    .filter(({ clusterKinds }) => clusterKinds.includes(kind))
+    .map(
+      ({ resource }): Related => ({
+        resource,
+        clusterOf: (object) => clusterNamedIn(object, kind)?.name,
+        namespaceOf: (object) => clusterNamedIn(object, kind)?.namespace,
+      }),
+    );
+  return related.length > 0 ? { ...engine, related } : engine;
+}

@@ -1,0 +1,149 @@
+import { z } from 'zod';
+import type { KubeObject } from '../../kube/object.ts';
+import type { User } from '../auth/users.ts';
+import type { Rules } from '../rules.ts';
+import { durationMs } from '../spec/duration.ts';
+import { admit, type Holder, type Host } from './claims.ts';
+import { noTenants, reportFor, type TenantsFact, type UserClaim, type Verdict } from './facts.ts';
+import { passwordFields } from './resources.ts';
+import { owns, prefixOf, reaches, type WithTenants } from './spec.ts';
+
+/** Turns Users and Databases into entries of `spec.users` and `spec.databases`, which the cluster's own schema validates. Pure. */
+
+/** What a cluster accepts besides a User's name. */
+export interface TenantRules {
+  hasDatabases?: true;
+  /** The fields of its `spec.users` that a User may set. Each entry of a list names data, or is a pattern of names. */
+  userFields: string[];
+  /** Values for those fields, if the defaults of `spec.users` reach too far. `prefix` is absent in the cluster's namespace. */
+  userDefaults?(name: string, prefix: string | undefined): Record<string, string[]>;
+  /** Added to the `rules` of a user from another namespace. */
+  extraRules?: string[];
+}
+
+export const passwordSecretOf = (resource: string): string => `${resource}-password`;
+export const bindingSecretOf = (resource: string): string => `${resource}-binding`;
+
+/** Leaves room for those suffixes. */
+const maxResourceName = 240;
+
+/** As if the entry were the resource's spec. */
+export const problemsIn = ({ issues }: z.ZodError, depth = 0): string =>
+  issues.map(({ path, message }) => `${['spec', ...path.slice(depth)].join('.')}: ${message}`).join('; ');
+
+type Entry = string | { database?: unknown };
+
+const nameIn = (entry: Entry): string => String(typeof entry === 'string' ? entry : entry?.database);
+
+/** A right that is not allowed is left out, and the others apply. So a later edit of `spec.tenants` always takes effect. */
+function confined(host: Host, { tenant }: Holder, fields: Record<string, unknown>) {
+  const denied: string[] = [];
+  function isAllowed(entry: Entry): boolean {
+    const name = nameIn(entry);
+    const may = tenant ? owns(tenant, name) : !host.tenants?.some((each) => reaches(name, each));
+    if (!may) denied.push(name);
+    return may;
+  }
+  const kept = Object.entries(fields).map(([field, value]) => [
+    field,
+    Array.isArray(value) ? value.filter(isAllowed) : value,
+  ]);
+  return { fields: Object.fromEntries(kept) as Record<string, unknown>, denied };
+}
+
+/** `base`: the cluster's spec without its lists. A string is the problem. */
+function userOf(rules: Rules, host: Host, base: object, holder: Holder): UserClaim | string {
+  const { claim, tenant, problem } = holder;
+  const { userFields = [], userDefaults, extraRules = [] } = rules.tenants ?? {};
+  const { cluster: _cluster, name: _name, rotation: _a, keepPreviousPassword: _b, ...asked } = holder.spec;
+  const { name, origin } = claim;
+  const unknown = Object.keys(asked).find((field) => !userFields.includes(field));
+  const timing = z.object(passwordFields).safeParse(holder.spec);
+  if (problem) return problem;
+  if (!timing.success) return problemsIn(timing.error);
+  if (unknown) return `spec.${unknown}: does not apply to the kind ${rules.resource.kind}`;
+  if (origin.name.length > maxResourceName) return `metadata.name: is longer than ${maxResourceName}`;
+  if (name.startsWith('quorate')) return `spec.name: ${name} is reserved: choose another name`;
+  const defaults = userDefaults?.(name, tenant && prefixOf(tenant));
+  const { fields, denied } = confined(host, holder, { ...defaults, ...asked });
+  const { database: standard } = rules.template(base);
+  const granted = new Set((Array.isArray(fields['grants']) ? fields['grants'] : []).map(nameIn));
+  const read = rules.resource.spec.safeParse({
+    ...base,
+    users: [{ ...fields, name, secret: passwordSecretOf(origin.name) }],
+    databases: [...granted].filter((each) => each !== standard).map((each) => ({ name: each })),
+  });
+  if (!read.success) return problemsIn(read.error, 2);
+  const user = rules.template(read.data).users?.[0] as User;
+  return {
+    claim,
+    user: { ...user, origin, ...(tenant && user.rules && { rules: [...user.rules, ...extraRules] }) },
+    ...(denied.length > 0 && { denied }),
+    rotation: timing.data.rotation ?? '',
+    keepPreviousMs: durationMs(String(timing.data.keepPreviousPassword)) ?? 0,
+  };
+}
+
+/** `spec` is `undefined` if the cluster is gone. */
+export function admitAccess(
+  rules: Rules,
+  cluster: Omit<Host, 'listed'>,
+  spec: WithTenants | undefined,
+  objects: { users: KubeObject[]; databases: KubeObject[] },
+): TenantsFact {
+  const template = spec && rules.template(spec);
+  const namesOf = (some: { name: string }[] = []): string[] => some.map(({ name }) => name);
+  const host = { ...cluster, listed: namesOf(spec?.users) };
+  const users = admit(host, 'User', objects.users);
+  const base = { ...spec, tenants: undefined, users: [], databases: [], topics: undefined };
+  const databases = admit(
+    { ...cluster, listed: namesOf(spec?.databases) },
+    'Database',
+    objects.databases,
+    (name) => {
+      const { error } = rules.resource.spec.safeParse({ ...base, databases: [{ name }] });
+      return error && problemsIn(error, 2);
+    },
+  );
+  const found: TenantsFact = {
+    ...{ ...noTenants, users: [], databases: [], kept: [] },
+    deletions: databases.deletions,
+    reports: [...users.reports, ...databases.reports],
+  };
+  function refuse({ claim }: Holder, reason: Verdict['reason'], message: string): void {
+    const report = reportFor(claim, { reason, message });
+    if (report) found.reports.push(report);
+  }
+  for (const holder of users.holders) {
+    if (rules.authField && !template?.password) {
+      refuse(
+        holder,
+        'NotAllowed',
+        `${host.title} has no authentication: its owner must set ${rules.authField}`,
+      );
+      continue;
+    }
+    const user = userOf(rules, host, base, holder);
+    if (typeof user !== 'string') found.users.push(user);
+    else {
+      found.kept.push(holder.claim.name);
+      refuse(holder, 'InvalidSpec', user);
+    }
+  }
+  const namespaceOf = new Map(users.holders.map(({ claim }) => [claim.name, claim.origin.namespace]));
+  for (const holder of databases.holders) {
+    const { claim, tenant, problem } = holder;
+    const [{ name, origin }, owner] = [claim, String(holder.spec['owner'])];
+    const isOfCluster = !tenant && (owner === template?.user || host.listed.includes(owner));
+    if (problem) refuse(holder, 'InvalidSpec', problem);
+    else if (isOfCluster || namespaceOf.get(owner) === origin.namespace)
+      found.databases.push({ claim, database: { name, owner, origin } });
+    else
+      refuse(
+        holder,
+        'OwnerMissing',
+        `spec.owner: no User in namespace ${origin.namespace} has the name ${owner}`,
+      );
+  }
+  return found;
+}

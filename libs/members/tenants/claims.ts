@@ -1,0 +1,153 @@
+import type { KubeObject } from '../../kube/object.ts';
+import type { Reason } from '../../reconciler/contract.ts';
+import { type Claim, type Deletion, type Report, reportFor } from './facts.ts';
+import type { TenantCondition } from './resources.ts';
+import { maxResources, owns, prefixOf, type Tenant, type TenantKind } from './spec.ts';
+
+/** Decides which resource holds each name, alike for all three kinds. Pure. */
+
+/** On a resource whose deletion deletes its data. */
+export const deleteDataFinalizer = 'quorate.io/delete-data';
+
+const maxSpecBytes = 2048;
+
+export interface Host {
+  /** The cluster, as in `Postgres data/orders`. */
+  title: string;
+  namespace: string;
+  /** `undefined` if the cluster does not exist, or is being deleted. */
+  tenants: Tenant[] | undefined;
+  /** The names in the cluster's own spec. */
+  listed: string[];
+}
+
+/** A resource that holds its name. Its fields are not validated yet. */
+export interface Holder {
+  claim: Claim;
+  object: KubeObject;
+  spec: Record<string, unknown>;
+  /** `undefined` for the cluster's own namespace, unless that is listed too. */
+  tenant: Tenant | undefined;
+  /** Why its spec cannot be read. */
+  problem?: string;
+}
+
+export interface Claims {
+  holders: Holder[];
+  deletions: Deletion[];
+  reports: Report[];
+}
+
+const specOf = (object: KubeObject): Record<string, unknown> => Object(object['spec']);
+
+function nameOf(kind: TenantKind, object: KubeObject): string {
+  const { name } = object.metadata;
+  return String(specOf(object)['name'] ?? (kind === 'Topic' ? name : name.replaceAll('-', '_')));
+}
+
+function claimOf(kind: TenantKind, object: KubeObject, wantsFinalizer: boolean): Claim {
+  const { namespace = '', name, uid = '', generation = 0, resourceVersion = '' } = object.metadata;
+  const { finalizers = [] } = object.metadata;
+  const { conditions: [ready] = [] } = (object['status'] ?? {}) as { conditions?: TenantCondition[] };
+  const others = finalizers.filter((each) => each !== deleteDataFinalizer);
+  const wanted = wantsFinalizer ? [...others, deleteDataFinalizer] : others;
+  const { reason, message = '', lastUpdateTime = '', lastTransitionTime: time = '' } = ready ?? {};
+  return {
+    origin: { kind, namespace, name, uid, generation },
+    name: nameOf(kind, object),
+    ...(ready?.observedGeneration === generation && {
+      shown: { reason: reason as Reason, message, atMs: Date.parse(lastUpdateTime) || 0 },
+    }),
+    ...(ready?.observedGeneration !== undefined && {
+      transition: { isReady: ready.status === 'True', time },
+    }),
+    ...(wanted.length !== finalizers.length && { finalizers: { resourceVersion, wanted } }),
+  };
+}
+
+const tenantOf = ({ tenants = [] }: Host, namespace: string): Tenant | undefined =>
+  tenants.find((each) => each.namespace === namespace);
+
+type Refusal = [reason: Reason, message: string];
+
+function whyNotAllowed(host: Host, kind: TenantKind, namespace: string, name: string): Refusal | undefined {
+  const { title, tenants } = host;
+  if (!tenants) return ['NoCluster', `${title} does not exist`];
+  const tenant = tenantOf(host, namespace);
+  if (tenant ? !tenant[`max${kind}s`] : namespace !== host.namespace)
+    return ['NotAllowed', `${title} allows namespace ${namespace} no ${kind}s: see its spec.tenants`];
+  if (tenant && !owns(tenant, name))
+    return ['NotAllowed', `the names of namespace ${namespace} must start with ${prefixOf(tenant)}_`];
+  const owner = tenants.find((each) => each !== tenant && owns(each, name));
+  if (owner) return ['NameConflict', `${name} belongs to namespace ${owner.namespace}`];
+  return host.listed.includes(name) ? ['NameConflict', `${name} is in the spec of ${title}`] : undefined;
+}
+
+const ageOf = ({ metadata }: KubeObject): string => `${metadata.creationTimestamp} ${metadata.name}`;
+
+/** Only a resource that holds a name shows it. */
+const showsName = (object: KubeObject, name: string): boolean => Object(object['status']).name === name;
+
+export const asksForDeletion = (object: KubeObject): boolean =>
+  object.metadata.deletionTimestamp !== undefined &&
+  object.metadata.finalizers?.includes(deleteDataFinalizer) === true &&
+  specOf(object)['deletionPolicy'] === 'Delete';
+
+/**
+ * Among the resources of one namespace, a name stays with the one that has it, or else goes to the oldest. `whyInvalid`
+ * refuses a name, so that no resource can delete the database's own data.
+ */
+export function admit(
+  host: Host,
+  kind: TenantKind,
+  objects: KubeObject[],
+  whyInvalid?: (name: string) => string | undefined,
+): Claims {
+  const ordered = objects
+    .map((object) => {
+      const name = nameOf(kind, object);
+      const rank = [Number(!!object.metadata.deletionTimestamp), Number(!showsName(object, name))];
+      return { object, name, order: `${rank} ${ageOf(object)}` };
+    })
+    .sort((a, b) => (a.order < b.order ? -1 : 1));
+  const found: Claims = { holders: [], deletions: [], reports: [] };
+  const held = new Map<string, string>();
+  const counts = new Map<string, number>();
+  function whyRefused(namespace: string, name: string, isDeleting: boolean): Refusal | undefined {
+    const refusal = whyNotAllowed(host, kind, namespace, name);
+    if (refusal) return refusal;
+    const problem = whyInvalid?.(name);
+    if (problem) return ['InvalidSpec', problem];
+    if (held.has(name)) return ['NameConflict', `${name} belongs to the ${kind} ${held.get(name)}`];
+    if (isDeleting) return undefined;
+    const max = tenantOf(host, namespace)?.[`max${kind}s`] ?? maxResources[kind];
+    if ((counts.get(namespace) ?? 0) >= max)
+      return ['NotAllowed', `${host.title} allows namespace ${namespace} at most ${max} ${kind}s`];
+    const isFull = held.size >= maxResources[kind];
+    return isFull ? ['NotAllowed', `a cluster has at most ${maxResources[kind]} ${kind}s`] : undefined;
+  }
+  for (const { object, name } of ordered) {
+    const { namespace = '', deletionTimestamp } = object.metadata;
+    const refusal = whyRefused(namespace, name, deletionTimestamp !== undefined);
+    if (!refusal && asksForDeletion(object)) {
+      const { origin, shown } = claimOf(kind, object, true);
+      found.deletions.push({ origin, name, ...(shown && { shown }) });
+    } else if (refusal || deletionTimestamp) {
+      const [reason, message] = refusal ?? ['Deleted', 'the data is kept'];
+      const claim = claimOf(kind, object, false);
+      const report = (!deletionTimestamp || claim.finalizers) && reportFor(claim, { reason, message });
+      if (report) found.reports.push({ ...report, isRefused: true });
+    } else {
+      held.set(name, object.metadata.name);
+      counts.set(namespace, (counts.get(namespace) ?? 0) + 1);
+      const spec = specOf(object);
+      const isTooLong = JSON.stringify(spec).length > maxSpecBytes;
+      found.holders.push({
+        ...{ object, spec, tenant: tenantOf(host, namespace) },
+        claim: claimOf(kind, object, spec['deletionPolicy'] === 'Delete'),
+        ...(isTooLong && { problem: `the spec is longer than ${maxSpecBytes} bytes` }),
+      });
+    }
+  }
+  return found;
+}

@@ -1,0 +1,123 @@
+import type { Reason } from '../../reconciler/contract.ts';
+import type { Database, User } from '../auth/users.ts';
+import type { Facts } from '../facts/facts.ts';
+import type { Template } from '../rules.ts';
+import type { TenantKind } from './spec.ts';
+
+/** The Users, Databases and Topics of a cluster, as a plan sees them. Pure. */
+
+/** Identifies a resource. */
+export interface Origin {
+  kind: TenantKind;
+  namespace: string;
+  name: string;
+  uid: string;
+  generation: number;
+}
+
+/** A resource, and what it says now. */
+export interface Claim {
+  origin: Origin;
+  /** The name in the database. */
+  name: string;
+  /** Its condition Ready, if that is about this generation. */
+  shown?: Verdict & { atMs: number };
+  /** When that condition became `True`, or stopped being so. */
+  transition?: { isReady: boolean; time: string };
+  /** Set if its finalizers must become these. */
+  finalizers?: { resourceVersion: string; wanted: string[] };
+}
+
+export interface Verdict {
+  reason: Reason;
+  message: string;
+}
+
+/** What is to be written on a resource. */
+export interface Report extends Claim {
+  verdict: Verdict;
+  /** It does not hold its name. */
+  isRefused?: true;
+  annotations?: Record<string, string | null>;
+}
+
+/** A resource that is being deleted, and asks for its data to go too. */
+export type Deletion = Pick<Claim, 'origin' | 'name' | 'shown'>;
+
+export interface UserClaim {
+  claim: Claim;
+  user: User;
+  /** Rights that it asks for and may not have. */
+  denied?: string[];
+  rotation: string;
+  keepPreviousMs: number;
+  /** Absent unless it was this user's turn to be read. */
+  secrets?: SecretsFact;
+}
+
+export interface SecretsFact {
+  /** `stale`: it is missing or damaged, or a rotation is due. */
+  password: 'stale' | 'current' | 'foreign';
+  binding: 'outdated' | 'current' | 'foreign';
+  /** Since when the binding has the new password, while the previous one still works. */
+  rotatedAtMs?: number;
+}
+
+/** Absent if a cluster has no such resources. */
+export interface TenantsFact {
+  users: UserClaim[];
+  databases: { claim: Claim; database: Database }[];
+  /** Users whose resource has an invalid edit. They stay as they are. */
+  kept: string[];
+  deletions: Deletion[];
+  /** The verdicts that need no plan, and are not written yet. */
+  reports: Report[];
+  /** The other namespaces that are recorded on the cluster, and those that must be. */
+  namespaces: { recorded: string[]; needed: string[] };
+}
+
+export const noTenants: TenantsFact = {
+  ...{ users: [], databases: [], kept: [], deletions: [], reports: [] },
+  namespaces: { recorded: [], needed: [] },
+};
+
+export const tenantsIn = ({ tenants }: Pick<Facts, 'tenants'>): TenantsFact =>
+  tenants?.ok ? tenants.value : noTenants;
+
+/** From here on, the resources are entries of the spec's lists. */
+export function withTenants(template: Template, facts: Pick<Facts, 'tenants'>): Template {
+  const { users, databases } = tenantsIn(facts);
+  return {
+    ...template,
+    ...(users.length > 0 && { users: [...(template.users ?? []), ...users.map(({ user }) => user)] }),
+    ...(databases.length > 0 && {
+      databases: [...(template.databases ?? []), ...databases.map(({ database }) => database)],
+    }),
+  };
+}
+
+/** Whether a user that is in no list is known to have no resource either. */
+export const mayRevoke = (facts: Pick<Facts, 'tenants'>, name: string): boolean =>
+  facts.tenants?.ok !== false && !tenantsIn(facts).kept.includes(name);
+
+/** `undefined` if the resource says so already. */
+export function reportFor(claim: Claim, verdict: Verdict): Report | undefined {
+  const isShown = claim.shown?.reason === verdict.reason && claim.shown.message === verdict.message;
+  return isShown && !claim.finalizers ? undefined : { ...claim, verdict };
+}
+
+/** A change that the database has refused rests this long, so that one team cannot hold up the cluster's other work. */
+export const retryAfterMs = 30_000;
+
+export const isResting = ({ shown }: Pick<Claim, 'shown'>, nowMs: number): boolean =>
+  shown?.reason === 'ChangeFailed' && nowMs < shown.atMs + retryAfterMs;
+
+/** The uids of the resources whose last change has just failed. */
+export function restingIn(facts: Pick<Facts, 'tenants'>, nowMs: number): Set<string> {
+  const { users, databases } = tenantsIn(facts);
+  const resting = [...users, ...databases].filter(({ claim }) => isResting(claim, nowMs));
+  return new Set(resting.map(({ claim }) => claim.origin.uid));
+}
+
+export const deletionsDue = (facts: Pick<Facts, 'tenants'>, kind: TenantKind, nowMs: number): Deletion[] =>
+  tenantsIn(facts).deletions.filter((each) => each.origin.kind === kind && !isResting(each, nowMs));

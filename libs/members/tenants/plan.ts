@@ -1,0 +1,158 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { Step } from '../../reconciler/contract.ts';
+import { addressOfUser } from '../auth/user-bindings.ts';
+import { type AccessFact, outdatedUsers } from '../auth/users.ts';
+import type { Facts } from '../facts/facts.ts';
+import type { Cause } from '../status/degraded.ts';
+import { sharedStep } from '../steps/builder.ts';
+import { publishedFiles } from '../tls/certificates.ts';
+import type { World } from '../world.ts';
+import { bindingSecretOf, passwordSecretOf } from './access.ts';
+import {
+  type Claim,
+  isResting,
+  type Report,
+  reportFor,
+  retryAfterMs,
+  tenantsIn,
+  type UserClaim,
+  type Verdict,
+} from './facts.ts';
+
+/** The Secrets and the status of Users and Databases. The database itself is changed as for the lists in the spec. Pure. */
+
+export const ready: Verdict = { reason: 'Reconciled', message: 'the cluster has it as specified' };
+export const pending = (message: string): Verdict => ({ reason: 'Pending', message });
+
+/** While the database cannot be asked, the last verdict stands. */
+const unknown = ({ shown }: Claim): Verdict => shown ?? pending('waiting for the cluster to be available');
+
+interface Progress {
+  verdict: Verdict;
+  step?: Step;
+  dueAtMs?: number;
+}
+
+/** `database` is `undefined` if it cannot be asked. `outdated`: the users that it does not have as specified. */
+function progressOf(
+  world: World,
+  { claim, user, denied, rotation, keepPreviousMs, secrets }: UserClaim,
+  database: { outdated: Set<string>; has(name: string): boolean } | undefined,
+): Progress {
+  const { rules, cluster, template, pods, nowMs } = world;
+  const { origin } = claim;
+  const subject = `${origin.namespace}/${origin.name}`;
+  const common = { subject, independent: true } as const;
+  if (!secrets) return { verdict: claim.shown ?? pending('waiting for its turn') };
+  const taken =
+    secrets.password === 'foreign' ? passwordSecretOf : secrets.binding === 'foreign' && bindingSecretOf;
+  if (taken) {
+    const message = `Secret ${taken(origin.name)} exists and does not belong to this User: delete it, or rename the User`;
+    return { verdict: { reason: 'BindingNameTaken', message } };
+  }
+  const applying =
+    claim.shown?.reason === 'ChangeFailed' ? claim.shown : pending('applying it to the database');
+  if (secrets.password === 'stale') {
+    const why = `User ${subject}: generating a password`;
+    return {
+      verdict: applying,
+      step: sharedStep('generateUserPassword', { ...common, why, args: { origin, rotation } }),
+    };
+  }
+  if (!database) return { verdict: unknown(claim) };
+  // Dropping the previous password changes nothing for a client that has the binding.
+  if (database.outdated.has(user.name))
+    return {
+      verdict: secrets.binding === 'current' && claim.shown?.reason === 'Reconciled' ? claim.shown : applying,
+    };
+  if (secrets.binding === 'outdated') {
+    const why = `User ${subject}: writing Secret ${bindingSecretOf(origin.name)}`;
+    const address = addressOfUser(rules, cluster, template, user);
+    const authority = publishedFiles(pods, template.tls?.clients?.own, template) ?? null;
+    const step = sharedStep('bindUser', { ...common, why, args: { origin, address, authority, nowMs } });
+    return { verdict: pending('applying it to the database'), step };
+  }
+  const missing = user.grants?.find((grant) => !database.has(grant.database))?.database;
+  const verdict: Verdict = denied
+    ? {
+        reason: 'NotAllowed',
+        message: `it gets no rights to ${denied.join(', ')}: the namespace does not own all of that`,
+      }
+    : missing === undefined
+      ? ready
+      : { reason: 'DatabaseMissing', message: `the grant on ${missing} waits for that database` };
+  if (secrets.rotatedAtMs === undefined) return { verdict };
+  const dueAtMs = secrets.rotatedAtMs + keepPreviousMs;
+  if (nowMs < dueAtMs) return { verdict, dueAtMs };
+  const why = `User ${subject}: the previous password has expired`;
+  return { verdict, step: sharedStep('expireUserPassword', { ...common, why, args: { origin } }) };
+}
+
+const reportSteps = (reports: Report[], nowMs: number): Step[] =>
+  reports.length === 0
+    ? []
+    : [
+        sharedStep('reportTenants', {
+          why: `writing the status of ${reports.length} Users, Databases or Topics`,
+          ...{ args: { reports, nowMs }, independent: true, isBookkeeping: true },
+        }),
+      ];
+
+/** `present`: what each member that keeps users has. `dueMs`: when to look again. */
+export function tenantSteps(world: World, present: AccessFact[]): { steps: Step[]; dueMs?: number } {
+  const { facts, template, resource, nowMs } = world;
+  if (!facts.tenants?.ok) return { steps: [] };
+  const { users, databases, deletions, reports, namespaces } = facts.tenants.value;
+  const [first] = present;
+  const database = first && {
+    outdated: new Set(present.flatMap((each) => outdatedUsers(world, each).map(({ name }) => name))),
+    has: (name: string) => name === template.database || Object.hasOwn(first.databases, name),
+  };
+  const ofUsers = users.map((each) => ({ claim: each.claim, ...progressOf(world, each, database) }));
+  const ofDatabases = databases.map(({ claim, database: { name, owner } }) => {
+    const waiting =
+      claim.shown?.reason === 'ChangeFailed'
+        ? claim.shown
+        : pending(`waiting for its owner ${owner}, or for the cluster`);
+    return { claim, verdict: !first ? unknown(claim) : first.databases[name] === owner ? ready : waiting };
+  });
+  const all = [...ofUsers, ...ofDatabases];
+  const due = all.flatMap(
+    ({ claim, verdict: { reason, message } }) => reportFor(claim, { reason, message }) ?? [],
+  );
+  const { recorded, needed } = namespaces;
+  const why = 'recording the namespaces that have Users, Databases or Topics';
+  const args = { uid: resource.uid, namespaces: needed };
+  const steps = [
+    ...(isDeepStrictEqual(recorded, needed)
+      ? []
+      : [sharedStep('recordTenants', { why, args, isBookkeeping: true })]),
+    ...ofUsers.flatMap(({ step }) => step ?? []),
+    ...reportSteps([...reports, ...due], nowMs),
+  ];
+  const isBusy =
+    steps.length > 0 ||
+    (first && ofUsers.some((each, index) => each.verdict.reason === 'Pending' && !users[index]?.secrets));
+  const isRetried = [...all.map(({ claim }) => claim), ...deletions].some((each) => isResting(each, nowMs));
+  const dueMs = Math.min(
+    isBusy ? 500 : isRetried ? retryAfterMs : Number.POSITIVE_INFINITY,
+    ...ofUsers.flatMap(({ dueAtMs }) => (dueAtMs === undefined ? [] : dueAtMs - nowMs)),
+  );
+  return { steps, ...(Number.isFinite(dueMs) && { dueMs }) };
+}
+
+/** The resources of a deleted cluster say so, and lose their finalizers. */
+export const goneSteps = (facts: Facts, nowMs: number): Step[] =>
+  reportSteps(tenantsIn(facts).reports, nowMs);
+
+export const tenantCauses = ({ facts: { tenants } }: World): Cause[] =>
+  tenants?.ok === false && tenants.code === 'KUBE_FORBIDDEN'
+    ? [
+        {
+          ...{ reason: 'TenantsUnreadable', object: 'spec.tenants', sinceMs: 0 },
+          problem: `no user is revoked, because Users, Databases or Topics cannot be listed: ${tenants.error}`,
+          action:
+            "add the namespace to the chart's value namespaces, or grant the worker the chart's RBAC permissions",
+        },
+      ]
+    : [];

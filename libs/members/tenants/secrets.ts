@@ -1,0 +1,181 @@
+import { randomBytes } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
+import { apiVersionOf, controllerOf, type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
+import type { ActContext, ObserveContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
+import { type Address, bindingEntries, changedAtAnnotation } from '../auth/binding.ts';
+import { dataOf, entriesOf } from '../auth/password.ts';
+import type { Rules } from '../rules.ts';
+import type { CertificateFiles } from '../tls/certificates.ts';
+import { bindingSecretOf, passwordSecretOf } from './access.ts';
+import type { Origin, SecretsFact } from './facts.ts';
+import { typeOf } from './resources.ts';
+
+/**
+ * A User's two Secrets, in its own namespace. A new password goes into `<name>-password` first, then into the database, and
+ * only then into `<name>-binding`. So applications never read one that does not work yet.
+ */
+
+/** On the password Secret: the `spec.rotation` that it was generated for. */
+export const rotationAnnotation = 'quorate.io/rotation';
+
+export interface Login {
+  password: string;
+  /** The one that applications may still use. */
+  previous?: string;
+}
+
+type Reading = Pick<ObserveContext, 'kube' | 'signal'>;
+
+/** A restore of the namespace changes uids, and may drop the owner. */
+function isOf({ name }: Origin, secret: KubeObject): boolean {
+  const owner = controllerOf(secret);
+  return owner
+    ? owner.kind === 'User' && owner.name === name
+    : secret.metadata.annotations?.[userAnnotation] === name;
+}
+
+export const userAnnotation = 'quorate.io/user';
+
+/** A team can edit its Secrets. What the database might refuse counts as damaged. */
+const isUsable = (text: string | undefined): text is string => /^[\w-]{24,128}$/.test(text ?? '');
+
+function loginIn(origin: Origin, secret: KubeObject | undefined): Login | undefined {
+  const { password, previous } = entriesOf(secret && isOf(origin, secret) ? secret : undefined);
+  return isUsable(password) ? { password, ...(isUsable(previous) && { previous }) } : undefined;
+}
+
+const read = ({ kube, signal }: Reading, { namespace }: Origin, name: string) =>
+  kube.get(resourceTypes.secret, namespace, name, signal);
+
+export const readLogin = async (context: Reading, origin: Origin): Promise<Login | undefined> =>
+  loginIn(origin, await read(context, origin, passwordSecretOf(origin.name)));
+
+/** The text whose version the database stores. */
+export const textOf = ({ password, previous }: Login): string =>
+  previous === undefined ? password : `${password} ${previous}`;
+
+/** `entriesFor`: the binding's content for a password. */
+export async function readSecrets(
+  context: Reading,
+  { origin, rotation }: { origin: Origin; rotation: string },
+  entriesFor: (password: string) => Record<string, string>,
+): Promise<{ fact: SecretsFact; login: Login | undefined }> {
+  const [secret, binding] = await Promise.all([
+    read(context, origin, passwordSecretOf(origin.name)),
+    read(context, origin, bindingSecretOf(origin.name)),
+  ]);
+  const login = loginIn(origin, secret);
+  const isOwned = (some: KubeObject | undefined) => some && controllerOf(some)?.uid === origin.uid;
+  const isFresh =
+    login && isOwned(secret) && (secret?.metadata.annotations?.[rotationAnnotation] ?? '') === rotation;
+  const isBound =
+    login && isOwned(binding) && isDeepStrictEqual(entriesOf(binding), entriesFor(login.password));
+  const rotatedAtMs = Date.parse(binding?.metadata.annotations?.[changedAtAnnotation] ?? '') || 0;
+  const fact: SecretsFact = {
+    password: secret && !isOf(origin, secret) ? 'foreign' : isFresh ? 'current' : 'stale',
+    binding: binding && !isOf(origin, binding) ? 'foreign' : isBound ? 'current' : 'outdated',
+    ...(isBound && login.previous !== undefined && { rotatedAtMs }),
+  };
+  return { fact, login };
+}
+
+interface Content {
+  name: string;
+  type?: string;
+  annotations: Record<string, string>;
+  entries: Record<string, string>;
+}
+
+/** Creates the Secret, or replaces the content of the one that was read. */
+async function write(
+  { kube, signal }: ActContext,
+  origin: Origin,
+  present: KubeObject | undefined,
+  { name, type, annotations, entries }: Content,
+): Promise<StepOutcome> {
+  if (present && !isOf(origin, present))
+    return { outcome: 'nothing', detail: 'it does not belong to the User' };
+  const { kind, namespace, uid } = origin;
+  const metadata = {
+    labels: { [labels.managedBy]: labels.managedByValue },
+    annotations: { ...annotations, [userAnnotation]: origin.name },
+    ownerReferences: [
+      { apiVersion: apiVersionOf(typeOf(kind)), kind, name: origin.name, uid, controller: true },
+    ],
+  };
+  const data = dataOf(entries);
+  if (present) {
+    const gone = Object.fromEntries(Object.keys(entriesOf(present)).map((entry) => [entry, null]));
+    const { resourceVersion } = present.metadata;
+    const patch = { metadata: { ...metadata, resourceVersion }, data: { ...gone, ...data } };
+    await kube.patch(resourceTypes.secret, namespace, name, patch, signal);
+  } else {
+    const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { namespace, name, ...metadata }, data };
+    await kube.create(resourceTypes.secret, { ...secret, ...(type && { type }) }, signal);
+  }
+  return { outcome: 'done' };
+}
+
+export interface GeneratePassword {
+  origin: Origin;
+  rotation: string;
+}
+
+/** The previous password is the one in the binding, so it survives a rotation that follows another at once. */
+export async function generateUserPassword(
+  { origin, rotation }: GeneratePassword,
+  context: ActContext,
+): Promise<StepOutcome> {
+  const name = passwordSecretOf(origin.name);
+  const present = await read(context, origin, name);
+  const isSameRotation = (present?.metadata.annotations?.[rotationAnnotation] ?? '') === rotation;
+  const { password: previous } =
+    loginIn(origin, await read(context, origin, bindingSecretOf(origin.name))) ?? {};
+  const login = (isSameRotation && loginIn(origin, present)) || {
+    password: randomBytes(24).toString('hex'),
+    ...(previous !== undefined && { previous }),
+  };
+  return write(context, origin, present, {
+    name,
+    annotations: { [rotationAnnotation]: rotation },
+    entries: { ...login },
+  });
+}
+
+export async function expireUserPassword(
+  { origin }: { origin: Origin },
+  context: ActContext,
+): Promise<StepOutcome> {
+  const name = passwordSecretOf(origin.name);
+  const present = await read(context, origin, name);
+  const { password } = loginIn(origin, present) ?? {};
+  const bound = loginIn(origin, await read(context, origin, bindingSecretOf(origin.name)));
+  if (password === undefined || password !== bound?.password)
+    return { outcome: 'nothing', detail: 'the binding does not have the new password' };
+  return write(context, origin, present, { name, annotations: {}, entries: { password } });
+}
+
+export interface BindUser {
+  origin: Origin;
+  address: Address;
+  /** Where to find the CA certificate, if clients use TLS. */
+  authority: CertificateFiles | null;
+  nowMs: number;
+}
+
+export const bindUser =
+  (rules: Rules): StepAction<BindUser> =>
+  async ({ origin, address, authority: files, nowMs }, context) => {
+    const { key, kube, signal } = context;
+    const login = await readLogin(context, origin);
+    const certificate = files && (await kube.get(resourceTypes.secret, key.namespace, files.secret, signal));
+    const authority = files ? entriesOf(certificate ?? undefined)[files.authority] : undefined;
+    if (!login || (files && authority === undefined))
+      return { outcome: 'nothing', detail: 'its password or the CA certificate is gone' };
+    const name = bindingSecretOf(origin.name);
+    return write(context, origin, await read(context, origin, name), {
+      ...{ name, type: `servicebinding.io/${address.type}` },
+      annotations: { [changedAtAnnotation]: new Date(nowMs).toISOString() },
+      entries: bindingEntries(address, { password: login.password, authority }, rules.binding),
+    });
+  };

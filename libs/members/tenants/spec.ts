@@ -1,0 +1,108 @@
+import { z } from 'zod';
+
+/**
+ * `spec.tenants`: the namespaces that may have Users, Databases and Topics in a cluster. A name belongs to the namespace
+ * whose prefix it has. That needs no stored state, so it also holds after a resource was deleted or a backup restored. Pure.
+ */
+
+/** A decision record lists all Users and Databases. */
+export const maxResources = { User: 250, Database: 250, Topic: 10_000 };
+
+export type TenantKind = keyof typeof maxResources;
+
+const limit = (kind: TenantKind) =>
+  z
+    .number()
+    .int()
+    .min(0)
+    .max(maxResources[kind])
+    .optional()
+    .describe(`How many ${kind} resources it may have. Defaults to none.`);
+
+export const objectName = z.string().regex(/^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/, 'must be a DNS label');
+
+const ofUsers = z.object({
+  namespace: objectName.describe('The namespace.'),
+  prefix: z
+    .string()
+    .max(40)
+    .optional()
+    .describe(
+      'Its names start with this prefix and one of "_", "-", "." or ":". Whatever has such a name belongs to it. ' +
+        'Defaults to the namespace, with "_" for "-".',
+    ),
+  maxUsers: limit('User'),
+});
+
+const tenant = ofUsers.extend({
+  maxDatabases: limit('Database'),
+  maxTopics: limit('Topic'),
+  maxPartitions: z
+    .number()
+    .int()
+    .min(1)
+    .optional()
+    .describe('The most partitions of one Topic. Defaults to 100.'),
+});
+
+export type Tenant = z.infer<typeof tenant>;
+
+const listOf = <Entry extends z.ZodType>(entry: Entry) =>
+  z
+    .array(entry)
+    .max(100)
+    .optional()
+    .describe("Other namespaces that may have resources in this cluster. The cluster's own always may.");
+
+export const tenantsWithUsers = listOf(ofUsers);
+export const tenantsWithDatabases = listOf(tenant.omit({ maxTopics: true, maxPartitions: true }));
+export const tenantsWithTopics = listOf(tenant.omit({ maxDatabases: true }));
+
+export const prefixOf = ({ namespace, prefix }: Tenant): string => prefix ?? namespace.replaceAll('-', '_');
+
+/** Kafka takes `a.b` and `a_b` for the same topic. */
+const plain = (name: string): string => name.replace(/[-.:]/g, '_');
+
+export const owns = (owner: Tenant, name: string): boolean => plain(name).startsWith(`${prefixOf(owner)}_`);
+
+/** Whether the name, or the pattern with `*` or `?`, can match a name of the tenant. */
+export function reaches(pattern: string, owner: Tenant): boolean {
+  const [head = ''] = pattern.split(/[*?]/);
+  return owns(owner, head) || (head !== pattern && `${prefixOf(owner)}_`.startsWith(plain(head)));
+}
+
+/** The first words of the databases' own names. */
+const reserved = /^(quorate|pg|mysql|system|information|performance)(_|$)/;
+
+type Named = { name: string }[] | undefined;
+
+export interface WithTenants {
+  tenants?: Tenant[] | undefined;
+  users?: Named;
+  databases?: Named;
+  topics?: Named;
+}
+
+/** Gives every name one owner. */
+export function checkTenants({ tenants = [], ...spec }: WithTenants, context: z.RefinementCtx): void {
+  const refuse = (path: PropertyKey[], message: string) =>
+    context.addIssue({ code: 'custom', path, message });
+  for (const [index, each] of tenants.entries()) {
+    const [prefix, path] = [prefixOf(each), ['tenants', index, 'prefix']];
+    if (!/^[a-z]([a-z0-9_]*[a-z0-9])?$/.test(prefix))
+      refuse(path, `${prefix} must start with a-z, contain only a-z, 0-9 and _, and not end with _`);
+    if (reserved.test(prefix)) refuse(path, `${prefix} is reserved: set another prefix`);
+    for (const other of tenants.slice(0, index)) {
+      if (other.namespace === each.namespace)
+        refuse(['tenants', index, 'namespace'], `${each.namespace} is listed twice`);
+      else if (reaches(`${prefix}_*`, other))
+        refuse(path, `${prefix} overlaps the prefix ${prefixOf(other)} of ${other.namespace}: set another`);
+    }
+  }
+  for (const field of ['users', 'databases', 'topics'] as const)
+    for (const [index, { name }] of (spec[field] ?? []).entries()) {
+      const owner = tenants.find((each) => owns(each, name));
+      if (owner)
+        refuse([field, index, 'name'], `${name} belongs to namespace ${owner.namespace} in spec.tenants`);
+    }
+}

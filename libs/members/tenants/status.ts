@@ -1,0 +1,115 @@
+import { isError, messageOf } from '../../errors/catalogue.ts';
+import { resourceTypeOf } from '../../kube/definition.ts';
+import type { ActContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
+import type { Rules } from '../rules.ts';
+import { bindingSecretOf } from './access.ts';
+import { asksForDeletion, deleteDataFinalizer } from './claims.ts';
+import type { Deletion, Origin, Report } from './facts.ts';
+import { tenantsAnnotation } from './observe.ts';
+import { type TenantCondition, typeOf } from './resources.ts';
+
+/** Writes on Users, Databases and Topics. The cluster's reconcile does that, so that 5,000 of them are one task in the queue. */
+
+const concurrency = 8;
+
+/** The resource has changed or is gone, which triggers another reconcile. */
+function unlessOutdated(error: unknown): void {
+  const isGone = isError(error, 'KUBE_REFUSED') && error.fields['status'] === 404;
+  if (!isGone && !isError(error, 'KUBE_CONFLICT')) throw error;
+}
+
+async function write(report: Report, nowMs: number, { kube, signal }: ActContext): Promise<void> {
+  const { origin, verdict, finalizers, annotations, transition, isRefused } = report;
+  const { kind, namespace, name, uid, generation: observedGeneration } = origin;
+  if (finalizers || annotations) {
+    const ofFinalizers = finalizers && {
+      resourceVersion: finalizers.resourceVersion,
+      finalizers: finalizers.wanted,
+    };
+    await kube.patch(
+      typeOf(kind),
+      namespace,
+      name,
+      { metadata: { uid, annotations, ...ofFinalizers } },
+      signal,
+    );
+  }
+  const isReady = verdict.reason === 'Reconciled';
+  const now = `${new Date(nowMs).toISOString().slice(0, 19)}Z`;
+  const ready: TenantCondition = {
+    ...{ type: 'Ready', status: isReady ? 'True' : 'False', ...verdict, observedGeneration },
+    lastTransitionTime: transition?.isReady === isReady ? transition.time : now,
+    lastUpdateTime: now,
+  };
+  const status = {
+    ...{ conditions: [ready], observedGeneration, name: isRefused ? null : report.name },
+    ...(kind === 'User' && isReady && { binding: { name: bindingSecretOf(name) } }),
+  };
+  await kube.patchStatus(typeOf(kind), namespace, name, { metadata: { uid }, status }, signal);
+}
+
+export async function reportTenants(
+  { reports, nowMs }: { reports: Report[]; nowMs: number },
+  context: ActContext,
+): Promise<StepOutcome> {
+  const queue = reports.values();
+  const failures: unknown[] = [];
+  async function work(): Promise<void> {
+    for (const report of queue)
+      await write(report, nowMs, context)
+        .catch(unlessOutdated)
+        .catch((error: unknown) => failures.push(error));
+  }
+  await Promise.all(Array.from({ length: concurrency }, work));
+  if (failures.length > 0) throw failures[0];
+  return { outcome: 'done' };
+}
+
+export const recordTenants =
+  (rules: Rules): StepAction<{ uid: string; namespaces: string[] }> =>
+  async ({ uid, namespaces }, { key, kube, signal }) => {
+    const metadata = { uid, annotations: { [tenantsAnnotation]: namespaces.join() || null } };
+    await kube.patch(resourceTypeOf(rules.resource), key.namespace, key.name, { metadata }, signal);
+    return { outcome: 'done' };
+  };
+
+/** Runs a change for a resource, and reports its failure there too. Without `origin`, the change is for the cluster's own spec. */
+export async function onBehalfOf(
+  { origin, name }: { origin?: Origin; name: string },
+  {
+    context,
+    nowMs = 0,
+    secrets = [],
+  }: { context: ActContext; nowMs?: number | undefined; secrets?: string[] },
+  change: () => Promise<unknown> | undefined,
+): Promise<void> {
+  try {
+    await change();
+  } catch (error) {
+    if (!origin || context.signal.aborted) throw error;
+    const text = secrets.reduce((rest, secret) => rest.replaceAll(secret, '(secret)'), messageOf(error));
+    const verdict = { reason: 'ChangeFailed', message: text.slice(0, 500) } as const;
+    await write({ origin, name, verdict }, nowMs, context).catch(() => undefined);
+    throw error;
+  }
+}
+
+/** Deletes the data if the very resource still asks for that, and then lets the resource go. */
+export async function deleteData(
+  deletion: Deletion,
+  acting: { context: ActContext; nowMs?: number | undefined },
+  drop: (name: string) => Promise<unknown> | undefined,
+): Promise<void> {
+  const { kube, signal } = acting.context;
+  const { kind, namespace, name, uid, generation } = deletion.origin;
+  const object = await kube.get(typeOf(kind), namespace, name, signal);
+  const { uid: foundUid, generation: found = 0, finalizers = [], resourceVersion } = object?.metadata ?? {};
+  if (!object || foundUid !== uid || found !== generation || !asksForDeletion(object)) return;
+  await onBehalfOf(deletion, acting, () => drop(deletion.name));
+  const metadata = {
+    uid,
+    resourceVersion,
+    finalizers: finalizers.filter((each) => each !== deleteDataFinalizer),
+  };
+  await kube.patch(typeOf(kind), namespace, name, { metadata }, signal).catch(unlessOutdated);
+}

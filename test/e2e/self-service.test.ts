@@ -1,0 +1,108 @@
+import assert from 'node:assert/strict';
+import { describe, test } from 'node:test';
+import { type Action, type Binding, ipOf, subjects } from './lifecycles/rights.ts';
+import { watchedCluster } from './lifecycles/running-cluster.ts';
+import { openStage } from './stage.ts';
+import { teamOf } from './team.ts';
+
+/** Users and Databases of two other namespaces, on real servers. `LIFE=redis,mysql` chooses engines. */
+
+const seen = await openStage();
+const { stage } = seen;
+const [mine, other] = [await teamOf(stage, 'my'), await teamOf(stage, 'other')];
+const chosen = process.env['LIFE']?.split(',');
+
+describe('Users and Databases', { concurrency: 2 }, () => {
+  for (const [name, subject] of Object.entries(subjects)) {
+    const { lifecycle, spec, members, owner, wrongPassword, denied } = subject;
+    if (chosen && !chosen.includes(lifecycle.engine)) continue;
+    test(name, async (t) => {
+      const cluster = watchedCluster(seen, name, lifecycle);
+      t.after(cluster.remove);
+      const isRedis = lifecycle.engine === 'redis';
+      const act = (binding: Binding, action: Action) =>
+        subject.act(ipOf(cluster, cluster.leader()), binding, action, 'orders');
+      const isRefused = (binding: Binding, refusal: RegExp) =>
+        cluster.until(`${binding['username']}: ${refusal}`, () =>
+          act(binding, 'read').then(
+            () => false,
+            (error: Error) => refusal.test(error.message),
+          ),
+        );
+
+      for (const needed of lifecycle.needs ?? []) await stage.apply(needed);
+      // The clients of Redis use the keys `shop:*`.
+      const prefix = isRedis ? 'shop' : 'my';
+      const limits = { maxUsers: 10, ...(owner && { maxDatabases: 10 }) };
+      const tenants = [
+        { namespace: mine.namespace, prefix, ...limits },
+        { namespace: other.namespace, prefix: 'other', ...limits },
+      ];
+      await cluster.apply({
+        ...lifecycle.spec,
+        ...(isRedis && { password: {} }),
+        ...spec,
+        databases: undefined,
+        tenants,
+      });
+      await cluster.settles(members);
+
+      const grants = [{ database: 'my_shop', access: 'readWrite' }];
+      const user = { name: `${prefix}_api`, ...(isRedis ? { access: 'readWrite' } : !owner && { grants }) };
+      const database = { name: 'my_shop', owner: user.name };
+      if (lifecycle.engine === 'cassandra') {
+        await mine.asks(cluster, 'User', name, user, 'DatabaseMissing');
+        const { data } = (await stage.get('secret', `${name}-app`)) as unknown as {
+          data: { password: string };
+        };
+        await act({ username: 'app', password: atob(data.password) }, 'create');
+      }
+      await mine.asks(cluster, 'User', name, user);
+      if (owner) {
+        await mine.asks(cluster, 'Database', name, database);
+        await cluster.until(
+          'the binding names the database',
+          async () => (await mine.binding(name))['database'] === 'my_shop',
+        );
+        await act(await mine.binding(name), 'create');
+      }
+      const first = await mine.binding(name);
+      await cluster.until('it writes', () =>
+        act(first, 'write').then(
+          () => true,
+          () => false,
+        ),
+      );
+
+      const claimed = isRedis ? { access: 'read', keys: ['*'] } : { grants };
+      await other.asks(cluster, 'User', name, { name: 'other_api', ...claimed }, 'NotAllowed');
+      await assert.rejects(act({ ...(await other.binding(name)), database: 'my_shop' }, 'read'), denied);
+
+      const hasTwo = isRedis || lifecycle.engine === 'mysql';
+      await mine.asks(cluster, 'User', name, { ...user, rotation: '1' });
+      const second = await mine.binding(name);
+      assert.notEqual(second['password'], first['password']);
+      if (hasTwo) await Promise.all([act(first, 'read'), act(second, 'read')]);
+      await mine.asks(cluster, 'User', name, { ...user, rotation: '1', keepPreviousPassword: 0 });
+      await isRefused(first, wrongPassword);
+      await act(second, 'read');
+
+      if (owner) {
+        const hasRows = () =>
+          act(second, 'read').then(
+            (found) => /"_?id":/.test(JSON.stringify(found)),
+            () => false,
+          );
+        await mine.kubectl('delete', 'database', name);
+        await mine.asks(cluster, 'Database', name, { ...database, deletionPolicy: 'Delete' });
+        assert.equal(await hasRows(), true);
+        await mine.kubectl('delete', 'database', name);
+        await mine.asks(cluster, 'Database', name, database);
+        assert.equal(await hasRows(), false);
+      }
+      await mine.kubectl('delete', 'user.quorate.io', name);
+      await isRefused(second, RegExp(`${wrongPassword.source}|not permitted to log in|is locked`));
+      await cluster.settles(members);
+    });
+  }
+});
