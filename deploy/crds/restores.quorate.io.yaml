@@ -191,6 +191,9 @@ spec:
                         been read and verified. The old PVCs are kept for one day, or for the cluster's
                         storage.keepAfterDelete if that is longer.
                       type: boolean
+                    temporary:
+                      description: A cluster that this Restore creates is deleted with it, including its PVCs.
+                      type: boolean
                     spec:
                       description: "Spec of the new cluster: overrides for the source cluster's spec, or the whole spec if the
                         source no longer exists."

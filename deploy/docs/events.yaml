@@ -42,13 +42,15 @@ steps:
   changeMode: Switches between single-primary and multi-primary mode.
   changePassword: Advances a password rotation by one phase.
   changeRights: Updates ACLs.
+  createChild: Creates a Restore, Backup, pod or PVC for the refresh of a StagingCopy.
+  deleteChild: Deletes one of those after the refresh.
   bindUser: Writes the binding Secret of a User.
   deleteTopics: "Deletes the topics of deleted Topics with `deletionPolicy: Delete`."
   expireUserPassword: Removes a User's previous password from its Secret.
   generateUserPassword: Generates a User's password.
   recordTenants: Records the namespaces that have Users, Databases or Topics.
   reportTenants: Writes the status and finalizers of Users, Databases and Topics.
-  setQuotas: Sets the quotas of Kafka users.
+  setQuotas: Sets the quotas of users.
   setReplicationFactor: Reassigns partitions to a new replication factor.
   changeTopics: Creates or updates topics.
   command: Has a member's pod run a `nodetool` command.

@@ -13495,6 +13495,9 @@ spec:
                         been read and verified. The old PVCs are kept for one day, or for the cluster's
                         storage.keepAfterDelete if that is longer.
                       type: boolean
+                    temporary:
+                      description: A cluster that this Restore creates is deleted with it, including its PVCs.
+                      type: boolean
                     spec:
                       description: "Spec of the new cluster: overrides for the source cluster's spec, or the whole spec if the
                         source no longer exists."
@@ -13619,6 +13622,187 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
+---
+# Source: quorate/templates/crds/stagingcopies.quorate.io.yaml
+# Generated from the engine's schemas by "npm run generate".
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: stagingcopies.quorate.io
+  annotations:
+    helm.sh/resource-policy: keep
+  labels:
+    app.kubernetes.io/managed-by: quorate
+spec:
+  group: quorate.io
+  scope: Namespaced
+  names:
+    kind: StagingCopy
+    listKind: StagingCopyList
+    plural: stagingcopies
+    singular: stagingcopy
+    shortNames: []
+    categories:
+      - quorate
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          description: Keeps a masked copy of a cluster, as a cluster with the name of this resource.
+          type: object
+          required:
+            - spec
+          properties:
+            apiVersion:
+              type: string
+              description: The group and version of the API that this object is written in.
+            kind:
+              type: string
+              description: The kind of this object.
+            metadata:
+              type: object
+            spec:
+              type: object
+              properties:
+                of:
+                  type: object
+                  properties:
+                    kind:
+                      type: string
+                      minLength: 1
+                      description: Resource kind of the cluster.
+                    name:
+                      type: string
+                      minLength: 1
+                      description: Name of the cluster, in the same namespace.
+                  required:
+                    - kind
+                    - name
+                  description: The cluster whose newest backup is copied.
+                mask:
+                  type: string
+                  pattern: \S
+                  description: An SQL script for the database's own client. It runs as a superuser, and its first error fails
+                    the refresh.
+                schedule:
+                  description: When to refresh, in cron format. The copy is also refreshed after each edit of this spec.
+                  type: string
+                timeZone:
+                  default: UTC
+                  description: The time zone of the schedule.
+                  type: string
+                clusterSpec:
+                  description: Overrides for the copy's spec when it is created. Later, edit the copy itself.
+                  type: object
+                  properties: {}
+                  x-kubernetes-preserve-unknown-fields: true
+              required:
+                - of
+                - mask
+            status:
+              type: object
+              properties:
+                conditions:
+                  description: Current conditions, one per type.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      type:
+                        type: string
+                        description: "Complete: the latest refresh has succeeded. Failed: it has not. Ready, Reconciling, Stalled: a
+                          summary for kstatus and Flux."
+                      status:
+                        type: string
+                        enum:
+                          - "True"
+                          - "False"
+                          - Unknown
+                        description: Status of the condition.
+                      reason:
+                        description: Machine-readable reason for the status.
+                        type: string
+                      message:
+                        description: Human-readable explanation.
+                        type: string
+                      lastTransitionTime:
+                        description: When the status last changed.
+                        type: string
+                      lastUpdateTime:
+                        description: When any field of this condition last changed.
+                        type: string
+                      observedGeneration:
+                        description: The metadata.generation that this condition is based on.
+                        type: integer
+                        format: int64
+                    required:
+                      - type
+                      - status
+                blocked:
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
+                  type: object
+                  properties:
+                    rule:
+                      type: string
+                      description: The rule that blocks progress.
+                    evidence:
+                      type: string
+                      description: What Quorate observed.
+                    action:
+                      type: string
+                      description: What you can do to unblock the cluster.
+                    loss:
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
+                      type: string
+                    recovery:
+                      description: Set if accepting the loss discards data that still exists.
+                      type: object
+                      properties:
+                        does:
+                          type: string
+                          description: What Quorate then does.
+                        loses:
+                          type: string
+                          description: What that discards.
+                      required:
+                        - does
+                        - loses
+                    since:
+                      type: string
+                      description: When the cluster became blocked for this reason.
+                  required:
+                    - rule
+                    - evidence
+                    - action
+                    - since
+                observedGeneration:
+                  description: The metadata.generation that this status is based on.
+                  type: integer
+                  format: int64
+                backup:
+                  description: The Backup of the last successful refresh.
+                  type: string
+                refreshedAt:
+                  description: When that refresh ended.
+                  type: string
+      subresources:
+        status: {}
+      additionalPrinterColumns:
+        - name: Of
+          type: string
+          jsonPath: .spec.of.name
+          description: The source cluster.
+        - name: Reason
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Complete")].reason
+          description: State of the latest refresh.
+        - name: Refreshed
+          type: date
+          jsonPath: .status.refreshedAt
+          description: Time since the last refresh.
 ---
 # Source: quorate/templates/crds/topics.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -15382,7 +15566,7 @@ rules:
     resources: [etcdclusters, etcdbackups, etcdrestores]
     verbs: [get]
   - apiGroups: [quorate.io]
-    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades]
+    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades, stagingcopies]
     verbs: [get]
   - apiGroups: [mysql.oracle.com]
     resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
@@ -15391,7 +15575,7 @@ rules:
     resources: [etcdclusters/status, etcdbackups/status, etcdrestores/status]
     verbs: [patch]
   - apiGroups: [quorate.io]
-    resources: [redises/status, postgreses/status, mongodbs/status, zookeepers/status, kafkas/status, cassandras/status, nats/status, apps/status, backups/status, restores/status, presets/status, upgrades/status]
+    resources: [redises/status, postgreses/status, mongodbs/status, zookeepers/status, kafkas/status, cassandras/status, nats/status, apps/status, backups/status, restores/status, presets/status, upgrades/status, stagingcopies/status]
     verbs: [patch]
   - apiGroups: [mysql.oracle.com]
     resources: [mysqlclusters/status, mysqlbackups/status, mysqlbackupschedules/status, mysqlrestores/status]
@@ -15416,7 +15600,7 @@ rules:
     resources: [etcdclusters, etcdbackups, etcdrestores]
     verbs: [get, list, watch]
   - apiGroups: [quorate.io]
-    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades, users, databases, topics]
+    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades, stagingcopies, users, databases, topics]
     verbs: [get, list, watch]
   - apiGroups: [mysql.oracle.com]
     resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
@@ -15438,7 +15622,7 @@ rules:
     resources: [etcdclusters, etcdbackups, etcdrestores]
     verbs: [create, delete, deletecollection, patch, update]
   - apiGroups: [quorate.io]
-    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, upgrades, users, databases, topics]
+    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, upgrades, stagingcopies, users, databases, topics]
     verbs: [create, delete, deletecollection, patch, update]
   - apiGroups: [mysql.oracle.com]
     resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
@@ -15485,7 +15669,7 @@ rules:
     resources: [etcdclusters, etcdbackups, etcdrestores]
     verbs: [list, watch]
   - apiGroups: [quorate.io]
-    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades, users, databases, topics]
+    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades, stagingcopies, users, databases, topics]
     verbs: [list, watch]
   - apiGroups: [mysql.oracle.com]
     resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
@@ -15499,7 +15683,7 @@ rules:
   # To check at startup that the CRDs are installed and current.
   - apiGroups: [apiextensions.k8s.io]
     resources: [customresourcedefinitions]
-    resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com, mysqlbackups.mysql.oracle.com, mysqlbackupschedules.mysql.oracle.com, mysqlrestores.mysql.oracle.com, presets.quorate.io, upgrades.quorate.io, users.quorate.io, databases.quorate.io, topics.quorate.io]
+    resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com, mysqlbackups.mysql.oracle.com, mysqlbackupschedules.mysql.oracle.com, mysqlrestores.mysql.oracle.com, presets.quorate.io, upgrades.quorate.io, stagingcopies.quorate.io, users.quorate.io, databases.quorate.io, topics.quorate.io]
     verbs: [get]
   # To begin a switchover when a node is cordoned.
   - apiGroups: [""]
@@ -15521,7 +15705,7 @@ rules:
     resources: [etcdclusters, etcdbackups, etcdrestores]
     verbs: [get, list, patch]
   - apiGroups: [quorate.io]
-    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, upgrades]
+    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, upgrades, stagingcopies]
     verbs: [get, list, patch]
   - apiGroups: [mysql.oracle.com]
     resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
@@ -15562,7 +15746,7 @@ rules:
     verbs: [update]
   # For the admission plugin OwnerReferencesPermissionEnforcement, as on OpenShift.
   - apiGroups: [quorate.io]
-    resources: [redises/finalizers, postgreses/finalizers, mongodbs/finalizers, zookeepers/finalizers, kafkas/finalizers, cassandras/finalizers, nats/finalizers, apps/finalizers, backups/finalizers, restores/finalizers, presets/finalizers, upgrades/finalizers]
+    resources: [redises/finalizers, postgreses/finalizers, mongodbs/finalizers, zookeepers/finalizers, kafkas/finalizers, cassandras/finalizers, nats/finalizers, apps/finalizers, backups/finalizers, restores/finalizers, presets/finalizers, upgrades/finalizers, stagingcopies/finalizers]
     verbs: [update]
   # For the admission plugin OwnerReferencesPermissionEnforcement, as on OpenShift.
   - apiGroups: [mysql.oracle.com]

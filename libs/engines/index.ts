@@ -1,6 +1,7 @@
 import { backupEngine } from '../controllers/backup/engine.ts';
 import { presetEngine, withPresets } from '../controllers/preset/engine.ts';
 import { restoreEngine } from '../controllers/restore/engine.ts';
+import { stagingEngine } from '../controllers/staging/engine.ts';
 import { upgradeEngine } from '../controllers/upgrade/engine.ts';
 import type { Engine } from '../reconciler/contract.ts';
 import { etcdRequests } from './etcd/compat/index.ts';
@@ -28,6 +29,7 @@ export const engines: Engine[] = [
   ...mysqlRequests(databases),
   presetEngine(databases),
   upgradeEngine(databases),
+  stagingEngine(databases),
 ];
 
 checkDistinct(engines);

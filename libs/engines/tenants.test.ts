@@ -170,7 +170,7 @@ test('prefixes do not overlap each other, or a name in the spec', () => {
   assert.equal(problems(of('shop', 'shopping')), undefined);
   for (const order of [of('shop', 'shop-eu'), of('shop-eu', 'shop')])
     assert.match(String(problems(order)), /overlaps/);
-  assert.match(String(problems(of('pg'))), /reserved/);
+  assert.match(String(problems(of('quorate'))), /reserved/);
   assert.match(String(problems(of('1st'))), /must start with/);
   assert.match(
     String(problems({ ...of('shop'), databases: [{ name: 'shop_a' }] })),

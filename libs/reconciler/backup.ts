@@ -60,6 +60,8 @@ export interface BackupDriver {
    * interrupted load starts over.
    */
   fill?(hosts: string[], parts: StoredFile[], access: BackupAccess): Promise<void>;
+  /** For a StagingCopy: the shell script that runs the user's SQL, see libs/members/scripts/mask.sh. */
+  maskScript?: string;
   /** Archiving of the write log, for point-in-time recovery. */
   log?: LogArchiving;
   /** Replication from `spec.source`. Loaded only by the pod that needs it. */

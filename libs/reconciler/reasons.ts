@@ -288,6 +288,13 @@ export const sharedReasons = {
     TooLate: 'The Restore did not start within a day.',
     Verifying: 'The backup is being read and verified.',
   },
+  'Staging copies': {
+    MaskFailed: '`spec.mask` has failed. The copy is unchanged.',
+    Masking: '`spec.mask` runs on the scratch cluster, or its result is being backed up.',
+    Publishing: 'The masked backup is being restored into the copy.',
+    Restoring: 'The newest backup is being restored into a scratch cluster.',
+    RefreshFailed: 'A Restore or Backup of the refresh has failed.',
+  },
   'Presets and fleet upgrades': {
     Asking: 'The Upgrade is querying the members of its clusters.',
     Ending: 'The last wave is done, and the Upgrade completes.',

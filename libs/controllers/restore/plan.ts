@@ -206,6 +206,7 @@ function created(
     stopped: undefined,
     source: undefined,
     ...(spec.drill && drillSpec(clusterSpec, smallest)),
+    ...(spec.cluster.temporary && unretained(clusterSpec)),
     ...spec.cluster.spec,
   };
   const looking = {
@@ -236,7 +237,7 @@ function created(
         namespace,
         annotations: { [originAnnotation]: formatOrigin(origin) },
         // A drill's cluster is deleted with the drill.
-        ...(spec.drill && { ownerReferences: [ownerOf(resource)] }),
+        ...((spec.drill || spec.cluster.temporary) && { ownerReferences: [ownerOf(resource)] }),
       },
       spec: wanted,
     },
@@ -274,5 +275,9 @@ const drillSpec = (
   deletionProtection: undefined,
   maintenance: undefined,
   pooler: undefined,
+  ...unretained(clusterSpec),
+});
+
+const unretained = (clusterSpec: { storage?: object } | null) => ({
   storage: { ...clusterSpec?.storage, keepAfterDelete: 0 },
 });

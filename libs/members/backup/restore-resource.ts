@@ -51,6 +51,10 @@ export const restoreSpec = z.object({
             "read and verified. The old PVCs are kept for one day, or for the cluster's storage.keepAfterDelete if " +
             'that is longer.',
         ),
+      temporary: z
+        .boolean()
+        .optional()
+        .describe('A cluster that this Restore creates is deleted with it, including its PVCs.'),
       spec: z
         .looseObject({})
         .optional()

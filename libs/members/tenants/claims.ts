@@ -12,7 +12,7 @@ export const deleteDataFinalizer = 'quorate.io/delete-data';
 const maxSpecBytes = 2048;
 
 export interface Host {
-  /** The cluster, as in `Postgres data/orders`. */
+  /** The cluster, as `KIND NAMESPACE/NAME`. */
   title: string;
   namespace: string;
   /** `undefined` if the cluster does not exist, or is being deleted. */

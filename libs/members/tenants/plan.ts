@@ -29,7 +29,7 @@ const unknown = ({ shown }: Claim): Verdict => shown ?? pending('waiting for the
 
 interface Progress {
   verdict: Verdict;
-  step?: Step;
+  steps?: Step[];
   dueAtMs?: number;
 }
 
@@ -56,7 +56,7 @@ function progressOf(
     const why = `User ${subject}: generating a password`;
     return {
       verdict: applying,
-      step: sharedStep('generateUserPassword', { ...common, why, args: { origin, rotation } }),
+      steps: [sharedStep('generateUserPassword', { ...common, why, args: { origin, rotation } })],
     };
   }
   if (!database) return { verdict: unknown(claim) };
@@ -70,7 +70,7 @@ function progressOf(
     const address = addressOfUser(rules, cluster, template, user);
     const authority = publishedFiles(pods, template.tls?.clients?.own, template) ?? null;
     const step = sharedStep('bindUser', { ...common, why, args: { origin, address, authority, nowMs } });
-    return { verdict: pending('applying it to the database'), step };
+    return { verdict: pending('applying it to the database'), steps: [step] };
   }
   const missing = user.grants?.find((grant) => !database.has(grant.database))?.database;
   const verdict: Verdict = denied
@@ -85,7 +85,7 @@ function progressOf(
   const dueAtMs = secrets.rotatedAtMs + keepPreviousMs;
   if (nowMs < dueAtMs) return { verdict, dueAtMs };
   const why = `User ${subject}: the previous password has expired`;
-  return { verdict, step: sharedStep('expireUserPassword', { ...common, why, args: { origin } }) };
+  return { verdict, steps: [sharedStep('expireUserPassword', { ...common, why, args: { origin } })] };
 }
 
 const reportSteps = (reports: Report[], nowMs: number): Step[] =>
@@ -127,7 +127,7 @@ export function tenantSteps(world: World, present: AccessFact[]): { steps: Step[
     ...(isDeepStrictEqual(recorded, needed)
       ? []
       : [sharedStep('recordTenants', { why, args, isBookkeeping: true })]),
-    ...ofUsers.flatMap(({ step }) => step ?? []),
+    ...ofUsers.flatMap((each) => each.steps ?? []),
     ...reportSteps([...reports, ...due], nowMs),
   ];
   const isBusy =

@@ -60,7 +60,7 @@ export const tenantsWithTopics = listOf(tenant.omit({ maxDatabases: true }));
 
 export const prefixOf = ({ namespace, prefix }: Tenant): string => prefix ?? namespace.replaceAll('-', '_');
 
-/** Kafka takes `a.b` and `a_b` for the same topic. */
+/** A database may take `a.b` and `a_b` for the same name. */
 const plain = (name: string): string => name.replace(/[-.:]/g, '_');
 
 export const owns = (owner: Tenant, name: string): boolean => plain(name).startsWith(`${prefixOf(owner)}_`);
@@ -71,8 +71,8 @@ export function reaches(pattern: string, owner: Tenant): boolean {
   return owns(owner, head) || (head !== pattern && `${prefixOf(owner)}_`.startsWith(plain(head)));
 }
 
-/** The first words of the databases' own names. */
-const reserved = /^(quorate|pg|mysql|system|information|performance)(_|$)/;
+/** Each engine's own schema refuses its system names. */
+const reserved = /^quorate/;
 
 type Named = { name: string }[] | undefined;
 

@@ -174,7 +174,10 @@ export function valuesFor({ name, spec, config }: Engine): Record<string, Values
     failoverAfter: { good: ['5s', '20s'], bad: ['soon'] },
     replaceAfter: { good: ['1m', 'never'], bad: ['soon'] },
     databases: { good: [[{ name: 'sales' }]], bad: [[{ name: 'sales', owner: 'missing' }]] },
-    tenants: { good: [[{ namespace: 'shop', maxUsers: 1 }]], bad: [[{ namespace: 'shop', prefix: 'pg' }]] },
+    tenants: {
+      good: [[{ namespace: 'shop', maxUsers: 1 }]],
+      bad: [[{ namespace: 'shop', prefix: 'quorate' }]],
+    },
     extensions: { good: [['pgcrypto']], bad: [['missing']] },
     initSql: { good: [['SELECT 1']], bad: [['SELEKT 1']] },
     pgHba: { good: [['host all reports all reject']], bad: [['host all']] },

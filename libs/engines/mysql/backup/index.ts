@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { messageOf } from '../../../errors/catalogue.ts';
 import { countLasting } from '../../../members/backup/counts.ts';
 import type { BackupAccess, BackupDriver, OpenBackup } from '../../../reconciler/backup.ts';
+import { script } from '../../../sdk/plan.ts';
 import { connectMysql } from '../client/client.ts';
 import { openSession, sessionWith } from '../client/session.ts';
 import { mysqlError } from '../errors.ts';
@@ -31,6 +32,7 @@ interface Server {
 export const backupDriver: BackupDriver = {
   program: dumpingProgram,
   smallest: { members: 1 },
+  maskScript: script('libs/engines/mysql/pod/mask.sh'),
   isUnpacked: true,
 
   copy: (hosts, access) => copyAll(hosts, access, false),

@@ -6,7 +6,7 @@ import { messageOf } from '../../../errors/catalogue.ts';
 import type { MemberOptions } from '../../../members/auth/credentials.ts';
 import { countLasting } from '../../../members/backup/counts.ts';
 import type { BackupAccess, BackupDriver } from '../../../reconciler/backup.ts';
-import { partsOf } from '../../../sdk/plan.ts';
+import { partsOf, script } from '../../../sdk/plan.ts';
 import { connectPostgres, type PostgresServer } from '../client/client.ts';
 import { sqlRunner } from '../client/connection.ts';
 import { postgresError } from '../errors.ts';
@@ -30,6 +30,7 @@ interface Server {
 /** Takes a base backup from a replica that has every acknowledged write, or else from the primary. */
 export const backupDriver: BackupDriver = {
   smallest: { members: 1 },
+  maskScript: script('libs/engines/postgres/pod/mask.sh'),
   isUnpacked: true,
 
   async copy(hosts, access) {

@@ -1,0 +1,224 @@
+import { resourceTypeOf } from '../../kube/definition.ts';
+import {
+  controllerOf,
+  type KubeCondition,
+  type KubeObject,
+  labels,
+  type ResourceType,
+  resourceTypes,
+} from '../../kube/object.ts';
+import { backupType } from '../../members/backup/backup-resource.ts';
+import { originAnnotation, parseOrigin } from '../../members/backup/origin.ts';
+import { restoreType } from '../../members/backup/restore-resource.ts';
+import { backupStateOf, readAs } from '../../members/backup/state.ts';
+import { answer } from '../../members/facts/answer.ts';
+import { stateAnnotation } from '../../members/state.ts';
+import { type Answer, type Engine, labelsOf, type ObserveContext } from '../../reconciler/contract.ts';
+import { digest } from '../../reconciler/digest.ts';
+import { lastBackupOf } from '../restore/last-backup.ts';
+import { restoreStateOf } from '../restore/state.ts';
+import { type StagingSpec, stagingSpec } from './resource.ts';
+import { isPublishing, namesOf, type StagingState, stagingState } from './state.ts';
+
+export interface StagingFacts {
+  namespace: string;
+  /** `null` if the resource no longer exists. */
+  resource: {
+    name: string;
+    uid: string;
+    resourceVersion: string;
+    generation: number;
+    state: StagingState;
+  } | null;
+  /** `null` also if the kind has no staging copies. */
+  found: Answer<Found | null>;
+}
+
+export interface Found {
+  /** Parts of the source's spec. `null` if it does not exist. */
+  source: { tls?: object; networkPolicy?: object } | null;
+  /** The source's newest complete Backup. */
+  backup?: string;
+  /** The cluster with this resource's name. `foreign`: no refresh has restored it. */
+  target: 'absent' | 'ours' | 'foreign';
+  children: Child[];
+  /** Set while the cluster that is masked is Ready. */
+  scratch?: Scratch;
+  /** Identifies its members' processes. Each restart may have lost writes of the script, or restored the backup again. */
+  processes: string;
+}
+
+export interface Child {
+  kind: string;
+  name: string;
+  uid: string;
+  isDeleting?: true;
+  isComplete?: true;
+  failure?: string;
+  /** What it is doing. */
+  activity?: string;
+}
+
+/** What the other objects take over from the scratch cluster's member. */
+export interface Scratch {
+  pod: object;
+  container: object;
+  volume: object;
+  script: string;
+}
+
+export const childTypes: ResourceType[] = [restoreType, backupType, resourceTypes.pod, resourceTypes.claim];
+
+interface Status {
+  phase?: string;
+  message?: string;
+  observedGeneration?: number;
+  conditions?: KubeCondition[];
+  containerStatuses?: {
+    containerID?: string;
+    state?: { terminated?: { message?: string; exitCode?: number } };
+  }[];
+}
+
+const statusOf = (object: KubeObject | undefined): Status => object?.['status'] ?? {};
+
+const conditionOf = (object: KubeObject | undefined, type: string) =>
+  statusOf(object).conditions?.find((each) => each.type === type);
+
+function outcomeOf(kind: string, object: KubeObject): { isDone: boolean; failure?: string | undefined } {
+  if (kind === backupType.kind) {
+    const { ended } = backupStateOf(object) ?? {};
+    return { isDone: ended !== undefined, failure: ended?.failed?.message };
+  }
+  if (kind === restoreType.kind) {
+    const state = restoreStateOf(object.metadata);
+    return { isDone: state !== undefined, failure: state?.failed?.message };
+  }
+  const { phase, message, containerStatuses } = statusOf(object);
+  const { terminated } = containerStatuses?.[0]?.state ?? {};
+  const words = terminated?.message?.trim() || message || `exit code ${terminated?.exitCode}`;
+  return { isDone: phase === 'Succeeded', failure: phase === 'Failed' ? words : undefined };
+}
+
+function childOf(kind: string, object: KubeObject): Child {
+  const { name, uid = '', deletionTimestamp } = object.metadata;
+  const { isDone, failure } = outcomeOf(kind, object);
+  const activity = conditionOf(object, 'Complete')?.message ?? conditionOf(object, 'PodScheduled')?.message;
+  return {
+    ...{ kind, name, uid },
+    ...(deletionTimestamp !== undefined && { isDeleting: true }),
+    ...(failure !== undefined ? { failure } : isDone ? { isComplete: true } : activity && { activity }),
+  };
+}
+
+const pick = (from: unknown, ...fields: string[]): object =>
+  Object.fromEntries(Object.entries(from ?? {}).filter(([field]) => fields.includes(field)));
+
+async function observeScratch(
+  database: Engine,
+  name: string,
+  { key: { namespace }, kube, signal }: ObserveContext,
+): Promise<Pick<Found, 'scratch' | 'processes'>> {
+  const own = {
+    namespace,
+    labels: { ...labelsOf({ engine: database.name, namespace, name }), [labels.member]: true as const },
+    signal,
+  };
+  const [
+    cluster,
+    { items: pods },
+    {
+      items: [pvc],
+    },
+  ] = await Promise.all([
+    kube.get(resourceTypeOf(database.resource), namespace, name, signal),
+    kube.list(resourceTypes.pod, own),
+    kube.list(resourceTypes.claim, own),
+  ]);
+  const processes = digest(
+    pods.map((pod) => [
+      pod.metadata.uid,
+      statusOf(pod).containerStatuses?.map(({ containerID }) => containerID),
+    ]),
+  );
+  const [member] = pods;
+  const isReady = ['Available', 'SpecApplied'].every((type) => conditionOf(cluster, type)?.status === 'True');
+  const script = database.copying?.maskScript;
+  if (!member || !pvc || !script || !isReady || conditionOf(member, 'Ready')?.status !== 'True')
+    return { processes };
+  const { containers } = member['spec'] as { containers: { name: string }[] };
+  const scratch = {
+    pod: pick(
+      member['spec'],
+      'securityContext',
+      'imagePullSecrets',
+      'tolerations',
+      'nodeSelector',
+      'runtimeClassName',
+    ),
+    container: pick(
+      containers.find((each) => each.name === database.name),
+      'image',
+      'securityContext',
+    ),
+    volume: pick(pvc['spec'], 'storageClassName', 'resources'),
+    script,
+  };
+  return { processes, scratch };
+}
+
+async function find(
+  database: Engine,
+  spec: StagingSpec,
+  own: NonNullable<StagingFacts['resource']>,
+  context: ObserveContext,
+): Promise<Found> {
+  const { key, kube, signal } = context;
+  const { namespace, name } = key;
+  const type = resourceTypeOf(database.resource);
+  const lists = childTypes.map(async (each) => {
+    const { items } = await kube.list(each, { namespace, labels: labelsOf(key), signal });
+    return items
+      .filter((item) => controllerOf(item)?.uid === own.uid)
+      .map((item) => childOf(each.kind, item));
+  });
+  const [source, target, backup, ...children] = await Promise.all([
+    kube.get(type, namespace, spec.of.name, signal),
+    kube.get(type, namespace, name, signal),
+    lastBackupOf(spec.of, '9999-01-01T00:00:00Z', type, context),
+    ...lists,
+  ]);
+  const origin = parseOrigin(target?.metadata.annotations?.[originAnnotation]);
+  const isOurs = origin !== 'damaged' && isPublishing(origin?.restoreName, name);
+  const { run } = own.state;
+  return {
+    source: source ? (source['spec'] ?? {}) : null,
+    ...(backup !== undefined && { backup }),
+    target: !target ? 'absent' : isOurs ? 'ours' : 'foreign',
+    children: children.flat(),
+    // After the children: processes that are the same now were so while the backup ran.
+    ...(run && !run.ended
+      ? await observeScratch(database, namesOf(own, run).scratch, context)
+      : { processes: '' }),
+  };
+}
+
+export async function observeStaging(
+  databases: readonly Engine[],
+  context: ObserveContext,
+): Promise<StagingFacts> {
+  const { key, resource } = context;
+  const { namespace, name } = key;
+  const none = { namespace, resource: null, found: { ok: true, value: null } } as const;
+  if (!resource || resource.metadata.deletionTimestamp) return none;
+  const { uid = '', resourceVersion = '', generation = 0, annotations } = resource.metadata;
+  const state = readAs(stagingState, annotations?.[stateAnnotation] ?? '') ?? {};
+  const own = { name, uid, resourceVersion, generation, state };
+  const { data: spec } = stagingSpec.safeParse(resource['spec']);
+  const database = databases.find((each) => each.resource.kind === spec?.of.kind && each.copying?.maskScript);
+  return {
+    ...none,
+    resource: own,
+    ...(spec && database && { found: await answer(() => find(database, spec, own, context)) }),
+  };
+}
