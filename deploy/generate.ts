@@ -71,6 +71,8 @@ for (const resource of definitions) {
 /** kstatus takes a resource without a status for ready. */
 function withInitialStatus(crd: string): string {
   const indent = ' '.repeat(12);
+  // Some kinds always have one.
+  if (crd.includes(' observedGeneration: -1')) return crd;
   const initial = `{{- if .Values.crds.initialStatus }}\n${indent}  default: { observedGeneration: -1 }\n{{- end }}\n`;
   return crd.replace(`\n${indent}status:\n`, (line) => line + initial);
 }

@@ -2905,6 +2905,7 @@ spec:
                     reason: Pending
                     message: waiting for the cluster. If it is in another namespace, its spec.tenants must list this one
                     lastTransitionTime: 1970-01-01T00:00:00Z
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -13906,6 +13907,7 @@ spec:
                     reason: Pending
                     message: waiting for the cluster. If it is in another namespace, its spec.tenants must list this one
                     lastTransitionTime: 1970-01-01T00:00:00Z
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -14362,6 +14364,7 @@ spec:
                     reason: Pending
                     message: waiting for the cluster. If it is in another namespace, its spec.tenants must list this one
                     lastTransitionTime: 1970-01-01T00:00:00Z
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

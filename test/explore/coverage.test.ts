@@ -15,7 +15,7 @@ import { operations } from './operations/index.ts';
 
 const engines = engineNames.map(engineOf);
 const histories = await Promise.all(
-  Array.from({ length: 100 }, (_, seed) => drawHistory('postgres', seed, ['pod', 'nodes'])),
+  Array.from({ length: 400 }, (_, seed) => drawHistory('postgres', seed, ['pod', 'nodes'])),
 );
 const drawn = histories.flatMap(({ steps }) => steps);
 

@@ -6,6 +6,7 @@ import { anchorOf } from '../../deploy/docs/markdown.ts';
 import { engineOf, engines } from '../../libs/engines/index.ts';
 import { engineNames } from '../../libs/engines/names.ts';
 import { nameProblem } from '../../libs/members/names.ts';
+import { definitionsOf } from '../../libs/reconciler/definitions.ts';
 import { allLifecycles } from '../e2e/lifecycles/all.ts';
 import { columns, withRow } from '../e2e/lifecycles/readme-table.ts';
 import { helm, objectsIn, render, workloadsOf } from '../support/chart.ts';
@@ -64,15 +65,15 @@ describe('documentation', () => {
       .filter(isResource)
       .filter(({ apiVersion }) => !['v1', 'apps/v1'].includes(apiVersion));
     for (const { apiVersion, kind, metadata, spec = {} } of resources) {
-      const engine = engines.find(
-        ({ resource }) => resource.kind === kind && apiVersion.startsWith(`${resource.group}/`),
+      const definition = definitionsOf(engines).find(
+        (each) => each.kind === kind && apiVersion.startsWith(`${each.group}/`),
       );
-      assert.ok(engine, `${kind} is no kind of an engine`);
-      const { group, version } = engine.resource;
+      assert.ok(definition, `${kind} is no kind of an engine`);
+      const { group, version } = definition;
       assert.equal(apiVersion, `${group}/${version}`);
       assert.equal(nameProblem(metadata.name), undefined);
       // The schema drops unknown fields.
-      assert.partialDeepStrictEqual(engine.resource.spec.parse(spec), spec, JSON.stringify(spec));
+      assert.partialDeepStrictEqual(definition.spec.parse(spec), spec, JSON.stringify(spec));
     }
   });
 

@@ -84,7 +84,7 @@ const status = z
       .optional()
       .describe("A User's connection Secret, as the Service Binding Specification expects it."),
   })
-  .default({ conditions: [unanswered] });
+  .default({ conditions: [unanswered], observedGeneration: -1 });
 
 const column = (name: string, jsonPath: string, description: string) =>
   ({ name, type: 'string', jsonPath, description }) as const;

@@ -1,10 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { isDeepStrictEqual } from 'node:util';
 import { engines } from '../../../libs/engines/index.ts';
-import { allSimulated, simulated } from '../../../libs/engines/testing/simulated.ts';
+import { reconciled } from '../../../libs/engines/testing/reconciled.ts';
+import { allSimulated, type Simulated, simulated } from '../../../libs/engines/testing/simulated.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { createMemoryKube } from '../../../libs/kube/memory-kube.ts';
 import { resourceTypes } from '../../../libs/kube/object.ts';
+import { typeOf } from '../../../libs/members/tenants/resources.ts';
+import type { TenantKind } from '../../../libs/members/tenants/spec.ts';
 import { blockedStateOf } from '../../../libs/reconciler/blocked-status.ts';
 import type { Engine } from '../../../libs/reconciler/contract.ts';
 import { runReconcile } from '../../../libs/reconciler/reconcile.ts';
@@ -41,6 +45,7 @@ const requests: Record<string, object> = {
   'Restore.quorate.io': { from: { kind: 'Postgres', location: 'a', to }, cluster: { name: 'db', spec: {} } },
   'Preset.quorate.io': { kind: 'Postgres', values: { members: 1 } },
   'Upgrade.quorate.io': { kind: 'Postgres', to: '17.12' },
+  'StagingCopy.quorate.io': { of: { kind: 'Postgres', name: 'db' }, mask: 'TRUNCATE a', schedule: '@daily' },
   'EtcdBackup.etcd.database.coreos.com': {
     etcdEndpoints: ['http://db:2379'],
     storageType: 'S3',
@@ -71,7 +76,42 @@ async function standOf(real: Engine) {
   return { engine: real, kube, now: () => 0 };
 }
 
-for (const definition of readDefinitions())
+/** The kinds that their cluster reconciles. */
+const related: Record<string, [Simulated, spec: object]> = {
+  User: ['postgres', { grants: [{ database: 'app', access: 'read' }], rotation: '1' }],
+  Database: ['mysql', { owner: 'root', deletionPolicy: 'Delete' }],
+  Topic: ['kafka', { partitions: 2, config: { 'retention.ms': 1 } }],
+};
+
+for (const definition of readDefinitions()) {
+  const [name, own] = related[definition.kind] ?? [];
+  if (!name) continue;
+  test(`${definition.kind}: ${numbers.length} bad or odd specs leave their cluster Ready, seed ${seed}`, async () => {
+    const cluster = await reconciled(name);
+    const { kube } = cluster.node;
+    const type = typeOf(definition.kind as TenantKind);
+    const valid = { cluster: { kind: cluster.engine.resource.kind, name: 'example' }, ...own };
+    for (const given of numbers.map(caseMaker(definition, valid, seed))) {
+      const metadata = { namespace: 'default', name: `case-${given.number}`, generation: 1 };
+      const resource = { apiVersion: 'quorate.io/v1alpha1', kind: type.kind, metadata, spec: valid };
+      const edits = given.edits.filter(({ path }) => path[0] === 'spec' && path.length > 1);
+      const { spec } = JSON.parse(write(edits.reduce(edited, resource)));
+      const put = kube.put(type, { ...resource, spec });
+      await cluster.rest();
+      const again = describeCase(given);
+      assert.deepEqual(
+        cluster.decisions.splice(0).flatMap(({ error }) => error ?? []),
+        [],
+        again,
+      );
+      assert.match(cluster.condition('Ready'), /^True/, again);
+      if (isDeepStrictEqual(spec.cluster, valid.cluster)) assert.ok(kube.kept(type)[0]?.['status'], again);
+      kube.remove(type, put);
+    }
+  });
+}
+
+for (const definition of readDefinitions().filter(({ kind }) => !(kind in related)))
   test(`${definition.kind}.${definition.group}: ${numbers.length} bad or odd specs, seed ${seed}`, async () => {
     const real = engines.find(({ resource }) => resource.plural === definition.plural) ?? assert.fail();
     const { engine, kube, now } = await standOf(real);

@@ -84,9 +84,6 @@ spec:
                 - cluster
                 - owner
             status:
-{{- if .Values.crds.initialStatus }}
-              default: { observedGeneration: -1 }
-{{- end }}
               default:
                 conditions:
                   - type: Ready
@@ -94,6 +91,7 @@ spec:
                     reason: Pending
                     message: waiting for the cluster. If it is in another namespace, its spec.tenants must list this one
                     lastTransitionTime: 1970-01-01T00:00:00Z
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

@@ -165,9 +165,6 @@ spec:
               required:
                 - cluster
             status:
-{{- if .Values.crds.initialStatus }}
-              default: { observedGeneration: -1 }
-{{- end }}
               default:
                 conditions:
                   - type: Ready
@@ -175,6 +172,7 @@ spec:
                     reason: Pending
                     message: waiting for the cluster. If it is in another namespace, its spec.tenants must list this one
                     lastTransitionTime: 1970-01-01T00:00:00Z
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
