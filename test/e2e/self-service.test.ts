@@ -12,7 +12,7 @@ const { stage } = seen;
 const [mine, other] = [await teamOf(stage, 'my'), await teamOf(stage, 'other')];
 const chosen = process.env['LIFE']?.split(',');
 
-describe('Users and Databases', { concurrency: 2 }, () => {
+describe('Users and Databases', { concurrency: 2, timeout: 3_600_000 }, () => {
   for (const [name, subject] of Object.entries(subjects)) {
     const { lifecycle, spec, members, owner, wrongPassword, denied } = subject;
     if (chosen && !chosen.includes(lifecycle.engine)) continue;

@@ -57,7 +57,7 @@ const subjects = {
   },
 };
 
-describe('a staging copy', { concurrency: 2 }, () => {
+describe('a staging copy', { concurrency: 2, timeout: 3_600_000 }, () => {
   for (const [name, { lifecycle, setUp, table, pause, emailAsNumber, everything, run }] of Object.entries(
     subjects,
   )) {

@@ -59,7 +59,7 @@ async function clientOf(team: Team, user: string) {
   };
 }
 
-describe('teams', { concurrency: 2 }, () => {
+describe('teams', { concurrency: 2, timeout: 3_600_000 }, () => {
   test("each gets a database, and cannot read or claim another's", async (t) => {
     const cluster = watchedCluster(seen, 'pg', postgresLifecycle);
     t.after(cluster.remove);
