@@ -122,10 +122,10 @@ export function rightsTemplates(engines: readonly Engine[]): string {
         verbs: ['delete'],
         why: 'To delete expired Backups and finished drills.',
       },
-      ...rulesFor(related, ['list']),
+      ...rulesFor(related, ['get', 'list']),
       ...rulesFor(
         related.filter(({ kind }) => kind !== 'User'),
-        ['get', 'patch'],
+        ['patch'],
         '',
         'For deletionPolicy: Delete.',
       ),

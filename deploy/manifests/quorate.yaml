@@ -15734,11 +15734,11 @@ rules:
     verbs: [delete]
   - apiGroups: [quorate.io]
     resources: [users, databases, topics]
-    verbs: [list]
+    verbs: [get, list]
   # For deletionPolicy: Delete.
   - apiGroups: [quorate.io]
     resources: [databases, topics]
-    verbs: [get, patch]
+    verbs: [patch]
   # The reconcile of their cluster writes it.
   - apiGroups: [quorate.io]
     resources: [users/status, databases/status, topics/status]

@@ -252,6 +252,20 @@ test("a change that the database refuses is reported on the resource, and holds 
   assert.partialDeepStrictEqual(database.ready(), { reason: 'ChangeFailed', message: 'no such luck' });
 });
 
+test("a quota in a team's namespace blocks its User, and not the cluster", async () => {
+  const { cluster, kube, put } = await shared('postgres');
+  const { create } = kube;
+  kube.create = () => Promise.reject(new QuorateError('KUBE_QUOTA_EXCEEDED', 'secrets'));
+  const user = put('User', 'shop/shop-api');
+  await cluster.rest();
+  assert.deepEqual(
+    [user.ready().reason, cluster.decisions.filter(({ error }) => error)],
+    ['ChangeFailed', []],
+  );
+  kube.create = create;
+  await cluster.until(() => user.ready().status === 'True');
+});
+
 test('more Users than a reconcile reads become ready, also through a failover', async () => {
   const { cluster, put } = await shared('postgres');
   const users = Array.from({ length: 60 }, (_, index) =>

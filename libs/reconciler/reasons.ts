@@ -258,7 +258,7 @@ export const sharedReasons = {
     UnknownKind: '`spec.cluster.kind` is not a kind that can be backed up.',
   },
   'Users, Databases and Topics': {
-    ChangeFailed: 'The database has refused the change. It is tried again after 30 s.',
+    ChangeFailed: 'The database or Kubernetes has refused the change. It is tried again after 30 s.',
     DatabaseMissing: 'A grant names a database that does not exist. The other rights apply.',
     NameConflict: "The name belongs to another resource or namespace, or is in the cluster's spec.",
     NotAllowed: "The cluster's `spec.tenants` does not allow the resource, or one of its rights.",

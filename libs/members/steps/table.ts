@@ -3,7 +3,7 @@ import { backupType } from '../backup/backup-resource.ts';
 import { restoreType } from '../backup/restore-resource.ts';
 import type { Rules } from '../rules.ts';
 import { bindUser, expireUserPassword, generateUserPassword } from '../tenants/secrets.ts';
-import { recordTenants, reportTenants } from '../tenants/status.ts';
+import { forResource, recordTenants, reportTenants } from '../tenants/status.ts';
 import { applyBinding } from './binding.ts';
 import { changeIssuer, copyCertificate, issueCertificate } from './certificate.ts';
 import { recordDisks } from './disks.ts';
@@ -43,9 +43,9 @@ export const sharedSteps = (rules: Rules) =>
     inheritMetadata: inheritMetadata(rules),
     createRequest: createRequest([backupType, restoreType]),
     applyBinding: applyBinding(rules),
-    bindUser: bindUser(rules),
-    generateUserPassword,
-    expireUserPassword,
+    bindUser: forResource(bindUser(rules)),
+    generateUserPassword: forResource(generateUserPassword),
+    expireUserPassword: forResource(expireUserPassword),
     recordTenants: recordTenants(rules),
     reportTenants,
     createPod: createPod(rules),

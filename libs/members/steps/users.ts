@@ -6,7 +6,7 @@ import { entriesOf } from '../auth/password.ts';
 import { userBindingName } from '../auth/user-bindings.ts';
 import { type AccessChange, type Grant, passwordVersion, type User } from '../auth/users.ts';
 import { type Login, readLogin, textOf } from '../tenants/secrets.ts';
-import { deleteData, onBehalfOf } from '../tenants/status.ts';
+import { deleteData, onBehalfOf, unlessReported } from '../tenants/status.ts';
 
 /** Manages a database's users. Every method must be idempotent. */
 export interface UserAdmin {
@@ -45,7 +45,9 @@ async function loginOf({ origin, secret }: User, context: ActContext): Promise<L
 }
 
 /** Applies changed users and databases. `secret` keys the password versions. */
-export async function changeAccess(
+export const changeAccess: typeof applyAccess = (...given) => unlessReported(applyAccess(...given));
+
+async function applyAccess(
   keeper: UserAdmin,
   { users, databases, ended, dropped = [], nowMs }: AccessChange,
   secret: string,

@@ -43,7 +43,8 @@ function progressOf(
   const { origin } = claim;
   const subject = `${origin.namespace}/${origin.name}`;
   const common = { subject, independent: true } as const;
-  if (!secrets) return { verdict: claim.shown ?? pending('waiting for its turn') };
+  const target = { origin, name: user.name, nowMs };
+  if (!secrets || isResting(claim, nowMs)) return { verdict: claim.shown ?? pending('waiting for its turn') };
   const taken =
     secrets.password === 'foreign' ? passwordSecretOf : secrets.binding === 'foreign' && bindingSecretOf;
   if (taken) {
@@ -56,7 +57,7 @@ function progressOf(
     const why = `User ${subject}: generating a password`;
     return {
       verdict: applying,
-      steps: [sharedStep('generateUserPassword', { ...common, why, args: { origin, rotation } })],
+      steps: [sharedStep('generateUserPassword', { ...common, why, args: { ...target, rotation } })],
     };
   }
   if (!database) return { verdict: unknown(claim) };
@@ -69,8 +70,8 @@ function progressOf(
     const why = `User ${subject}: writing Secret ${bindingSecretOf(origin.name)}`;
     const address = addressOfUser(rules, cluster, template, user);
     const authority = publishedFiles(pods, template.tls?.clients?.own, template) ?? null;
-    const step = sharedStep('bindUser', { ...common, why, args: { origin, address, authority, nowMs } });
-    return { verdict: pending('applying it to the database'), steps: [step] };
+    const step = sharedStep('bindUser', { ...common, why, args: { ...target, address, authority } });
+    return { verdict: applying, steps: [step] };
   }
   const missing = user.grants?.find((grant) => !database.has(grant.database))?.database;
   const verdict: Verdict = denied
@@ -85,7 +86,7 @@ function progressOf(
   const dueAtMs = secrets.rotatedAtMs + keepPreviousMs;
   if (nowMs < dueAtMs) return { verdict, dueAtMs };
   const why = `User ${subject}: the previous password has expired`;
-  return { verdict, steps: [sharedStep('expireUserPassword', { ...common, why, args: { origin } })] };
+  return { verdict, steps: [sharedStep('expireUserPassword', { ...common, why, args: target })] };
 }
 
 const reportSteps = (reports: Report[], nowMs: number): Step[] =>

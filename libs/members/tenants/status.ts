@@ -73,26 +73,43 @@ export const recordTenants =
     return { outcome: 'done' };
   };
 
-/** Runs a change for a resource, and reports its failure there too. Without `origin`, the change is for the cluster's own spec. */
-export async function onBehalfOf(
+class ReportedFailure extends Error {}
+
+/** Runs a change for a resource, and reports its failure there. Without `origin`, the change is for the cluster's own spec. */
+export async function onBehalfOf<Result>(
   { origin, name }: { origin?: Origin; name: string },
   {
     context,
     nowMs = 0,
     secrets = [],
   }: { context: ActContext; nowMs?: number | undefined; secrets?: string[] },
-  change: () => Promise<unknown> | undefined,
-): Promise<void> {
+  change: () => Promise<Result> | Result,
+): Promise<Result> {
   try {
-    await change();
+    return await change();
   } catch (error) {
     if (!origin || context.signal.aborted) throw error;
     const text = secrets.reduce((rest, secret) => rest.replaceAll(secret, '(secret)'), messageOf(error));
     const verdict = { reason: 'ChangeFailed', message: text.slice(0, 500) } as const;
-    await write({ origin, name, verdict }, nowMs, context).catch(() => undefined);
-    throw error;
+    await write({ origin, name, verdict }, nowMs, context).catch(() => Promise.reject(error));
+    throw new ReportedFailure(`${origin.kind} ${origin.namespace}/${origin.name}: ${verdict.message}`);
   }
 }
+
+/** Ends a step at a resource's failure. The cluster is not Blocked by it, and the next reconcile leaves that resource out. */
+export const unlessReported = (outcome: Promise<StepOutcome>): Promise<StepOutcome> =>
+  outcome.catch((error: unknown) => {
+    if (error instanceof ReportedFailure) return { outcome: 'nothing', detail: error.message };
+    throw error;
+  });
+
+/** For a step in a team's namespace, where a quota or an immutable Secret can refuse it. */
+export const forResource =
+  <Args extends { origin: Origin }>(
+    action: StepAction<Args>,
+  ): StepAction<Args & { name: string; nowMs: number }> =>
+  (args, context) =>
+    unlessReported(onBehalfOf(args, { context, nowMs: args.nowMs }, () => action(args, context)));
 
 /** Deletes the data if the very resource still asks for that, and then lets the resource go. */
 export async function deleteData(

@@ -22,4 +22,4 @@ export { sourceTls } from '../../members/source/tls.ts';
 export { sharedSteps } from '../../members/steps/table.ts';
 export { coarse, ofFiles } from '../../members/storage/measure.ts';
 export { asFact, batchSize, hostOf, listResources, withMore } from '../../members/tenants/observe.ts';
-export { deleteData } from '../../members/tenants/status.ts';
+export { deleteData, unlessReported } from '../../members/tenants/status.ts';

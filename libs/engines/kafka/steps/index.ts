@@ -5,7 +5,7 @@ import { sharedSteps } from '../../../members/steps/table.ts';
 import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
 import type { ActionTable } from '../../../reconciler/step.ts';
-import { deleteData } from '../../../sdk/engine.ts';
+import { deleteData, unlessReported } from '../../../sdk/engine.ts';
 import type { Deletion } from '../../../sdk/plan.ts';
 import type { Connect, KafkaMember, Voter } from '../client/client.ts';
 import { isCurrent, type OverviewFact, whyNeeded } from '../facts.ts';
@@ -146,10 +146,12 @@ export function kafkaSteps(connect: Connect, passwordsOf: (ip: string) => Passwo
       }),
 
     deleteTopics: ({ deletions, nowMs, ...place }: DeleteTopics, context) =>
-      asLeader(place, context, async ({ broker }) => {
-        for (const each of deletions) await deleteData(each, { context, nowMs }, broker.deleteTopic);
-        return done;
-      }),
+      unlessReported(
+        asLeader(place, context, async ({ broker }) => {
+          for (const each of deletions) await deleteData(each, { context, nowMs }, broker.deleteTopic);
+          return done;
+        }),
+      ),
 
     cancelMoves: (place: AdminEndpoints, context) =>
       asLeader(place, context, async ({ broker }, { partitions }) => {
