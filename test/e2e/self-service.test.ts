@@ -12,11 +12,11 @@ const { stage } = seen;
 const [mine, other] = [await teamOf(stage, 'my'), await teamOf(stage, 'other')];
 const chosen = process.env['LIFE']?.split(',');
 
-describe('Users and Databases', { concurrency: 2, timeout: 3_600_000 }, () => {
+describe('Users and Databases', { concurrency: 2 }, () => {
   for (const [name, subject] of Object.entries(subjects)) {
     const { lifecycle, spec, members, owner, wrongPassword, denied } = subject;
     if (chosen && !chosen.includes(lifecycle.engine)) continue;
-    test(name, async (t) => {
+    test(name, { timeout: 1_800_000 }, async (t) => {
       const cluster = watchedCluster(seen, name, lifecycle);
       t.after(cluster.remove);
       const isRedis = lifecycle.engine === 'redis';

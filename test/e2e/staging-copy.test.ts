@@ -57,12 +57,12 @@ const subjects = {
   },
 };
 
-describe('a staging copy', { concurrency: 2, timeout: 3_600_000 }, () => {
+describe('a staging copy', { concurrency: 2 }, () => {
   for (const [name, { lifecycle, setUp, table, pause, emailAsNumber, everything, run }] of Object.entries(
     subjects,
   )) {
     if (process.env['LIFE']?.split(',').includes(name) === false) continue;
-    test(name, async (t) => {
+    test(name, { timeout: 1_800_000 }, async (t) => {
       const [production, copy] = [watchedCluster(seen, name, lifecycle), `${name}-stage`];
       t.after(production.remove);
       t.after(() => stage.kubectl('delete', production.kind, copy, '--ignore-not-found', '--wait=false'));

@@ -1,4 +1,3 @@
-import { after } from 'node:test';
 import type { KubeObject } from '../../libs/kube/object.ts';
 import { entriesOf } from '../../libs/members/auth/password.ts';
 import { testNamespaceLabels } from './bench/bench.ts';
@@ -12,7 +11,6 @@ export async function teamOf(stage: Stage, prefix: string) {
   const namespace = `${stage.namespace}-${prefix}`;
   const labels = { ...testNamespaceLabels(), 'pod-security.kubernetes.io/enforce': 'restricted' };
   await stage.apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace, labels } });
-  after(() => stage.kubectl('delete', 'namespace', namespace, '--wait=false'));
   const isReal = stage.bench.kubernetes === 'real';
   if (isReal)
     await stage.kubectl(

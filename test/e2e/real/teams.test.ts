@@ -59,8 +59,8 @@ async function clientOf(team: Team, user: string) {
   };
 }
 
-describe('teams', { concurrency: 2, timeout: 3_600_000 }, () => {
-  test("each gets a database, and cannot read or claim another's", async (t) => {
+describe('teams', { concurrency: 2 }, () => {
+  test("each gets a database, and cannot read or claim another's", { timeout: 1_800_000 }, async (t) => {
     const cluster = watchedCluster(seen, 'pg', postgresLifecycle);
     t.after(cluster.remove);
     for (const needed of postgresLifecycle.needs ?? []) await stage.apply(needed);
@@ -117,7 +117,9 @@ describe('teams', { concurrency: 2, timeout: 3_600_000 }, () => {
     assert.equal(await stranger.kubectl('get', 'secrets', '-o', 'name'), '');
   });
 
-  test("each gets topics and a quota, and cannot read or claim another's", async (t) => {
+  test("each gets topics and a quota, and cannot read or claim another's", {
+    timeout: 1_800_000,
+  }, async (t) => {
     const cluster = watchedCluster(seen, 'kafka', kafkaLifecycle);
     t.after(cluster.remove);
     const heap = { name: 'JAVA_TOOL_OPTIONS', value: '-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1' };
