@@ -67,6 +67,14 @@ export const values = z.strictObject({
       .default([])
       .describe('Image pull Secrets, as `[{name: …}]`. They also apply to the bundled NATS and Redis.'),
   }),
+  imageMirror: z
+    .string()
+    .regex(/^([a-z0-9][a-z0-9.-]*(:[0-9]+)?(\/[a-z0-9][a-z0-9._-]*)*)?$/)
+    .default('')
+    .describe(
+      'Registry and path from which all images are pulled, e.g. `registry.example/mirror`. It is put before the full ' +
+        'name of each image (docs/operations/images.md). A change restarts no member.',
+    ),
   kubeId: z
     .string()
     .regex(/^[a-z0-9][a-z0-9-]*$/)

@@ -40,12 +40,13 @@ spec:
               properties:
                 version:
                   default: 5.0.9
-                  description: Cassandra version, used as the image tag, e.g. "5.0.9".
+                  description: Cassandra version, e.g. "5.0.9".
                   type: string
                   pattern: ^(4\.1|([5-9]|[1-9][0-9]+)\.[0-9]+)\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
                   default: docker.io/library/cassandra
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 members:
                   default: 3

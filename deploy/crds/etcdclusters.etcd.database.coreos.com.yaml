@@ -48,7 +48,8 @@ spec:
                   format: int32
                 repository:
                   default: quay.io/coreos/etcd
-                  description: Container image, without the tag. The tag is v<version>.
+                  description: Container image. Without a tag or digest, its tag is v<version>. With one, it must hold the
+                    version in spec.version.
                   type: string
                 version:
                   default: 3.6.14

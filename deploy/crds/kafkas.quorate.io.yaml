@@ -40,7 +40,7 @@ spec:
               properties:
                 version:
                   default: 4.4.0
-                  description: Kafka version, used as the image tag, e.g. "4.4.0".
+                  description: Kafka version, e.g. "4.4.0".
                   type: string
                   pattern: ^(3\.9|([4-9]|[1-9][0-9]+)\.[0-9]+)\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 featuresAfter:
@@ -50,7 +50,8 @@ spec:
                   x-kubernetes-int-or-string: true
                 image:
                   default: docker.io/apache/kafka
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 members:
                   default: 3

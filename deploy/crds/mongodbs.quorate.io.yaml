@@ -40,7 +40,7 @@ spec:
               properties:
                 version:
                   default: 8.0.23
-                  description: MongoDB version, used as the image tag, e.g. "8.0.23". The minimum is 4.4.2.
+                  description: MongoDB version, e.g. "8.0.23". The minimum is 4.4.2.
                   type: string
                   pattern: ^(4\.4\.([2-9]|[1-9][0-9]+)|([5-9]|[1-9][0-9]+)\.[0-9]+\.[0-9]+)([-+.][0-9A-Za-z.+-]+)?$
                 featureCompatibilityVersion:
@@ -50,7 +50,8 @@ spec:
                   pattern: ^[0-9]+\.[0-9]+$
                 image:
                   default: docker.io/library/mongo
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 members:
                   default: 3

@@ -48,12 +48,13 @@ spec:
                   format: int32
                 version:
                   default: 8.4.2
-                  description: MySQL version, used as the image tag, e.g. "8.4.2".
+                  description: MySQL version, e.g. "8.4.2".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 repository:
                   default: docker.io/library/mysql
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 imagePullSecret:
                   description: Image pull Secrets.

@@ -45,8 +45,8 @@ spec:
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+$
                 image:
                   default: docker.io/library/nats
-                  description: Container image, without the tag. The tag is <version>-alpine, because the start script needs a
-                    shell.
+                  description: Container image. Without a tag or digest, its tag is <version>-alpine. With one, it must hold the
+                    version in spec.version.
                   type: string
                 members:
                   default: 3

@@ -40,12 +40,13 @@ spec:
               properties:
                 version:
                   default: 8.2.9
-                  description: Redis version, used as the image tag, e.g. "8.2.9".
+                  description: Redis version, e.g. "8.2.9".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
                   default: docker.io/library/redis
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 shards:
                   default: 3

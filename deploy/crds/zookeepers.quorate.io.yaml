@@ -40,12 +40,13 @@ spec:
               properties:
                 version:
                   default: 3.9.6
-                  description: ZooKeeper version, used as the image tag, e.g. "3.9.6".
+                  description: ZooKeeper version, e.g. "3.9.6".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
                   default: docker.io/library/zookeeper
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 members:
                   default: 3

@@ -1676,12 +1676,13 @@ spec:
               properties:
                 version:
                   default: 5.0.9
-                  description: Cassandra version, used as the image tag, e.g. "5.0.9".
+                  description: Cassandra version, e.g. "5.0.9".
                   type: string
                   pattern: ^(4\.1|([5-9]|[1-9][0-9]+)\.[0-9]+)\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
                   default: docker.io/library/cassandra
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 members:
                   default: 3
@@ -3104,7 +3105,8 @@ spec:
                   format: int32
                 repository:
                   default: quay.io/coreos/etcd
-                  description: Container image, without the tag. The tag is v<version>.
+                  description: Container image. Without a tag or digest, its tag is v<version>. With one, it must hold the
+                    version in spec.version.
                   type: string
                 version:
                   default: 3.6.14
@@ -4475,7 +4477,7 @@ spec:
               properties:
                 version:
                   default: 4.4.0
-                  description: Kafka version, used as the image tag, e.g. "4.4.0".
+                  description: Kafka version, e.g. "4.4.0".
                   type: string
                   pattern: ^(3\.9|([4-9]|[1-9][0-9]+)\.[0-9]+)\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 featuresAfter:
@@ -4485,7 +4487,8 @@ spec:
                   x-kubernetes-int-or-string: true
                 image:
                   default: docker.io/apache/kafka
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 members:
                   default: 3
@@ -5895,7 +5898,7 @@ spec:
               properties:
                 version:
                   default: 8.0.23
-                  description: MongoDB version, used as the image tag, e.g. "8.0.23". The minimum is 4.4.2.
+                  description: MongoDB version, e.g. "8.0.23". The minimum is 4.4.2.
                   type: string
                   pattern: ^(4\.4\.([2-9]|[1-9][0-9]+)|([5-9]|[1-9][0-9]+)\.[0-9]+\.[0-9]+)([-+.][0-9A-Za-z.+-]+)?$
                 featureCompatibilityVersion:
@@ -5905,7 +5908,8 @@ spec:
                   pattern: ^[0-9]+\.[0-9]+$
                 image:
                   default: docker.io/library/mongo
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 members:
                   default: 3
@@ -7555,12 +7559,13 @@ spec:
                   format: int32
                 version:
                   default: 8.4.2
-                  description: MySQL version, used as the image tag, e.g. "8.4.2".
+                  description: MySQL version, e.g. "8.4.2".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 repository:
                   default: docker.io/library/mysql
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 imagePullSecret:
                   description: Image pull Secrets.
@@ -9125,8 +9130,8 @@ spec:
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+$
                 image:
                   default: docker.io/library/nats
-                  description: Container image, without the tag. The tag is <version>-alpine, because the start script needs a
-                    shell.
+                  description: Container image. Without a tag or digest, its tag is <version>-alpine. With one, it must hold the
+                    version in spec.version.
                   type: string
                 members:
                   default: 3
@@ -10232,12 +10237,13 @@ spec:
               properties:
                 version:
                   default: "17.12"
-                  description: PostgreSQL version, used as the image tag, e.g. "17.12".
+                  description: PostgreSQL version, e.g. "17.12".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
                   default: docker.io/library/postgres
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 members:
                   default: 3
@@ -11810,12 +11816,13 @@ spec:
               properties:
                 version:
                   default: 8.2.9
-                  description: Redis version, used as the image tag, e.g. "8.2.9".
+                  description: Redis version, e.g. "8.2.9".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
                   default: docker.io/library/redis
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 shards:
                   default: 3
@@ -13506,12 +13513,13 @@ spec:
               properties:
                 version:
                   default: 3.9.6
-                  description: ZooKeeper version, used as the image tag, e.g. "3.9.6".
+                  description: ZooKeeper version, e.g. "3.9.6".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
                   default: docker.io/library/zookeeper
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 members:
                   default: 3

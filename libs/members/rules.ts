@@ -7,6 +7,7 @@ import type { MetricsSource } from './monitoring/source.ts';
 import type { Monitoring } from './monitoring/spec.ts';
 import type { Cluster, ClusterName } from './names.ts';
 import type { PvcSpec } from './objects/made-with.ts';
+import type { VersionCheck } from './objects/version-check.ts';
 import type { SourceTask } from './source/pod.ts';
 import type { Durability } from './spec/durability.ts';
 import type { ExternalAccess, ServiceAccess } from './spec/external-access.ts';
@@ -36,6 +37,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   membersInState?(notes: StoredState): string[];
   /** The database releases that this spec runs, for the condition `VersionSupported`. */
   versions?(spec: Spec): Versions;
+  /** How a member with a full image reference finds the version of its server. Its command must be `sh -c` or `bash -c`. */
+  versionCheck?: VersionCheck;
   /**
    * The uid of the database's user in its image. Members then run as that user and meet Pod Security `restricted`.
    * Without it they run as the image says, unless the namespace refuses that.
@@ -128,6 +131,8 @@ export interface Template {
   /** A bare version number, e.g. "3.4.23". */
   version: string;
   imageOf(version: string): string;
+  /** The spec's image, if it has a tag or digest of its own. The shared part then completes `imageOf`. See `imageFor`. */
+  fullImage?: string;
   /** Reconciliation is paused. */
   paused: boolean;
   /** Listening ports by name. Clients connect to `client`. */

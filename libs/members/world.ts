@@ -15,6 +15,7 @@ import {
 } from './facts/facts.ts';
 import { withMonitoring } from './monitoring/source.ts';
 import { type Cluster, memberName, memberNumber } from './names.ts';
+import { withImages } from './rollout/images.ts';
 import type { Rollout } from './rollout/target.ts';
 import type { Rules, Template } from './rules.ts';
 import { type SharedSpec, sharedOf } from './spec/cluster-fields.ts';
@@ -165,7 +166,7 @@ export function worldOf<Spec, MemberStatus>(
     ...(deletionProtection && { keepAfterDelete: '3650d' }),
   };
   const { uid } = resource;
-  return {
+  return withImages({
     rules,
     spec,
     shared,
@@ -181,7 +182,7 @@ export function worldOf<Spec, MemberStatus>(
     services: owned(facts.services, uid),
     budgets: owned(facts.budgets, uid),
     listed: Object.values(facts.members).flatMap((report) => rules.listed?.(report) ?? []),
-  };
+  });
 }
 
 /** A password change rolls out like a settings change, so its version is part of the settings. */

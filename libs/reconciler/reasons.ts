@@ -88,6 +88,7 @@ export const sharedReasons = {
     DiskGone: 'An unscheduled pod has lost its PVC. The pod is deleted, and a new member replaces it.',
     ImageCorrected: 'The image could not be pulled and the spec now names another. The pod is updated.',
     ImagePull: 'The image cannot be pulled.',
+    WrongVersion: 'The server in the image is not of the series of `spec.version`, so it is not started.',
     LoginRefused: "A member rejects Quorate's credentials. There is no failover.",
     MemberBusy: 'A member runs a long script or has no free connection. There is no failover.',
     MemberNotReady:

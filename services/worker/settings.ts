@@ -47,6 +47,12 @@ export const workerSettings = settings.extend({
       "Quorate's own image, used for backup pods. Defaults to `quorate` at this version. The Helm chart sets it " +
         "to the worker's image.",
     ),
+  QUORATE_IMAGE_MIRROR: z
+    .string()
+    .optional()
+    .describe(
+      'Registry and path that is put before the image of every new pod. The Helm chart sets it from `imageMirror`.',
+    ),
   QUORATE_LEASE: z
     .string()
     .regex(/^[a-z0-9-]+\/[a-z0-9.-]+$/, 'use <namespace>/<name>')

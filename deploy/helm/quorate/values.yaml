@@ -16,6 +16,10 @@ image:
   # Image pull Secrets, as `[{name: …}]`. They also apply to the bundled NATS and Redis.
   pullSecrets: []
 
+# Registry and path from which all images are pulled, e.g. `registry.example/mirror`. It is put before
+# the full name of each image (docs/operations/images.md). A change restarts no member.
+imageMirror: ""
+
 # ID of this Kubernetes cluster in events and records. It must be unique among those that share NATS
 # or Redis.
 kubeId: local

@@ -1,5 +1,6 @@
 import type { KubeCondition, KubeObject } from '../../kube/object.ts';
 import { timeOf } from '../../members/facts/objects.ts';
+import { isFullReference } from '../../members/spec/image.ts';
 import { compareVersions } from '../../members/spec/versions.ts';
 import type { Blocked } from '../../reconciler/contract.ts';
 
@@ -35,6 +36,7 @@ export interface Health {
 interface Versioned {
   version?: string;
   image?: string;
+  repository?: string;
   paused?: boolean;
 }
 
@@ -57,8 +59,13 @@ export function versionOf(cluster: KubeObject): string {
   return version ?? partsOf(image).tag;
 }
 
-/** An image pinned by digest must not be changed by tag. */
-export const isPinned = (cluster: KubeObject): boolean => versionOf(cluster).includes('@');
+/** An image pinned by digest must not be changed by tag. A full reference beside a version would not follow that version. */
+export function isPinned(cluster: KubeObject): boolean {
+  const { version, image, repository } = specOf(cluster);
+  return version === undefined
+    ? versionOf(cluster).includes('@')
+    : isFullReference(image ?? repository ?? '');
+}
 
 /**
  * Splits `17.12-alpine` into `17.12` and the build `-alpine`, which an upgrade to a bare version preserves. A

@@ -2,11 +2,12 @@ import { z } from 'zod';
 import { checkAccess, checkGrants, usersWithGrants } from '../../members/auth/users.ts';
 import { clusterBackup } from '../../members/backup/spec.ts';
 import { duration } from '../../members/spec/duration.ts';
-import { password, paused, preset, replaceAfter, repository, storage } from '../../members/spec/fields.ts';
+import { password, paused, preset, replaceAfter, storage } from '../../members/spec/fields.ts';
 import { podSpec } from '../../members/spec/pod.ts';
 import { ownKind } from '../../members/spec/resource.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
+import { imageField } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
 
@@ -50,8 +51,8 @@ const fields = z.object({
       `${wholeVersion(versions.cassandra)}, from 4.1.0 on`,
     )
     .default(versions.cassandra.default)
-    .describe('Cassandra version, used as the image tag, e.g. "5.0.9".'),
-  image: repository.default('docker.io/library/cassandra').describe('Container image, without the tag.'),
+    .describe('Cassandra version, e.g. "5.0.9".'),
+  image: imageField('docker.io/library/cassandra'),
   members: z
     .number()
     .int()

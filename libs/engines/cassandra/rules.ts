@@ -1,7 +1,7 @@
 import { passwordSecretName, withoutPassword } from '../../members/auth/password.ts';
 import { memberHost, ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
 import type { Groups, MemberProcess, NewMember } from '../../members/rules.ts';
-import { isStrict } from '../../sdk/plan.ts';
+import { imageFor, isStrict } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { agent } from './backup/agent.ts';
 import { binding } from './binding.ts';
@@ -25,6 +25,10 @@ export const cassandraRules: Rules<CassandraSpec, CassandraMemberStatus, Start> 
   state: cassandraState,
   membersInState: ({ places = {} }: State) => Object.keys(places),
   versions: () => versions.cassandra,
+  versionCheck: {
+    command: "ls /opt/cassandra/lib | grep -E '^(apache-cassandra|cassandra-all)-[0-9]'",
+    seriesParts: 2,
+  },
   uid: 999,
   sizesMemory: true,
   metrics,
@@ -62,7 +66,7 @@ function template(spec: CassandraSpec): Template {
     password: { ...password, members: true },
     user: app,
     replaceAfter: spec.replaceAfter,
-    imageOf: (tag) => `${image}:${tag}`,
+    ...imageFor(image),
     ...pvcFor(storage),
     tlsOption: 'tls=true',
     hasMemberAddresses: true,

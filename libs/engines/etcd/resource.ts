@@ -4,14 +4,7 @@ import type { ResourceType } from '../../kube/object.ts';
 import { clusterBackup, podSpec, preset } from '../../members/index.ts';
 import { copiedSource } from '../../members/source/spec.ts';
 import { withSharedFields } from '../../members/spec/cluster-fields.ts';
-import {
-  keepAfterDelete,
-  maxSize,
-  password,
-  paused,
-  replaceAfter,
-  repository,
-} from '../../members/spec/fields.ts';
+import { keepAfterDelete, maxSize, password, paused, replaceAfter } from '../../members/spec/fields.ts';
 import { passedOn, variables } from '../../members/spec/pod.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { compareVersions } from '../../members/spec/versions.ts';
@@ -21,6 +14,7 @@ import type { ResourceDefinition } from '../../reconciler/contract.ts';
 import { failoversField } from '../../reconciler/failovers.ts';
 import { healthFields } from '../../reconciler/health.ts';
 import { observedStatus } from '../../reconciler/status.ts';
+import { imageField } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { checkSettings, conflicts, isForcing } from './config.ts';
 
@@ -101,9 +95,7 @@ const fields = z.object({
     .describe(
       'Desired number of members, 1 to 7. Prefer an odd number: 3 tolerate one failure, 5 tolerate two.',
     ),
-  repository: repository
-    .default('quay.io/coreos/etcd')
-    .describe('Container image, without the tag. The tag is v<version>.'),
+  repository: imageField('quay.io/coreos/etcd', 'v<version>'),
   version: z
     .string(wholeVersion(versions.etcd))
     .regex(/^v?[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, wholeVersion(versions.etcd))

@@ -1,4 +1,5 @@
 import type { Rules, Template } from '../../members/index.ts';
+import { imageFor } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import type { MemberFact } from './facts.ts';
 import { clientPort, metricsPort, nameFromPeerUrls, peerPort } from './names.ts';
@@ -53,7 +54,7 @@ function template(spec: EtcdSpec): Template {
   return {
     version: plainVersion(version),
     replaceAfter: spec.replaceAfter,
-    imageOf: (tag) => `${repository}:v${tag}`,
+    ...imageFor(repository, (tag) => `v${tag}`),
     members: size,
     paused,
     backup,

@@ -3,9 +3,10 @@ import { clusterBackup, ownKind, podSpec, preset, storage } from '../../members/
 import { copiedSource } from '../../members/source/spec.ts';
 import { duration } from '../../members/spec/duration.ts';
 import { checkExternalAccess, externalAccess } from '../../members/spec/external-access.ts';
-import { password, paused, quantity, replaceAfter, repository } from '../../members/spec/fields.ts';
+import { password, paused, quantity, replaceAfter } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
+import { imageField } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { checkSettings, checkTlsSettings } from './config.ts';
 import { checkTopics, topics } from './topics.ts';
@@ -48,14 +49,14 @@ const fields = z.object({
       `${wholeVersion(versions.kafka)}, from 3.9.0 on`,
     )
     .default(versions.kafka.default)
-    .describe('Kafka version, used as the image tag, e.g. "4.4.0".'),
+    .describe('Kafka version, e.g. "4.4.0".'),
   featuresAfter: duration
     .default('1d')
     .describe(
       'How long all members must run a new version before its features are enabled, e.g. "1d". Until then you ' +
         'can downgrade to the previous version.',
     ),
-  image: repository.default('docker.io/apache/kafka').describe('Container image, without the tag.'),
+  image: imageField('docker.io/apache/kafka'),
   members: z
     .number()
     .int()

@@ -4,6 +4,7 @@ import { readinessBy } from '../../members/objects/probe.ts';
 import type { Groups, MemberProcess, NewMember } from '../../members/rules.ts';
 import { withoutVoters } from '../../members/scripts/voters.ts';
 import type { PodSpec } from '../../members/spec/pod.ts';
+import { imageFor } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { binding } from './binding.ts';
 import { configText, settingsOf } from './config.ts';
@@ -27,6 +28,7 @@ export const kafkaRules: Rules<KafkaSpec, KafkaMemberStatus, Start> = {
   binding,
   state: kafkaState,
   versions: () => versions.kafka,
+  versionCheck: { command: "ls /opt/kafka/libs | grep '^kafka-clients-[0-9]'", seriesParts: 2 },
   uid: 1000,
   sizesMemory: true,
   metrics,
@@ -78,7 +80,7 @@ function template(spec: KafkaSpec): Template {
     members: members + (spec.controllers?.members ?? 0),
     groups: groupsOf(spec),
     replaceAfter: spec.replaceAfter,
-    imageOf: (tag) => `${image}:${tag}`,
+    ...imageFor(image),
     ...pvcFor(storage),
     config: { path: 'spec.config', text: configText(settingsOf(spec), members) },
     user: app,

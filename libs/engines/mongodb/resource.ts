@@ -3,9 +3,10 @@ import { checkAccess, checkGrants, databasesOf, usersWithGrants } from '../../me
 import { backupMethod, continuousBackup } from '../../members/backup/spec.ts';
 import { ownKind, podSpec, preset, storage } from '../../members/index.ts';
 import { copiedSource } from '../../members/source/spec.ts';
-import { paused, replaceAfter, repository } from '../../members/spec/fields.ts';
+import { paused, replaceAfter } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
+import { imageField } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
 import { whyNoPhysicalBackup } from './facts.ts';
@@ -27,7 +28,7 @@ const fields = z.object({
       `${wholeVersion(versions.mongodb)}, from 4.4.2 on`,
     )
     .default(versions.mongodb.default)
-    .describe('MongoDB version, used as the image tag, e.g. "8.0.23". The minimum is 4.4.2.'),
+    .describe('MongoDB version, e.g. "8.0.23". The minimum is 4.4.2.'),
   featureCompatibilityVersion: z
     .string()
     .regex(/^[0-9]+\.[0-9]+$/)
@@ -36,7 +37,7 @@ const fields = z.object({
       'Pins the feature compatibility version (FCV), e.g. "7.0", so that you can downgrade to that version. If ' +
         'unset, the FCV is raised as soon as all members run a newer version.',
     ),
-  image: repository.default('docker.io/library/mongo').describe('Container image, without the tag.'),
+  image: imageField('docker.io/library/mongo'),
   members: z
     .number()
     .int()

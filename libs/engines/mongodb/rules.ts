@@ -1,6 +1,7 @@
 import { passwordSecretName } from '../../members/auth/password.ts';
 import { majorityOf, memberHost, ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
 import type { MemberProcess, NewMember } from '../../members/rules.ts';
+import { imageFor } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { binding } from './binding.ts';
 import { configText, layoutFlags, withSetting } from './config.ts';
@@ -17,6 +18,7 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   resource: mongodbResource,
   binding,
   versions: () => versions.mongodb,
+  versionCheck: { command: "GLIBC_TUNABLES= mongod --version | grep '^db version'", seriesParts: 2 },
   uid: mongodbUid,
   sizesMemory: true,
   metrics,
@@ -60,7 +62,7 @@ function template(spec: MongodbSpec): Template {
     databases,
     password: { ...password, members: true },
     replaceAfter: spec.replaceAfter,
-    imageOf: (tag) => `${image}:${tag}`,
+    ...imageFor(image),
     ports: { client: clientPort },
     user: 'app',
     database: 'app',

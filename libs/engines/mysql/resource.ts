@@ -3,20 +3,14 @@ import { checkAccess, checkGrants, databasesOf, usersWithGrants } from '../../me
 import { backupMethod, continuousBackup } from '../../members/backup/spec.ts';
 import { standbySource } from '../../members/source/spec.ts';
 import { withSharedFields } from '../../members/spec/cluster-fields.ts';
-import {
-  keepAfterDelete,
-  maxSize,
-  paused,
-  preset,
-  replaceAfter,
-  repository,
-} from '../../members/spec/fields.ts';
+import { keepAfterDelete, maxSize, paused, preset, replaceAfter } from '../../members/spec/fields.ts';
 import { passedOn, podSpec } from '../../members/spec/pod.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { partsOf } from '../../members/spec/versions.ts';
 import { memberColumns, memberScale, memberStatus } from '../../members/status/status.ts';
 import { tls } from '../../members/tls/certificates.ts';
 import type { ResourceDefinition } from '../../reconciler/contract.ts';
+import { imageField } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 
 /**
@@ -59,8 +53,8 @@ const fields = z.looseObject({
       'must be 8.4.0 or newer',
     )
     .default(versions.mysql.default)
-    .describe('MySQL version, used as the image tag, e.g. "8.4.2".'),
-  repository: repository.default('docker.io/library/mysql').describe('Container image, without the tag.'),
+    .describe('MySQL version, e.g. "8.4.2".'),
+  repository: imageField('docker.io/library/mysql'),
   imagePullSecret: z.array(passedOn).optional().describe('Image pull Secrets.'),
   baseServerId: z
     .number()

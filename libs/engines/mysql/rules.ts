@@ -4,6 +4,7 @@ import { memberHost } from '../../members/names.ts';
 import { readinessBy } from '../../members/objects/probe.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
 import { script } from '../../members/scripts/load.ts';
+import { imageFor } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { canApplyOnline } from './config.ts';
 import { hasMajority, isServing, type MysqlStatus } from './facts.ts';
@@ -21,6 +22,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
   name: 'mysql',
   resource: mysqlResource,
   versions: () => versions.mysql,
+  versionCheck: { command: "mysqld --version | grep -o 'Ver .*'", seriesParts: 2 },
   uid: 999,
   sizesMemory: true,
   metrics,
@@ -91,7 +93,7 @@ function template(spec: MysqlSpec): Template {
     backup,
     pod: { ...asked, ...pod },
     replaceAfter: spec.replaceAfter,
-    imageOf: (tag) => `${repository}:${tag}`,
+    ...imageFor(repository),
     ports: { client: clientPort },
     user: 'root',
     tlsOption: 'ssl-mode=VERIFY_IDENTITY',

@@ -2,13 +2,13 @@ import { z } from 'zod';
 import {
   clusterBackup,
   copiedSource,
+  imageField,
   ownKind,
   password,
   pausedField as paused,
   podSpec,
   preset,
   replaceAfter,
-  repository,
   storage,
   tls,
   versions,
@@ -21,11 +21,7 @@ export const natsSpec = z.object({
     .regex(/^[0-9]+\.[0-9]+\.[0-9]+$/, wholeVersion(versions.nats))
     .default(versions.nats.default)
     .describe('NATS version, e.g. "2.14.5".'),
-  image: repository
-    .default('docker.io/library/nats')
-    .describe(
-      'Container image, without the tag. The tag is <version>-alpine, because the start script needs a shell.',
-    ),
+  image: imageField('docker.io/library/nats', '<version>-alpine'),
   members: z
     .number()
     .int()

@@ -1,5 +1,6 @@
 import {
   type Answer,
+  imageFor,
   isStrict,
   majorityOf,
   memberHost,
@@ -61,6 +62,7 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
   name: 'nats',
   resource: natsResource,
   versions: () => versions.nats,
+  versionCheck: { command: 'nats-server --version', seriesParts: 2 },
   uid: 1000,
   sizesMemory: true,
   metrics,
@@ -102,7 +104,7 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
     // Clients switch to TLS when the server asks for it.
     tlsOption: '',
     // The image without Alpine has no shell.
-    imageOf: (tag) => `${image}:${tag}-alpine`,
+    ...imageFor(image, (tag) => `${tag}-alpine`),
     ...pvcFor(storage),
     paths: ownPaths,
   }),

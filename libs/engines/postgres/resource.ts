@@ -3,10 +3,11 @@ import { checkAccess, checkGrants, databasesOf, usersWithGrants } from '../../me
 import { continuousBackup } from '../../members/backup/spec.ts';
 import { ownKind, podSpec, preset, storage } from '../../members/index.ts';
 import { standbySource } from '../../members/source/spec.ts';
-import { password, paused, replaceAfter, repository } from '../../members/spec/fields.ts';
+import { password, paused, replaceAfter } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { partsOf } from '../../members/spec/versions.ts';
 import { tls } from '../../members/tls/certificates.ts';
+import { imageField, isFullReference } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
 import { pgHba } from './hba.ts';
@@ -28,8 +29,8 @@ const fields = z.object({
     .string(wholeVersion(versions.postgres))
     .regex(/^[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, wholeVersion(versions.postgres))
     .default(versions.postgres.default)
-    .describe('PostgreSQL version, used as the image tag, e.g. "17.12".'),
-  image: repository.default(officialImage).describe('Container image, without the tag.'),
+    .describe('PostgreSQL version, e.g. "17.12".'),
+  image: imageField(officialImage),
   members: z
     .number()
     .int()
@@ -89,7 +90,7 @@ export const postgresSpec = fields
   .superRefine(checkGrants((name) => name === 'app'))
   .superRefine(({ version, image }, context) => {
     // Older servers lack wal_keep_size and would not start. Other images may use a different tag scheme.
-    if (image === officialImage && partsOf(version).major < 13)
+    if ((image === officialImage || isFullReference(image)) && partsOf(version).major < 13)
       context.addIssue({ code: 'custom', path: ['version'], message: 'must be 13.0 or later' });
   });
 

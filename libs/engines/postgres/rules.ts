@@ -2,6 +2,7 @@ import { passwordSecretName } from '../../members/auth/password.ts';
 import { ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
 import { roleServiceName } from '../../members/names.ts';
 import type { MemberProcess, NewMember } from '../../members/rules.ts';
+import { imageFor } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { ownRole } from './account.ts';
 import { binding } from './binding.ts';
@@ -9,7 +10,7 @@ import { configText } from './config.ts';
 import type { PostgresStatus } from './facts.ts';
 import { hbaLines } from './hba.ts';
 import { metrics } from './metrics.ts';
-import { clientPort, dataFolder, passwordFile, sourceFolder, tlsFolder } from './pod/files.ts';
+import { clientPort, dataFolder, passwordFile, programs, sourceFolder, tlsFolder } from './pod/files.ts';
 import { keepPrograms } from './pod/major-upgrade.ts';
 import { livenessProbe, preStop, readinessProbe } from './pod/probes.ts';
 import { asPostgres, startScript, unpack } from './pod/start.ts';
@@ -39,6 +40,7 @@ export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   binding,
   state: postgresState,
   versions: () => versions.postgres,
+  versionCheck: { command: `${programs} postgres --version`, seriesParts: 1 },
   uid: 999,
   sizesMemory: true,
   metrics,
@@ -77,7 +79,7 @@ function template(spec: PostgresSpec): Template {
     databases,
     password: { ...password, members: true },
     replaceAfter: spec.replaceAfter,
-    imageOf: (tag) => `${image}:${tag}`,
+    ...imageFor(image),
     ports: { client: clientPort },
     scheme: 'postgresql',
     user: 'app',

@@ -219,7 +219,11 @@ export const plan = planBy<PostgresSpec, PostgresStatus, World>({
   see(seen) {
     const world = withTls(seen);
     const { wantedVersion, template } = world;
-    const isReadable = partsOf(wantedVersion).major === partsOf(template.version).major;
+    const hasNoData =
+      world.notes?.formed === false && world.pods.every((pod) => pod.hindrance?.hasWrongVersion);
+    const isReadable =
+      (hasNoData && world.pods.length > 0) ||
+      partsOf(wantedVersion).major === partsOf(template.version).major;
     const found = {
       ...world,
       ...serversOf(world),

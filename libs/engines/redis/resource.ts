@@ -2,10 +2,11 @@ import { z } from 'zod';
 import { checkAccess } from '../../members/auth/users.ts';
 import { clusterBackup, ownKind, podSpec, preset, storage } from '../../members/index.ts';
 import { followedSource } from '../../members/source/spec.ts';
-import { password, paused, replaceAfter, repository } from '../../members/spec/fields.ts';
+import { password, paused, replaceAfter } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { partsOf } from '../../members/spec/versions.ts';
 import { tls } from '../../members/tls/certificates.ts';
+import { imageField, isFullReference } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { ownUser } from './account.ts';
 import { checkForPrimary, checkForTls, checkSettings } from './config.ts';
@@ -29,8 +30,8 @@ const fields = z.object({
     .string(wholeVersion(versions.redis))
     .regex(/^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, wholeVersion(versions.redis))
     .default(versions.redis.default)
-    .describe('Redis version, used as the image tag, e.g. "8.2.9".'),
-  image: repository.default(officialImage).describe('Container image, without the tag.'),
+    .describe('Redis version, e.g. "8.2.9".'),
+  image: imageField(officialImage),
   shards: z
     .number()
     .int()
@@ -86,7 +87,7 @@ export const redisSpec = fields
   .superRefine(({ version, image, shards, config = {}, tls: isAsked, source }, context) => {
     // Redis 6 lacks cluster-port and cluster-announce-hostname, and would not start. Other images may number their tags
     // differently.
-    if (shards > 1 && image === officialImage && partsOf(version).major < 7)
+    if (shards > 1 && (image === officialImage || isFullReference(image)) && partsOf(version).major < 7)
       context.addIssue({
         code: 'custom',
         path: ['version'],

@@ -5,7 +5,7 @@ import { readinessBy } from '../../members/objects/probe.ts';
 import type { MemberProcess, NewMember } from '../../members/rules.ts';
 import { script } from '../../members/scripts/load.ts';
 import { type CertificateFiles, tlsAnnotation } from '../../members/tls/certificates.ts';
-import { isStrict } from '../../sdk/plan.ts';
+import { imageFor, isStrict } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { binding } from './binding.ts';
 import { configText, settingsOf, startOnly } from './config.ts';
@@ -24,6 +24,7 @@ export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   resource: redisResource,
   binding,
   versions: ({ image }) => (/valkey/.test(image) ? versions.valkey : versions.redis),
+  versionCheck: { command: 'redis-server --version', seriesParts: 2 },
   uid: 999,
   sizesMemory: true,
   metrics,
@@ -70,7 +71,7 @@ function template(spec: RedisSpec): Template {
     users: spec.users?.map(withAclRules),
     backup,
     replaceAfter: spec.replaceAfter,
-    imageOf: (tag) => `${image}:${tag}`,
+    ...imageFor(image),
     ports: { client: clientPort, bus: busPort },
     tlsPort,
     leavesTls: spec.tls === undefined,

@@ -2,13 +2,13 @@ import { z } from 'zod';
 import {
   clusterBackup,
   copiedSource,
+  imageField,
   ownKind,
   password,
   pausedField as paused,
   podSpec,
   preset,
   replaceAfter,
-  repository,
   storage,
   tls,
   versions,
@@ -24,8 +24,8 @@ export const zookeeperSpec = z.object({
     .string(wholeVersion(versions.zookeeper))
     .regex(/^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, wholeVersion(versions.zookeeper))
     .default(versions.zookeeper.default)
-    .describe('ZooKeeper version, used as the image tag, e.g. "3.9.6".'),
-  image: repository.default('docker.io/library/zookeeper').describe('Container image, without the tag.'),
+    .describe('ZooKeeper version, e.g. "3.9.6".'),
+  image: imageField('docker.io/library/zookeeper'),
   members: z
     .number()
     .int()

@@ -1,4 +1,5 @@
 import {
+  imageFor,
   type MemberProcess,
   majorityOf,
   memberHost,
@@ -30,6 +31,7 @@ export const zookeeperRules: Rules<ZookeeperSpec, ZookeeperMemberStatus, Start> 
   resource: zookeeperResource,
   state: zookeeperState,
   versions: () => versions.zookeeper,
+  versionCheck: { command: "ls /apache-zookeeper-*/lib | grep '^zookeeper-[0-9]'", seriesParts: 2 },
   uid: 1000,
   sizesMemory: true,
   metrics,
@@ -60,7 +62,7 @@ function template(spec: ZookeeperSpec): Template {
     password: password ? { ...password, members: true } : { members: 'only' },
     ...(password && { user: 'app' }),
     replaceAfter: spec.replaceAfter,
-    imageOf: (tag) => `${image}:${tag}`,
+    ...imageFor(image),
     ...pvcFor(storage),
     tlsOption: 'tls=true',
     config: { path: 'spec.config', text: configText(config) },

@@ -256,6 +256,8 @@ export interface Problem {
   words: string;
   /** The scheduler reports a missing volume. */
   lacksVolume?: true;
+  /** With `ImagePull`: the image is there, but its server has another version. The data is just as untouched. */
+  hasWrongVersion?: true;
   /** The termination message reports a full disk. */
   lacksRoom?: true;
   /** The termination message reports a file that the member may not open. */

@@ -21,6 +21,7 @@ import {
   versionAnnotation,
   zoneAnnotation,
 } from '../objects/pod.ts';
+import { wrongVersionIn } from '../objects/version-check.ts';
 import type { Rules } from '../rules.ts';
 import { parseMemberTls, tlsAnnotation } from '../tls/certificates.ts';
 import type { MadeWith, PodFact, Problem } from './facts.ts';
@@ -368,6 +369,8 @@ function problemOf(
   const ended = last?.containerID !== undefined && last.containerID === changedFrom ? undefined : last;
   if (waiting?.reason !== undefined && imageReasons.includes(waiting.reason))
     return because('ImagePull', `${waiting.reason}: ${waiting.message ?? ''}`, since);
+  const wrongVersion = ended && !running && wrongVersionIn(ended);
+  if (wrongVersion) return { ...because('ImagePull', wrongVersion, since), hasWrongVersion: true };
   if (ended) {
     const words = `${waiting?.reason ?? 'ended'} (${endOf(ended)})`;
     const runsSinceMs = running ? timeOf(running.startedAt) : null;

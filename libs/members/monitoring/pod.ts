@@ -35,7 +35,7 @@ export function metricsParts({ metrics }: Rules, template: Template): MetricsPar
   return { ...nothing, ports, ...(jmx && agentParts(jmx, port, template)) };
 }
 
-export const withPrelude = (command: string[], { prelude }: MetricsParts): string[] =>
+export const withPrelude = (command: string[], prelude: string | undefined): string[] =>
   prelude === undefined ? command : command.with(2, `${prelude}\n${command[2]}`);
 
 /** It has no probes, because an unready container takes the member out of its Services. */

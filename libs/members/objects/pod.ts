@@ -11,6 +11,7 @@ import { tlsAnnotation } from '../tls/certificates.ts';
 import { formatMadeWith, madeForAnnotation, madeWithAnnotation, podMadeFor } from './made-with.ts';
 import { groupMark, metadata } from './owned.ts';
 import { chownContainer, memberSecurity } from './security.ts';
+import { versionPrelude, versionVariable } from './version-check.ts';
 
 /** On a pod: the version that it was created with or last changed to. */
 export const versionAnnotation = 'quorate.io/version';
@@ -133,7 +134,9 @@ export function memberPod<Spec, Start>(
     volume: { name: `secret-${index + 1}`, secret: { secretName } },
   }));
   const { config, tls } = template;
+  const prelude = versionPrelude(rules, template, image);
   const variables = [
+    ...(prelude ? [variableFrom(versionVariable, versionAnnotation)] : []),
     ...(config ? [variableFrom('SETTINGS', configAnnotation)] : []),
     ...(firstStart === undefined ? [] : [variableFrom('FIRST_START', firstStartAnnotation)]),
     ...own,
@@ -215,7 +218,7 @@ export function memberPod<Spec, Start>(
         {
           name: rules.name,
           image,
-          ...(command && { command: withPrelude(command, metrics) }),
+          ...(command && { command: withPrelude(withPrelude(command, metrics.prelude), prelude) }),
           env: [...variables, ...(pod.env ?? [])],
           ports: [
             ...Object.entries(template.ports).map(([port, containerPort]) => ({

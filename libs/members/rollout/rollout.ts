@@ -6,6 +6,7 @@ import { canReloadConfig } from '../situations/config.ts';
 import { differingFields } from '../status/spec-applied.ts';
 import { type World, wantedNames } from '../world.ts';
 import { failingSidecars, isOnBadNode, works } from './health.ts';
+import { withWorkingImages } from './images.ts';
 import type { PodTrial } from './state.ts';
 import type { Rollout } from './target.ts';
 
@@ -50,7 +51,7 @@ export function withRollout<Where extends World>(world: Where, worldFor: (spec: 
   if (edited.length === 0) return world;
   const older = { ...spec, ...Object.fromEntries(edited.map((field) => [field, state.working[field]])) };
   if (!rules.resource.spec.safeParse(older).success) return world;
-  const before = worldFor(older);
+  const before = withWorkingImages(worldFor(older), world);
   const fields = Object.fromEntries(edited.map((field) => [field, wanted[field] ?? null]));
   const { restartAtMs } = resource.commands ?? {};
   const isOnTrial =

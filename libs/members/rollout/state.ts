@@ -33,6 +33,8 @@ const rolloutState = z.object({
   revision: z.number().int(),
   /** The fields of the spec that shape a pod, as all members last ran with them. */
   working: fields,
+  /** The image of each version that members run, while full references are in use. Policies protect this annotation, and not the notes. */
+  images: z.record(z.string(), z.string()).optional(),
   /** How many members those were. */
   members: z.number().int(),
   /** Whether the members have had these. If so, none may return without them. */

@@ -11,6 +11,7 @@ import { sharedStep } from '../steps/builder.ts';
 import { podFor } from '../steps/plan.ts';
 import { type Choice, type World, wantedNames } from '../world.ts';
 import { failureOf, graceMs, works } from './health.ts';
+import { workingImages } from './images.ts';
 import { hasOtherPodSpec, podFieldsIn } from './rollout.ts';
 import type { RolloutState } from './state.ts';
 import { admitting, fallenBack, type Rollout, refusing, targetFor } from './target.ts';
@@ -167,8 +168,12 @@ export const trialDueMs = ({ rollout, pods }: World): number | undefined =>
 export function recordWorking(world: World): Step[] {
   const { resource, pods, notes, template, facts, rollout } = world;
   if (resource.rollout === undefined || pods.length === 0) return [];
-  const { trial, changesUser, ...before } = rollout?.state ??
-    resource.rollout ?? { uid: resource.uid, revision: 0 };
+  const {
+    trial,
+    changesUser,
+    images: _images,
+    ...before
+  } = rollout?.state ?? resource.rollout ?? { uid: resource.uid, revision: 0 };
   const names = wantedNames(world);
   const isAsAsked = (pod: PodFact): boolean =>
     !hasOtherPodSpec(world, pod) &&
@@ -181,8 +186,10 @@ export function recordWorking(world: World): Step[] {
   const isTried =
     isOpen(notes) && pods.some(isAsAsked) && pods.every((pod) => servesIn(world, pod) && !pod.sidecar);
   if (!known && !isProven && !isTried) return [];
+  const images = workingImages(world);
   const state: RolloutState = {
     ...before,
+    ...(images && { images }),
     working: isProven || !known ? podFieldsIn(world) : known.working,
     members:
       !known || (isProven && names.length === template.members && !world.surgeFor)

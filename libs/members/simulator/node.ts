@@ -14,6 +14,7 @@ import { type Machines, simulatedMachines } from './machines.ts';
 import { isDeleting, type Pod, pvcName, uidOf } from './pod.ts';
 import { afterReboot, type Flaw, failedMount, podStatus } from './pod-status.ts';
 import { exposeServices } from './services.ts';
+import { expectedVersion, versionRefusal } from './version.ts';
 import type { BadDisk } from './volumes.ts';
 
 /**
@@ -27,6 +28,8 @@ export interface Process {
   name: string;
   ip: string;
   image: string;
+  /** Of the server, if the image's tag need not tell it. See `serverVersion`. */
+  version?: string | undefined;
   command: string[];
   /** The value of `SETTINGS`. */
   settings: string;
@@ -92,6 +95,8 @@ export interface Disturbances {
   unschedulableTicks: number;
   /** Images that no registry has. */
   missingImages: Set<string>;
+  /** The version of the server in an image with a full reference. By default it is the one that the pod expects. */
+  imageVersions?: Map<string, string>;
   /** By the uid of the PVC, or of a pod without one. */
   badDisks?: Map<string, BadDisk>;
   /** What is wrong with this pod, if anything. */
@@ -241,7 +246,8 @@ export function simulatedNode(
     const disk = disks.get(volume) ?? {};
     disks.set(volume, disk);
     const process = processFor(pod, disk);
-    const lastWords = whyCrashing(pod) ?? simulator.start(process);
+    const refusal = versionRefusal(pod, process);
+    const lastWords = refusal ?? whyCrashing(pod) ?? simulator.start(process);
     // The time distinguishes it from observed container IDs in a forecast.
     const containerID = `container-${nowMs}-${next()}`;
     if (lastWords === undefined) {
@@ -249,7 +255,7 @@ export function simulatedNode(
       tell(pod, { containerID, state: { running: { startedAt: time() } } }, false);
       return;
     }
-    const terminated = { containerID, exitCode: 1, message: lastWords };
+    const terminated = { containerID, exitCode: refusal ? 78 : 1, message: lastWords };
     const waiting = { reason: 'CrashLoopBackOff', message: 'back-off' };
     tell(pod, { containerID, state: { waiting }, lastState: { terminated } }, false);
   }
@@ -270,7 +276,8 @@ export function simulatedNode(
     const settings = annotations?.[configAnnotation] ?? '';
     const tls = parseMemberTls(annotations?.[tlsAnnotation]);
     const ip = pod.status?.podIP ?? '';
-    return { name, ip, image, command, settings, tls, disk, share, frozenTicks: 0, hiddenTicks: 0 };
+    const version = disturbances.imageVersions?.get(image) ?? expectedVersion(pod, image);
+    return { name, ip, image, version, command, settings, tls, disk, share, frozenTicks: 0, hiddenTicks: 0 };
   }
 
   return {

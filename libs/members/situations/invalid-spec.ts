@@ -1,5 +1,6 @@
 import { monitoringProblem } from '../monitoring/source.ts';
 import { externalServiceName } from '../names.ts';
+import { imageProblem } from '../rollout/images.ts';
 import { compareVersions } from '../spec/versions.ts';
 import { asksForLogin } from '../status/open.ts';
 import type { Decided, World } from '../world.ts';
@@ -7,7 +8,11 @@ import type { Decided, World } from '../world.ts';
 /** Refuses a spec whose shared fields conflict with the engine, which their schema cannot know. Pure. */
 export function sharedFieldsRefused(world: World): Decided | undefined {
   const [evidence, action] =
-    problemOf(world) ?? durabilityProblem(world) ?? monitoringProblem(world.rules, world.template) ?? [];
+    problemOf(world) ??
+    imageProblem(world) ??
+    durabilityProblem(world) ??
+    monitoringProblem(world.rules, world.template) ??
+    [];
   if (evidence === undefined || action === undefined) return undefined;
   return { message: evidence, blocked: { rule: 'an invalid spec is not applied', evidence, action } };
 }

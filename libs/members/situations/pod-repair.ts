@@ -3,6 +3,7 @@ import { isFinished, isKept, type PodFact, type PvcFact } from '../facts/facts.t
 import { memberNumber } from '../names.ts';
 import { podMadeFor, pvcMadeFor } from '../objects/made-with.ts';
 import { templateOf } from '../objects/member-template.ts';
+import { hasOtherCheck } from '../objects/version-check.ts';
 import { failureOf, isOnBadNode, isStuck } from '../rollout/health.ts';
 import { hasOtherPodSpec } from '../rollout/rollout.ts';
 import { targetFor } from '../rollout/target.ts';
@@ -28,7 +29,7 @@ export const versionCorrected: Situation = {
   decide(world) {
     const { notes, pods, wantedVersion } = world;
     if (!notes || notes.formed || pods.length === 0) return undefined;
-    const ran = pods.filter((pod) => pod.hasRun).map((pod) => pod.version);
+    const ran = pods.filter(hasRunServer).map((pod) => pod.version);
     if (ran.includes(notes.version)) return undefined;
     const began = lowestVersion(ran);
     const version = began ?? wantedVersion;
@@ -49,7 +50,9 @@ export const imageCorrected: Situation = {
   decide(world) {
     const { notes, wantedVersion } = world;
     // A pod that has run was changed by an upgrade, and keeps its target version.
-    const versionOf = (pod: PodFact) => (pod.hasRun && pod.version) || targetFor(world, pod).template.version;
+    const versionOf = (pod: PodFact) =>
+      ((notes?.formed ? pod.hasRun : hasRunServer(pod)) && pod.version) ||
+      targetFor(world, pod).template.version;
     // So does a pod created for that version.
     const isUpgraded = (pod: PodFact) =>
       notes?.formed && pod.image === targetFor(world, pod).template.imageOf(wantedVersion);
@@ -59,17 +62,27 @@ export const imageCorrected: Situation = {
         !pod.deleting &&
         !isFinished(pod) &&
         !isUpgraded(pod) &&
-        pod.image !== targetFor(world, pod).template.imageOf(versionOf(pod)),
+        (pod.image !== targetFor(world, pod).template.imageOf(versionOf(pod)) ||
+          (pod.hindrance?.hasWrongVersion && pod.version !== versionOf(pod))),
     );
     if (pods.length === 0) return undefined;
     const why = 'no container has run the previous one';
     return {
       message: `${namesOf(pods)}: changing the image, because ${why}`,
-      steps: pods.map((pod) => setImage(world, pod, versionOf(pod), why)),
+      steps: pods.map((pod) =>
+        needsNewPod(world, pod) ? deleteUnused('pod', pod, why) : setImage(world, pod, versionOf(pod), why),
+      ),
       requeueAfterMs: 500,
     };
   },
 };
+
+/** Only a new pod gets the version check. And a kubelet would wait out its back-off if only the version is corrected. */
+function needsNewPod(world: World, pod: PodFact): boolean {
+  const isRefused = pod.hindrance?.hasWrongVersion === true && world.notes?.formed === false;
+  const losesNothing = !hasRunServer(pod) || isKept(pvcOfPod(world, pod));
+  return losesNothing && (isRefused || hasOtherCheck(targetFor(world, pod).template, pod));
+}
 
 /** The spec asked for unobtainable nodes, resources or PVCs, and has since changed. */
 export const specCorrected: Situation = {
@@ -184,6 +197,8 @@ export const diskGone: Situation = {
     };
   },
 };
+
+const hasRunServer = ({ hasRun, hindrance }: PodFact): boolean => hasRun && !hindrance?.hasWrongVersion;
 
 const hasNoImage = ({ hasRun, hindrance }: PodFact): boolean => !hasRun || hindrance?.reason === 'ImagePull';
 

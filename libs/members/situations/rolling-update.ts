@@ -8,6 +8,7 @@ import { heldVersion } from '../maintenance/hold.ts';
 import { leads } from '../nodes/state.ts';
 import { formatMadeWith, podMadeFor } from '../objects/made-with.ts';
 import { templateOf } from '../objects/member-template.ts';
+import { hasOtherCheck } from '../objects/version-check.ts';
 import { failureOf } from '../rollout/health.ts';
 import { hasOtherPodSpec } from '../rollout/rollout.ts';
 import { targetFor } from '../rollout/target.ts';
@@ -130,6 +131,8 @@ function leastUpdate(world: World, pod: PodFact, version: string): PodUpdate | u
   if (paths.length === 0 && !isRestoring) return undefined;
   const changed = paths.length > 0 ? [`${paths.join(', ')} changed`] : [];
   const because = [...changed, ...(isRestoring ? ['its restore has finished'] : [])].join(', and ');
+  // A new image is tried in the existing pod, so that pod must check it first.
+  if (hasOtherCheck(template, pod)) return { because, by: 'pod', version: template.version };
   if (isOther && !isSameRelease(template.version, version)) return { because, by: 'image', version };
   const isOnly = (...some: string[]) => !isRestoring && paths.every((each) => some.includes(each));
   if (isOnly(path.version, path.image)) return { because, by: 'image', version };

@@ -27,3 +27,7 @@ export const minorOf = (version: string): string => `${partsOf(version).major}.$
 /** As `isSameVersion`, where a version may be a whole image with its tag. */
 export const isSameRelease = (one: string, other: string): boolean =>
   one === other || (/^\d/.test(one) && /^\d/.test(other) && isSameVersion(one, other));
+
+/** The first numbers of a version: "17" of "17.12" with one part. */
+export const seriesPrefix = (version: string, parts: number): string =>
+  version.split(/[.+-]/, parts).join('.');

@@ -36,6 +36,7 @@ const precedence = [
   'ClaimPending',
   'Unschedulable',
   'ImagePull',
+  'WrongVersion',
   'DiskFull',
   'ContainerFailing',
   'PodFailed',
@@ -185,6 +186,19 @@ function podCause(world: World, pod: PodFact): Cause[] {
   if (runsSinceMs !== null && world.nowMs - runsSinceMs >= settledMs) return [];
   const claim = pvcCause(world, pod, hindrance) ?? volumeCause(world, pod, hindrance);
   if (claim) return [claim];
+  if (hindrance.hasWrongVersion) {
+    const { image, version } = world.template.paths;
+    const problem = `its server is not started: ${hindrance.words}`;
+    return [
+      {
+        reason: 'WrongVersion',
+        object: pod.name,
+        problem,
+        action: `correct ${image} or ${version}`,
+        sinceMs,
+      },
+    ];
+  }
   const problem = `${problems[reason]}: ${plain(hindrance.words)}`;
   if (hindrance.lacksRoom)
     return [{ reason: 'DiskFull', object: pod.name, problem, action: makeRoom(world), sinceMs }];

@@ -8,6 +8,7 @@ import {
   versionAnnotations,
 } from '../objects/pod.ts';
 import type { Rules } from '../rules.ts';
+import { mirrored } from './mirror.ts';
 
 export interface SetImage {
   /** The pod that was seen. */
@@ -43,7 +44,7 @@ export function setImage(rules: Rules): StepAction<SetImage> {
     if (seen !== undefined && seen !== resourceVersion)
       return { outcome: 'moved', detail: 'the pod has changed since it was read' };
     const containers = pod.spec.containers.map((container) =>
-      isMember(container) ? { ...container, image } : container,
+      isMember(container) ? { ...container, image: mirrored(image) } : container,
     );
     const running = pod.status?.containerStatuses?.find(isMember)?.containerID;
     const annotations = {

@@ -6,6 +6,7 @@ import { adaptPod } from '../objects/admission.ts';
 import { isOfPredecessor } from '../objects/owned.ts';
 import { firstStartAnnotation } from '../objects/pod.ts';
 import { annotationsOn } from '../objects/services.ts';
+import { withMirroredImages } from './mirror.ts';
 
 /** Steps on Kubernetes objects. Each acts only on the observed object, by uid. */
 
@@ -110,7 +111,8 @@ export async function createObject(
   const { namespace } = context.key;
   const { name } = object.metadata;
   try {
-    return done(await context.kube.create(resourceTypes[type], object, context.signal));
+    const written = type === 'pod' ? withMirroredImages(object) : object;
+    return done(await context.kube.create(resourceTypes[type], written, context.signal));
   } catch (error) {
     const adapted = type === 'pod' && adaptPod(object, messageOf(error));
     if (adapted) {

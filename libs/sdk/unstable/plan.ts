@@ -52,6 +52,7 @@ export { reportOf, type SourceTask } from '../../members/source/pod.ts';
 export { copiedSource } from '../../members/source/spec.ts';
 export { type Durability, isStrict } from '../../members/spec/durability.ts';
 export { password, replaceAfter, repository } from '../../members/spec/fields.ts';
+export { imageField, imageFor, isFullReference, repositoryOf } from '../../members/spec/image.ts';
 export { propertyLine, propertyProblem } from '../../members/spec/properties.ts';
 export { wholeVersion } from '../../members/spec/version-support.ts';
 export { compareVersions, partsOf } from '../../members/spec/versions.ts';

@@ -16,6 +16,7 @@ export { expiryHorizonMs } from '../../members/contents/expiry.ts';
 export { oneReplicaSet, primaryAmong, routeTo } from '../../members/contents/hosts.ts';
 export type { SeededSimulator } from '../../members/simulator/forecast.ts';
 export type { Disk } from '../../members/simulator/node.ts';
+export { serverVersion } from '../../members/simulator/version.ts';
 export { type ClaimToken, whyNotCurrent } from '../../members/source/handover.ts';
 export { observeSourcePod } from '../../members/source/observe.ts';
 export { sourceTls } from '../../members/source/tls.ts';

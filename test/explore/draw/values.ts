@@ -105,8 +105,28 @@ function podValues(pod: Record<string, unknown[] | undefined>): Record<string, V
   };
 }
 
+/**
+ * Full references. The tag of another version may hold another series, which the members must refuse. The cluster may have
+ * either version, so both count as bad: the round ends with their revert.
+ */
+function imageValues({ name, schema: { properties = {} }, versions: { older, newer } }: Engine): Values {
+  const official = (properties['image'] ?? properties['repository'])?.default;
+  // etcd cannot refuse an image before it runs it.
+  const versions = name === 'etcd' ? [] : [older['version'], newer['version']];
+  const tags = versions.map((version) => (name === 'nats' ? `${version}-alpine` : version));
+  return {
+    bad: [
+      missingImage,
+      `${missingImage}@sha256:${'0'.repeat(64)}`,
+      ...tags.map((tag) => `${official}:${tag}`),
+    ],
+  };
+}
+
 /** By the path of the field. `null` removes it. */
-export function valuesFor({ name, spec, config }: Engine): Record<string, Values> {
+export function valuesFor(engine: Engine): Record<string, Values> {
+  const { name, spec, config } = engine;
+  const images = imageValues(engine);
   const ofPod = Object.entries(podValues(Object(spec['pod']))).map(([field, each]) => [`pod.${field}`, each]);
   const count: Values = { good: [4], bad: [-1, '3'] };
   const user = (secret: string) => [{ name: 'reports', secret, ...(name === 'redis' && { access: 'read' }) }];
@@ -119,8 +139,8 @@ export function valuesFor({ name, spec, config }: Engine): Record<string, Values
     replicas: { good: [1, 2] },
     // A good one cannot be reverted: see the operation `upgrade`.
     version: { bad: ['latest'] },
-    image: { bad: [name === 'app' ? `${missingImage}:1` : missingImage] },
-    repository: { bad: [missingImage] },
+    image: name === 'app' ? { bad: [`${missingImage}:1`] } : images,
+    repository: images,
     ...(name === 'mysql'
       ? {
           'config.name': {

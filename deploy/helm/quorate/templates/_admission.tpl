@@ -61,7 +61,7 @@ policy came can still be edited, and Quorate can still record its state.
 
 {{/* CEL: the images that a spec names. Takes the spec's name in CEL. */}}
 {{- define "quorate.imagesIn" -}}
-[{{ . }}.?image, {{ . }}.?repository, {{ . }}.?pooler.?image].filter(i, i.hasValue()).map(i, string(i.value()))
+[{{ . }}.?image, {{ . }}.?repository, {{ . }}.?pooler.?image, {{ . }}.?monitoring.?image].filter(i, i.hasValue()).map(i, string(i.value()))
 {{- range $pod := list "?pod" "?controllers.?pod" }}
 {{- range $field := list "sidecars" "initContainers" }} + {{ $ }}.{{ $pod }}.?{{ $field }}.orValue([]).map(c, string(c.image)){{ end }}
 {{- end }}

@@ -42,7 +42,23 @@ terminationMessagePolicy: FallbackToLogsOnError
 {{ if include "quorate.isSmall" . }}10{{ else }}5{{ end }}
 {{- end }}
 
+{{/* Takes (list ROOT IMAGE), where IMAGE has repository, tag and pullPolicy. */}}
 {{- define "quorate.image" -}}
-image: "{{ .repository }}:{{ .tag }}"
-imagePullPolicy: {{ .pullPolicy }}
+{{- $image := index . 1 -}}
+image: "{{ include "quorate.mirrored" (list (index . 0) $image.repository) }}:{{ $image.tag }}"
+imagePullPolicy: {{ $image.pullPolicy }}
+{{- end }}
+
+{{/* A repository's name in `imageMirror`, as in libs/members/steps/mirror.ts. Takes (list ROOT REPOSITORY). */}}
+{{- define "quorate.mirrored" -}}
+{{- $mirror := (index . 0).Values.imageMirror }}
+{{- $name := index . 1 }}
+{{- if or (not $mirror) (hasPrefix (printf "%s/" $mirror) $name) }}
+{{- $name }}
+{{- else }}
+{{- $parts := splitList "/" $name }}
+{{- if not (regexMatch "^(localhost|[^/]*[.:][^/]*)/" $name) }}{{ $parts = prepend $parts "docker.io" }}{{ end }}
+{{- $library := and (eq (first $parts) "docker.io") (eq (len $parts) 2) | ternary "library/" "" }}
+{{- printf "%s/%s/%s%s" $mirror (first $parts | replace ":" "-") $library (rest $parts | join "/") }}
+{{- end }}
 {{- end }}

@@ -126,7 +126,7 @@ spec:
 {{- if and (.persistence).enabled (.persistence).chown .root.Values.runAsUser (not (include "quorate.isRestricted" .root)) }}
 # Some volumes ignore fsGroup and are owned by root.
 - name: chown
-  {{- include "quorate.image" $values.image | nindent 2 }}
+  {{- include "quorate.image" (list .root $values.image) | nindent 2 }}
   # An NFS server may refuse chown. A world-writable volume works without it.
   command: [sh, -c, "chown {{ .root.Values.runAsUser }}:{{ .root.Values.runAsUser }} /data || true"]
   securityContext:
@@ -159,7 +159,7 @@ spec:
 {{- define "quorate.serverContainer" -}}
 {{- $values := index .root.Values .server -}}
 - name: {{ .server }}
-  {{- include "quorate.image" $values.image | nindent 2 }}
+  {{- include "quorate.image" (list .root $values.image) | nindent 2 }}
   command:
     {{- .command | nindent 4 }}
   ports:

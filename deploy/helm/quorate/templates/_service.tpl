@@ -52,7 +52,7 @@ spec:
 {{- $secrets := include "quorate.mountedSecrets" (list .root .service) | fromYaml -}}
 - name: {{ .service }}
   {{- $image := .root.Values.image }}
-  {{- include "quorate.image" (merge (dict "tag" ($image.tag | default .root.Chart.AppVersion)) $image) | nindent 2 }}
+  {{- include "quorate.image" (list .root (merge (dict "tag" ($image.tag | default .root.Chart.AppVersion)) $image)) | nindent 2 }}
   {{- /* libs/service/runtime.ts explains the flag. */}}
   command: [node, --max-semi-space-size={{ if eq .service "operator" }}4{{ else }}16{{ end }}, /app/services/{{ .service }}/main.ts]
   env:

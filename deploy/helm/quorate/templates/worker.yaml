@@ -42,6 +42,10 @@
 {{- end }}
 - name: QUORATE_IMAGE
   value: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
+{{- with .Values.imageMirror }}
+- name: QUORATE_IMAGE_MIRROR
+  value: {{ . | quote }}
+{{- end }}
 - name: QUORATE_NAMESPACE
   value: {{ .Release.Namespace | quote }}
 - name: QUORATE_CLUSTER_DOMAIN

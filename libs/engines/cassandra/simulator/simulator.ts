@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
 import type { Disk, Process } from '../../../members/simulator/node.ts';
 import { minorOf } from '../../../members/spec/versions.ts';
+import { serverVersion } from '../../../sdk/engine.ts';
 import type { Connect } from '../client/client.ts';
 import { cassandraError } from '../errors.ts';
 import type { CassandraMemberStatus } from '../facts.ts';
@@ -54,7 +55,7 @@ export interface CassandraSimulator extends SeededSimulator<CassandraMemberStatu
 const parts = ['a', 'b', 'c', 'd', 'e', 'f'];
 const copies = 3;
 
-const versionOf = ({ image }: Process): string => image.split(':').at(-1) ?? '';
+const versionOf: (process: Process) => string = serverVersion;
 
 const dataOf = (disk: Disk): Data | undefined => disk['data'] as Data | undefined;
 

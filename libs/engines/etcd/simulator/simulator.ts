@@ -1,6 +1,7 @@
 import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
 import type { Disk, Process } from '../../../members/simulator/node.ts';
 import { compareMinors, compareVersions, lowestVersion, partsOf } from '../../../members/spec/versions.ts';
+import { serverVersion } from '../../../sdk/engine.ts';
 import type { Connect, EtcdClient } from '../client/client.ts';
 import { toEtcdError } from '../client/errors.ts';
 import type { EtcdMember } from '../client/messages.ts';
@@ -296,7 +297,7 @@ export function etcdSimulator(hasClients: () => boolean = () => true): EtcdSimul
       // An observed member is already running, whatever its image tag says.
       const observed = disk['version'] as string | undefined;
       if (observed !== undefined) versions.set(image, observed);
-      const version = versions.get(image) ?? image.replace(/^.*:v/, '');
+      const version = versions.get(image) ?? serverVersion(process).replace(/^v/, '');
       // The very first process starts a cluster with no earlier cluster version.
       if (!hasClients() && live().length === 0 && !dataOn(disk)) clusterVersion = undefined;
       // A restore in place discards the later entries, as requested. Its member has a new name.

@@ -1,7 +1,7 @@
 import { isFinished } from '../../../members/facts/facts.ts';
 import { hasExited } from '../../../members/situations/config.ts';
 import { mountsBackup, pendingUpdateOf, updatePod } from '../../../members/situations/rolling-update.ts';
-import { isSameVersion } from '../../../members/spec/versions.ts';
+import { isSameVersion, minorOf } from '../../../members/spec/versions.ts';
 import { deletePod } from '../../../members/steps/plan.ts';
 import type { Blocked } from '../../../reconciler/contract.ts';
 import {
@@ -201,9 +201,29 @@ const otherImage: UpgradeSituation = {
       about: [member.name],
       blocked: {
         rule: 'the next member is updated only when the previous one runs the target version',
-        evidence: `the image ${world.spec.repository}:v${target} of ${member.name} runs etcd ${member.runs}`,
+        evidence: `the image ${world.template.imageOf(target)} of ${member.name} runs etcd ${member.runs}`,
         action: 'correct the image, or revert spec.version',
       },
+      requeueAfterMs: 10_000,
+    };
+  },
+};
+
+/** The image has no shell to check a full reference before etcd starts. So the first member that runs it stops the rollout. */
+const otherSeries: UpgradeSituation = {
+  reason: otherImage.reason,
+  decide({ membership, template: { fullImage }, wantedVersion }) {
+    const member = membership.healthy.find(
+      ({ pod, runs, changing }) =>
+        pod && pod.image === fullImage && !changing && runs && minorOf(runs) !== minorOf(wantedVersion),
+    );
+    if (!member) return undefined;
+    const evidence = `the image ${fullImage} of ${member.name} runs etcd ${member.runs}, but spec.version is ${wantedVersion}`;
+    const rule = 'the next member is updated only when the previous one runs the target version';
+    return {
+      message: evidence,
+      about: [member.name],
+      blocked: { rule, evidence, action: 'correct spec.repository or spec.version' },
       requeueAfterMs: 10_000,
     };
   },
@@ -357,6 +377,7 @@ export const upgradeWaits: UpgradeSituation[] = [change(refused), finish(upgradi
 
 /** For a healthy cluster of the desired size. */
 export const upgrade: UpgradeSituation[] = [
+  change(otherSeries),
   change(otherImage),
   repair(notReady),
   change(addressesChanging),

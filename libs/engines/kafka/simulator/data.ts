@@ -1,5 +1,6 @@
 import type { Disk, Process } from '../../../members/simulator/node.ts';
 import { partsOf } from '../../../members/spec/versions.ts';
+import { serverVersion } from '../../../sdk/engine.ts';
 import type { Voter } from '../client/client.ts';
 import { isMoving, type KafkaMemberStatus, metadataVersion, type Partition } from '../facts.ts';
 
@@ -53,8 +54,7 @@ export const dataOf = (disk: Disk): Data | undefined => disk['data'] as Data | u
 /** The level of patch release 0, the only one that starts without a metadata.version. */
 export const firstLevel = 21;
 
-export const levelOf = ({ image }: Process): number =>
-  firstLevel + partsOf(image.split(':').at(-1) ?? '').patch;
+export const levelOf = (process: Process): number => firstLevel + partsOf(serverVersion(process)).patch;
 
 /** Reconstructs an observed member's volume from the status of all members. */
 export function diskFrom(name: string, answers: Record<string, KafkaMemberStatus>): Disk | undefined {

@@ -3,6 +3,7 @@ import { memberNumber } from '../../../members/index.ts';
 import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
 import type { Disk, Process } from '../../../members/simulator/node.ts';
 import { minorOf } from '../../../members/spec/versions.ts';
+import { serverVersion } from '../../../sdk/engine.ts';
 import type { Connect, MongodbMember } from '../client/client.ts';
 import { mongoError } from '../errors.ts';
 import { canRun, isNewer, type MemberFact, type MongodbMemberStatus, nameOf } from '../facts.ts';
@@ -40,7 +41,7 @@ export interface MongodbSimulator extends SeededSimulator<MongodbMemberStatus> {
   hasAccess(is: (access: AccessFact) => boolean): boolean;
 }
 
-const versionOf = ({ image }: Process): string => image.split(':').at(-1) ?? '';
+const versionOf: (process: Process) => string = serverVersion;
 
 export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map()): MongodbSimulator {
   const servers = new Map<string, Server>();

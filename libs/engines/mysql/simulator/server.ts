@@ -1,5 +1,6 @@
 import type { AccessFact } from '../../../members/auth/users.ts';
 import type { Disk, Process } from '../../../members/simulator/node.ts';
+import { serverVersion } from '../../../sdk/engine.ts';
 
 /** The state of a simulated MySQL server and its group. */
 
@@ -33,7 +34,7 @@ export interface Server {
 
 export const dataOf = (disk: Disk): Data | undefined => disk['data'] as Data | undefined;
 
-export const versionOf = ({ image }: Process): string => image.split(':').at(-1) ?? '';
+export const versionOf: (process: Process) => string = serverVersion;
 
 /** Formats the writes as a GTID set. */
 export const setOf = (writes: number[]): string =>

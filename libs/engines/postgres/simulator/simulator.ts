@@ -3,6 +3,7 @@ import { type AccessFact, noAccess } from '../../../members/auth/users.ts';
 import { configAnnotation } from '../../../members/objects/pod.ts';
 import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
 import type { Disk } from '../../../members/simulator/node.ts';
+import { serverVersion } from '../../../sdk/engine.ts';
 import type { Connect, PostgresServer } from '../client/client.ts';
 import { postgresError } from '../errors.ts';
 import {
@@ -164,7 +165,7 @@ export function postgresSimulator({
       isPrimary,
       isLinked: !isPrimary && isLinked,
       restartFor: [],
-      version: process.image.split(':').at(-1) ?? '',
+      version: serverVersion(process),
       follows: isPrimary ? null : data.follows,
       isSecured: !isPrimary && data.isSecured,
       position: isPrimary || data.follows !== null ? null : positionOf(data),
@@ -312,13 +313,13 @@ export function postgresSimulator({
       all().some((each) => each === namedAs(name) && isLeading(each) && each.data.confirming.count === 0),
     isWhole: (replicas) => all().some((each) => isLeading(each) && replicasOf(each).length === replicas),
     start(process) {
-      const { name, disk, command, image } = process;
+      const { name, disk, command } = process;
       const pod = podOf(name);
       const isUpgradeTarget = command.at(-1) === 'successor';
       const isDesignated = command.at(-1) === 'standby';
       const isFirst = command.at(-1) === 'first' || isUpgradeTarget || isDesignated;
       const isNew = dataOf(disk) === undefined;
-      const major = Number.parseInt(image.split(':').at(-1) ?? '', 10);
+      const major = Number.parseInt(serverVersion(process), 10);
       disk['data'] ??= {
         writes: [],
         timeline: 1,

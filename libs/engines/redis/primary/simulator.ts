@@ -1,5 +1,6 @@
 import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
 import type { Disk, Process } from '../../../members/simulator/node.ts';
+import { serverVersion } from '../../../sdk/engine.ts';
 import type { Connect, RedisNode } from '../client/client.ts';
 import { redisError } from '../errors.ts';
 import { type NodeFact, type RedisMemberStatus, slotCount } from '../facts.ts';
@@ -161,7 +162,7 @@ export function groupSimulator({
       moving: [],
       reaches: [],
       lost: [],
-      version: process.image.split(':').at(-1) ?? '',
+      version: serverVersion(process),
       isWhole: isPrimary || isLinked,
       ...(server.isSecure && { isSecure: true as const }),
       of: follows,
@@ -299,4 +300,4 @@ const hears = ({ process: { tls, isCutOff } }: Server, other: Server): boolean =
   !other.process.isCutOff &&
   (other.isSecure ? tls !== undefined : tls?.members?.isOnly !== true);
 
-const majorOf = ({ process }: Server): number => Number.parseInt(process.image.split(':').at(-1) ?? '', 10);
+const majorOf = ({ process }: Server): number => Number.parseInt(serverVersion(process), 10);

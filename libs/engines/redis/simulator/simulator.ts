@@ -1,4 +1,5 @@
 import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
+import { serverVersion } from '../../../sdk/engine.ts';
 import type { Connect, RedisNode } from '../client/client.ts';
 import { redisError } from '../errors.ts';
 import { type LostNode, type NodeFact, type Range, type RedisMemberStatus, shortId } from '../facts.ts';
@@ -56,7 +57,7 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
   const byId = (id: string | null | undefined) => up().find(({ state }) => state.id === id);
   const reaches = (one: Node, other: Node) =>
     one.state.peers[other.state.id]?.ip === other.process.ip && one.isSecure === other.isSecure;
-  const majorOf = ({ process }: Node) => Number(/:(\d+)\./.exec(process.image)?.[1] ?? 0);
+  const majorOf = ({ process }: Node) => Number.parseInt(serverVersion(process), 10) || 0;
   /** For loops over all nodes. */
   const upById = () => new Map(up().map((node) => [node.state.id, node]));
   const isWhole = (living = upById()) => slots.isFull() && slots.owners().every((id) => living.has(id));
@@ -181,7 +182,7 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
     };
     return {
       id: state.id,
-      version: process.image.split(':').at(-1) ?? '',
+      version: serverVersion(process),
       isWhole: isWhole(living),
       ...(node.isSecure && { isSecure: true as const }),
       of: state.of,

@@ -1,4 +1,5 @@
 import { compareMinors } from '../../../members/spec/versions.ts';
+import { serverVersion } from '../../../sdk/engine.ts';
 import type { RedisNode } from '../client/client.ts';
 import { redisError } from '../errors.ts';
 import type { Node, State } from './keys.ts';
@@ -65,7 +66,7 @@ export function slotCommands({ slots, found, known, up, violations }: CommandCon
       if (!target) throw refuse('IOERR error or timeout reading to target instance');
       const count = state.keys[slot];
       if (count === undefined) return 0;
-      const versionOf = ({ process }: Node) => process.image.split(':').at(-1) ?? '';
+      const versionOf = ({ process }: Node) => serverVersion(process);
       if (compareMinors(versionOf(target), versionOf(await found())) < 0)
         throw refuse('Target instance replied with error: ERR DUMP payload version or checksum are wrong');
       target.state.keys[slot] = count;

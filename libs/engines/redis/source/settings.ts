@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { amountOf } from '../../../members/spec/quantity.ts';
+import { repositoryOf } from '../../../sdk/plan.ts';
 import type { RedisSpec } from '../resource.ts';
 
 /** What the check of a source must know of the spec. Pure. */
@@ -29,6 +30,6 @@ export function settingsOf({ image, config = {}, pod }: RedisSpec): SourceSettin
     isValkey: /valkey/.test(image),
     databases: Number(config['databases']) || 16,
     maxMemoryBytes: config['maxmemory'] === undefined ? ofLimit : bytesOf(String(config['maxmemory'])),
-    hasOwnModules: 'loadmodule' in config || !/\/(redis|valkey)$/.test(image),
+    hasOwnModules: 'loadmodule' in config || !/\/(redis|valkey)$/.test(repositoryOf(image)),
   };
 }

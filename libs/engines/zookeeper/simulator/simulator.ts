@@ -1,4 +1,5 @@
 import type { Connect as ConnectTo, Disk, Process, SeededSimulator } from '../../../sdk/engine.ts';
+import { serverVersion } from '../../../sdk/engine.ts';
 import type { ZookeeperServer } from '../client/client.ts';
 import { zookeeperError } from '../errors.ts';
 import type { ZookeeperMemberStatus } from '../facts.ts';
@@ -165,7 +166,7 @@ export function zookeeperSimulator(disks: () => Map<string, Disk> = () => new Ma
         const server = at(ip);
         const { voters, configuration } = server.data;
         return {
-          version: server.process.image.split(':').at(-1) ?? '',
+          version: serverVersion(server.process),
           role: server === leader ? 'leader' : 'follower',
           voters,
           configuration: configuration.toString(16).padStart(16, '0'),

@@ -43,12 +43,13 @@ spec:
               properties:
                 version:
                   default: "17.12"
-                  description: PostgreSQL version, used as the image tag, e.g. "17.12".
+                  description: PostgreSQL version, e.g. "17.12".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
                   default: docker.io/library/postgres
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 members:
                   default: 3
