@@ -16,6 +16,7 @@ steps:
   addMember: Adds a member to the database's membership.
   addVoter: Adds a controller to the quorum.
   allowWrites: Makes a cluster writable that was restored from the backup of a standby.
+  advertise: Sets or removes the external addresses of the members, as a horizon of the replica set.
   annotatePod: Tells the pod `<name>-source` the current phase and primary.
   applyBinding: Writes the Secret `<name>-app`, or the binding Secret of a user.
   applyBudget: Creates or updates a PDB.

@@ -29,7 +29,7 @@ Internal annotations on resources:
   held-by: The release that manages this resource. Absent for the main release.
   identity: The first release's name for `quorate.io/notes`.
   disks: The members whose volumes take no writes, and since when.
-  rollout: The pod spec that last worked, and the trial of a later one.
+  rollout: The pod spec and the images that last worked, and the trial of a later one.
   inherited-metadata: The `spec.inheritedMetadata` that the objects have.
   issuer: The cert-manager issuer in use.
   last-backup: The result of the latest backup.

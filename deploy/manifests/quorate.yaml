@@ -5897,8 +5897,8 @@ spec:
               type: object
               properties:
                 version:
-                  default: 8.0.23
-                  description: MongoDB version, e.g. "8.0.23". The minimum is 4.4.2.
+                  default: 8.0.29
+                  description: MongoDB version, e.g. "8.0.29". The minimum is 4.4.2.
                   type: string
                   pattern: ^(4\.4\.([2-9]|[1-9][0-9]+)|([5-9]|[1-9][0-9]+)\.[0-9]+\.[0-9]+)([-+.][0-9A-Za-z.+-]+)?$
                 featureCompatibilityVersion:
@@ -6284,6 +6284,33 @@ spec:
                   required:
                     - host
                   description: A database whose data a new cluster copies once. It has no effect on an existing cluster.
+                externalAccess:
+                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
+                    Requires that clients authenticate.
+                  type: object
+                  properties:
+                    type:
+                      type: string
+                      enum:
+                        - LoadBalancer
+                        - NodePort
+                      description: Service type.
+                    host:
+                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
+                      type: string
+                      maxLength: 200
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    annotations:
+                      description: Annotations for these Services, e.g. to request an internal load balancer.
+                      type: object
+                      additionalProperties:
+                        type: string
+                    advertise:
+                      description: Members advertise their external addresses, so that a driver outside Kubernetes finds all of
+                        them. Requires spec.tls, and a DNS name in host.
+                      type: boolean
+                  required:
+                    - type
                 pod:
                   type: object
                   properties:
@@ -6556,29 +6583,6 @@ spec:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
-                externalAccess:
-                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
-                    Requires that clients authenticate.
-                  type: object
-                  properties:
-                    type:
-                      type: string
-                      enum:
-                        - LoadBalancer
-                        - NodePort
-                      description: Service type.
-                    host:
-                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
-                      type: string
-                      maxLength: 200
-                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
-                    annotations:
-                      description: Annotations for these Services, e.g. to request an internal load balancer.
-                      type: object
-                      additionalProperties:
-                        type: string
-                  required:
-                    - type
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
@@ -7558,8 +7562,8 @@ spec:
                   maximum: 9
                   format: int32
                 version:
-                  default: 8.4.2
-                  description: MySQL version, e.g. "8.4.2".
+                  default: 8.4.11
+                  description: MySQL version, e.g. "8.4.11".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 repository:
@@ -12178,6 +12182,33 @@ spec:
                   required:
                     - host
                   description: A database that a new cluster copies and then follows, read-only, until "quorate promote".
+                externalAccess:
+                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
+                    Requires that clients authenticate.
+                  type: object
+                  properties:
+                    type:
+                      type: string
+                      enum:
+                        - LoadBalancer
+                        - NodePort
+                      description: Service type.
+                    host:
+                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
+                      type: string
+                      maxLength: 200
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    annotations:
+                      description: Annotations for these Services, e.g. to request an internal load balancer.
+                      type: object
+                      additionalProperties:
+                        type: string
+                    advertise:
+                      description: Members advertise their external addresses, so that a driver outside Kubernetes finds all of
+                        them. Requires spec.tls, and a DNS name in host.
+                      type: boolean
+                  required:
+                    - type
                 pod:
                   type: object
                   properties:
@@ -12450,29 +12481,6 @@ spec:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
-                externalAccess:
-                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
-                    Requires that clients authenticate.
-                  type: object
-                  properties:
-                    type:
-                      type: string
-                      enum:
-                        - LoadBalancer
-                        - NodePort
-                      description: Service type.
-                    host:
-                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
-                      type: string
-                      maxLength: 200
-                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
-                    annotations:
-                      description: Annotations for these Services, e.g. to request an internal load balancer.
-                      type: object
-                      additionalProperties:
-                        type: string
-                  required:
-                    - type
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean

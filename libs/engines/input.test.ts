@@ -14,7 +14,7 @@ const problemsOf = (engine: string, spec: object): string =>
 for (const engine of engineNames.filter((name) => name !== 'app'))
   test(`${engine}: an error says what to type`, () => {
     const image = ['etcd', 'mysql'].includes(engine) ? 'repository' : 'image';
-    assert.match(problemsOf(engine, { [image]: 'postgres:17' }), /no tag: set the tag in spec\.version/);
+    assert.match(problemsOf(engine, { [image]: 'postgres@17' }), /NAME:TAG, or either with @sha256:DIGEST/);
     assert.equal(problemsOf(engine, { [image]: 'mirror.example:5000/db' }), '');
     for (const version of [17.1, '17'])
       assert.match(problemsOf(engine, { version }), /full version in quotes, e\.g\. "\d+\./);

@@ -60,7 +60,7 @@ export const versions = {
   },
   mysql: {
     product: 'MySQL',
-    default: '8.4.2',
+    default: '8.4.11',
     upgrades: 'To any later version, but never past an LTS series. No downgrade.',
     series: [
       { name: '8.4', isLts: true, tested: ['8.4.2'] },
@@ -71,7 +71,7 @@ export const versions = {
   },
   mongodb: {
     product: 'MongoDB',
-    default: '8.0.23',
+    default: '8.0.29',
     upgrades: 'One major version at a time. A downgrade needs `featureCompatibilityVersion` first.',
     series: [
       { name: '4.4', endOfLife: true, upgradesFrom: '4.2.0', tested: ['4.4.2'] },

@@ -108,6 +108,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   };
   /** A new cluster starts from a backup of `spec.source`, which `copying.copy` takes with `access.foreign`. */
   copiesSource?: true;
+  /** Its runbook gives running members their external addresses, so a new one restarts none. */
+  advertisesOnline?: true;
   /** Additions to the binding Secrets. */
   binding?: BindingDialect;
   /** Where `spec.monitoring` gets its metrics. Without it, the template must have a port named `metrics`. */

@@ -57,5 +57,7 @@ export const recipes: ImageRecipe[] = [
   ...monitoringImages,
   // No package has the default itself.
   under(`docker.io/library/redis:${versions.redis.default}`, redis.images.at(-1)),
+  under(`docker.io/library/mysql:${versions.mysql.default}`, mysql.images[0]),
+  under(`docker.io/library/mongo:${versions.mongodb.default}`, mongodb.images.at(-1)),
   ...bundledImages('.'),
 ];

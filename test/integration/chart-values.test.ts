@@ -4,6 +4,7 @@ import { QueueKeys } from 'bullmq';
 import { values } from '../../deploy/chart/values.ts';
 import { defaultLimits } from '../../libs/bus/streams.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
+import { mirrored } from '../../libs/members/steps/mirror.ts';
 import { queueName, queuePrefix } from '../../libs/queue/redis.ts';
 import {
   autoscaled,
@@ -318,4 +319,25 @@ describe('the values of the chart', () => {
     }
     assert.ok(await helm(['template', 'quorate', chart, '--set', 'global.anything=goes']));
   });
+});
+
+test('imageMirror has every image of the chart, under the name that the worker would give it', async () => {
+  const imageMirror = 'mirror.example:5000/all';
+  const imagesIn = (text: string): string[] =>
+    [...text.matchAll(/"image":"([^"]+)"/g)].map(([, image = '']) => image);
+  const own = {
+    image: { repository: 'own.example:5000/quorate' },
+    nats: { image: { repository: 'nats' } },
+    redis: { image: { repository: `${imageMirror}/redis` } },
+  };
+  for (const given of [{ console: { enabled: true } }, own]) {
+    const plain = JSON.stringify(workloadsOf(await render(given)));
+    const changed = JSON.stringify(workloadsOf(await render({ ...given, imageMirror })));
+    assert.notDeepEqual(imagesIn(plain), []);
+    assert.deepEqual(
+      imagesIn(changed),
+      imagesIn(plain).map((image) => mirrored(image, imageMirror)),
+    );
+    assert.ok(changed.includes(`"QUORATE_IMAGE_MIRROR","value":"${imageMirror}"`));
+  }
 });

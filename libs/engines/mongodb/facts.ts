@@ -53,7 +53,12 @@ export interface SetFact {
   others: string[];
   /** Voters that were manually given priority 0. They are never elected. */
   passive?: string[];
+  /** The address that each member advertises to external clients, if they do. */
+  external?: Record<string, string>;
 }
+
+/** Stands in until a member's external address is known, because all members of a horizon need one. */
+export const unknownAddress = (name: string): string => `${name}.invalid:27017`;
 
 /** MongoDB's limit. */
 export const maxVoters = 7;

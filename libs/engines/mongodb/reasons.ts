@@ -11,6 +11,7 @@ export const mongodbReasons = {
     MemberStale: 'A member has fallen off the oplog, and is replaced.',
   },
   'Rolling updates, settings and versions': {
+    AddressesAdvertised: 'The external addresses in the replica set configuration are being set or removed.',
     FeaturesChanged: '`featureCompatibilityVersion` is being set.',
     FeaturesChanging: 'An interrupted change of `featureCompatibilityVersion` is resumed.',
   },

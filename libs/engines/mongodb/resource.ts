@@ -6,7 +6,7 @@ import { copiedSource } from '../../members/source/spec.ts';
 import { paused, replaceAfter } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
-import { imageField } from '../../sdk/plan.ts';
+import { advertisableAccess, checkAdvertising, imageField } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
 import { whyNoPhysicalBackup } from './facts.ts';
@@ -28,7 +28,7 @@ const fields = z.object({
       `${wholeVersion(versions.mongodb)}, from 4.4.2 on`,
     )
     .default(versions.mongodb.default)
-    .describe('MongoDB version, e.g. "8.0.23". The minimum is 4.4.2.'),
+    .describe('MongoDB version, e.g. "8.0.29". The minimum is 4.4.2.'),
   featureCompatibilityVersion: z
     .string()
     .regex(/^[0-9]+\.[0-9]+$/)
@@ -77,6 +77,7 @@ const fields = z.object({
     .describe('Backup settings.')
     .optional(),
   source: copiedSource.optional(),
+  externalAccess: advertisableAccess,
   pod: podSpec().optional(),
   preset,
   replaceAfter,
@@ -85,6 +86,7 @@ const fields = z.object({
 
 export const mongodbSpec = fields
   .superRefine(checkAccess('app', reserved))
+  .superRefine(checkAdvertising())
   .superRefine(checkGrants((name) => name === 'app'))
   .superRefine(({ backup, version, members }, context) => {
     const message = backup?.type === 'physical' && whyNoPhysicalBackup(version, members);

@@ -31,6 +31,7 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
       ? `has copied ${report.value.syncedPercent}% in its initial sync`
       : undefined,
   copiesSource: true,
+  advertisesOnline: true,
   template,
   listed: (report) =>
     report.ok && report.value.set ? [...report.value.set.voters, ...report.value.set.others] : [],

@@ -32,6 +32,7 @@ import { survives, switchover, whyIrreplaceable, whyNoSwitchover } from './nodes
 import type { MongodbSpec } from './resource.ts';
 import { mongodbRules } from './rules.ts';
 import { bootstrapping, notBootstrapped } from './situations/bootstrap.ts';
+import { advertising } from './situations/horizons.ts';
 import {
   allApart,
   electing,
@@ -134,6 +135,7 @@ const runbook: Situation<World>[] = [
     change(leaving),
     repairOrChange(scalingOut),
     change(joining),
+    change(advertising),
     repair(waiting),
     change(configReloaded),
     change(passwordChanging),

@@ -53,7 +53,7 @@ const fields = z.looseObject({
       'must be 8.4.0 or newer',
     )
     .default(versions.mysql.default)
-    .describe('MySQL version, e.g. "8.4.2".'),
+    .describe('MySQL version, e.g. "8.4.11".'),
   repository: imageField('docker.io/library/mysql'),
   imagePullSecret: z.array(passedOn).optional().describe('Image pull Secrets.'),
   baseServerId: z

@@ -6,7 +6,7 @@ import { password, paused, replaceAfter } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { partsOf } from '../../members/spec/versions.ts';
 import { tls } from '../../members/tls/certificates.ts';
-import { imageField, isFullReference } from '../../sdk/plan.ts';
+import { advertisableAccess, checkAdvertising, imageField, isFullReference } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { ownUser } from './account.ts';
 import { checkForPrimary, checkForTls, checkSettings } from './config.ts';
@@ -70,6 +70,7 @@ const fields = z.object({
   tls,
   backup: clusterBackup.optional(),
   source: followedSource.optional(),
+  externalAccess: advertisableAccess,
   pod: podSpec().optional(),
   preset,
   replaceAfter,
@@ -84,6 +85,16 @@ export const redisSpec = fields
       context.addIssue({ code: 'custom', path: ['users'], message });
     }
   })
+  .superRefine(
+    checkAdvertising(({ shards, externalAccess }) => {
+      if (shards === 1)
+        return 'is for a Redis Cluster: with one shard, the Service <name>-external leads to the primary';
+      // Replicas connect to the announced port too, at the pod's IP.
+      return externalAccess?.type === 'NodePort'
+        ? 'needs the type LoadBalancer, because a node announces only one port'
+        : undefined;
+    }),
+  )
   .superRefine(({ version, image, shards, config = {}, tls: isAsked, source }, context) => {
     // Redis 6 lacks cluster-port and cluster-announce-hostname, and would not start. Other images may number their tags
     // differently.

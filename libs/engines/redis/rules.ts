@@ -145,7 +145,7 @@ function process({
   number,
   cluster,
   spec,
-  template: { tls },
+  template: { tls, externalAddress },
 }: NewMember<RedisSpec, undefined>): MemberProcess {
   const isInGroup = spec.shards === 1;
   const primary = `${roleServiceName(cluster.name, primaryRole)}.${cluster.namespace}.svc`;
@@ -156,6 +156,8 @@ function process({
     : ['cluster info', 'cluster_state:ok'];
   const isReady = `${question} 2>&1 | grep -qE '${answer}|^BUSY |max number of clients'`;
   const { files, isOnly } = tls?.members ?? {};
+  // Only clients use it. Its first label is the member's name either way, which facts.ts relies on.
+  const hostname = externalAddress?.split(':')[0] ?? (files ? memberHost(cluster, number) : name);
   return {
     command: [
       ...[
@@ -175,7 +177,7 @@ function process({
       ...['--appendonly', 'yes'],
       // By default a primary waits 5 s for more replicas before a sync, and no failover is possible meanwhile.
       ...['--repl-diskless-sync-delay', '0'],
-      ...(isInGroup ? inGroup : inCluster(files ? memberHost(cluster, number) : name)),
+      ...(isInGroup ? inGroup : inCluster(hostname)),
     ],
     restore: ['sh', '-c', checkBackup(isInGroup)],
     variables: [

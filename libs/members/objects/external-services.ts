@@ -2,7 +2,7 @@ import type { Step } from '../../reconciler/contract.ts';
 import type { PodFact } from '../facts/facts.ts';
 import { addressOf, externalServiceName, memberName, memberNumber } from '../names.ts';
 import type { Template } from '../rules.ts';
-import { externalNames } from '../spec/external-access.ts';
+import { advertisedBy, externalNames } from '../spec/external-access.ts';
 import { isForClients } from '../spec/groups.ts';
 import { seedNumbers } from '../state.ts';
 import { deletions } from '../steps/deletions.ts';
@@ -23,7 +23,7 @@ const tellsAddress = ({ madeWith }: PodFact): boolean => madeWith?.parts[externa
 
 /** Whether the certificate covers the external names in the spec. */
 export function isCertified(world: World): boolean {
-  if (!world.template.external) return true;
+  if (!advertisedBy(world.template)) return true;
   const certificate = certificateIn(world, ownCertificate(world.cluster.name));
   return externalNames(world.template).every((name) => certificate?.names.includes(name));
 }
@@ -34,33 +34,36 @@ const serviceOf = ({ services, cluster }: World, number: number) =>
 /** The member's external address according to the spec, once it is usable. */
 function newAddress(world: World, number: number): string | undefined {
   const { template, cluster } = world;
-  if (!template.external || !isCertified(world)) return undefined;
-  const { type, host, port } = template.external;
+  const advertised = advertisedBy(template);
+  if (!advertised || !isCertified(world)) return undefined;
+  const { type, host, port } = advertised;
   if (type === 'LoadBalancer') return addressOf(`${memberName(cluster.name, number)}.${host}`, port);
   const { nodePort } = serviceOf(world, number)?.external ?? {};
   return nodePort === undefined ? undefined : addressOf(host, nodePort);
 }
 
 /** Falls back to the previous address, so that a member that restarts meanwhile stays reachable. */
-const externalAddress = (world: World, number: number): string | undefined =>
-  world.template.external &&
+export const externalAddressOf = (world: World, number: number): string | undefined =>
+  advertisedBy(world.template) &&
   (newAddress(world, number) ?? serviceOf(world, number)?.external?.annotations[addressAnnotation]);
 
 /** Why the member is not externally reachable as specified, if so. */
 export function whyNotExposed(world: World, number: number): string | undefined {
   const { cluster, template } = world;
-  if (!template.external || !isForClients(world, number) || newAddress(world, number) !== undefined)
+  const advertised = advertisedBy(template);
+  if (!advertised || !isForClients(world, number) || newAddress(world, number) !== undefined)
     return undefined;
   return isCertified(world)
     ? `Service ${externalServiceName(cluster.name, number)} has no port yet`
-    : `the certificate in Secret ${ownCertificate(cluster.name).secret} does not cover ${template.external.host} yet`;
+    : `the certificate in Secret ${ownCertificate(cluster.name).secret} does not cover ${advertised.host} yet`;
 }
 
 /** The template with the member's external address, once known. */
 export function withAddress(world: World, number: number): Template {
   const { template } = world;
-  const address = externalAddress(world, number);
+  const address = externalAddressOf(world, number);
   if (address === undefined) return template;
+  if (world.rules.advertisesOnline) return { ...template, externalAddress: address };
   return {
     ...template,
     externalAddress: address,
@@ -69,8 +72,8 @@ export function withAddress(world: World, number: number): Template {
 }
 
 /** This part of the spec cannot be compared while the member's address is unknown. */
-export const isAddressAwaited = ({ external, externalAddress: known }: Template, part: string): boolean =>
-  part === externalPath && external !== undefined && known === undefined;
+export const isAddressAwaited = (template: Template, part: string): boolean =>
+  part === externalPath && advertisedBy(template) !== undefined && template.externalAddress === undefined;
 
 function servedNumbers(world: World): number[] {
   const { external, exposed, hasMemberAddresses } = world.template;

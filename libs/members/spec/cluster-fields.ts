@@ -3,7 +3,7 @@ import { inheritedMetadata } from '../../reconciler/inherited-metadata.ts';
 import { maintenance } from '../maintenance/windows.ts';
 import { monitoring } from '../monitoring/spec.ts';
 import { durability } from './durability.ts';
-import { serviceAccess } from './external-access.ts';
+import { advertisableAccess, serviceAccess } from './external-access.ts';
 import { replaceAfter } from './fields.ts';
 import { passedOn } from './pod.ts';
 
@@ -62,6 +62,7 @@ export function withSharedFields<Spec extends z.ZodType>(spec: Spec): Spec {
 export function sharedOf(schema: z.ZodType, spec: unknown): SharedSpec {
   const shape: z.ZodRawShape = schema instanceof z.ZodObject ? schema.shape : {};
   const isShared = ([field]: [string, unknown]): boolean =>
-    field in sharedFields && shape[field] === sharedFields[field as keyof SharedSpec];
+    field in sharedFields &&
+    (shape[field] === sharedFields[field as keyof SharedSpec] || shape[field] === advertisableAccess);
   return Object.fromEntries(Object.entries(spec ?? {}).filter(isShared));
 }

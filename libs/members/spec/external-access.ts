@@ -29,7 +29,45 @@ export const serviceAccess = z
       'that clients authenticate.',
   );
 
-export type ServiceAccess = NonNullable<z.infer<typeof serviceAccess>>;
+/** As `serviceAccess`, for a database whose members can advertise those Services' addresses on request. */
+export const advertisableAccess = serviceAccess
+  .unwrap()
+  .extend({
+    advertise: z
+      .boolean()
+      .optional()
+      .describe(
+        'Members advertise their external addresses, so that a driver outside Kubernetes finds all of them. Requires ' +
+          'spec.tls, and a DNS name in host.',
+      ),
+  })
+  .optional()
+  .describe(serviceAccess.description ?? '');
+
+export type ServiceAccess = NonNullable<z.infer<typeof advertisableAccess>>;
+
+/** `whyNot` is the database's own objection. */
+export const checkAdvertising =
+  <Spec extends { externalAccess?: ServiceAccess | undefined; tls?: object | undefined }>(
+    whyNot: (spec: Spec) => string | undefined = () => undefined,
+  ) =>
+  (spec: Spec, context: z.RefinementCtx): void => {
+    const { advertise, host } = spec.externalAccess ?? {};
+    if (!advertise) return;
+    const problems = [
+      whyNot(spec),
+      !spec.tls && 'needs spec.tls: add "tls: {}"',
+      (host === undefined || isIp(host)) && 'needs a DNS name in spec.externalAccess.host',
+    ];
+    for (const message of problems)
+      if (message) context.addIssue({ code: 'custom', path: ['externalAccess', 'advertise'], message });
+  };
+
+/** The addresses that members advertise, if they do. */
+export function advertisedBy({ external, exposed, tlsPort, ports }: Template): Template['external'] {
+  if (!exposed?.advertise || exposed.host === undefined) return external;
+  return { type: exposed.type, host: exposed.host, port: tlsPort ?? ports.client };
+}
 
 /** `spec.externalAccess` of a database whose members advertise their external addresses. */
 export const externalAccess = z

@@ -34,6 +34,7 @@ export { type WhyIrreplaceable, whyNoMajority, whyPvcNeeded } from '../../member
 export { endsSoon, staying } from '../../members/nodes/state.ts';
 export { majorityServes, servingWithout } from '../../members/nodes/survival.ts';
 export { switchoverTargets } from '../../members/nodes/switchover.ts';
+export { externalAddressOf } from '../../members/objects/external-services.ts';
 export { readinessBy } from '../../members/objects/probe.ts';
 export { fallenBack } from '../../members/rollout/target.ts';
 export { printFunction, script } from '../../members/scripts/load.ts';
@@ -51,6 +52,7 @@ export type { Order, SourceReport } from '../../members/source/job.ts';
 export { reportOf, type SourceTask } from '../../members/source/pod.ts';
 export { copiedSource } from '../../members/source/spec.ts';
 export { type Durability, isStrict } from '../../members/spec/durability.ts';
+export { advertisableAccess, checkAdvertising } from '../../members/spec/external-access.ts';
 export { password, replaceAfter, repository } from '../../members/spec/fields.ts';
 export { imageField, imageFor, isFullReference, repositoryOf } from '../../members/spec/image.ts';
 export { propertyLine, propertyProblem } from '../../members/spec/properties.ts';

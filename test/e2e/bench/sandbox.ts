@@ -11,6 +11,7 @@ import { servers as postgres } from '../../../libs/engines/postgres/local-progra
 import { servers as redis } from '../../../libs/engines/redis/local-programs.ts';
 import { versions } from '../../../libs/engines/versions.ts';
 import { servers as zookeeper } from '../../../libs/engines/zookeeper/local-programs.ts';
+import { minorOf } from '../../../libs/members/spec/versions.ts';
 import type { Servers } from '../../../libs/reconciler/local-programs.ts';
 import { type Stack, startStack } from '../../../services/cli/processes/stack.ts';
 import { findPrograms } from '../../../services/cli/toolchain/find.ts';
@@ -55,11 +56,13 @@ export async function startSandbox(servers: Servers[] = allServers): Promise<San
   }
 }
 
-/** If no package has a database's default version, its tag maps to the newest available one. */
+/** If no package has a database's default version, its tag maps to the newest of its series, or else to the newest of all. */
 function withDefaults(images: Images): Images {
-  const aliases = (['etcd', 'redis', 'nats'] as const).flatMap((name) => {
-    const newest = Object.entries(images).findLast(([reference]) => reference.startsWith(`${name}:`));
-    return newest ? [[`${name}:${versions[name].default}`, newest[1]]] : [];
+  const aliases = (['etcd', 'redis', 'nats', 'mysql', 'mongodb'] as const).flatMap((engine) => {
+    const [name, tag] = [engine.replace('mongodb', 'mongo'), versions[engine].default];
+    const newestOf = (start: string) => Object.entries(images).findLast(([each]) => each.startsWith(start));
+    const newest = newestOf(`${name}:${minorOf(tag)}.`) ?? newestOf(`${name}:`);
+    return newest ? [[`${name}:${tag}`, newest[1]]] : [];
   });
   return { ...Object.fromEntries(aliases), ...images };
 }

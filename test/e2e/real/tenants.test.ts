@@ -107,6 +107,12 @@ test('each policy refuses with its name, and a cluster from before it can still 
       { tls, image: 'example.org/postgres' },
       /example.org\/postgres is not allowed. Images must begin with docker.io/,
     ],
+    ['Postgres', { tls, image: 'example.org/postgis:17-3.5' }, /example.org\/postgis:17-3.5 is not allowed/],
+    [
+      'Postgres',
+      { tls, monitoring: { image: 'example.org/exporter:1' } },
+      /example.org\/exporter:1 is not allowed/,
+    ],
     ['Postgres', { tls, pod: { sidecars } }, /example.org\/agent:1 is not allowed/],
     ['Postgres', { preset: 'secure' }, /^$/],
   ];

@@ -21,6 +21,8 @@ export interface SetMember {
   /** With its port. */
   host: string;
   votes: boolean;
+  /** Its address in Quorate's horizon. */
+  external?: string | undefined;
 }
 
 /** The admin client for one member. */
@@ -110,7 +112,24 @@ interface Hello {
 interface Config {
   version: number;
   term?: number;
-  members: { _id: number; host: string; votes: number; priority?: number }[];
+  members: {
+    _id: number;
+    host: string;
+    votes: number;
+    priority?: number;
+    horizons?: Record<string, string>;
+  }[];
+}
+
+type ConfigMember = Config['members'][number];
+
+const horizon = 'quorate';
+
+/** Other horizons are the user's. MongoDB refuses an empty set of them. */
+function withExternal({ horizons = {}, ...member }: ConfigMember, address: string | undefined): ConfigMember {
+  const { [horizon]: _before, ...others } = horizons;
+  const all = { ...others, ...(address !== undefined && { [horizon]: address }) };
+  return Object.keys(all).length > 0 ? { ...member, horizons: all } : member;
 }
 
 interface Status {
@@ -248,12 +267,16 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
       const passive = config.members
         .filter(({ votes, priority }) => votes > 0 && priority === 0)
         .map(({ host }) => nameOf(host));
+      const external = config.members.flatMap(({ host, horizons }) =>
+        horizons?.[horizon] ? [[nameOf(host), horizons[horizon]]] : [],
+      );
       const set: SetFact = {
         term: config.term ?? -1,
         version: config.version,
         voters: namesOf(true),
         others: namesOf(false),
         ...(passive.length > 0 && { passive: passive.sort() }),
+        ...(external.length > 0 && { external: Object.fromEntries(external.sort()) }),
       };
       return {
         state,
@@ -279,16 +302,24 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
         replSetGetConfig: 1,
         ...(!isForced && { commitmentStatus: true }),
       });
-      const before = config.members.map(({ _id: id, host, votes }) => ({ id, host, votes: votes > 0 }));
+      const before = config.members.map(({ _id: id, host, votes, horizons }) => ({
+        id,
+        host,
+        votes: votes > 0,
+        external: horizons?.[horizon],
+      }));
       const wanted = change(before);
       if (!wanted) return false;
       if (!commitmentStatus && !isForced)
         throw mongoError('MONGODB_BUSY', 'the previous reconfig is not majority-committed yet');
-      const members = wanted.map(({ id, host, votes }) => {
+      const members = wanted.map(({ id, host, votes, external }) => {
         const present = config.members.find(({ _id }) => _id === id);
         // Preserve manual settings such as tags.
-        if (present && present.votes > 0 === votes) return present;
-        return { ...present, _id: id, host, votes: Number(votes), priority: Number(votes) };
+        if (present && present.votes > 0 === votes) return withExternal(present, external);
+        return withExternal(
+          { ...present, _id: id, host, votes: Number(votes), priority: Number(votes) },
+          external,
+        );
       });
       const changed = { ...config, version: config.version + 1, members };
       await ask({

@@ -42,6 +42,7 @@ export function dataFrom({ set, features, state, password = null, access = noAcc
     id: index,
     host: each,
     votes: set?.voters.includes(each) === true,
+    external: set?.external?.[each],
   }));
   const { term = 0, version = 0 } = set ?? {};
   return {

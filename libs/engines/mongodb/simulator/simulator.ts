@@ -179,6 +179,9 @@ export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map(
     const voters = votersOf(config)
       .map(({ host }) => nameOf(host))
       .sort();
+    const external = config.members.flatMap((each) =>
+      each.external ? [[nameOf(each.host), each.external]] : [],
+    );
     const state = isPrimary ? 'primary' : data.isStale ? 'stale' : self.isNew ? 'syncing' : 'secondary';
     return {
       state,
@@ -189,6 +192,7 @@ export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map(
         term: config.term,
         version: config.version,
         voters,
+        ...(external.length > 0 && { external: Object.fromEntries(external) }),
         others: config.members
           .map(({ host }) => nameOf(host))
           .filter((name) => !voters.includes(name))
@@ -223,6 +227,8 @@ export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map(
         if (!config) throw mongoError('MONGODB_REFUSED', 'not in a replica set');
         const wanted = change(config.members.map(({ isNew: _isNew, ...member }) => member));
         if (!wanted) return false;
+        if (new Set(wanted.map(({ external }) => external === undefined)).size > 1)
+          throw mongoError('MONGODB_REFUSED', 'all members need the same horizons');
         const members = wanted.map((member) => {
           const before = config.members.find(({ host }) => host === member.host);
           const isNew = !before || before.isNew;

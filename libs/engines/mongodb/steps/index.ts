@@ -6,7 +6,7 @@ import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
 import type { ActionTable } from '../../../reconciler/step.ts';
 import type { Connect, MongodbMember, SetMember } from '../client/client.ts';
 import { isMongoError } from '../errors.ts';
-import { maxVoters, nameOf } from '../facts.ts';
+import { maxVoters, nameOf, unknownAddress } from '../facts.ts';
 import { modeIn } from '../tls.ts';
 
 /** Steps that act on MongoDB members. Each rechecks its preconditions before acting. */
@@ -30,6 +30,11 @@ export interface StepUp {
 export interface Join extends Named {
   /** Never reused. */
   id: number;
+}
+
+export interface Advertise extends Endpoint {
+  /** By member. Empty to advertise none. */
+  addresses: Record<string, string>;
 }
 
 export interface GiveVote extends Named {
@@ -104,10 +109,21 @@ export function mongodbSteps(connect: Connect, passwordsOf: (ip: string) => Pass
 
     join: ({ host, id, ...place }: Join, context) =>
       at(place, context, async (primary) => {
-        const hasJoined = await primary.reconfigure((members) =>
-          members.some(isAt(host)) ? undefined : [...members, { id, host, votes: false }],
-        );
+        const hasJoined = await primary.reconfigure((members) => {
+          const external = members[0]?.external && unknownAddress(nameOf(host));
+          return members.some(isAt(host)) ? undefined : [...members, { id, host, votes: false, external }];
+        });
         return hasJoined ? done : { outcome: 'nothing', detail: 'already a member' };
+      }),
+
+    advertise: ({ addresses, ...place }: Advertise, context) =>
+      at(place, context, async (primary) => {
+        const isChanged = await primary.reconfigure((members) => {
+          const wanted = members.map((each) => ({ ...each, external: addresses[nameOf(each.host)] }));
+          const isWhole = Object.keys(addresses).length === 0 || wanted.every(({ external }) => external);
+          return isWhole ? wanted : undefined;
+        });
+        return isChanged ? done : moved('a member has joined since');
       }),
 
     leave: ({ host, ...place }: Named, context) =>

@@ -5,6 +5,7 @@ import { clientPort } from '../ports.ts';
 import type { Member, ReachableMember, World } from '../topology.ts';
 import { mongodbStep } from './builder.ts';
 import type {
+  Advertise,
   Endpoint,
   GiveVote,
   HandOverTo,
@@ -38,6 +39,11 @@ export function leave(world: World, primary: ReachableMember, name: string, why:
   const host = hostOf(world, memberNumber(world.cluster.name, name) ?? 0);
   const args: Named = { ...endpointOf(primary), host };
   return mongodbStep('leave', { subject: name, why, args });
+}
+
+export function advertise(primary: ReachableMember, addresses: Record<string, string>, why: string): Step {
+  const args: Advertise = { ...endpointOf(primary), addresses };
+  return mongodbStep('advertise', { why, args });
 }
 
 export function giveVote(world: World, primary: ReachableMember, member: ReachableMember, why: string): Step {

@@ -50,8 +50,8 @@ spec:
                   maximum: 9
                   format: int32
                 version:
-                  default: 8.4.2
-                  description: MySQL version, e.g. "8.4.2".
+                  default: 8.4.11
+                  description: MySQL version, e.g. "8.4.11".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 repository:

@@ -405,6 +405,33 @@ spec:
                   required:
                     - host
                   description: A database that a new cluster copies and then follows, read-only, until "quorate promote".
+                externalAccess:
+                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
+                    Requires that clients authenticate.
+                  type: object
+                  properties:
+                    type:
+                      type: string
+                      enum:
+                        - LoadBalancer
+                        - NodePort
+                      description: Service type.
+                    host:
+                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
+                      type: string
+                      maxLength: 200
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    annotations:
+                      description: Annotations for these Services, e.g. to request an internal load balancer.
+                      type: object
+                      additionalProperties:
+                        type: string
+                    advertise:
+                      description: Members advertise their external addresses, so that a driver outside Kubernetes finds all of
+                        them. Requires spec.tls, and a DNS name in host.
+                      type: boolean
+                  required:
+                    - type
                 pod:
                   type: object
                   properties:
@@ -677,29 +704,6 @@ spec:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
-                externalAccess:
-                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
-                    Requires that clients authenticate.
-                  type: object
-                  properties:
-                    type:
-                      type: string
-                      enum:
-                        - LoadBalancer
-                        - NodePort
-                      description: Service type.
-                    host:
-                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
-                      type: string
-                      maxLength: 200
-                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
-                    annotations:
-                      description: Annotations for these Services, e.g. to request an internal load balancer.
-                      type: object
-                      additionalProperties:
-                        type: string
-                  required:
-                    - type
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean

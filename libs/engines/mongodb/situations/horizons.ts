@@ -1,0 +1,33 @@
+import { externalAddressOf, memberNumber, type Situation } from '../../../sdk/plan.ts';
+import { unknownAddress } from '../facts.ts';
+import { advertise } from '../steps/plan.ts';
+import { namesIn, type World } from '../topology.ts';
+
+/**
+ * External addresses are a replica set horizon. A member answers with those if the client's TLS server name (SNI) is its own
+ * external host, so clients inside Kubernetes keep the internal ones.
+ */
+
+/** By member. Empty if none is to have one. MongoDB takes a horizon only if every member has an address in it. */
+function wantedAddresses(world: World): Record<string, string> {
+  const { set, cluster, template } = world;
+  if (!template.exposed?.advertise) return {};
+  const known = namesIn(set).map((name): [string, string | undefined] => [
+    name,
+    externalAddressOf(world, memberNumber(cluster.name, name) ?? 0) ?? set?.external?.[name],
+  ]);
+  if (!set?.external && known.some(([, address]) => address === undefined)) return {};
+  return Object.fromEntries(known.map(([name, address]) => [name, address ?? unknownAddress(name)]));
+}
+
+export const advertising: Situation<World> = {
+  reason: 'AddressesAdvertised',
+  decide(world) {
+    const { primary, set } = world;
+    const addresses = wantedAddresses(world);
+    if (!primary || namesIn(set).every((name) => addresses[name] === set?.external?.[name])) return undefined;
+    const list = Object.values(addresses).join(', ');
+    const why = list ? `advertising ${list} to external clients` : 'no longer advertising external addresses';
+    return { message: why, steps: [advertise(primary, addresses, why)], requeueAfterMs: 300 };
+  },
+};
