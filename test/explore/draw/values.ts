@@ -186,6 +186,8 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     // Nothing gives a LoadBalancer an address.
     'externalAccess.type': { good: ['NodePort'], bad: ['LoadBalancer'] },
     'externalAccess.host': { good: ['other.test'], bad: ['not a host'] },
+    // It needs TLS. Redis refuses it with NodePort.
+    'externalAccess.advertise': { good: [false], bad: [true] },
     'source.host': missing,
     'source.exclude.databases': { bad: [['missing']] },
     'source.exclude.extensions': { bad: [['missing']] },
@@ -223,7 +225,8 @@ export function valuesFor(engine: Engine): Record<string, Values> {
 export const companions: Record<string, { spec: Fields; isBad?: true }> = {
   backup: { spec: { backup: { to: { claim: { name: 'backups' } }, schedule: '0 3 1 1 *' } } },
   maintenance: { spec: { maintenance: { windows: [] } } },
-  externalAccess: { spec: { externalAccess: { type: 'NodePort', host: 'db.test' } } },
+  // With a LoadBalancer, Redis would send the clients to names that nothing resolves.
+  externalAccess: { spec: { externalAccess: { type: 'NodePort', host: 'db.test', advertise: null } } },
   'pod.volumes': { spec: { pod: { volumeMounts: [{ name: 'extra', mountPath: '/extra' }] } } },
   source: { spec: { source: { host: 'missing' } }, isBad: true },
   monitoring: { spec: { monitoring: { image: `${missingImage}:1` } }, isBad: true },
