@@ -4,12 +4,15 @@ import { join, resolve } from 'node:path';
 import { version } from '../../libs/service/version.ts';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { architecture, configOf, digestOf, writeOciArchive } from '../image/oci.ts';
+import { writeBundle } from './olm.ts';
 import { sbomOf } from './sbom.ts';
 
-/** `npm run release -- DIR`: writes all that a release consists of into a new folder. CONTRIBUTING.md lists it. */
-const [dir] = process.argv.slice(2);
+/** `npm run release -- DIR [IMAGE]`: writes all that a release consists of into a new folder. CONTRIBUTING.md lists it. */
+const [dir, repository = 'docker.io/library/quorate'] = process.argv.slice(2);
 if (dir === undefined || existsSync(dir)) {
-  console.error('usage: npm run release -- DIR, where DIR does not exist yet');
+  console.error(
+    'usage: npm run release -- DIR [IMAGE]. DIR must not exist yet. IMAGE is where the OLM bundle finds the image, without the tag',
+  );
   process.exit(2);
 }
 const out = resolve(dir);
@@ -28,6 +31,10 @@ run(helm, 'package', 'deploy/helm/quorate', '--destination', join(out, 'chart'))
 cpSync(join(out, 'chart', `quorate-${version}.tgz`), named('-chart.tgz'));
 cpSync('deploy/manifests/quorate.yaml', named('.yaml'));
 
+const bundle = join(out, 'bundle');
+writeBundle(bundle, helm, repository);
+run('tar', '--create', '--gzip', '--file', named('-olm.tgz'), '--directory', out, 'bundle');
+
 const root = join(out, 'root');
 run(process.execPath, 'deploy/image/rootfs.ts', root);
 const image = {
@@ -38,7 +45,7 @@ const image = {
 };
 await writeOciArchive(named(`-${architecture}.oci.tar`), image, 'gzip');
 writeFileSync(named(`-${architecture}.cdx.json`), `${JSON.stringify(sbomOf(root, version), undefined, 2)}\n`);
-for (const folder of [root, join(out, 'chart')]) rmSync(folder, { recursive: true });
+for (const folder of [root, bundle, join(out, 'chart')]) rmSync(folder, { recursive: true });
 
 const sums = readdirSync(out).map(
   async (name) => `${(await digestOf(join(out, name))).replace('sha256:', '')}  ${name}\n`,

@@ -13,12 +13,25 @@ test('npm run release writes the package, the chart, the manifests, the image an
   execFileSync('npm', ['run', 'release', '--', cwd], { stdio: ['ignore', 'ignore', 'inherit'] });
   const name = `quorate-${version}`;
   const [image, sbom] = [`${name}-${architecture}.oci.tar`, `${name}-${architecture}.cdx.json`];
-  const files = ['SHA256SUMS', image, sbom, `${name}-chart.tgz`, `${name}.tgz`, `${name}.yaml`];
+  const files = [
+    'SHA256SUMS',
+    image,
+    sbom,
+    `${name}-chart.tgz`,
+    `${name}-olm.tgz`,
+    `${name}.tgz`,
+    `${name}.yaml`,
+  ];
   assert.deepEqual(readdirSync(cwd).sort(), files.sort());
   const sh = (line: string) => execFileSync('bash', ['-ec', line], { cwd, encoding: 'utf8' });
   sh('sha256sum --check SHA256SUMS');
   for (const rendered of [await helm(['template', join(cwd, `${name}-chart.tgz`)]), sh(`cat ${name}.yaml`)])
     assert.ok(rendered.includes(`image: "quorate:${version}"`));
+
+  assert.match(
+    sh(`tar -xzOf ${name}-olm.tgz bundle/manifests/quorate.clusterserviceversion.yaml`),
+    /name: quorate\.v/,
+  );
 
   sh(`mkdir oci root && tar -xf ${image} -C oci`);
   const blob = ({ digest }: { digest: string }) => `oci/blobs/${digest.replace(':', '/')}`;
