@@ -1676,12 +1676,13 @@ spec:
               properties:
                 version:
                   default: 5.0.9
-                  description: Cassandra version, used as the image tag, e.g. "5.0.9".
+                  description: Cassandra version, e.g. "5.0.9".
                   type: string
                   pattern: ^(4\.1|([5-9]|[1-9][0-9]+)\.[0-9]+)\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
                   default: docker.io/library/cassandra
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 members:
                   default: 3
@@ -3295,7 +3296,8 @@ spec:
                   format: int32
                 repository:
                   default: quay.io/coreos/etcd
-                  description: Container image, without the tag. The tag is v<version>.
+                  description: Container image. Without a tag or digest, its tag is v<version>. With one, it must hold the
+                    version in spec.version.
                   type: string
                 version:
                   default: 3.6.14
@@ -4666,7 +4668,7 @@ spec:
               properties:
                 version:
                   default: 4.4.0
-                  description: Kafka version, used as the image tag, e.g. "4.4.0".
+                  description: Kafka version, e.g. "4.4.0".
                   type: string
                   pattern: ^(3\.9|([4-9]|[1-9][0-9]+)\.[0-9]+)\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 featuresAfter:
@@ -4676,7 +4678,8 @@ spec:
                   x-kubernetes-int-or-string: true
                 image:
                   default: docker.io/apache/kafka
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 members:
                   default: 3
@@ -6149,8 +6152,8 @@ spec:
               type: object
               properties:
                 version:
-                  default: 8.0.23
-                  description: MongoDB version, used as the image tag, e.g. "8.0.23". The minimum is 4.4.2.
+                  default: 8.0.29
+                  description: MongoDB version, e.g. "8.0.29". The minimum is 4.4.2.
                   type: string
                   pattern: ^(4\.4\.([2-9]|[1-9][0-9]+)|([5-9]|[1-9][0-9]+)\.[0-9]+\.[0-9]+)([-+.][0-9A-Za-z.+-]+)?$
                 featureCompatibilityVersion:
@@ -6160,7 +6163,8 @@ spec:
                   pattern: ^[0-9]+\.[0-9]+$
                 image:
                   default: docker.io/library/mongo
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 members:
                   default: 3
@@ -6565,6 +6569,33 @@ spec:
                   required:
                     - host
                   description: A database whose data a new cluster copies once. It has no effect on an existing cluster.
+                externalAccess:
+                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
+                    Requires that clients authenticate.
+                  type: object
+                  properties:
+                    type:
+                      type: string
+                      enum:
+                        - LoadBalancer
+                        - NodePort
+                      description: Service type.
+                    host:
+                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
+                      type: string
+                      maxLength: 200
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    annotations:
+                      description: Annotations for these Services, e.g. to request an internal load balancer.
+                      type: object
+                      additionalProperties:
+                        type: string
+                    advertise:
+                      description: Members advertise their external addresses, so that a driver outside Kubernetes finds all of
+                        them. Requires spec.tls, and a DNS name in host.
+                      type: boolean
+                  required:
+                    - type
                 pod:
                   type: object
                   properties:
@@ -6837,29 +6868,6 @@ spec:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
-                externalAccess:
-                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
-                    Requires that clients authenticate.
-                  type: object
-                  properties:
-                    type:
-                      type: string
-                      enum:
-                        - LoadBalancer
-                        - NodePort
-                      description: Service type.
-                    host:
-                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
-                      type: string
-                      maxLength: 200
-                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
-                    annotations:
-                      description: Annotations for these Services, e.g. to request an internal load balancer.
-                      type: object
-                      additionalProperties:
-                        type: string
-                  required:
-                    - type
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
@@ -7839,13 +7847,14 @@ spec:
                   maximum: 9
                   format: int32
                 version:
-                  default: 8.4.2
-                  description: MySQL version, used as the image tag, e.g. "8.4.2".
+                  default: 8.4.11
+                  description: MySQL version, e.g. "8.4.11".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 repository:
                   default: docker.io/library/mysql
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 imagePullSecret:
                   description: Image pull Secrets.
@@ -9440,8 +9449,8 @@ spec:
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+$
                 image:
                   default: docker.io/library/nats
-                  description: Container image, without the tag. The tag is <version>-alpine, because the start script needs a
-                    shell.
+                  description: Container image. Without a tag or digest, its tag is <version>-alpine. With one, it must hold the
+                    version in spec.version.
                   type: string
                 members:
                   default: 3
@@ -10547,12 +10556,13 @@ spec:
               properties:
                 version:
                   default: "17.12"
-                  description: PostgreSQL version, used as the image tag, e.g. "17.12".
+                  description: PostgreSQL version, e.g. "17.12".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
                   default: docker.io/library/postgres
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 members:
                   default: 3
@@ -12155,12 +12165,13 @@ spec:
               properties:
                 version:
                   default: 8.2.9
-                  description: Redis version, used as the image tag, e.g. "8.2.9".
+                  description: Redis version, e.g. "8.2.9".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
                   default: docker.io/library/redis
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 shards:
                   default: 3
@@ -12540,6 +12551,33 @@ spec:
                   required:
                     - host
                   description: A database that a new cluster copies and then follows, read-only, until "quorate promote".
+                externalAccess:
+                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
+                    Requires that clients authenticate.
+                  type: object
+                  properties:
+                    type:
+                      type: string
+                      enum:
+                        - LoadBalancer
+                        - NodePort
+                      description: Service type.
+                    host:
+                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
+                      type: string
+                      maxLength: 200
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    annotations:
+                      description: Annotations for these Services, e.g. to request an internal load balancer.
+                      type: object
+                      additionalProperties:
+                        type: string
+                    advertise:
+                      description: Members advertise their external addresses, so that a driver outside Kubernetes finds all of
+                        them. Requires spec.tls, and a DNS name in host.
+                      type: boolean
+                  required:
+                    - type
                 pod:
                   type: object
                   properties:
@@ -12812,29 +12850,6 @@ spec:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
-                externalAccess:
-                  description: Creates the Service <name>-external, and one per member if clients connect to particular members.
-                    Requires that clients authenticate.
-                  type: object
-                  properties:
-                    type:
-                      type: string
-                      enum:
-                        - LoadBalancer
-                        - NodePort
-                      description: Service type.
-                    host:
-                      description: Host name for external clients. It is added to the certificate, and annotated for ExternalDNS.
-                      type: string
-                      maxLength: 200
-                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
-                    annotations:
-                      description: Annotations for these Services, e.g. to request an internal load balancer.
-                      type: object
-                      additionalProperties:
-                        type: string
-                  required:
-                    - type
                 deletionProtection:
                   description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
                   type: boolean
@@ -14483,12 +14498,13 @@ spec:
               properties:
                 version:
                   default: 3.9.6
-                  description: ZooKeeper version, used as the image tag, e.g. "3.9.6".
+                  description: ZooKeeper version, e.g. "3.9.6".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
                   default: docker.io/library/zookeeper
-                  description: Container image, without the tag.
+                  description: Container image. Without a tag or digest, its tag is spec.version. With one, it must hold the
+                    version in spec.version.
                   type: string
                 members:
                   default: 3

@@ -5,7 +5,7 @@ import { readinessBy } from '../../members/objects/probe.ts';
 import type { MemberProcess, NewMember } from '../../members/rules.ts';
 import { script } from '../../members/scripts/load.ts';
 import { type CertificateFiles, tlsAnnotation } from '../../members/tls/certificates.ts';
-import { isStrict } from '../../sdk/plan.ts';
+import { imageFor, isStrict } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { binding } from './binding.ts';
 import { configText, settingsOf, startOnly } from './config.ts';
@@ -25,6 +25,7 @@ export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   tenants: tenantRules,
   binding,
   versions: ({ image }) => (/valkey/.test(image) ? versions.valkey : versions.redis),
+  versionCheck: { command: 'redis-server --version', seriesParts: 2 },
   uid: 999,
   sizesMemory: true,
   metrics,
@@ -71,7 +72,7 @@ function template(spec: RedisSpec): Template {
     users: spec.users?.map(withAclRules),
     backup,
     replaceAfter: spec.replaceAfter,
-    imageOf: (tag) => `${image}:${tag}`,
+    ...imageFor(image),
     ports: { client: clientPort, bus: busPort },
     tlsPort,
     leavesTls: spec.tls === undefined,
@@ -145,7 +146,7 @@ function process({
   number,
   cluster,
   spec,
-  template: { tls },
+  template: { tls, externalAddress },
 }: NewMember<RedisSpec, undefined>): MemberProcess {
   const isInGroup = spec.shards === 1;
   const primary = `${roleServiceName(cluster.name, primaryRole)}.${cluster.namespace}.svc`;
@@ -156,6 +157,8 @@ function process({
     : ['cluster info', 'cluster_state:ok'];
   const isReady = `${question} 2>&1 | grep -qE '${answer}|^BUSY |max number of clients'`;
   const { files, isOnly } = tls?.members ?? {};
+  // Only clients use it. Its first label is the member's name either way, which facts.ts relies on.
+  const hostname = externalAddress?.split(':')[0] ?? (files ? memberHost(cluster, number) : name);
   return {
     command: [
       ...[
@@ -175,7 +178,7 @@ function process({
       ...['--appendonly', 'yes'],
       // By default a primary waits 5 s for more replicas before a sync, and no failover is possible meanwhile.
       ...['--repl-diskless-sync-delay', '0'],
-      ...(isInGroup ? inGroup : inCluster(files ? memberHost(cluster, number) : name)),
+      ...(isInGroup ? inGroup : inCluster(hostname)),
     ],
     restore: ['sh', '-c', checkBackup(isInGroup)],
     variables: [

@@ -3,6 +3,7 @@ import { memberNumber } from '../../../members/index.ts';
 import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
 import type { Disk, Process } from '../../../members/simulator/node.ts';
 import { minorOf } from '../../../members/spec/versions.ts';
+import { serverVersion } from '../../../sdk/engine.ts';
 import type { Connect, MongodbMember } from '../client/client.ts';
 import { mongoError } from '../errors.ts';
 import { canRun, isNewer, type MemberFact, type MongodbMemberStatus, nameOf } from '../facts.ts';
@@ -40,7 +41,7 @@ export interface MongodbSimulator extends SeededSimulator<MongodbMemberStatus> {
   hasAccess(is: (access: AccessFact) => boolean): boolean;
 }
 
-const versionOf = ({ image }: Process): string => image.split(':').at(-1) ?? '';
+const versionOf: (process: Process) => string = serverVersion;
 
 export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map()): MongodbSimulator {
   const servers = new Map<string, Server>();
@@ -178,6 +179,9 @@ export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map(
     const voters = votersOf(config)
       .map(({ host }) => nameOf(host))
       .sort();
+    const external = config.members.flatMap((each) =>
+      each.external ? [[nameOf(each.host), each.external]] : [],
+    );
     const state = isPrimary ? 'primary' : data.isStale ? 'stale' : self.isNew ? 'syncing' : 'secondary';
     return {
       state,
@@ -188,6 +192,7 @@ export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map(
         term: config.term,
         version: config.version,
         voters,
+        ...(external.length > 0 && { external: Object.fromEntries(external) }),
         others: config.members
           .map(({ host }) => nameOf(host))
           .filter((name) => !voters.includes(name))
@@ -222,6 +227,8 @@ export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map(
         if (!config) throw mongoError('MONGODB_REFUSED', 'not in a replica set');
         const wanted = change(config.members.map(({ isNew: _isNew, ...member }) => member));
         if (!wanted) return false;
+        if (new Set(wanted.map(({ external }) => external === undefined)).size > 1)
+          throw mongoError('MONGODB_REFUSED', 'all members need the same horizons');
         const members = wanted.map((member) => {
           const before = config.members.find(({ host }) => host === member.host);
           const isNew = !before || before.isNew;
