@@ -111,6 +111,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   metrics?: MetricsSource;
   /** The spec fields that shape a pod, besides `pod`, `monitoring`, `image` and `config`. See rollout/target.ts. */
   podFields?: string[];
+  /** How long a ready member must run before an edit counts as working, if the spec has probes that may still kill it. */
+  provenAfterMs?(spec: Spec): number | undefined;
   /** The `start` of a member that returns with its data, for a dry run of its pod. Defaults to `[]`. */
   returningStart?: Start;
   /** How the process of a member is started. */

@@ -7,6 +7,7 @@ import { podSpec } from '../../members/spec/pod.ts';
 import { ownKind } from '../../members/spec/resource.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
+import { logging } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
 
@@ -86,6 +87,7 @@ const fields = z.object({
     ),
   tls,
   backup: clusterBackup.optional(),
+  logging: logging.optional(),
   pod: podSpec().optional(),
   preset,
   replaceAfter,

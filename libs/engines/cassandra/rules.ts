@@ -1,7 +1,7 @@
 import { passwordSecretName, withoutPassword } from '../../members/auth/password.ts';
 import { memberHost, ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
 import type { Groups, MemberProcess, NewMember } from '../../members/rules.ts';
-import { isStrict } from '../../sdk/plan.ts';
+import { isStrict, loggingSettings, loggingVariables } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { agent } from './backup/agent.ts';
 import { binding } from './binding.ts';
@@ -33,7 +33,7 @@ export const cassandraRules: Rules<CassandraSpec, CassandraMemberStatus, Start> 
     requires: 'at QUORUM, to keyspaces with several replicas,',
   },
   firstNumber: 1,
-  podFields: ['racks'],
+  podFields: ['racks', 'logging'],
   mostMembers: maxMembers,
   isLoaded: true,
   template,
@@ -67,6 +67,7 @@ function template(spec: CassandraSpec): Template {
     tlsOption: 'tls=true',
     hasMemberAddresses: true,
     config: { path: 'spec.config', text: configText(isStrict(spec) ? withSyncedCommitLog(config) : config) },
+    ...loggingSettings(spec.logging),
     paths: ownPaths,
   };
 }
@@ -82,12 +83,8 @@ function groupsOf({ racks, members, pod = {} }: CassandraSpec): Groups | undefin
   return { areCopies: true, wanted, own: Object.fromEntries(own) };
 }
 
-function process({
-  cluster,
-  number,
-  start,
-  template: { tls, group: rack = 'rack1' },
-}: NewMember<CassandraSpec, Start>): MemberProcess {
+function process({ cluster, number, start, template }: NewMember<CassandraSpec, Start>): MemberProcess {
+  const { tls, group: rack = 'rack1' } = template;
   const { peers, replaces } = Array.isArray(start) ? { peers: start, replaces: '' } : start;
   const others = peers.filter((other) => other !== number).slice(0, maxSeeds);
   const client = { port: ports.client };
@@ -105,6 +102,7 @@ function process({
         name: 'MEMBERS_PASSWORD',
         valueFrom: { secretKeyRef: { name: passwordSecretName(cluster.name), key: 'members' } },
       },
+      ...loggingVariables(template),
     ],
     dataFolder,
     ...(tls?.members && { secrets: { [tlsFolder]: tls.members.files.secret } }),

@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import { refuseSettings } from '../../members/spec/fields.ts';
 import { propertyLine, propertyProblem } from '../../members/spec/properties.ts';
-import { isStrict } from '../../sdk/plan.ts';
+import { isStrict, partsOf } from '../../sdk/plan.ts';
 
 /** Validates and renders `spec.config`. */
 
@@ -32,6 +32,15 @@ export function checkTlsSettings(
       path: ['config', name],
       message: 'with spec.tls, Quorate sets this itself: remove it',
     });
+}
+
+export function checkLogging(
+  { version, logging }: { version: string; logging?: { format?: string | undefined } | undefined },
+  context: z.RefinementCtx,
+): void {
+  if (logging?.format !== 'json' || partsOf(version).major >= 4) return;
+  const message = 'json needs Kafka 4.0 or later, which has Log4j 2';
+  context.addIssue({ code: 'custom', path: ['logging', 'format'], message });
 }
 
 const minIsrKey = 'min.insync.replicas';

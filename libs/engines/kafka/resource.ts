@@ -6,8 +6,9 @@ import { checkExternalAccess, externalAccess } from '../../members/spec/external
 import { password, paused, quantity, replaceAfter, repository } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
+import { logging } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
-import { checkSettings, checkTlsSettings } from './config.ts';
+import { checkLogging, checkSettings, checkTlsSettings } from './config.ts';
 import { checkTopics, topics } from './topics.ts';
 import { app, checkUsers, users } from './users.ts';
 
@@ -90,6 +91,7 @@ const fields = z.object({
   users: users.optional(),
   backup: clusterBackup.optional(),
   source: copiedSource.optional(),
+  logging: logging.optional(),
   pod: podSpec().optional(),
   preset,
   replaceAfter,
@@ -99,6 +101,7 @@ const fields = z.object({
 export const kafkaSpec = fields
   .superRefine(checkTopics)
   .superRefine(checkTlsSettings)
+  .superRefine(checkLogging)
   .superRefine(checkUsers)
   .superRefine(checkExternalAccess);
 

@@ -4,6 +4,7 @@ import { readinessBy } from '../../members/objects/probe.ts';
 import type { Groups, MemberProcess, NewMember } from '../../members/rules.ts';
 import { withoutVoters } from '../../members/scripts/voters.ts';
 import type { PodSpec } from '../../members/spec/pod.ts';
+import { loggingSettings, loggingVariables } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { binding } from './binding.ts';
 import { configText, settingsOf } from './config.ts';
@@ -36,7 +37,7 @@ export const kafkaRules: Rules<KafkaSpec, KafkaMemberStatus, Start> = {
     requires: 'with acks=all, to topics with a min.insync.replicas of 2 or more,',
   },
   firstNumber: 1,
-  podFields: ['controllers'],
+  podFields: ['controllers', 'logging'],
   mostMembers: maxMembers,
   copiesSource: true,
   isLoaded: true,
@@ -86,6 +87,7 @@ function template(spec: KafkaSpec): Template {
       ? { users, password: { ...password, members: true }, tlsOption: usersOption, tlsPort: usersPort }
       : { tlsOption: 'security.protocol=SSL', tlsPort: tlsPorts.client }),
     external: externalAccess && { ...externalAccess, port: externalPort },
+    ...loggingSettings(spec.logging),
     paths: ownPaths,
   };
 }
@@ -122,6 +124,7 @@ function process({ cluster, number, start, template }: NewMember<KafkaSpec, Star
       ],
       ...[idOf(`${namespace}/${name}`), peers.join(), founders.join()],
     ],
+    variables: loggingVariables(template),
     dataFolder,
     learnsZone: true,
     ...(tls?.members && { secrets: { [tlsFolder]: tls.members.files.secret } }),

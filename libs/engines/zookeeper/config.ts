@@ -9,7 +9,7 @@ type Settings = Record<string, unknown>;
 const own = new Set([
   ...['dataDir', 'dataLogDir', 'clientPort', 'clientPortAddress', 'dynamicConfigFile', 'peerType'],
   ...['reconfigEnabled', 'standaloneEnabled', 'quorumListenOnAllIPs', 'electionAlg', 'electionPortBindRetry'],
-  ...['forceSync', 'skipACL', 'configBackwardCompatibilityMode', '4lw.commands.whitelist'],
+  ...['forceSync', 'skipACL', 'configBackwardCompatibilityMode'],
   ...[
     'secureClientPort',
     'secureClientPortAddress',
@@ -35,6 +35,11 @@ function problemOf(name: string, value: unknown): string | undefined {
   if (isOwn(name)) return 'Quorate sets this itself: remove it';
   if (name === 'jute.maxbuffer')
     return 'is a JVM property: set JAVA_TOOL_OPTIONS in spec.pod.env to -Djute.maxbuffer=…';
+  // The start script adds the commands that Quorate needs.
+  if (name === '4lw.commands.whitelist')
+    return /^([a-z]{4}|\*)(, *([a-z]{4}|\*))*$/.test(String(value))
+      ? undefined
+      : 'must be a list of four-letter commands, e.g. "stat, cons"';
   if (!/^[A-Za-z][A-Za-z0-9_.]*$/.test(name)) return 'is not a ZooKeeper setting';
   return propertyProblem(value);
 }

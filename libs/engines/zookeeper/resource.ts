@@ -2,6 +2,7 @@ import { z } from 'zod';
 import {
   clusterBackup,
   copiedSource,
+  logging,
   ownKind,
   password,
   pausedField as paused,
@@ -48,6 +49,7 @@ export const zookeeperSpec = z.object({
   tls,
   backup: clusterBackup.optional(),
   source: copiedSource.optional(),
+  logging: logging.optional(),
   pod: podSpec().optional(),
   preset,
   replaceAfter,

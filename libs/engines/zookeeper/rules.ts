@@ -1,4 +1,6 @@
 import {
+  loggingSettings,
+  loggingVariables,
   type MemberProcess,
   majorityOf,
   memberHost,
@@ -36,6 +38,7 @@ export const zookeeperRules: Rules<ZookeeperSpec, ZookeeperMemberStatus, Start> 
   authField: 'spec.password',
   durability: {},
   firstNumber: 1,
+  podFields: ['logging'],
   mostMembers: maxMembers,
   copiesSource: true,
   template,
@@ -64,6 +67,7 @@ function template(spec: ZookeeperSpec): Template {
     ...pvcFor(storage),
     tlsOption: 'tls=true',
     config: { path: 'spec.config', text: configText(config) },
+    ...loggingSettings(spec.logging),
     paths: ownPaths,
   };
 }
@@ -99,7 +103,7 @@ function process({ cluster, number, start, template }: NewMember<ZookeeperSpec, 
       ],
       ...start.map((each) => voterLine(cluster, each)),
     ],
-    variables: passwordVariables(cluster.name, template),
+    variables: [...passwordVariables(cluster.name, template), ...loggingVariables(template)],
     dataFolder,
     ...(tls?.members && { secrets: { [tlsFolder]: tls.members.files.secret } }),
     readinessProbe: readinessBy(isServing(tls?.members?.isOnly), 'bash'),

@@ -232,6 +232,8 @@ export interface PodFact extends OwnedFact {
   sidecar?: { name: string; sinceMs: number; isFailing: boolean };
   /** When the last of its sidecars started. */
   sidecarsRunSinceMs?: number;
+  /** Only with `provenAfterMs` in the rules. `sinceMs` is `null` while the container does not run. */
+  run?: { sinceMs: number | null; restarts: number };
   /** See objects/serving-labels.ts. */
   hasServingLabel?: true;
   /** The kubelet has not given the container its requested resources yet. */

@@ -197,3 +197,18 @@ test('a member waits for its init containers, and no longer', () => {
   assert.match(hindrance?.words ?? '', /a backup is not as it was kept/);
   assert.equal(podFact(pod(status({ state: { running: {} } }))).hindrance, null);
 });
+
+test('a JSON log is read like a text log', () => {
+  const endedWith = (...entries: object[]) => {
+    const message = entries
+      .map((entry) => `${JSON.stringify({ logger: 'x'.repeat(300), ...entry })}\n`)
+      .join('');
+    return podFact(pod(waiting('CrashLoopBackOff', '', { terminated: { exitCode: 1, message } }))).hindrance;
+  };
+  const thrown = endedWith({ message: 'exiting\nIOException: log: I/O error\n at Some.method(Some.java:1)' });
+  assert.equal(thrown?.words, 'CrashLoopBackOff (exit code 1: IOException: log: I/O error)');
+  assert.equal(thrown?.diskError, 'Input/output error');
+  const full = endedWith({ msg: 'cannot write', error: 'No space left on device' }, { msg: 'stopped' });
+  assert.equal(full?.words, 'CrashLoopBackOff (exit code 1: cannot write: No space left on device)');
+  assert.equal(full?.lacksRoom, true);
+});

@@ -25,6 +25,7 @@ import type { Rules } from '../rules.ts';
 import { parseMemberTls, tlsAnnotation } from '../tls/certificates.ts';
 import type { MadeWith, PodFact, Problem } from './facts.ts';
 import { ownedFact, timeOf } from './objects.ts';
+import { plainLog } from './plain-log.ts';
 
 /** Converts a pod to a fact. Pure. */
 
@@ -122,6 +123,7 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
     image: annotations?.[imageAnnotation] ?? asked?.image ?? '',
     hasRun: hasRun(container),
     ...nodeResetOf(container),
+    ...(rules.provenAfterMs && runOf(container)),
     claimName: pvcName ?? null,
     ...(role !== undefined && { role }),
     madeFor: annotations?.[madeForAnnotation] ?? null,
@@ -181,6 +183,12 @@ function restoringSince(status: PodStatus | undefined): Pick<PodFact, 'restoring
   const since = status?.initContainerStatuses?.find(({ name }) => name === 'restore')?.state?.running
     ?.startedAt;
   return since === undefined ? {} : { restoringSinceMs: timeOf(since) };
+}
+
+function runOf({ state, restartCount = 0 }: Partial<ContainerStatus> = {}): Pick<PodFact, 'run'> {
+  return {
+    run: { sinceMs: state?.running ? timeOf(state.running.startedAt) : null, restarts: restartCount },
+  };
 }
 
 /** A container runtime that starts again cannot know how its containers ended. */
@@ -300,7 +308,10 @@ function withDiskError(
 ): Problem | null {
   if (problem?.reason !== 'ContainerFailing') return problem;
   const { state, lastState } = status ?? {};
-  const text = [state?.waiting?.message, (state?.terminated ?? lastState?.terminated)?.message].join('\n');
+  const text = [
+    state?.waiting?.message,
+    plainLog((state?.terminated ?? lastState?.terminated)?.message),
+  ].join('\n');
   const diskError = diskErrorIn(
     text,
     container?.volumeMounts?.find(({ name }) => name === 'data')?.mountPath,
@@ -312,8 +323,8 @@ function withDiskError(
 const isFrame = (line: string): boolean => /^\s+(at |\.\.\. \d+ )/.test(line);
 
 /** The last meaningful line, or the line that reports a full disk if there is one. */
-function endOf({ exitCode, message = '' }: Terminated): string {
-  const lines = message.trim().split('\n');
+function endOf({ exitCode, message }: Terminated): string {
+  const lines = plainLog(message).trim().split('\n');
   const telling = lines.findLast((line) => tellsOfFullDisk(line)) ?? lines.findLast((line) => !isFrame(line));
   return `exit code ${exitCode}: ${telling?.slice(0, 300) ?? ''}`;
 }

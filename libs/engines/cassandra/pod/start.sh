@@ -55,6 +55,8 @@ cp -r /etc/cassandra conf
 rm -f conf/cassandra-topology.properties
 # system.log and debug.log would fill the node's ephemeral storage. kubectl logs has the same lines.
 [ ! -e conf/logback.xml ] || sed -i -E '/<appender-ref ref="(SYSTEMLOG|ASYNCDEBUGLOG)"/d' conf/logback.xml
+. libs/members/scripts/logback.sh
+[ -z "$(logback_config)" ] || logback_config >conf/logback.xml
 printf 'dc=dc1\nrack=%s\n' "$5" >conf/cassandra-rackdc.properties
 # shellcheck disable=SC2086 # echo joins the seeds with single spaces
 {

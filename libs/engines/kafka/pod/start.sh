@@ -25,22 +25,7 @@ $listener_lines
 ${zone:+broker.rack=$zone}
 CFG
 
-# Kafka 3 reads the first, and Kafka 4 the second. Log4j's shutdown hook would drop the log of Kafka's own.
-cat >log4j.properties <<'CFG'
-log4j.rootLogger=INFO, out
-log4j.appender.out=org.apache.log4j.ConsoleAppender
-log4j.appender.out.layout=org.apache.log4j.PatternLayout
-log4j.appender.out.layout.ConversionPattern=[%d] %p %m (%c)%n
-CFG
-cat >log4j2.properties <<'CFG'
-shutdownHook=disable
-rootLogger.level=INFO
-rootLogger.appenderRef.out.ref=out
-appender.out.type=Console
-appender.out.name=out
-appender.out.layout.type=PatternLayout
-appender.out.layout.pattern=[%d] %p %m (%c)%n
-CFG
+. libs/engines/kafka/pod/log4j.sh
 
 run() {
   exec java -cp '/opt/kafka/libs/*:launcher' -XX:+ExitOnOutOfMemoryError -Dsun.net.inetaddr.ttl=5 \

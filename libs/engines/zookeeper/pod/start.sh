@@ -68,7 +68,7 @@ admin.serverAddress=0.0.0.0
 admin.serverPort=8080
 admin.rateLimiterIntervalInMS=0
 admin.restore.enabled=false
-4lw.commands.whitelist=conf, mntr, ruok, srvr
+4lw.commands.whitelist=conf, mntr, ruok, srvr$(printf '%s\n' "$SETTINGS" | sed -n 's/^4lw\.commands\.whitelist=/, /p')
 electionPortBindRetry=60
 reconfigEnabled=true
 standaloneEnabled=false
@@ -90,6 +90,10 @@ printf 'networkaddress.cache.%s=0\n' ttl negative.ttl >java.security
 . libs/members/scripts/wait-for-dns.sh
 . libs/members/scripts/probe-disk.sh
 . libs/engines/zookeeper/pod/heap.sh
-exec java ${heap:+"$heap"} -Djava.security.properties=/data/java.security -cp "/conf:$(echo /apache-zookeeper-*/lib)/*" -XX:+ExitOnOutOfMemoryError \
+. libs/members/scripts/logback.sh
+logback_config >logback.xml
+logback=
+[ ! -s logback.xml ] || logback=-Dlogback.configurationFile=/data/logback.xml
+exec java ${logback:+"$logback"} ${heap:+"$heap"} -Djava.security.properties=/data/java.security -cp "/conf:$(echo /apache-zookeeper-*/lib)/*" -XX:+ExitOnOutOfMemoryError \
   ${sasl_lines:+-Djava.security.auth.login.config=/data/jaas.conf -Dquorate.dollar=\$} \
   org.apache.zookeeper.server.quorum.QuorumPeerMain /data/zoo.cfg
