@@ -3,6 +3,7 @@ import { clusterBackup } from '../../members/backup/spec.ts';
 import { paused, preset, storage } from '../../members/spec/fields.ts';
 import { podSpec } from '../../members/spec/pod.ts';
 import { ownKind } from '../../members/spec/resource.ts';
+import { probe } from './probes.ts';
 
 /** The App resource: any ordered set of pods. */
 
@@ -46,6 +47,12 @@ const fields = z.object({
     .describe(
       'Readiness probe, as in a container: {exec: {command: […]}} or {httpGet: {path: /, port: client}}.',
     ),
+  live: probe
+    .optional()
+    .describe('Liveness probe, as in a container. Kubernetes restarts a member that fails it.'),
+  startup: probe
+    .optional()
+    .describe('Startup probe, as in a container. The other probes begin once it has passed.'),
   role: execCommand
     .optional()
     .describe(

@@ -1,17 +1,31 @@
 import { ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
 import { restoreCommand } from './backup/restore.ts';
 import type { AppStatus } from './facts.ts';
+import { provenAfterMs } from './probes.ts';
 import { type AppSpec, appResource, maxMembers } from './resource.ts';
 
 export const appRules: Rules<AppSpec, AppStatus> = {
   name: 'app',
   resource: appResource,
   firstNumber: 0,
-  podFields: ['command', 'ready', 'ports'],
+  podFields: ['command', 'ready', 'live', 'startup', 'ports'],
+  provenAfterMs,
   mostMembers: maxMembers,
   isGapless: true,
   role: ({ role }) => (role?.ok && role.value.exitCode === 0 && role.value.words) || undefined,
-  template: ({ members, image, command, ports, storage, ready, backup, pod = {}, paused }): Template => ({
+  template: ({
+    members,
+    image,
+    command,
+    ports,
+    storage,
+    ready,
+    live,
+    startup,
+    backup,
+    pod = {},
+    paused,
+  }): Template => ({
     members,
     version: image,
     imageOf: () => image,
@@ -25,16 +39,20 @@ export const appRules: Rules<AppSpec, AppStatus> = {
     settings: {
       'spec.command': command,
       'spec.ready': ready,
+      'spec.live': live,
+      'spec.startup': startup,
       'spec.ports': ports,
       'spec.storage.path': storage?.path,
     },
     paths: { ...ownPaths, version: 'spec.image' },
   }),
-  process({ spec: { command, ready, storage, load }, number }) {
+  process({ spec: { command, ready, live, startup, storage, load }, number }) {
     const dataFolder = storage?.path ?? '/data';
     return {
       ...(command && { command }),
       ...(ready && { readinessProbe: ready }),
+      ...(live && { livenessProbe: live }),
+      ...(startup && { startupProbe: startup }),
       dataFolder,
       restore: restoreCommand(dataFolder, number, load),
     };

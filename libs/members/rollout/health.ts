@@ -14,9 +14,23 @@ export const failingSidecars = (pods: PodFact[]): string[] =>
 /** `excused`: the sidecars that may fail. */
 export function works(world: World, pod: PodFact, excused: string[]): boolean {
   const { sidecar, hindrance, isResizing, sidecarsRunSinceMs = 0 } = pod;
-  if (!servesIn(world, pod) || hindrance || isResizing) return false;
+  if (!servesIn(world, pod) || hindrance || isResizing || mayYetBeKilled(world, pod)) return false;
   if (sidecar) return excused.includes(sidecar.name);
   return world.nowMs - sidecarsRunSinceMs >= steadyMs;
+}
+
+function mayYetBeKilled({ rules, spec, nowMs }: World, { run }: PodFact): boolean {
+  const afterMs = rules.provenAfterMs?.(spec);
+  return afterMs !== undefined && nowMs - (run?.sinceMs ?? nowMs) < afterMs;
+}
+
+/** A member that a probe keeps killing is ready most of the time. A pod that got its image in place has older restarts too. */
+export function restartLoopOf(world: World, pod: PodFact): Failure | undefined {
+  const { run, changedFrom, deleting, createdAtMs = 0 } = pod;
+  if (!run || run.restarts < 2 || changedFrom !== null || deleting || !mayYetBeKilled(world, pod))
+    return undefined;
+  const words = `its container has restarted ${run.restarts} times: kubectl describe pod ${pod.name}`;
+  return { words, sinceMs: createdAtMs };
 }
 
 /** No spec is to blame for such a pod. */

@@ -10,7 +10,7 @@ import { isOpen } from '../state.ts';
 import { sharedStep } from '../steps/builder.ts';
 import { podFor } from '../steps/plan.ts';
 import { type Choice, type World, wantedNames } from '../world.ts';
-import { failureOf, graceMs, works } from './health.ts';
+import { failureOf, graceMs, restartLoopOf, works } from './health.ts';
 import { hasOtherPodSpec, podFieldsIn } from './rollout.ts';
 import type { RolloutState } from './state.ts';
 import { admitting, fallenBack, type Rollout, refusing, targetFor } from './target.ts';
@@ -93,7 +93,7 @@ export function podSpecFailed(world: World): Choice | undefined {
   for (const pod of unproven.filter(
     ({ name }) => trial.refusal === undefined || trial.members.includes(name),
   )) {
-    const failure = failureOf(world, pod);
+    const failure = restartLoopOf(world, pod) ?? failureOf(world, pod);
     const patienceMs = isNeeded && !pod.ready ? graceMs : (failure?.mayPass ? 5 : 1) * minuteMs;
     if (!failure || nowMs - failure.sinceMs < patienceMs) continue;
     const refusal = `${pod.name} does not work with it: ${failure.words}`;

@@ -255,7 +255,11 @@ export function simulatedNode(
   }
 
   function tell(pod: Pod, status: object, ready: boolean): void {
-    setStatus(pod, podStatus(pod, { ...status, name: container, ready }, disturbances.flawOf?.(pod), time()));
+    const { containerID, restartCount: before = 0 } = Object(pod.status?.containerStatuses?.[0]);
+    const restartCount =
+      before + Number(containerID !== undefined && containerID !== Object(status).containerID);
+    const member = { ...status, name: container, ready, restartCount };
+    setStatus(pod, podStatus(pod, member, disturbances.flawOf?.(pod), time()));
   }
 
   function processFor(pod: Pod, disk: Disk): Process {
