@@ -14,6 +14,7 @@ import {
   versions,
   wholeVersion,
 } from '../../sdk/plan.ts';
+import { checkSettings } from './config.ts';
 
 export const natsSpec = z.object({
   version: z
@@ -34,6 +35,11 @@ export const natsSpec = z.object({
     .default(3)
     .describe('Number of members. 3 tolerate one failure, 5 tolerate two.'),
   storage: storage.default({ size: '10Gi' }).describe('The PVC of each member, which stores its streams.'),
+  config: z
+    .record(z.string(), z.unknown())
+    .superRefine(checkSettings)
+    .optional()
+    .describe('nats-server settings, e.g. {max_payload: 8MB}. A change causes a rolling restart.'),
   password: password
     .optional()
     .describe(

@@ -10,6 +10,7 @@ import {
   script,
   versions,
 } from '../../sdk/plan.ts';
+import { configText } from './config.ts';
 import { metrics } from './metrics.ts';
 import { tie } from './replication.ts';
 import { type NatsSpec, natsResource } from './resource.ts';
@@ -86,7 +87,11 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
     replaceAfter,
     ...spec
   }) => ({
-    ...(isStrict(spec) && { settings: { 'spec.durability': true } }),
+    settings: {
+      'spec.durability': isStrict(spec),
+      // The start script of an earlier release would ignore the settings, so a pod that merely restarts must not count as updated.
+      'spec.config': configText(spec.config) !== '',
+    },
     replaceAfter,
     version,
     members,
@@ -97,8 +102,8 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
     // The system account always has a password.
     password: password ? { ...password, members: true } : { members: 'only' },
     ...(password && { user: 'app' }),
-    // It gets the password's version, so that a new password restarts the members.
-    config: { path: 'spec.password', text: '' },
+    // It also gets the password's version, so that a new password restarts the members.
+    config: { path: spec.config ? 'spec.config' : 'spec.password', text: configText(spec.config) },
     // Clients switch to TLS when the server asks for it.
     tlsOption: '',
     // The image without Alpine has no shell.

@@ -39,14 +39,22 @@ used=$(du -sk /data/jetstream 2>/dev/null | cut -f 1)
 # shellcheck disable=SC2017 # rounding down a few bytes is harmless
 store=$(((free + ${used:-0} * 1024) / 4 * 3))
 
+# The lines of spec.config for one block. They come first, so that Quorate's own win.
+settings_of() { printf '%s\n' "${SETTINGS-}" | sed -n "s/^$1\\.//p"; }
+
 # Routes always log in, so that they reach members that still require it.
 rm -f /data/nats.conf
 (umask 077 && cat >/data/nats.conf) <<CONF
+$(printf '%s\n' "${SETTINGS-}" | grep -vE '^(jetstream|cluster)\.')
 accounts { \$SYS { users: [{ user: system, password: "$own" }] } }
 $([ -z "${REQUIRES_PASSWORD-}" ] || users)
 $tls
-jetstream { max_file_store: $store${SYNC_INTERVAL:+, sync_interval: $SYNC_INTERVAL} }
+jetstream {
+  $(settings_of jetstream)
+  max_file_store: $store${SYNC_INTERVAL:+, sync_interval: $SYNC_INTERVAL}
+}
 cluster {
+  $(settings_of cluster)
   name: "$cluster"
   listen: "0.0.0.0:6222"
   routes: [$(for host; do printf '"nats://quorate:%s@%s:6222" ' "$(escaped % "$members")" "$host"; done | sed 's/ "/, "/g')]

@@ -5,6 +5,7 @@ import {
   answer,
   type Connect,
   type StepOutcome,
+  takeConfig,
 } from '../../../sdk/engine.ts';
 import type { Member } from '../client/client.ts';
 import type { NatsMemberStatus, StuckStream } from '../rules.ts';
@@ -12,6 +13,8 @@ import { unheardIn } from '../unheard-members.ts';
 
 export const natsSteps = (connect: Connect<Member>) =>
   ({
+    /** Only for a member that has exited, and reads it at its next start. */
+    takeConfig: takeConfig(async () => undefined),
     async removePeer({ ip, id }: { ip: string; id: string }, { signal }: ActContext): Promise<StepOutcome> {
       await connect(ip, signal).removePeer(id);
       return { outcome: 'done' };
