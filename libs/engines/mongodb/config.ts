@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { sortedJson } from '../../reconciler/digest.ts';
+import { amountOfQuantity } from '../../sdk/plan.ts';
 
 /** Validates and renders `spec.config`. */
 
@@ -7,7 +8,7 @@ type Settings = Record<string, unknown>;
 
 /** Managed by Quorate. Another value would disconnect the members or lose their data. */
 const own =
-  /^(net\.(port|bindIp|bindIpAll|ipv6|unixDomainSocket|tls|ssl)|storage\.(dbPath|directoryPerDB|engine|inMemory)|security\.(keyFile|authorization|clusterAuthMode|transitionToAuth)|replication|sharding|processManagement|systemLog\.(destination|path|syslogFacility))(\.|$)/;
+  /^(net\.(port|bindIp|bindIpAll|ipv6|unixDomainSocket|tls|ssl)|storage\.(dbPath|directoryPerDB|engine|inMemory)|security\.(keyFile|authorization|clusterAuthMode|transitionToAuth)|replication(?!\.oplogSizeMB$)|sharding|processManagement(?!\.timeZoneInfo$)|systemLog\.(destination|path|syslogFacility))(\.|$)/;
 
 /** How long a graceful shutdown lets clients move away before it closes their connections. */
 const quiesceMs = 1000;
@@ -25,6 +26,36 @@ export function checkSettings(settings: Settings, context: z.RefinementCtx): voi
     if (problem !== undefined) context.addIssue({ code: 'custom', path, message: problem });
   }
 }
+
+export const oplogPath = 'replication.oplogSizeMB';
+
+/** The least that `replSetResizeOplog` accepts. */
+const minOplogMb = 990;
+
+const valueAt = (settings: Settings, wanted: string): unknown =>
+  pathsOf(settings).find(([path]) => path.join('.') === wanted)?.[1];
+
+/** An oplog fills up to its size on every member at once, so one that does not fit would stop them all. */
+export function checkOplogSize(
+  {
+    config = {},
+    storage,
+  }: { config?: Settings | undefined; storage: { size: string; max?: string | undefined } },
+  context: z.RefinementCtx,
+): void {
+  const size = valueAt(config, oplogPath);
+  const volumeMb =
+    Math.max(...[storage.size, storage.max ?? ''].map((each) => amountOfQuantity(each) ?? 0)) / 2 ** 20;
+  const most = Math.max(minOplogMb, Math.floor(volumeMb / 2));
+  if (size === undefined || (Number.isInteger(size) && Number(size) >= minOplogMb && Number(size) <= most))
+    return;
+  const message = `must be a whole number from ${minOplogMb} to ${most}: the oplog may take half of spec.storage`;
+  context.addIssue({ code: 'custom', path: ['config', ...oplogPath.split('.')], message });
+}
+
+/** In a rendered config. */
+export const oplogSizeIn = (text: string): number | undefined =>
+  valueAt(settingsIn(text), oplogPath) as number | undefined;
 
 /** Each value with its path; a key may have dots, as in `{storage.journal: {…}}`. */
 const pathsOf = (settings: Settings, above: string[] = []): [path: string[], value: unknown][] =>
@@ -64,3 +95,13 @@ export const layoutFlags = (settings: Settings = {}): string[] =>
   )
     ? ['--wiredTigerDirectoryForIndexes']
     : [];
+
+/** The settings of a rendered config that mongod reads only at startup. */
+export const startOnlyIn = (text: string): string =>
+  sortedJson(
+    Object.fromEntries(
+      pathsOf(settingsIn(withSetting(text, 'net', { tls: { mode: undefined } })))
+        .map(([path, value]) => [path.join('.'), value])
+        .filter(([path]) => path !== oplogPath),
+    ),
+  );

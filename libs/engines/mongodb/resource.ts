@@ -7,7 +7,7 @@ import { paused, replaceAfter, repository } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
-import { checkSettings } from './config.ts';
+import { checkOplogSize, checkSettings } from './config.ts';
 import { whyNoPhysicalBackup } from './facts.ts';
 
 /** The MongoDB resource: a replica set. */
@@ -83,6 +83,7 @@ const fields = z.object({
 });
 
 export const mongodbSpec = fields
+  .superRefine(checkOplogSize)
   .superRefine(checkAccess('app', reserved))
   .superRefine(checkGrants((name) => name === 'app'))
   .superRefine(({ backup, version, members }, context) => {

@@ -3,7 +3,7 @@ import { majorityOf, memberHost, ownPaths, pvcFor, type Rules, type Template } f
 import type { MemberProcess, NewMember } from '../../members/rules.ts';
 import { versions } from '../versions.ts';
 import { binding } from './binding.ts';
-import { configText, layoutFlags, withSetting } from './config.ts';
+import { configText, layoutFlags, startOnlyIn } from './config.ts';
 import type { MongodbMemberStatus } from './facts.ts';
 import { metrics } from './metrics.ts';
 import { dataFolder, mongodbUid, restore, startScript, tlsFolder } from './pod/start.ts';
@@ -38,14 +38,11 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   needed: majorityOf,
   tie,
   role: (report) => (report.ok ? report.value.state : undefined),
-  // Only the TLS mode can change without a restart.
+  // Only the TLS mode and the oplog's size can change without a restart.
   takes: (text, before) =>
-    canSwitchOnline(modeIn(before), modeIn(text)) && withoutMode(text) === withoutMode(before),
+    canSwitchOnline(modeIn(before), modeIn(text)) && startOnlyIn(text) === startOnlyIn(before),
   process,
 };
-
-const withoutMode = (text: string): string =>
-  withSetting(text, 'net', { tls: { mode: undefined } }).split('\n')[0] ?? '';
 
 function template(spec: MongodbSpec): Template {
   const { version, image, members, storage, config, password, backup, pod = {}, paused } = spec;

@@ -290,7 +290,7 @@ async function* oplogSince(
   const [last] = await log.find().sort({ $natural: -1 }).limit(1).toArray();
   if (!(await log.findOne({ ts: begin })))
     throw new Error(
-      'the oplog no longer reaches back to the start of the backup: enlarge it with replSetResizeOplog',
+      'the oplog no longer reaches back to the start of the backup: raise replication.oplogSizeMB in spec.config',
     );
   const since = { ts: { $gte: begin, $lte: last?.ts ?? begin }, ns: { $not: ownNames } };
   // Documents dumped under one name could be missing under the other. mongorestore fails on most changes of an index.

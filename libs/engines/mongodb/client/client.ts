@@ -13,6 +13,7 @@ import { clientPort, setName } from '../ports.ts';
 import { backupLockOf, unlock } from './backup-lock.ts';
 import { driftCheck } from './drift.ts';
 import { driver } from './driver.ts';
+import { resizeOplog } from './oplog-size.ts';
 import { accessKeeper, accessOf, app, type KnownUser } from './users.ts';
 
 /** An entry in the replica set config. */
@@ -48,6 +49,8 @@ export interface MongodbMember extends Connection<MemberFact>, UserAdmin {
   releaseBackupLock(): Promise<void>;
   /** Changes `tlsMode` at runtime. */
   setTls(mode: string): Promise<void>;
+  /** Without a size, the oplog gets the one that it had before. */
+  resizeOplog(megabytes: number | undefined): Promise<void>;
   close(): void;
 }
 
@@ -328,6 +331,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
       await unlock(ask);
     },
 
+    resizeOplog: (megabytes) => resizeOplog(ask, megabytes),
     async setTls(mode) {
       const { tlsMode } = await ask<{ tlsMode: string }>({ getParameter: 1, tlsMode: 1 });
       if (tlsMode !== mode) await ask({ setParameter: 1, tlsMode: mode });

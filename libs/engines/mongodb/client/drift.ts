@@ -1,7 +1,8 @@
 import { type DriftCheck, refusesPassword } from '../../../sdk/engine.ts';
-import { settingsIn } from '../config.ts';
+import { oplogPath, oplogSizeIn, settingsIn } from '../config.ts';
 import { isMongoError } from '../errors.ts';
 import type { Ask } from './backup-lock.ts';
+import { oplogDifference, resizeOplog } from './oplog-size.ts';
 import { app } from './users.ts';
 
 /** The options of `operationProfiling` that the command `profile` changes for the whole server, and its names for them. */
@@ -49,8 +50,12 @@ export const driftCheck = (
       ({ name, value }) => name in running && Number(running[name]) !== Number(value),
     );
     const { users = [] } = isPrimary ? await ask({ usersInfo: app, showCredentials: true }, app) : {};
+    const oplog = await oplogDifference(ask, oplogSizeIn(config));
     return {
-      settings: Object.fromEntries(differing.map(({ path, name }) => [path, String(running[name])])),
+      settings: {
+        ...Object.fromEntries(differing.map(({ path, name }) => [path, String(running[name])])),
+        ...(oplog && { [oplogPath]: `${oplog.has} for ${oplog.wanted}` }),
+      },
       ...(await refusesPassword(ip, [users[0]?.credentials, password], (given) => logsIn(app, given))),
     };
   },
@@ -67,6 +72,7 @@ export const driftCheck = (
         // It is read only at startup, so nobody has changed it.
         if (!isMongoError(error, 'MONGODB_REFUSED')) throw error;
       });
+    if (settings.includes(oplogPath)) await resizeOplog(ask, oplogSizeIn(config));
     if (isRefused && password) await ask({ updateUser: app, pwd: password }, app);
   },
 });

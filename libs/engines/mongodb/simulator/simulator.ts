@@ -279,6 +279,9 @@ export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map(
       async releaseBackupLock() {
         await at();
       },
+      async resizeOplog() {
+        await at();
+      },
       async setTls() {
         await at();
       },

@@ -5,6 +5,7 @@ import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
 import type { ActionTable } from '../../../reconciler/step.ts';
 import type { Connect, MongodbMember, SetMember } from '../client/client.ts';
+import { oplogSizeIn } from '../config.ts';
 import { isMongoError } from '../errors.ts';
 import { maxVoters, nameOf } from '../facts.ts';
 import { modeIn } from '../tls.ts';
@@ -86,12 +87,18 @@ export function mongodbSteps(connect: Connect, passwordsOf: (ip: string) => Pass
   }
 
   return {
-    /** Applies only the TLS mode. `setPassword` handles password changes. */
-    takeConfig: takeConfig(async (ip, text, signal) => {
-      const mode = modeIn(text);
-      if (mode === 'disabled') return;
+    /** Applies only the TLS mode and the oplog's size. `setPassword` handles password changes. */
+    takeConfig: takeConfig(async (ip, text, signal, before) => {
+      const [mode, oplogSize] = [modeIn(text), oplogSizeIn(text)];
+      const isResized = oplogSize !== oplogSizeIn(before);
+      if (mode === 'disabled' && !isResized) return;
       const member = connect(ip, { timeoutMs, signal });
-      await member.setTls(mode).finally(() => member.close());
+      try {
+        if (mode !== 'disabled') await member.setTls(mode);
+        if (isResized) await member.resizeOplog(oplogSize);
+      } finally {
+        member.close();
+      }
     }),
 
     initiate: ({ host, ...place }: Named, context) =>
