@@ -137,6 +137,29 @@ describe('PostgreSQL', { concurrency: 1 }, () => {
     assert.deepEqual(await query('SELECT count(*)::int FROM written'), [acknowledged]);
   });
 
+  phase('in session mode a client keeps its session, and reconnects after a switchover', async () => {
+    const before = (await poolers()).map(ipOf);
+    await patch({ pooler: { mode: 'session' } });
+    await until('both poolers are new', async () => {
+      const pods = await poolers();
+      return pods.length === 2 && pods.every((pod) => isReady(pod) && !before.includes(ipOf(pod)));
+    });
+    await settles(3);
+    const [host = ''] = (await poolers()).map(ipOf);
+    const [one, other] = [await connect(host, 'app', 'app'), await connect(host, 'app', 'app')];
+    await one.query('CREATE TEMPORARY TABLE mine ()');
+    await assert.rejects(other.query('TABLE mine'), /does not exist/);
+    await one.query('TABLE mine');
+    const primary = cluster.leader();
+    await patch({ config: { shared_buffers: '24MB' } });
+    await until('another member is primary', () => cluster.leader() !== primary);
+    await settles(3);
+    await assert.rejects(one.query('TABLE mine'));
+    const again = await connect(host, 'app', 'app');
+    await again.query('INSERT INTO written DEFAULT VALUES');
+    await Promise.all([one, other, again].map((client) => client.end()));
+  });
+
   phase('PgBouncer refuses a wrong password and plaintext, and goes with its field', async () => {
     const [pod = assert.fail()] = await poolers();
     const login = { host: ipOf(pod), user: 'app', database: 'app', password: 'wrong' };

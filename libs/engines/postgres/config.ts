@@ -24,6 +24,9 @@ export const checkSettings = refuseSettings(problemOf);
 
 function problemOf(spelt: string, value: unknown): string | undefined {
   const name = spelt.toLowerCase();
+  // Other TLS settings can have values that a reload ignores, and that the next start fails with.
+  if (name === 'ssl_min_protocol_version')
+    return value === 'TLSv1.2' || value === 'TLSv1.3' ? undefined : 'must be TLSv1.2 or TLSv1.3';
   if (own.has(name) || /^(recovery_target|ssl)/.test(name)) return 'Quorate sets this itself: remove it';
   if (!/^[a-z][a-z0-9_]*(\.[a-z][a-z0-9_]*)*$/.test(name)) return 'is not a PostgreSQL setting';
   if (name === 'synchronous_commit' && !durableCommitLevels.includes(String(value)))

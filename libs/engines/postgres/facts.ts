@@ -33,6 +33,8 @@ export interface ServerFact {
   /** Changes at each restart. */
   id: string;
   version: string;
+  /** Of the template databases, unless it is the default. See locale.ts. */
+  locale?: string;
   /** Also true for the designated primary of a standby. */
   isPrimary: boolean;
   /** Designated primary: it is in recovery and takes no writes. It streams from the source, and the replicas from it. */

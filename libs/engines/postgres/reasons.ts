@@ -5,6 +5,7 @@ export const postgresReasons = {
     SlotsSurviveFailover: 'Every logical replication slot is synchronized to the replicas.',
   },
   'Pods, volumes and nodes': {
+    LocaleRefused: '`spec.locale` differs from the locale that the cluster was created with.',
     PoolerNotReady: 'A PgBouncer pod is not ready a minute after its creation.',
   },
   'Failover and replication': {

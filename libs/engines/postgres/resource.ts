@@ -7,9 +7,11 @@ import { password, paused, replaceAfter, repository } from '../../members/spec/f
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { partsOf } from '../../members/spec/versions.ts';
 import { tls } from '../../members/tls/certificates.ts';
+import { logging } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
 import { pgHba } from './hba.ts';
+import { locale } from './locale.ts';
 import { upgradeMethods } from './pod/major-upgrade.ts';
 import { pooler } from './pooler/spec.ts';
 import { setupFields } from './setup.ts';
@@ -48,6 +50,13 @@ const fields = z.object({
     .superRefine(checkSettings)
     .optional()
     .describe('postgresql.conf settings, e.g. {work_mem: 16MB}.'),
+  locale: locale.optional(),
+  logging: logging
+    .pick({ format: true })
+    .optional()
+    .describe(
+      'The format of the log. A change causes a rolling restart. For its level, set log_min_messages in config.',
+    ),
   password: password
     .default({})
     .describe(
@@ -87,6 +96,13 @@ const fields = z.object({
 export const postgresSpec = fields
   .superRefine(checkAccess('app', reserved))
   .superRefine(checkGrants((name) => name === 'app'))
+  .superRefine(({ version, locale: asked, logging: log }, context) => {
+    const refuse = (...path: string[]) =>
+      context.addIssue({ code: 'custom', path, message: 'needs PostgreSQL 15 or later' });
+    if (partsOf(version).major >= 15) return;
+    if (asked?.provider === 'icu') refuse('locale', 'provider');
+    if (log?.format === 'json') refuse('logging', 'format');
+  })
   .superRefine(({ version, image }, context) => {
     // Older servers lack wal_keep_size and would not start. Other images may use a different tag scheme.
     if (image === officialImage && partsOf(version).major < 13)

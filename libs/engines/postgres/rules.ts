@@ -2,6 +2,7 @@ import { passwordSecretName } from '../../members/auth/password.ts';
 import { ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
 import { roleServiceName } from '../../members/names.ts';
 import type { MemberProcess, NewMember } from '../../members/rules.ts';
+import { loggingSettings, loggingVariables } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { ownRole } from './account.ts';
 import { binding } from './binding.ts';
@@ -47,6 +48,7 @@ export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   durability: {},
   firstNumber: 1,
   returningStart: 'later',
+  podFields: ['logging'],
   mostMembers: maxMembers,
   progress: (report) =>
     report.ok && report.value.sentPercent
@@ -88,14 +90,18 @@ function template(spec: PostgresSpec): Template {
       path: 'spec.config',
       text: configText(config) + hbaLines(spec.pgHba),
     },
-    // The start script of an earlier release would drop the rules, so the first ones recreate the pods.
-    ...(spec.pgHba?.length && { settings: { 'spec.pgHba': true } }),
+    settings: {
+      // The start script of an earlier release would drop the rules, so the first ones recreate the pods.
+      ...(spec.pgHba?.length && { 'spec.pgHba': true }),
+      ...loggingSettings(spec.logging).settings,
+    },
     roles: Object.values(roles),
     paths: ownPaths,
   };
 }
 
-function process({ cluster, spec, start, template: { tls } }: NewMember<PostgresSpec, Start>): MemberProcess {
+function process({ cluster, spec, start, template: own }: NewMember<PostgresSpec, Start>): MemberProcess {
+  const { tls } = own;
   const secret = (name: string, key: string) => ({
     name,
     valueFrom: { secretKeyRef: { name: passwordSecretName(cluster.name), key } },
@@ -126,6 +132,7 @@ function process({ cluster, spec, start, template: { tls } }: NewMember<Postgres
       secret('PASSWORD', 'password'),
       secret('MEMBERS_PASSWORD', 'members'),
       ...(host ? [{ name: 'SOURCE', value: standbyConninfo(host, port, isSecured === true) }] : []),
+      ...loggingVariables(own),
     ],
     dataFolder,
     ...(Object.keys(secrets).length > 0 && { secrets }),

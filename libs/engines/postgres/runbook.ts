@@ -34,6 +34,7 @@ import {
 } from '../../sdk/plan.ts';
 import { configText, loweredLimits, walRetention } from './config.ts';
 import { fencingStandbys, type PostgresStatus } from './facts.ts';
+import { localeLine } from './locale.ts';
 import { survives, switchover, whyIrreplaceable, whyNoSwitchover } from './nodes.ts';
 import { formedLine } from './pod/files.ts';
 import { poolerCauses, withPooler } from './pooler/plan.ts';
@@ -49,6 +50,7 @@ import {
 import { formerLeaving, unsubscribing, upgradeSwitchover } from './situations/cutover.ts';
 import { rollingBack, versionRefused } from './situations/downgrade.ts';
 import { failingOver, leaderOutdated, switchingOver } from './situations/failover.ts';
+import { localeCorrected, localeRefused } from './situations/locale.ts';
 import { accountMissing, deposed, joining, syncStandbysChanged, unready } from './situations/replication.ts';
 import { limitsKept, rolling, scalingIn } from './situations/rolling-update.ts';
 import { settingUp, setupCauses } from './situations/setup.ts';
@@ -150,6 +152,7 @@ const runbook: Situation<World>[] = [
   repair(specCorrected),
   repair(pvcMissing),
   repair(podFinished),
+  repair(localeCorrected),
   guard(bootstrapping),
   ...withRoleLabels([
     guard(allLost),
@@ -183,6 +186,7 @@ const runbook: Situation<World>[] = [
     planned(upgrading),
     change(versionRefused),
     change(limitsKept),
+    change(localeRefused),
     idle(healthy),
   ]),
 ];
@@ -197,6 +201,7 @@ function withOwnLines(world: Omit<World, 'keptLimits'>): Pick<World, 'template' 
   const sizes = [template.claim?.resources?.requests?.storage, ...claims.map(({ size }) => size)];
   const lines = [
     ...(notes?.formed ? [formedLine] : []),
+    ...(!notes?.formed && world.spec.locale ? [localeLine(world.spec.locale)] : []),
     ...keptLimits,
     ...upgradeSourceLines(
       world,

@@ -1,7 +1,8 @@
 import type { Decided } from '../../members/index.ts';
 import { lowestVersion } from '../../members/spec/versions.ts';
 import { statusFor } from '../../members/status/status.ts';
-import type { ClusterStatus, Reason } from '../../reconciler/contract.ts';
+import type { ClusterStatus, Condition, Reason } from '../../reconciler/contract.ts';
+import { localeConflict } from './situations/locale.ts';
 import { slotsSurvive } from './situations/slots.ts';
 import { followsSource } from './source/mode.ts';
 import { awaitsReplica, isRunningPrimary, partition, type Server, type World } from './topology.ts';
@@ -36,5 +37,12 @@ export function statusOf(world: World, reason: Reason, decided: Decided): Cluste
     targetVersion: formed && lowest !== askedVersion ? askedVersion : undefined,
     advice: 'Members are updated one at a time.',
   });
-  return { ...status, conditions: [...status.conditions, ...slotsSurvive(world)] };
+  const conflict = localeConflict(world);
+  const conditions = status.conditions.map(
+    (each): Condition =>
+      conflict && each.type === 'SpecApplied'
+        ? { type: each.type, status: 'False', reason: 'LocaleRefused', message: conflict.evidence }
+        : each,
+  );
+  return { ...status, conditions: [...conditions, ...slotsSurvive(world)] };
 }

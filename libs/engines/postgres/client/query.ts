@@ -10,6 +10,7 @@ import {
   parseSyncStandbys,
   type ServerFact,
 } from '../facts.ts';
+import { defaultLocale, localeQuery } from '../locale.ts';
 import {
   closedRule,
   hbaFile,
@@ -81,6 +82,7 @@ export const statusQuery = `SELECT json_build_object(
   'isPrimary', NOT pg_is_in_recovery() OR ${isDesignated},
   'standby', CASE WHEN ${isDesignated} THEN ${timeline} END,
   'isSuperseded', EXISTS (SELECT FROM pg_db_role_setting WHERE '${supersededSetting}=yes' = ANY (setconfig)),
+  'locale', ${localeQuery},
   'conninfo', current_setting('primary_conninfo'),
   'isLinked', NOT ${isDesignated} AND EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'
     AND last_msg_receipt_time > clock_timestamp() - interval '${silentSeconds} s'),
@@ -169,6 +171,7 @@ export function factOf(answer: MemberStatus): ServerFact {
     setups: outcomes,
     standby,
     isSuperseded,
+    locale,
     ...report
   } = rest;
   const { isPrimary } = report;
@@ -185,6 +188,7 @@ export function factOf(answer: MemberStatus): ServerFact {
     restartFor: (restartFor ?? []).toSorted(),
     ...(standby && { standby: { timeline: Number.parseInt(standby, 16) } }),
     ...(isPrimary && !standby && isSuperseded && { isSuperseded }),
+    ...(locale && locale !== defaultLocale && { locale }),
     ...(kept && { walKeep: kept }),
     ...(sentPercent && { sentPercent }),
     ...(lacksAccount && { lacksAccount }),

@@ -10,9 +10,10 @@ note_errors() {
   while IFS= read -r line; do
     printf '%s\n' "$line"
     case $line in
+      '{'*'"error_severity":"ERROR"'*) error=$(printf %s "$line" | sed -E 's/.*"message":"(([^"\\]|\\.)*)".*/\1/; s/\\(["\\])/\1/g') ;;
       *'ERROR:  '*) error=${line#*ERROR:  } ;;
-      *'FATAL:  terminating logical'*) error= ;;
-      *'"logical replication '*'worker"'*'exit code 1') [ -z "$error" ] || echo "$error" >replication-error || : ;;
+      *'FATAL:  terminating logical'* | *'"message":"terminating logical'*) error= ;;
+      *'"logical replication '*'worker"'*'exit code 1' | *'"logical replication '*'worker\"'*'exit code 1"'*) [ -z "$error" ] || printf '%s\n' "$error" >replication-error || : ;;
       *SIGHUP*) is_copied_into || exec cat ;;
     esac
   done

@@ -110,11 +110,13 @@ find_primary() {
 # Once the cluster has been bootstrapped, an empty volume means lost data: never run initdb again.
 case "$SETTINGS" in *'# formed'*) set -- later ;; esac
 
+. libs/engines/postgres/pod/locale.sh
+
 make_new() {
   rm -rf new
   echo "$MEMBERS_PASSWORD" >members-password
-  initdb --pgdata=new --username=postgres --pwfile=members-password --data-checksums \
-    --encoding=UTF8 --locale=C.UTF-8 --auth-local=trust --auth-host=scram-sha-256
+  initdb_with_locale --pgdata=new --username=postgres --pwfile=members-password --data-checksums \
+    --encoding=UTF8 --auth-local=trust --auth-host=scram-sha-256
   rm members-password
 }
 
@@ -292,6 +294,7 @@ resync() {
 
 . libs/engines/postgres/pod/upgrade-target.sh
 . libs/engines/postgres/pod/note-errors.sh
+. libs/engines/postgres/pod/json-log.sh
 
 # Planned restarts happen in this loop, to avoid CrashLoopBackOff.
 while :; do
@@ -301,6 +304,7 @@ while :; do
   rm -f db/postmaster.pid /data/again
   chmod 700 db
   case "$(control 'Database cluster state')" in 'in archive recovery' | 'shut down in recovery') as_before_promotion ;; esac
-  run postgres -D db -c config_file=/data/postgresql.conf -c hba_file=/data/pg_hba.conf || exit $?
+  # shellcheck disable=SC2046 # a list of flags
+  run postgres -D db -c config_file=/data/postgresql.conf -c hba_file=/data/pg_hba.conf $(log_flags) || exit $?
   [ -z "$ending" ] && { [ -e /data/anew ] || [ -e /data/again ]; } || exit 0
 done

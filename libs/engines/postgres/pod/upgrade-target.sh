@@ -61,6 +61,7 @@ as_upgrade_target() {
     elif [ ! -e db ] || [ -e outdated ]; then
       rm -rf db copy convert upgrade-error outdated
       find_primary
+      use_locale_of_primary
       clear_tablespaces
       if [ -e old ]; then clone_old; else use_empty; fi
     elif [ -e convert ]; then

@@ -45,7 +45,10 @@ const authQuery =
   'SELECT usename, passwd FROM pg_catalog.pg_shadow WHERE usename OPERATOR(pg_catalog.=) $1 AND NOT usesuper ' +
   'AND (valuntil IS NULL OR valuntil OPERATOR(pg_catalog.>) pg_catalog.now())';
 
-function settingsOf({ poolSize, maxClients }: PoolerSpec, tls: World['template']['tls']): string {
+function settingsOf(
+  { mode = 'transaction', poolSize, maxClients }: PoolerSpec,
+  tls: World['template']['tls'],
+): string {
   const isOnly = tls?.members?.isOnly === true;
   const settings = {
     listen_port: clientPort,
@@ -54,8 +57,9 @@ function settingsOf({ poolSize, maxClients }: PoolerSpec, tls: World['template']
     auth_file: `${poolerFolder}/users`,
     auth_query: authQuery,
     admin_users: ownRole,
-    // In session mode, PAUSE would wait until every client has disconnected.
-    pool_mode: 'transaction',
+    pool_mode: mode,
+    // Otherwise a session would stay with a former primary.
+    ...(mode === 'session' && { server_fast_close: 1 }),
     default_pool_size: poolSize,
     max_client_conn: maxClients,
     // JDBC sends it.
@@ -89,11 +93,17 @@ function settingsOf({ poolSize, maxClients }: PoolerSpec, tls: World['template']
 /** Covers only what the user asked for, so that a new release of Quorate disconnects no client. */
 export function poolerMadeFor(
   { template: { pod, tls } }: World,
-  { replicas: _, ...asked }: PoolerSpec,
+  { replicas: _, mode, ...asked }: PoolerSpec,
 ): string {
   const { nodeSelector, tolerations, priorityClassName, imagePullSecrets, labels, annotations } = pod;
   const ofPod = { nodeSelector, tolerations, priorityClassName, imagePullSecrets, labels, annotations };
-  return digest({ ...asked, ...ofPod, secret: tls?.members?.files.secret, isOnly: tls?.members?.isOnly });
+  return digest({
+    ...asked,
+    ...(mode === 'session' && { mode }),
+    ...ofPod,
+    secret: tls?.members?.files.secret,
+    isOnly: tls?.members?.isOnly,
+  });
 }
 
 export function poolerPod(world: World, asked: PoolerSpec, name: string): KubeObject {

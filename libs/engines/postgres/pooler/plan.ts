@@ -27,8 +27,9 @@ const answering = (world: World) =>
 
 const pauseStep = 'pausePoolers';
 
-/** Comes before the primary is fenced. */
+/** Comes before the primary is fenced. In session mode, PAUSE would wait until every client has disconnected. */
 export function pausePoolers(world: World): Step[] {
+  if (world.spec.pooler?.mode === 'session') return [];
   const poolers = answering(world).map(({ ip, tlsSecret }) => ({ ip, tlsSecret }));
   const args: PausePoolers = { poolers };
   const why = 'PgBouncer: holding new transactions during the switchover';

@@ -9,6 +9,13 @@ export const pooler = z
       .regex(/^\S+$/)
       .default('ghcr.io/cloudnative-pg/pgbouncer:1.25.2')
       .describe('Container image with its tag. It needs sh, and PgBouncer 1.18 or later.'),
+    // No default in the CRD: it would change the digest of running pods.
+    mode: z
+      .enum(['transaction', 'session'])
+      .optional()
+      .describe(
+        'How long a client keeps its server connection. Defaults to transaction. With session, a switchover disconnects the clients.',
+      ),
     poolSize: z
       .number()
       .int()
@@ -29,7 +36,7 @@ export const pooler = z
       .describe('Security context of the pods, as in a pod. It replaces the default uid and gid.'),
   })
   .describe(
-    'Runs PgBouncer in transaction mode behind the Service <name>-pooler. It holds queries during a switchover.',
+    'Runs PgBouncer behind the Service <name>-pooler. In transaction mode, it holds queries during a switchover.',
   );
 
 export type PoolerSpec = z.infer<typeof pooler>;

@@ -24,6 +24,7 @@ export interface Data {
   confirming: SyncStandbys;
   access: AccessFact;
   setups?: Record<string, string> | undefined;
+  locale?: string | undefined;
   /** Resyncs from the primary at the next start. */
   isRecloning: boolean;
   /** Is a logical subscriber in a major upgrade. */

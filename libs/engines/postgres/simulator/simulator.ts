@@ -12,6 +12,7 @@ import {
   type ServerFact,
   type UpgradeBlockers,
 } from '../facts.ts';
+import { localeIn } from '../locale.ts';
 import { standbyLine } from '../pod/files.ts';
 import { upgradeLine } from '../pod/major-upgrade.ts';
 import { acceptedConnectionsOf, type Data, dataOf, isOnlyTls, type Server } from './server.ts';
@@ -70,8 +71,15 @@ export function postgresSimulator({
     one.length <= other.length && one.every((write, index) => write === other[index]);
 
   function copyAll({ data }: Server, { data: from }: Server, behind = 0): void {
-    const { writes, timeline, left, access, setups } = structuredClone(from);
-    Object.assign(data, { writes: writes.slice(0, writes.length - behind), timeline, left, access, setups });
+    const { writes, timeline, left, access, setups, locale } = structuredClone(from);
+    Object.assign(data, {
+      writes: writes.slice(0, writes.length - behind),
+      timeline,
+      left,
+      access,
+      setups,
+      locale,
+    });
   }
 
   function link(): void {
@@ -83,6 +91,7 @@ export function postgresSimulator({
           data.writes = [...primary.data.writes];
           data.access = structuredClone(primary.data.access);
           data.setups = primary.data.setups;
+          data.locale = primary.data.locale;
         }
         continue;
       }
@@ -159,6 +168,7 @@ export function postgresSimulator({
     return {
       ...(isPrimary && isGiving && { obstacles: [...obstacles], physicalObstacles }),
       ...(data.isGetting && { uncopied: 0 }),
+      ...(data.locale && { locale: data.locale }),
       ...(data.isDesignated && { standby: { timeline: data.timeline } }),
       id,
       isPrimary,
@@ -331,6 +341,7 @@ export function postgresSimulator({
         isRecloning: !isFirst,
         access: structuredClone(noAccess),
         isGetting: isUpgradeTarget,
+        locale: localeIn(process.settings),
         major,
       } satisfies Data;
       const data = disk['data'] as Data;
@@ -365,6 +376,7 @@ export function postgresSimulator({
         confirming,
         access: structuredClone(access),
         setups: answer.value.setups,
+        locale: answer.value.locale,
         isRecloning: false,
         isGetting: uncopied !== undefined,
         major: Number.parseInt(version, 10),

@@ -1,6 +1,7 @@
 import { messageOf } from '../../../errors/catalogue.ts';
 import { partsOf } from '../../../members/spec/versions.ts';
 import type { SourceCheck, SourceLink } from '../../../reconciler/source.ts';
+import { isSameLocale } from '../locale.ts';
 import { byKind, databasesOf, hasTables, obstaclesIn, type Skipped, unreplicatedIn } from './catalog.ts';
 import { codeOf, rowOf, type Server, serverOf } from './connections.ts';
 import { skippedOfRoles } from './roles.ts';
@@ -109,7 +110,9 @@ const unmigrated = `SELECT 'publications' AS what, current_database() || '.' || 
     WHERE subdbid = (SELECT oid FROM pg_database WHERE datname = current_database())`;
 
 export async function skippedOf(link: SourceLink, source: Server): Promise<string[]> {
-  const { databases = [], extensions = [] } = settingsSchema.parse(link.settings).exclude ?? {};
+  const { exclude: { databases = [], extensions = [] } = {}, locale } = settingsSchema.parse(link.settings);
+  const sortsAlike = (collate: string) =>
+    locale ? isSameLocale(collate, locale) : /^C(\.utf-?8)?$/i.test(collate);
   let skipped: Skipped[] = [
     ...[...databases, ...extensions].map((name) => ({ what: 'what source.exclude names', name })),
     ...(await source().ask<Skipped>(
@@ -124,9 +127,9 @@ export async function skippedOf(link: SourceLink, source: Server): Promise<strin
         await unreplicatedIn(source(name)),
         await source(name).run<Skipped>(unmigrated),
       );
-    if (name === 'postgres' && !/^C(\.utf-?8)?$/i.test(collate) && (await hasTables(source())))
+    if (name === 'postgres' && !sortsAlike(collate) && (await hasTables(source())))
       skipped.push({
-        what: 'the locale of the database postgres, whose text sorts as in C.UTF-8',
+        what: `the locale of the database postgres, whose text sorts as in ${locale ?? 'C.UTF-8'}`,
         name: collate,
       });
   }

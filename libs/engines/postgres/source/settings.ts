@@ -45,6 +45,8 @@ export const settingsSchema = z.object({
   /** The settings that change results, and that `spec.config` sets. In lower case. */
   configured: z.array(z.string()).optional(),
   exclude: excluded.optional(),
+  /** The name in `spec.locale`. */
+  locale: z.string().optional(),
   /** The pod works for a major upgrade by this method. */
   upgrade: z.enum(upgradeMethods).optional(),
 });
@@ -61,7 +63,7 @@ export const workerLimits = {
 /** One for the launcher, and one to copy tables. */
 export const reservedWorkers = 2;
 
-export function sourceSettings({ config = {}, source }: PostgresSpec): SourceSettings {
+export function sourceSettings({ config = {}, source, locale }: PostgresSpec): SourceSettings {
   const given = new Map(Object.entries(config).map(([name, value]) => [name.toLowerCase(), Number(value)]));
   const inForce = (defaults: Record<string, number>): [string, number][] =>
     Object.entries(defaults).map(([name, usual]) => [name, given.get(name) || usual]);
@@ -69,6 +71,7 @@ export function sourceSettings({ config = {}, source }: PostgresSpec): SourceSet
   return {
     ...(configured.length > 0 && { configured }),
     ...(source?.exclude && { exclude: source.exclude }),
+    ...(locale && { locale: locale.name }),
     limits: Object.fromEntries(inForce(limits)),
     maxDatabases: Math.min(...inForce(workerLimits).map(([, value]) => value)) - reservedWorkers,
   };
