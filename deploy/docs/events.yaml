@@ -73,6 +73,7 @@ steps:
   guard: Disables the default superuser.
   handOverTo: Steps the primary down in favour of a chosen member.
   handOver: Performs a switchover. Also moves a resource to another Quorate release.
+  forceTakeover: Promotes a replica of a cache without an election.
   claimSlots: Assigns slots that no node claims to the primaries that have their keys.
   inherit: Assigns a lost shard's slots to another primary.
   initiate: Initiates the replica set.

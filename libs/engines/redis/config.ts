@@ -23,6 +23,16 @@ const own = [
   ],
 ];
 
+/**
+ * These decide how the nodes find and forget each other, where replicas go, and whether an empty or stale one is promoted.
+ * Slot migration moves only the keys of database 0.
+ */
+const ownOfCluster =
+  /^cluster-(enabled|config-file|port|databases|blacklist-ttl|announce-.*|preferred-endpoint-type|allow-replica-migration|(replica|slave)-(no-failover|validity-factor))$/;
+
+/** Below it a busy primary is failed over. Above it a failover takes more than a minute. */
+const nodeTimeoutMs = { least: 2000, most: 30_000 };
+
 /** These would be visible to anyone who can read the resource. */
 const secret = ['requirepass', 'masterauth', 'masteruser', 'user', 'aclfile', 'tls-key-file-pass'];
 
@@ -65,6 +75,8 @@ const refuse =
   };
 
 export const checkForPrimary = refuse(ownOfPrimary);
+/** A member that restarted from a snapshot would serve keys that were changed or deleted since. */
+export const checkForCache = refuse(/^save$/);
 export const checkForTls = refuse(ownOfTls);
 
 const without =
@@ -83,7 +95,10 @@ const isOwn = 'Quorate sets this itself: remove it';
 export const checkSettings = refuseSettings(problemOf);
 
 function problemOf(name: string, value: unknown): string | undefined {
-  if (own.includes(name) || name.startsWith('cluster-')) return isOwn;
+  if (own.includes(name) || ownOfCluster.test(name)) return isOwn;
+  const { least, most } = nodeTimeoutMs;
+  if (name === 'cluster-node-timeout' && !(Number(value) >= least && Number(value) <= most))
+    return `must be from ${least} to ${most} milliseconds`;
   if (secret.includes(name)) return 'credentials are not allowed here: remove it';
   if (!/^[a-z0-9_-]+$/.test(name)) return 'is not a Redis setting';
   if (settingValue.safeParse(value).success) return undefined;

@@ -73,12 +73,12 @@ export interface LostNode {
  * How long a disconnected replica stays eligible for failover: ten node timeouts plus the ping period. A replica that
  * has not connected since it started is never eligible (Redis, "cluster-replica-validity-factor").
  */
-const electableForSeconds = 60;
+const electableForSeconds = (nodeTimeoutMs: number): number => (10 * nodeTimeoutMs) / 1000 + 10;
 
-function isElectable(info: string): boolean {
+function isElectable(info: string, nodeTimeoutMs: number): boolean {
   if (fieldOf(info, 'master_link_status') === 'up') return true;
   const seconds = Number(fieldOf(info, 'master_link_down_since_seconds') ?? -1);
-  return seconds >= 0 && seconds < electableForSeconds;
+  return seconds >= 0 && seconds < electableForSeconds(nodeTimeoutMs);
 }
 
 /** Ignores offset 0: a replica that has just finished a full sync has not reported its offset yet. */
@@ -102,7 +102,7 @@ export const versionOf = (info: string): string =>
 export const shortId = (id: string): string => id.slice(0, 10);
 
 /** Parses CLUSTER NODES, CLUSTER INFO and INFO. Omits values that change in a steady state. */
-export function nodeFact(nodes: string, clusterInfo: string, info: string): NodeFact {
+export function nodeFact(nodes: string, clusterInfo: string, info: string, nodeTimeoutMs = 5000): NodeFact {
   const lines = nodes
     .split('\n')
     .filter((line) => line.trim() !== '')
@@ -119,7 +119,7 @@ export function nodeFact(nodes: string, clusterInfo: string, info: string): Node
     isWhole: fieldOf(clusterInfo, 'cluster_state') === 'ok',
     of: own.of,
     isLinked,
-    isElectable: isElectable(info),
+    isElectable: isElectable(info, nodeTimeoutMs),
     ...(own.of !== null && !isLinked && { offset: Number(fieldOf(info, 'slave_repl_offset') ?? 0) }),
     ...laggingReplicas(info),
     ...diskStatusOf(info),

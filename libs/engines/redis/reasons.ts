@@ -2,6 +2,7 @@ import type { ReasonList } from '../../reconciler/reasons.ts';
 
 export const redisReasons = {
   'Spec and Kubernetes API': {
+    PersistenceRefused: '`spec.persistence` cannot change once the cluster exists.',
     ShardsRefused: '`spec.shards` cannot change between one and several.',
   },
   'Failover and replication': {
@@ -22,7 +23,9 @@ export const redisReasons = {
     PodsMissing: 'Missing pods are created.',
   },
   'Data loss': {
-    LossAccepted: 'You accepted the loss of a shard. Its slots go to another primary.',
+    CacheLost: 'A Redis without persistence has lost all its members, and starts again empty.',
+    LossAccepted:
+      'You accepted the loss of a shard, or it belongs to a cache. Its slots go to another primary.',
     LossSettled: 'No slots are lost any more, so the annotation `quorate.io/accept-loss` is removed.',
   },
   Scaling: {

@@ -8,7 +8,7 @@ import { partsOf } from '../../members/spec/versions.ts';
 import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
 import { ownUser } from './account.ts';
-import { checkForPrimary, checkForTls, checkSettings } from './config.ts';
+import { checkForCache, checkForPrimary, checkForTls, checkSettings } from './config.ts';
 import { users } from './users.ts';
 
 /** The Redis resource: a sharded Redis Cluster, or a single primary with replicas. */
@@ -54,6 +54,12 @@ const fields = z.object({
   storage: storage
     .default({ size: '10Gi' })
     .describe('The PVC of each member. The data survives the loss of the pod.'),
+  persistence: z
+    .boolean()
+    .optional()
+    .describe(
+      'With false, it is a cache: the members have no PVC and no AOF, and keys that no member has in memory are lost. It is fixed when the cluster is created.',
+    ),
   config: z
     .record(z.string(), z.unknown())
     .superRefine(checkSettings)
@@ -83,7 +89,7 @@ export const redisSpec = fields
       context.addIssue({ code: 'custom', path: ['users'], message });
     }
   })
-  .superRefine(({ version, image, shards, config = {}, tls: isAsked, source }, context) => {
+  .superRefine(({ version, image, shards, config = {}, tls: isAsked, source, persistence }, context) => {
     // Redis 6 lacks cluster-port and cluster-announce-hostname, and would not start. Other images may number their tags
     // differently.
     if (shards > 1 && image === officialImage && partsOf(version).major < 7)
@@ -97,6 +103,13 @@ export const redisSpec = fields
         'needs shards: 1. For a Redis Cluster, restore a backup of the promoted cluster into one';
       context.addIssue({ code: 'custom', path: ['source'], message });
     }
+    if (persistence === false && source)
+      context.addIssue({
+        code: 'custom',
+        path: ['source'],
+        message: 'needs persistence: a promotion waits for the AOF',
+      });
+    if (persistence === false) checkForCache(config, context);
     if (shards === 1) checkForPrimary(config, context);
     if (isAsked) checkForTls(config, context);
   });

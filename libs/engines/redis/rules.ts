@@ -16,7 +16,7 @@ import { missedAfterSeconds, noPrimary } from './primary/facts.ts';
 import { primaryRole } from './primary/steps/plan.ts';
 import { maxMembers, type RedisSpec, redisResource } from './resource.ts';
 import { settingsOf as sourceSettingsOf } from './source/settings.ts';
-import { wantedNodes } from './topology.ts';
+import { isCache, wantedNodes } from './topology.ts';
 import { withAclRules } from './users.ts';
 
 export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
@@ -75,7 +75,7 @@ function template(spec: RedisSpec): Template {
     tlsPort,
     leavesTls: spec.tls === undefined,
     user: 'default',
-    ...pvcFor(storage),
+    ...(!isCache(spec) && pvcFor(storage)),
     config: {
       path: 'spec.config',
       text: configText({ ...config, ...(isStrict(spec) && { appendfsync: 'always' }) }),
@@ -102,9 +102,6 @@ export const preStopSeconds = 5;
 const untilSwitchover = (ask: string): string =>
   `for turn in $(seq ${preStopSeconds * 5}); do ${ask} role | head -n 3 | tr '\\n' ' ' | grep -qE '^master [0-9]+ [^ ]' || break; sleep 0.2; done`;
 
-/** An unresponsive primary is marked as failed after this time. The election follows shortly. */
-const nodeTimeoutMs = 5000;
-
 const startScript = script('libs/engines/redis/pod/start.sh');
 
 const checkScript = script('libs/engines/redis/pod/check-backup.sh');
@@ -126,7 +123,7 @@ const tlsArguments = ({ certificate, key, authority }: CertificateFiles): string
 
 const inCluster = (host: string): string[] => [
   ...['--cluster-port', String(busPort), '--cluster-enabled', 'yes'],
-  ...['--cluster-config-file', 'nodes.conf', '--cluster-node-timeout', String(nodeTimeoutMs)],
+  ...['--cluster-config-file', 'nodes.conf'],
   // Quorate places replicas, so Redis must not move them too.
   ...['--cluster-allow-replica-migration', 'no'],
   ...['--cluster-announce-ip', '$(POD_IP)', '--cluster-announce-hostname', host],
@@ -171,7 +168,7 @@ function process({
       // Access to the pod is controlled by the network.
       ...['--protected-mode', 'no', '--dir', '/data'],
       // A primary that restarts empty before a failover would wipe its replicas too.
-      ...['--appendonly', 'yes'],
+      ...(isCache(spec) ? [] : ['--appendonly', 'yes']),
       // By default a primary waits 5 s for more replicas before a sync, and no failover is possible meanwhile.
       ...['--repl-diskless-sync-delay', '0'],
       ...(isInGroup ? inGroup : inCluster(files ? memberHost(cluster, number) : name)),
@@ -180,6 +177,7 @@ function process({
     variables: [
       { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
       { name: 'POD_UID', valueFrom: { fieldRef: { fieldPath: 'metadata.uid' } } },
+      ...(isCache(spec) ? [{ name: 'IS_CACHE', value: 'yes' }] : []),
       ...(isInGroup ? [{ name: 'PRIMARY', value: primary }] : []),
       ...(files ? [{ name: 'MEMBER_TLS', valueFrom: { fieldRef: { fieldPath: tlsPath } } }] : []),
       // redis-cli reads this variable.

@@ -27,6 +27,7 @@ import { minShards, type RedisSpec } from './resource.ts';
 import { redisRules } from './rules.ts';
 import { accountChanged } from './situations/account.ts';
 import { apart, bootstrapping, notBootstrapped, podsMissing } from './situations/bootstrap.ts';
+import { cacheLost, cacheShardDown, cacheWithoutSlots, persistenceRefused } from './situations/cache.ts';
 import { modeChangeRefused, modeChangeRefusedAtBootstrap, withCurrentMode } from './situations/kind.ts';
 import { lossAccepted, lossSettled } from './situations/lost-shards.ts';
 import { pairsRepaired, primariesSpread, replicaMoved } from './situations/pairing.ts';
@@ -66,6 +67,7 @@ const healthy: RedisSituation = {
 
 const runbook: RedisSituation[] = [
   ...opening({ after: { notesOutdated: modeChangeRefusedAtBootstrap } }),
+  guard(persistenceRefused),
   guard(certificateFirst),
   guard(notBootstrapped),
   guard(passwordMissing),
@@ -74,6 +76,7 @@ const runbook: RedisSituation[] = [
   repair(imageCorrected),
   repair(specCorrected),
   repair(pvcMissing),
+  repair(cacheLost),
   ...withEnsured([
     finish(tlsSwitchResumed),
     repair(podFinished),
@@ -82,6 +85,8 @@ const runbook: RedisSituation[] = [
     guard(allLost),
     repair(apart),
     repair(hidden),
+    repair(cacheShardDown),
+    repair(cacheWithoutSlots),
     repair(lossAccepted),
     repair(shardsDown),
     repair(disagreeing),

@@ -4,7 +4,7 @@ import { isReadOnly } from '../../members/source/state.ts';
 import { isSameVersion, lowestVersion } from '../../members/spec/versions.ts';
 import { statusFor } from '../../members/status/status.ts';
 import type { ClusterStatus, Condition, Reason } from '../../reconciler/contract.ts';
-import type { Node, World } from './topology.ts';
+import { type Node, shardsWithoutPrimary, type World } from './topology.ts';
 
 /**
  * The status in either mode. The cluster is available if every reachable node reports all slots as served. A replica is
@@ -16,7 +16,7 @@ export function statusOf(
   decided: Decided,
   refusesWrites = false,
 ): ClusterStatus {
-  const { ring, pods, spec, notes, template, wantedVersion } = world;
+  const { ring, pods, notes, template, wantedVersion } = world;
   const serving = ring.nodes
     .filter(({ report, of }) => report?.isWhole && (of === null || report.isLinked))
     .map(({ name }) => name);
@@ -26,7 +26,7 @@ export function statusOf(
   const status = statusFor(world, reason, decided, {
     // Nodes that Quorate cannot reach may be available. If they were not, their peers would report it.
     serves: notes?.formed === true && ring.isWhole && !refusesWrites,
-    sentence: isReadOnly(notes?.source) ? 'the primary serves reads' : sentenceFor(spec.shards, decided),
+    sentence: isReadOnly(notes?.source) ? 'the primary serves reads' : sentenceFor(world, decided),
     ready: serving,
     unready: names.filter((name) => !serving.includes(name)),
     wanted: world.template.members,
@@ -52,7 +52,12 @@ export function statusOf(
 const versionOf = ({ report, pod }: Node): string[] =>
   report?.version ? [pod?.version && !isBeforeChange(pod) ? pod.version : report.version] : [];
 
-function sentenceFor(shards: number, { blocked }: Decided): string {
-  if (shards === 1) return 'the primary accepts writes';
-  return blocked?.loss === undefined ? 'all slots are served' : 'the remaining slots are served';
+function sentenceFor({ spec, ring }: World, { blocked }: Decided): string {
+  if (spec.shards === 1) return 'the primary accepts writes';
+  // Its nodes may then report cluster_state:ok while a shard is down.
+  const isPartial =
+    'cluster-require-full-coverage' in (spec.config ?? {}) && shardsWithoutPrimary(ring).length > 0;
+  return blocked?.loss === undefined && !isPartial
+    ? 'all slots are served'
+    : 'the remaining slots are served';
 }

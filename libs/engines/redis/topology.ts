@@ -185,6 +185,9 @@ const hasAll = ({ report }: Node): boolean => report?.isLinked === true;
 
 export type RedisSituation = Situation<World>;
 
+/** Its members have no PVCs, and restart empty. See situations/cache.ts. */
+export const isCache = ({ persistence }: RedisSpec): boolean => persistence === false;
+
 export const wantedNodes = ({ shards, replicas }: RedisSpec): number => shards * (1 + replicas);
 
 export const namesOf = (nodes: { name: string }[]): string => nodes.map(({ name }) => name).join(', ');

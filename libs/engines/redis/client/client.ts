@@ -74,8 +74,8 @@ export interface ClusterCommands {
   seizeSlots(ranges: Range[]): Promise<void>;
   /** Becomes a replica of that primary and discards its data. The node must own no slots. */
   replicate(id: string): Promise<void>;
-  /** Starts a manual failover to this replica, without waiting for it. The primary pauses writes, so none are lost. */
-  takeOver(): Promise<void>;
+  /** Starts a manual failover to this replica, without waiting for it. The primary pauses writes, so none are lost. `isForced` needs neither the primary nor an election. */
+  takeOver(isForced?: boolean): Promise<void>;
   /** Marks a slot as MIGRATING or IMPORTING. */
   openSlot(slot: number, move: { to: string } | { from: string }): Promise<void>;
   /** Its config epoch, and the highest epoch that it knows. The simulator has none. */
@@ -164,7 +164,11 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
     deleteUser: (name) => changeUser(name, [['acl', 'DELUSER', name]]),
     async look() {
       // Pipelined for a consistent view. The first two fail outside cluster mode.
-      const ofCluster = Promise.all([cluster('NODES'), cluster('INFO')]);
+      const ofCluster = Promise.all([
+        cluster('NODES'),
+        cluster('INFO'),
+        call('CONFIG GET', () => redis.config('GET', 'cluster-node-timeout')) as Promise<string[]>,
+      ]);
       ofCluster.catch(() => undefined);
       const [info, [, value], names] = await Promise.all([
         call('INFO', () => redis.info('everything')),
@@ -191,8 +195,8 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
           );
         return { ...serverFact(info), ...common };
       }
-      const [nodes, clusterInfo] = await ofCluster;
-      return { ...nodeFact(nodes, clusterInfo, info), ...common };
+      const [nodes, clusterInfo, [, nodeTimeout]] = await ofCluster;
+      return { ...nodeFact(nodes, clusterInfo, info, Number(nodeTimeout)), ...common };
     },
     // Redis writes its AOF in the thread that answers.
     disk: (_, hasTimedOut) => readingOfSilence(addressOf(ip, port), hasTimedOut),
@@ -256,8 +260,8 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
     async replicate(id) {
       await cluster('REPLICATE', id);
     },
-    async takeOver() {
-      await cluster('FAILOVER');
+    async takeOver(isForced) {
+      await cluster('FAILOVER', ...(isForced ? ['TAKEOVER'] : []));
     },
     async openSlot(slot, move) {
       if ('to' in move) await cluster('SETSLOT', slot, 'MIGRATING', move.to);

@@ -48,6 +48,7 @@ if [ -z "$PRIMARY" ]; then
     [ "$now" = "${saved-}" ] || { copy_nodes nodes.conf nodes.saved && saved=$now; }
   done >/dev/null 2>&1 &
 fi
+. libs/engines/redis/pod/cache.sh
 # A new file, because it holds passwords and fsGroup makes old ones group-readable.
 rm -f /data/redis.new
 hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
@@ -60,6 +61,9 @@ hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
   # With the defaults, a second of writes outruns the backlog, and a full sync under load starts over after each minute.
   printf 'repl-backlog-size %smb\n' $((${limit:-2048} / 64 + 1))
   printf 'client-output-buffer-limit replica %smb 0 0\n' $((${limit:-8192} > 2048 ? ${limit:-8192} / 8 : 256))
+  # An unresponsive primary is marked as failed after this time. The election follows shortly.
+  printf 'cluster-node-timeout 5000\n'
+  cache_settings
   printf '%s' "$SETTINGS"
   # As the image's entrypoint does. A module that is loaded twice stops the server.
   for module in /usr/local/lib/redis/modules/*.so; do

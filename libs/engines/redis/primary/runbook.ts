@@ -30,6 +30,7 @@ import type { RedisSpec } from '../resource.ts';
 import { redisRules } from '../rules.ts';
 import { accountChanged } from '../situations/account.ts';
 import { notBootstrapped, podsMissing } from '../situations/bootstrap.ts';
+import { cacheLost, persistenceRefused } from '../situations/cache.ts';
 import { modeChangeRefused, modeChangeRefusedAtBootstrap, withCurrentMode } from '../situations/kind.ts';
 import { allLost } from '../situations/recovery.ts';
 import { correcting, refused, stranded, unready, versionProven } from '../situations/rolling-update.ts';
@@ -75,6 +76,7 @@ const failover = meanwhile<World>(primaryLost, podsMissing, correcting);
 
 const runbook: Situation<World>[] = [
   ...opening({ after: { notesOutdated: modeChangeRefusedAtBootstrap } }),
+  guard(persistenceRefused),
   guard(certificateFirst),
   guard(notBootstrapped),
   guard(passwordMissing),
@@ -83,6 +85,7 @@ const runbook: Situation<World>[] = [
   repair(imageCorrected),
   repair(specCorrected),
   repair(pvcMissing),
+  repair(cacheLost),
   ...withEnsured([
     finish(tlsSwitchResumed),
     repair(podFinished),

@@ -3,6 +3,7 @@ import type { Disk, Process } from '../../../members/simulator/node.ts';
 import type { Connect, RedisNode } from '../client/client.ts';
 import { redisError } from '../errors.ts';
 import { type NodeFact, type RedisMemberStatus, slotCount } from '../facts.ts';
+import { isWithoutAof } from '../simulator/cache.ts';
 import { refusing } from '../simulator/refusals.ts';
 import { aclCommands } from '../simulator/users.ts';
 import { isSecure } from '../tls.ts';
@@ -252,6 +253,7 @@ export function groupSimulator({
     isWhole: (replicas) => up().some((each) => takesWrites(each) && copiesOf(each).length === replicas),
     start(process) {
       const { name, disk } = process;
+      if (disk['data'] && isWithoutAof(process)) (disk['data'] as Data).writes = [];
       disk['data'] ??= { writes: process.share?.index === 0 ? [keptWrite] : [] };
       const data = disk['data'] as Data;
       const report = disk['said'] as NodeFact | undefined;

@@ -70,7 +70,10 @@ export function groupOf(world: Seen): { ring: Ring; primary: Node | undefined; r
       isFailed: false,
     }),
   );
-  const primary = found.find(({ claim }) => claim !== undefined && claim.uid === leader?.claim);
+  // A member without a PVC has only one pod, so its name is enough.
+  const primary = found.find(({ name, pod, claim }) =>
+    claim ? claim.uid === leader?.claim : pod?.claimName === null && name === leader?.name,
+  );
   const replicas = found.filter((node) => node !== primary);
   // Ignore the reported role: a member is only useful once it replicates from the stored primary.
   for (const node of replicas) node.of = primary?.id ?? '';

@@ -3,6 +3,7 @@ import type { Connect, RedisNode } from '../client/client.ts';
 import { redisError } from '../errors.ts';
 import { type LostNode, type NodeFact, type Range, type RedisMemberStatus, shortId } from '../facts.ts';
 import { isSecure } from '../tls.ts';
+import { isWithoutAof } from './cache.ts';
 import { keysOf, type Node, newNode, type State, simulatedClient } from './keys.ts';
 import { refusing } from './refusals.ts';
 import { refuse, slotCommands } from './slot-commands.ts';
@@ -142,6 +143,13 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
     }
   }
 
+  /** Mirrors pod/cache.sh. */
+  function restartEmpty(state: State): void {
+    state.keys = {};
+    const [candidate] = up().filter((node) => node.state.of === state.id && node.linkedTick !== undefined);
+    if (candidate && state.of === null) promote(candidate, state.id);
+  }
+
   /** A former primary returns without slots, and then replicates from its replacement. */
   function follow(): void {
     for (const { state } of up()) {
@@ -245,8 +253,9 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
         Object.assign(node, { isLinked: false, linkedTick: undefined });
         Object.assign(state, { of: id, follows: state.peers[id]?.ip, keys: {}, moving: {} });
       },
-      async takeOver() {
+      async takeOver(isForced) {
         const node = await found();
+        if (isForced) return promote(node, node.state.of ?? '');
         const before = byId(node.state.of);
         if (!before) throw refuse('its master is down');
         // At the next poll, only one of the two knows of the failover.
@@ -272,6 +281,7 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
     violations: () => [...violations, ...(isWhole() ? client.lostKeys() : [])],
     start(process) {
       const { disk, name } = process;
+      if (disk['node'] && !disk['isAdopted'] && isWithoutAof(process)) restartEmpty(disk['node'] as State);
       disk['node'] ??= newNode(nextId(), name, keysOf(backupShards, process.share));
       const state = disk['node'] as State;
       state.follows = state.peers[state.of ?? '']?.ip ?? null;

@@ -4,6 +4,7 @@ import { countOf, shortId, slotCount } from '../facts.ts';
 import { inherit } from '../steps/plan.ts';
 import {
   canReturn,
+  isCache,
   isReachable,
   namesOf,
   type ReachableNode,
@@ -24,11 +25,11 @@ export const lostShards = ({ ring }: World): Shard[] =>
     [primary, ...replicas].every((node) => !canReturn(node) && !node.claim?.deleting),
   );
 
-/** Matches by node ID, which is never reused. A new member may have the same name. */
+/** Matches by node ID, which is never reused. A new member may have the same name. A cache accepts every loss. */
 export const isAccepted =
-  ({ resource }: World) =>
+  ({ resource, spec }: World) =>
   ({ primary }: Shard): boolean =>
-    resource.acceptedLoss?.split(',').includes(shortId(primary.id)) === true;
+    isCache(spec) || resource.acceptedLoss?.split(',').includes(shortId(primary.id)) === true;
 
 /**
  * Another primary takes the lost shard's slots immediately, to restore service. Normal rebalancing later moves slots to
@@ -49,7 +50,7 @@ export const lossAccepted: RedisSituation = {
       .filter(({ of, pod }) => of === null && !pod.deleting)
       .sort((a, b) => countOf(a.slots) - countOf(b.slots));
     if (!notes?.formed || !lost || !candidate) return undefined;
-    const why = `${candidate.name}: taking the ${countOf(lost.slots)} slots of ${lost.name}; the loss of their keys was accepted`;
+    const why = `${candidate.name}: taking the ${countOf(lost.slots)} slots of ${lost.name}; ${isCache(world.spec) ? 'their keys are lost' : 'the loss of their keys was accepted'}`;
     return { message: why, about: [lost.name], steps: [inherit(candidate, lost, why)], requeueAfterMs: 200 };
   },
 };

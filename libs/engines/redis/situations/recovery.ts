@@ -82,7 +82,7 @@ function candidateRule({ primary, replicas }: Shard): Blocked | undefined {
   };
 }
 
-const newestOf = (replicas: Node[]): Node | undefined =>
+export const newestOf = (replicas: Node[]): Node | undefined =>
   replicas
     .filter(({ report }) => report)
     .sort((a, b) => (b.report?.offset ?? 0) - (a.report?.offset ?? 0))[0];

@@ -13,7 +13,15 @@ import { deleteUnused, setImage } from '../../../members/steps/plan.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import type { RedisActions } from '../steps/builder.ts';
 import { handOver, spared } from '../steps/plan.ts';
-import { isReachable, type Node, namesOf, type RedisSituation, type Shard, type World } from '../topology.ts';
+import {
+  isCache,
+  isReachable,
+  type Node,
+  namesOf,
+  type RedisSituation,
+  type Shard,
+  type World,
+} from '../topology.ts';
 /** Rolling updates for version and spec changes. */
 
 /** Later situations wait until every node is available and every replica has synced. */
@@ -84,8 +92,8 @@ export const correcting: RedisSituation = {
     if (taken) return taken;
     for (const pod of stopped) {
       const update = updateIn(world, { pod });
-      if (!update || (update.by !== 'image' && !isKept(world.claims.find(({ name }) => name === pod.name))))
-        continue;
+      const losesNothing = isCache(world.spec) || isKept(world.claims.find(({ name }) => name === pod.name));
+      if (!update || (update.by !== 'image' && !losesNothing)) continue;
       const why = `it is not running, and ${update.because}`;
       const step =
         update.by === 'image'

@@ -267,6 +267,16 @@ export function redisSteps(
         return { outcome: 'done' };
       }),
 
+    forceTakeover: ({ ip, id }: HandOver, context): Promise<StepOutcome> =>
+      at(ip, context, async (node) => {
+        const report = await node.look();
+        if (report.id !== id || report.isLinked)
+          return { outcome: 'moved', detail: 'the replica has changed' };
+        if (report.of === null) return { outcome: 'nothing', detail: 'already primary' };
+        await node.takeOver(true);
+        return { outcome: 'done' };
+      }),
+
     forget: withEvidence(async ({ id, ips }: Forget, context): Promise<StepOutcome> => {
       // All nodes must forget it within a minute, or gossip adds it back.
       await Promise.all(ips.map((ip) => at(ip, context, (node) => node.forget(id))));

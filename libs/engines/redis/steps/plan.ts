@@ -72,6 +72,11 @@ export function handOver(candidate: ReachableNode, why: string): Step {
   return redisStep('handOver', { subject: candidate.name, why, args, disruptive: true });
 }
 
+export function forceTakeover(candidate: ReachableNode, why: string): Step {
+  const args: HandOver = { ip: candidate.pod.ip ?? '', id: candidate.id };
+  return redisStep('forceTakeover', { subject: candidate.name, why, args, disruptive: true });
+}
+
 export function forget(
   { nodes }: Ring,
   { id, name }: Node,

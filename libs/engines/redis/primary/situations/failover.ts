@@ -4,8 +4,8 @@ import { type Decided, giveRole, recordState, type Situation, takeRole } from '.
 import { ensureServices } from '../../../../members/objects/ensure.ts';
 import { roleCommands } from '../../../../members/status/advice.ts';
 import type { Blocked } from '../../../../reconciler/blocked.ts';
-import { isStalling, whyUnfit } from '../../../../sdk/plan.ts';
-import { canReturn, type Node, namesOf } from '../../topology.ts';
+import { hasExited, isStalling, whyUnfit } from '../../../../sdk/plan.ts';
+import { canReturn, isCache, type Node, namesOf } from '../../topology.ts';
 import { lead, leaderAt, primaryRole, recordPrimary, turnAway } from '../steps/plan.ts';
 import {
   connectedReplicas,
@@ -169,6 +169,8 @@ function candidatesOf(replicas: Node[], { followers, history }: Leader): Server[
 /** Without a promotion candidate, only the old primary has all the data. */
 function withoutCandidate(world: World, name: string, obstacle: string): Decided {
   const { primary, replicas, notes } = world;
+  const ofCache = isCache(world.spec) && bestOfCache(world, name);
+  if (ofCache) return ofCache;
   const candidate = replicas.find((node) => node.name === notes?.leader?.heir);
   if (candidate && canReturn(candidate) && !candidate.report)
     return waitFor(
@@ -186,6 +188,32 @@ function withoutCandidate(world: World, name: string, obstacle: string): Decided
     return waitFor(world, primary, `waiting for primary ${name} to return: ${obstacle}`);
   const fate = primary?.report ? 'was made a replica of a server that is gone' : 'is gone with its data';
   return chosenManually(world, `${name} ${fate}, and ${obstacle}`);
+}
+
+/** The primary of a cache has lost its keys if it has restarted, so the server that has most takes over, without a person. */
+function bestOfCache(world: World, name: string): Decided | undefined {
+  const { ring, primary } = world;
+  const silent = ring.nodes.find(({ pod, report }) => pod?.hasRun && !hasExited(pod) && !report);
+  if (silent) return waitFor(world, silent, `waiting for ${silent.name}: it may have the keys of ${name}`);
+  const servers = ring.nodes.filter(isServer).filter(({ report }) => report.of !== null);
+  const offsetOf = ({ report }: Server) => report.copy.offset ?? 0;
+  const [best] = servers.toSorted(
+    (a, b) => offsetOf(b) - offsetOf(a) || Number(b === primary) - Number(a === primary),
+  );
+  if (!best)
+    return ring.nodes.some(isServer) ? undefined : wait('waiting for a server to respond', [name], 1000);
+  const why = `failover from ${name}: promoting the server with the most keys, which may lack acknowledged writes`;
+  const attached = servers.filter((node) => !isDetached(node));
+  if (attached.length > 0)
+    return {
+      message: why,
+      about: [name],
+      steps: attached.map((node) => turnAway(node, why)),
+      requeueAfterMs: 200,
+    };
+  // The process can outlive a force-deleted pod.
+  if (!primary?.report && !servers.every(({ report }) => report.copy.isApart)) return wait(why, [name], 500);
+  return { message: why, about: [name], steps: lead(world, best, why), requeueAfterMs: 100 };
 }
 
 /** The member may never return, so the user can choose another running server. */
