@@ -56,17 +56,24 @@ const traits: Record<string, Traits> = {
   },
   redis: {
     config: {
-      good: [{ 'maxmemory-policy': 'volatile-lru' }, { 'maxmemory-policy': 'volatile-ttl' }],
+      good: [
+        { 'maxmemory-policy': 'volatile-lru' },
+        { 'maxmemory-policy': 'volatile-ttl' },
+        { 'cluster-node-timeout': 6000 },
+      ],
       bad: [{ 'maxmemory-policy': 'oldest' }],
     },
-    reported: ['maxmemory-policy'],
+    reported: ['maxmemory-policy', 'cluster-node-timeout'],
     syncsLater: true,
   },
   mongodb: {
     spec: { config: { storage: { wiredTiger: { engineConfig: { cacheSizeGB: 0.25 } } } } },
     config: {
-      good: [200, 300].map((slowOpThresholdMs) => ({ operationProfiling: { slowOpThresholdMs } })),
-      bad: [{ operationProfiling: { mode: 'some' } }],
+      good: [
+        ...[200, 300].map((slowOpThresholdMs) => ({ operationProfiling: { slowOpThresholdMs } })),
+        { replication: { oplogSizeMB: 990 } },
+      ],
+      bad: [{ operationProfiling: { mode: 'some' } }, { replication: { oplogSizeMB: 100000 } }],
     },
     reported: ['operationProfiling.slowOpThresholdMs'],
   },
@@ -91,7 +98,14 @@ const traits: Record<string, Traits> = {
     reported: ['concurrent_reads'],
     syncsLater: true,
   },
-  nats: { syncsLater: true },
+  nats: {
+    config: {
+      good: [{ max_payload: 2097152 }, { max_payload: 4194304 }, { jetstream: { max_memory_store: '64MB' } }],
+      bad: [{ max_paylaod: 1 }, { port: 4223 }],
+    },
+    reported: ['max_payload'],
+    syncsLater: true,
+  },
   // The example is a web server, which takes no writes.
   app: { spec: { ...allLifecycles['app']?.spec, storage: { path: '/data' } } },
 };

@@ -37,6 +37,7 @@ const password: Values = { good: ['own-password', 'other-password'], bad: ['miss
 const pullSecrets: Values = { good: [[{ name: 'missing' }]] };
 const anyPod: Values = { good: [[{ podSelector: {} }]] };
 const hook: Values = { good: [['true']], bad: [['missing']] };
+const neverPasses: Fields = { exec: { command: ['false'] }, periodSeconds: 2 };
 const sized = (storage: string): Fields => ({ resources: { requests: { storage } } });
 const claim: Values = {
   good: [sized('2Gi'), { storageClassName: 'network' }],
@@ -177,6 +178,13 @@ export function valuesFor({ name, spec, config }: Engine): Record<string, Values
     extensions: { good: [['pgcrypto']], bad: [['missing']] },
     initSql: { good: [['SELECT 1']], bad: [['SELEKT 1']] },
     pgHba: { good: [['host all reports all reject']], bad: [['host all']] },
+    // These are fixed at creation.
+    persistence: { good: [true], bad: [false] },
+    'locale.name': { good: ['C.UTF-8'], bad: ['en_US.UTF-8'] },
+    'locale.provider': { bad: ['icu'] },
+    // The JVMs' debug logs would outgrow the test machine, and Kafka 3 has no JSON.
+    'logging.level': { good: ['warn', 'error'] },
+    'logging.format': name === 'kafka' ? { bad: ['json'] } : { good: ['json', 'text'] },
     'pooler.image': { bad: [`${missingImage}:1`] },
     'pooler.resources': resources,
     'pooler.securityContext': placement['securityContext'],
@@ -192,6 +200,14 @@ export function valuesFor({ name, spec, config }: Engine): Record<string, Values
     repairEvery: duration,
     command: { bad: [['missing']] },
     ready: { good: [{ periodSeconds: 2 }], bad: [{ tcpSocket: { port: 1 } }] },
+    live: {
+      good: [{ exec: { command: ['true'] }, periodSeconds: 5, terminationGracePeriodSeconds: 5 }],
+      bad: [neverPasses],
+    },
+    startup: {
+      good: [{ exec: { command: ['true'] }, periodSeconds: 1, failureThreshold: 60 }],
+      bad: [neverPasses],
+    },
     role: hook,
     leave: hook,
     save: { bad: [['missing']] },
@@ -202,6 +218,7 @@ export function valuesFor({ name, spec, config }: Engine): Record<string, Values
 /** What must be set beside a field below this path. With `isBad`, the test machine lacks something for it. */
 export const companions: Record<string, { spec: Fields; isBad?: true }> = {
   backup: { spec: { backup: { to: { claim: { name: 'backups' } }, schedule: '0 3 1 1 *' } } },
+  'locale.provider': { spec: { locale: { name: 'de-DE' } } },
   maintenance: { spec: { maintenance: { windows: [] } } },
   externalAccess: { spec: { externalAccess: { type: 'NodePort', host: 'db.test' } } },
   'pod.volumes': { spec: { pod: { volumeMounts: [{ name: 'extra', mountPath: '/extra' }] } } },
