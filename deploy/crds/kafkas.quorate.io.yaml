@@ -674,6 +674,24 @@ spec:
                   required:
                     - host
                   description: A database whose data a new cluster copies once. It has no effect on an existing cluster.
+                logging:
+                  type: object
+                  properties:
+                    level:
+                      description: The least severe messages that are logged. Defaults to info.
+                      type: string
+                      enum:
+                        - error
+                        - warn
+                        - info
+                        - debug
+                    format:
+                      description: With json, the server logs one JSON object per line. Defaults to text.
+                      type: string
+                      enum:
+                        - text
+                        - json
+                  description: The server's log. A change causes a rolling restart.
                 pod:
                   type: object
                   properties:

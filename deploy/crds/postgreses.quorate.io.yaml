@@ -84,6 +84,34 @@ spec:
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
+                locale:
+                  type: object
+                  properties:
+                    provider:
+                      default: libc
+                      description: With libc, the image must have the locale. icu has every language, and needs PostgreSQL 15.
+                      type: string
+                      enum:
+                        - libc
+                        - icu
+                    name:
+                      type: string
+                      pattern: ^[A-Za-z][A-Za-z0-9_.@-]{0,84}$
+                      description: The locale, e.g. "en_US.UTF-8" for libc or "de-DE" for icu. The encoding is always UTF8.
+                  required:
+                    - name
+                  description: Default locale of the databases. Defaults to C.UTF-8. It is fixed when the cluster is created.
+                logging:
+                  description: The format of the log. A change causes a rolling restart. For its level, set log_min_messages in
+                    config.
+                  type: object
+                  properties:
+                    format:
+                      description: With json, the server logs one JSON object per line. Defaults to text.
+                      type: string
+                      enum:
+                        - text
+                        - json
                 password:
                   default: {}
                   description: Password of the user "app", which owns the database "app". It is published in the Secret
@@ -205,6 +233,13 @@ spec:
                       description: Container image with its tag. It needs sh, and PgBouncer 1.18 or later.
                       type: string
                       pattern: ^\S+$
+                    mode:
+                      description: How long a client keeps its server connection. Defaults to transaction. With session, a
+                        switchover disconnects the clients.
+                      type: string
+                      enum:
+                        - transaction
+                        - session
                     poolSize:
                       default: 20
                       description: Server connections of each pod, per user and database.
@@ -229,7 +264,7 @@ spec:
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
-                  description: Runs PgBouncer in transaction mode behind the Service <name>-pooler. It holds queries during a
+                  description: Runs PgBouncer behind the Service <name>-pooler. In transaction mode, it holds queries during a
                     switchover.
                 tls:
                   description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.

@@ -87,6 +87,10 @@ spec:
                       description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
                         deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
+                persistence:
+                  description: "With false, it is a cache: the members have no PVC and no AOF, and keys that no member has in
+                    memory are lost. It is fixed when the cluster is created."
+                  type: boolean
                 config:
                   description: "redis.conf settings, e.g. {maxmemory: 2gb}."
                   type: object

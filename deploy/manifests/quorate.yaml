@@ -327,6 +327,16 @@ spec:
                   type: object
                   properties: {}
                   x-kubernetes-preserve-unknown-fields: true
+                live:
+                  description: Liveness probe, as in a container. Kubernetes restarts a member that fails it.
+                  type: object
+                  properties: {}
+                  x-kubernetes-preserve-unknown-fields: true
+                startup:
+                  description: Startup probe, as in a container. The other probes begin once it has passed.
+                  type: object
+                  properties: {}
+                  x-kubernetes-preserve-unknown-fields: true
                 role:
                   description: Command that prints the member's role as its last line, e.g. `primary`. `quorate status` shows
                     the role. A `primary` or `leader` is restarted last.
@@ -2024,6 +2034,24 @@ spec:
                   required:
                     - to
                   description: Backup settings.
+                logging:
+                  type: object
+                  properties:
+                    level:
+                      description: The least severe messages that are logged. Defaults to info.
+                      type: string
+                      enum:
+                        - error
+                        - warn
+                        - info
+                        - debug
+                    format:
+                      description: With json, the server logs one JSON object per line. Defaults to text.
+                      type: string
+                      enum:
+                        - text
+                        - json
+                  description: The server's log. A change causes a rolling restart.
                 pod:
                   type: object
                   properties:
@@ -5109,6 +5137,24 @@ spec:
                   required:
                     - host
                   description: A database whose data a new cluster copies once. It has no effect on an existing cluster.
+                logging:
+                  type: object
+                  properties:
+                    level:
+                      description: The least severe messages that are logged. Defaults to info.
+                      type: string
+                      enum:
+                        - error
+                        - warn
+                        - info
+                        - debug
+                    format:
+                      description: With json, the server logs one JSON object per line. Defaults to text.
+                      type: string
+                      enum:
+                        - text
+                        - json
+                  description: The server's log. A change causes a rolling restart.
                 pod:
                   type: object
                   properties:
@@ -9159,6 +9205,11 @@ spec:
                       description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
                         deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
+                config:
+                  description: "nats-server settings, e.g. {max_payload: 8MB}. A change causes a rolling restart."
+                  type: object
+                  additionalProperties:
+                    x-kubernetes-preserve-unknown-fields: true
                 password:
                   description: Requires clients to log in as the user "app", with a password that is published in the Secret
                     <name>-app. Routes between members then need a login too. A change causes a rolling
@@ -10276,6 +10327,34 @@ spec:
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
+                locale:
+                  type: object
+                  properties:
+                    provider:
+                      default: libc
+                      description: With libc, the image must have the locale. icu has every language, and needs PostgreSQL 15.
+                      type: string
+                      enum:
+                        - libc
+                        - icu
+                    name:
+                      type: string
+                      pattern: ^[A-Za-z][A-Za-z0-9_.@-]{0,84}$
+                      description: The locale, e.g. "en_US.UTF-8" for libc or "de-DE" for icu. The encoding is always UTF8.
+                  required:
+                    - name
+                  description: Default locale of the databases. Defaults to C.UTF-8. It is fixed when the cluster is created.
+                logging:
+                  description: The format of the log. A change causes a rolling restart. For its level, set log_min_messages in
+                    config.
+                  type: object
+                  properties:
+                    format:
+                      description: With json, the server logs one JSON object per line. Defaults to text.
+                      type: string
+                      enum:
+                        - text
+                        - json
                 password:
                   default: {}
                   description: Password of the user "app", which owns the database "app". It is published in the Secret
@@ -10397,6 +10476,13 @@ spec:
                       description: Container image with its tag. It needs sh, and PgBouncer 1.18 or later.
                       type: string
                       pattern: ^\S+$
+                    mode:
+                      description: How long a client keeps its server connection. Defaults to transaction. With session, a
+                        switchover disconnects the clients.
+                      type: string
+                      enum:
+                        - transaction
+                        - session
                     poolSize:
                       default: 20
                       description: Server connections of each pod, per user and database.
@@ -10421,7 +10507,7 @@ spec:
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
-                  description: Runs PgBouncer in transaction mode behind the Service <name>-pooler. It holds queries during a
+                  description: Runs PgBouncer behind the Service <name>-pooler. In transaction mode, it holds queries during a
                     switchover.
                 tls:
                   description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
@@ -11857,6 +11943,10 @@ spec:
                       description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
                         deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
+                persistence:
+                  description: "With false, it is a cache: the members have no PVC and no AOF, and keys that no member has in
+                    memory are lost. It is fixed when the cluster is created."
+                  type: boolean
                 config:
                   description: "redis.conf settings, e.g. {maxmemory: 2gb}."
                   type: object
@@ -13812,6 +13902,24 @@ spec:
                   required:
                     - host
                   description: A database whose data a new cluster copies once. It has no effect on an existing cluster.
+                logging:
+                  type: object
+                  properties:
+                    level:
+                      description: The least severe messages that are logged. Defaults to info.
+                      type: string
+                      enum:
+                        - error
+                        - warn
+                        - info
+                        - debug
+                    format:
+                      description: With json, the server logs one JSON object per line. Defaults to text.
+                      type: string
+                      enum:
+                        - text
+                        - json
+                  description: The server's log. A change causes a rolling restart.
                 pod:
                   type: object
                   properties:

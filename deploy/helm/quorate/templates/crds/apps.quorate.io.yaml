@@ -107,6 +107,16 @@ spec:
                   type: object
                   properties: {}
                   x-kubernetes-preserve-unknown-fields: true
+                live:
+                  description: Liveness probe, as in a container. Kubernetes restarts a member that fails it.
+                  type: object
+                  properties: {}
+                  x-kubernetes-preserve-unknown-fields: true
+                startup:
+                  description: Startup probe, as in a container. The other probes begin once it has passed.
+                  type: object
+                  properties: {}
+                  x-kubernetes-preserve-unknown-fields: true
                 role:
                   description: Command that prints the member's role as its last line, e.g. `primary`. `quorate status` shows
                     the role. A `primary` or `leader` is restarted last.

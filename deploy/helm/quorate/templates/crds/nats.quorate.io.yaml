@@ -82,6 +82,11 @@ spec:
                       description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
                         deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
+                config:
+                  description: "nats-server settings, e.g. {max_payload: 8MB}. A change causes a rolling restart."
+                  type: object
+                  additionalProperties:
+                    x-kubernetes-preserve-unknown-fields: true
                 password:
                   description: Requires clients to log in as the user "app", with a password that is published in the Secret
                     <name>-app. Routes between members then need a login too. A change causes a rolling
