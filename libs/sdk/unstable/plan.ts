@@ -42,7 +42,7 @@ export { printFunction, script } from '../../members/scripts/load.ts';
 export { withoutVoters, withVoterConfig } from '../../members/scripts/voters.ts';
 export { notBootstrappedWith } from '../../members/situations/bootstrap.ts';
 export { certificateFirst, certificateOverdue } from '../../members/situations/certificates.ts';
-export { configCorrected, configReloaded, hasExited } from '../../members/situations/config.ts';
+export { configCorrected, hasExited } from '../../members/situations/config.ts';
 export { passwordReplaced, withClientPassword } from '../../members/situations/password.ts';
 export { diskGone } from '../../members/situations/pod-repair.ts';
 export { scaleOutReverted } from '../../members/situations/quorum.ts';
