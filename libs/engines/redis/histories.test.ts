@@ -126,3 +126,18 @@ for (const shards of [1, 3, 5])
     runHistories(scenariosOf(shards), 12));
 
 testInterruptions(scenariosOf(0), redisSpec.parse({ version: versions[0], storage: { class: 'first' } }));
+
+test('under random faults, a cache returns to full strength without a person', () => {
+  const { spec, begin, disturbances: _, drawsOperations: __, ...rest } = scenariosOf(0);
+  return runHistories(
+    {
+      ...rest,
+      isLostWhenDeleted: () => true,
+      mayBeginEmpty: true,
+      spec: spec.map((each) => ({ ...each, persistence: false })),
+      // It may lose keys.
+      begin: (given) => ({ ...begin(given), violations: () => [] }),
+    },
+    8,
+  );
+});

@@ -14,6 +14,7 @@ export const redisReasons = {
     ShardsDown: 'A shard has no primary. On `Blocked`, it has no replica to elect.',
   },
   'Member recovery': {
+    CacheMembersRecorded: 'The names of the members of a Redis without persistence are being recorded.',
     NodeGone: 'A Redis node that cannot return and holds no slots is removed with `CLUSTER FORGET`.',
     NodesApart: 'Redis nodes do not know each other, and are introduced with `CLUSTER MEET`.',
     NodesDisagree:

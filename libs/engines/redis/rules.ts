@@ -16,6 +16,7 @@ import { missedAfterSeconds, noPrimary } from './primary/facts.ts';
 import { primaryRole } from './primary/steps/plan.ts';
 import { maxMembers, type RedisSpec, redisResource } from './resource.ts';
 import { settingsOf as sourceSettingsOf } from './source/settings.ts';
+import { cacheMembersIn, redisState } from './state.ts';
 import { isCache, wantedNodes } from './topology.ts';
 import { withAclRules } from './users.ts';
 
@@ -23,6 +24,8 @@ export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   name: 'redis',
   resource: redisResource,
   binding,
+  state: redisState,
+  membersInState: cacheMembersIn,
   versions: ({ image }) => (/valkey/.test(image) ? versions.valkey : versions.redis),
   uid: 999,
   sizesMemory: true,

@@ -27,7 +27,13 @@ import { minShards, type RedisSpec } from './resource.ts';
 import { redisRules } from './rules.ts';
 import { accountChanged } from './situations/account.ts';
 import { apart, bootstrapping, notBootstrapped, podsMissing } from './situations/bootstrap.ts';
-import { cacheLost, cacheShardDown, cacheWithoutSlots, persistenceRefused } from './situations/cache.ts';
+import {
+  cacheLost,
+  cacheMembersRecorded,
+  cacheShardDown,
+  cacheWithoutSlots,
+  persistenceRefused,
+} from './situations/cache.ts';
 import { modeChangeRefused, modeChangeRefusedAtBootstrap, withCurrentMode } from './situations/kind.ts';
 import { lossAccepted, lossSettled } from './situations/lost-shards.ts';
 import { pairsRepaired, primariesSpread, replicaMoved } from './situations/pairing.ts';
@@ -77,6 +83,7 @@ const runbook: RedisSituation[] = [
   repair(specCorrected),
   repair(pvcMissing),
   repair(cacheLost),
+  repair(cacheMembersRecorded),
   ...withEnsured([
     finish(tlsSwitchResumed),
     repair(podFinished),

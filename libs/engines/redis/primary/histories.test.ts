@@ -80,6 +80,26 @@ test('under random faults, there is one primary and no write acknowledged by a r
 test("a restored cluster never has a primary that lacks the backup's data", () =>
   runHistories(scenariosOf(true), 60));
 
+test('under random faults, a cache returns to full strength without a person', () => {
+  const { spec, begin, drawsOperations: _, ...rest } = scenariosOf(false);
+  return runHistories(
+    {
+      ...rest,
+      spec: spec.map((each) => ({ ...each, persistence: false })),
+      isLostWhenDeleted: () => true,
+      begin(given) {
+        const scenario = begin(given);
+        // It may lose writes, but never has two primaries.
+        return {
+          ...scenario,
+          violations: () => scenario.violations().filter((each) => !each.includes(' lacks ')),
+        };
+      },
+    },
+    20,
+  );
+});
+
 testInterruptions(
   scenariosOf(false),
   redisSpec.parse({ version: versions[0], shards: 1, replicas: 2, storage: { class: 'first' } }),

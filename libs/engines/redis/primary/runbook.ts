@@ -30,7 +30,7 @@ import type { RedisSpec } from '../resource.ts';
 import { redisRules } from '../rules.ts';
 import { accountChanged } from '../situations/account.ts';
 import { notBootstrapped, podsMissing } from '../situations/bootstrap.ts';
-import { cacheLost, persistenceRefused } from '../situations/cache.ts';
+import { cacheLost, cacheMembersRecorded, persistenceRefused } from '../situations/cache.ts';
 import { modeChangeRefused, modeChangeRefusedAtBootstrap, withCurrentMode } from '../situations/kind.ts';
 import { allLost } from '../situations/recovery.ts';
 import { correcting, refused, stranded, unready, versionProven } from '../situations/rolling-update.ts';
@@ -86,6 +86,7 @@ const runbook: Situation<World>[] = [
   repair(specCorrected),
   repair(pvcMissing),
   repair(cacheLost),
+  repair(cacheMembersRecorded),
   ...withEnsured([
     finish(tlsSwitchResumed),
     repair(podFinished),

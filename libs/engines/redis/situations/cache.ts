@@ -1,4 +1,5 @@
 import { type Blocked, deletions, ensureServices, originAnnotation, recordState } from '../../../sdk/plan.ts';
+import { cacheMembersIn } from '../state.ts';
 import { assignSlots, forceTakeover } from '../steps/plan.ts';
 import { canReturn, isCache, isReachable, type RedisSituation, shardsWithoutPrimary } from '../topology.ts';
 import { newestOf } from './recovery.ts';
@@ -39,6 +40,19 @@ export const cacheLost: RedisSituation = {
       recordState(world, { ...kept, formed: false, seeds: 0 }, why, { [originAnnotation]: null }),
     ];
     return { message: why, steps, requeueAfterMs: 100 };
+  },
+};
+
+export const cacheMembersRecorded: RedisSituation = {
+  reason: 'CacheMembersRecorded',
+  decide(world) {
+    const { spec, notes, pods } = world;
+    const cacheMembers = pods.map(({ name }) => name).sort();
+    if (!isCache(spec) || !notes?.formed || cacheMembersIn(notes).join() === cacheMembers.join())
+      return undefined;
+    const why = 'recording the members, in case their pods lose their labels';
+    const recorded = { ...notes, cacheMembers };
+    return { message: why, steps: [recordState(world, recorded, why)], requeueAfterMs: 100 };
   },
 };
 
