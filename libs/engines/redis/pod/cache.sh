@@ -13,11 +13,11 @@ cache_settings() {
 # shellcheck disable=SC2086 # $how is a list of flags
 ask_replica() { timeout 3 redis-cli $how --no-auth-warning -h "$@" 2>&1 | tr -d '\r'; }
 
-# Prints "promoted", "unknown", the offset of a replica that has this node's keys, or nothing if it has none to lose.
+# Prints "primary", "unknown", the offset of a replica that has this node's keys, or nothing if it has none to lose.
 state_of() {
   info=$(ask_replica "$1" info replication)
   case $info in
-    *role:master*) echo promoted ;;
+    *role:master*) echo primary ;;
     *'Connection refused'* | *master_link_down_since_seconds:-1*) ;;
     *role:slave*) ! echo "$info" | grep -qxF "master_host:$POD_IP" || echo "$info" | sed -n 's/^slave_repl_offset://p' ;;
     *) echo unknown ;;
@@ -25,20 +25,26 @@ state_of() {
 }
 
 hand_over_slots() {
-  own_id=$(sed -n 's/ .* myself,master .*//p' /data/nodes.conf)
-  replicas=$(sed -n "s/^[0-9a-f]* \([^ ,]*\):[0-9]*@[^ ]* [^ ]*slave[^ ]* $own_id .*/\1/p" /data/nodes.conf)
+  grep -q ' myself,master ' /data/nodes.conf || return 0
+  # Any node without slots may be a replica of this one: gossip tells that only seconds after the replica has synced.
+  peers=$(grep -vE ' myself,|,fail |^vars |connected [0-9]' /data/nodes.conf | sed -n 's/^[0-9a-f]* \([^ ,][^ ,]*\):[0-9]*@.*/\1/p')
   began=$(date +%s)
-  while [ -n "$own_id" ]; do
-    states=$(for ip in $replicas; do echo "$(state_of "$ip") $ip"; done)
+  chosen=
+  while :; do
+    states=$(for ip in $peers; do echo "$(state_of "$ip") $ip"; done)
     best=$(echo "$states" | grep '^[0-9]' | sort -n | tail -n 1 | cut -d ' ' -f 2)
     waited=$(($(date +%s) - began))
-    # A replica that has not answered for a minute may be gone for good.
+    # A node that has not answered for a minute may be gone for good.
     if [ -z "$best" ] && { [ $waited -ge 60 ] || ! echo "$states" | grep -q '^unknown'; }; then return 0; fi
     echo 'this primary has restarted empty: waiting until a replica has taken over'
     # An election needs a majority of primaries, which may all have restarted. This one is certainly down, so it can do without.
     mode=force
     [ $waited -lt 10 ] || mode=takeover
-    [ -z "$best" ] || echo "$states" | grep -q '^promoted' || ask_replica "$best" cluster failover $mode
+    # The other replicas follow the promoted one by themselves.
+    if [ -n "$best" ] && ! echo "$states" | grep -qxF "primary $chosen"; then
+      chosen=$best
+      ask_replica "$chosen" cluster failover $mode
+    fi
     sleep 1
   done
 }
