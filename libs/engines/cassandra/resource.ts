@@ -7,7 +7,7 @@ import { podSpec } from '../../members/spec/pod.ts';
 import { ownKind } from '../../members/spec/resource.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
-import { checkTenants, imageField, tenantsWithUsers } from '../../sdk/plan.ts';
+import { checkTenants, imageField, logging, tenantsWithUsers } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
 
@@ -88,6 +88,7 @@ const fields = z.object({
     ),
   tls,
   backup: clusterBackup.optional(),
+  logging: logging.optional(),
   pod: podSpec().optional(),
   preset,
   replaceAfter,

@@ -6,9 +6,9 @@ import { checkExternalAccess, externalAccess } from '../../members/spec/external
 import { password, paused, quantity, replaceAfter } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
-import { checkTenants, imageField, tenantsWithTopics } from '../../sdk/plan.ts';
+import { checkTenants, imageField, logging, tenantsWithTopics } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
-import { checkSettings, checkTlsSettings } from './config.ts';
+import { checkLogging, checkSettings, checkTlsSettings } from './config.ts';
 import { checkTopics, topics } from './topics.ts';
 import { app, checkUsers, users } from './users.ts';
 
@@ -92,6 +92,7 @@ const fields = z.object({
   users: users.optional(),
   backup: clusterBackup.optional(),
   source: copiedSource.optional(),
+  logging: logging.optional(),
   pod: podSpec().optional(),
   preset,
   replaceAfter,
@@ -102,6 +103,7 @@ export const kafkaSpec = fields
   .superRefine(checkTopics)
   .superRefine(checkTlsSettings)
   .superRefine(checkTenants)
+  .superRefine(checkLogging)
   .superRefine(checkUsers)
   .superRefine(checkExternalAccess);
 

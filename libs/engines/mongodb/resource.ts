@@ -14,7 +14,7 @@ import {
   tenantsWithDatabases,
 } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
-import { checkSettings } from './config.ts';
+import { checkOplogSize, checkSettings } from './config.ts';
 import { whyNoPhysicalBackup } from './facts.ts';
 
 /** The MongoDB resource: a replica set. */
@@ -93,6 +93,7 @@ const fields = z.object({
 
 export const mongodbSpec = fields
   .superRefine(checkTenants)
+  .superRefine(checkOplogSize)
   .superRefine(checkAccess('app', reserved))
   .superRefine(checkAdvertising())
   .superRefine(checkGrants((name) => name === 'app'))

@@ -2,6 +2,7 @@ import type { ReasonList } from '../../reconciler/reasons.ts';
 
 export const redisReasons = {
   'Spec and Kubernetes API': {
+    PersistenceRefused: '`spec.persistence` cannot change once the cluster exists.',
     ShardsRefused: '`spec.shards` cannot change between one and several.',
   },
   'Failover and replication': {
@@ -13,6 +14,7 @@ export const redisReasons = {
     ShardsDown: 'A shard has no primary. On `Blocked`, it has no replica to elect.',
   },
   'Member recovery': {
+    CacheMembersRecorded: 'The names of the members of a Redis without persistence are being recorded.',
     NodeGone: 'A Redis node that cannot return and holds no slots is removed with `CLUSTER FORGET`.',
     NodesApart: 'Redis nodes do not know each other, and are introduced with `CLUSTER MEET`.',
     NodesDisagree:
@@ -22,7 +24,9 @@ export const redisReasons = {
     PodsMissing: 'Missing pods are created.',
   },
   'Data loss': {
-    LossAccepted: 'You accepted the loss of a shard. Its slots go to another primary.',
+    CacheLost: 'A Redis without persistence has lost all its members, and starts again empty.',
+    LossAccepted:
+      'You accepted the loss of a shard, or it belongs to a cache. Its slots go to another primary.',
     LossSettled: 'No slots are lost any more, so the annotation `quorate.io/accept-loss` is removed.',
   },
   Scaling: {

@@ -1,5 +1,7 @@
 import {
   imageFor,
+  loggingSettings,
+  loggingVariables,
   type MemberProcess,
   majorityOf,
   memberHost,
@@ -38,6 +40,7 @@ export const zookeeperRules: Rules<ZookeeperSpec, ZookeeperMemberStatus, Start> 
   authField: 'spec.password',
   durability: {},
   firstNumber: 1,
+  podFields: ['logging'],
   mostMembers: maxMembers,
   copiesSource: true,
   template,
@@ -66,6 +69,7 @@ function template(spec: ZookeeperSpec): Template {
     ...pvcFor(storage),
     tlsOption: 'tls=true',
     config: { path: 'spec.config', text: configText(config) },
+    ...loggingSettings(spec.logging),
     paths: ownPaths,
   };
 }
@@ -101,7 +105,7 @@ function process({ cluster, number, start, template }: NewMember<ZookeeperSpec, 
       ],
       ...start.map((each) => voterLine(cluster, each)),
     ],
-    variables: passwordVariables(cluster.name, template),
+    variables: [...passwordVariables(cluster.name, template), ...loggingVariables(template)],
     dataFolder,
     ...(tls?.members && { secrets: { [tlsFolder]: tls.members.files.secret } }),
     readinessProbe: readinessBy(isServing(tls?.members?.isOnly), 'bash'),

@@ -13,6 +13,7 @@ export {
   repairOrRequest,
 } from '../../members/arbiter/classes.ts';
 export { passwordLine, passwordVariables } from '../../members/auth/password.ts';
+export { originAnnotation } from '../../members/backup/origin.ts';
 export { listed } from '../../members/contents/differences.ts';
 export { isFrozen, isStalling, whyUnfit, withDoubtfulDisks } from '../../members/disks/fence.ts';
 export { type DiskReading, diskErrorIn } from '../../members/disks/reading.ts';
@@ -34,6 +35,7 @@ export { type WhyIrreplaceable, whyNoMajority, whyPvcNeeded } from '../../member
 export { endsSoon, staying } from '../../members/nodes/state.ts';
 export { majorityServes, servingWithout } from '../../members/nodes/survival.ts';
 export { switchoverTargets } from '../../members/nodes/switchover.ts';
+export { ensureServices } from '../../members/objects/ensure.ts';
 export { externalAddressOf } from '../../members/objects/external-services.ts';
 export { readinessBy } from '../../members/objects/probe.ts';
 export { fallenBack } from '../../members/rollout/target.ts';
@@ -55,13 +57,16 @@ export { type Durability, isStrict } from '../../members/spec/durability.ts';
 export { advertisableAccess, checkAdvertising } from '../../members/spec/external-access.ts';
 export { password, replaceAfter, repository } from '../../members/spec/fields.ts';
 export { imageField, imageFor, isFullReference, repositoryOf } from '../../members/spec/image.ts';
+export { logging, loggingSettings, loggingVariables } from '../../members/spec/logging.ts';
 export { propertyLine, propertyProblem } from '../../members/spec/properties.ts';
+export { amountOf as amountOfQuantity } from '../../members/spec/quantity.ts';
 export { wholeVersion } from '../../members/spec/version-support.ts';
 export { compareVersions, partsOf } from '../../members/spec/versions.ts';
 export { seedNumbers } from '../../members/state.ts';
 export type { Cause } from '../../members/status/degraded.ts';
 export { statusOf } from '../../members/status/status.ts';
 export { sharedStep } from '../../members/steps/builder.ts';
+export { deletions } from '../../members/steps/deletions.ts';
 export { createMember, deletePod, deletePvc, recordNumber } from '../../members/steps/plan.ts';
 export { capacityOf, isFilling, type VolumeReading, volumeUseOf } from '../../members/storage/use.ts';
 export { problemsIn, type TenantRules } from '../../members/tenants/access.ts';

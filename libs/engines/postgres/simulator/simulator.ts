@@ -13,6 +13,7 @@ import {
   type ServerFact,
   type UpgradeBlockers,
 } from '../facts.ts';
+import { localeIn } from '../locale.ts';
 import { standbyLine } from '../pod/files.ts';
 import { upgradeLine } from '../pod/major-upgrade.ts';
 import { acceptedConnectionsOf, type Data, dataOf, isOnlyTls, type Server } from './server.ts';
@@ -71,8 +72,15 @@ export function postgresSimulator({
     one.length <= other.length && one.every((write, index) => write === other[index]);
 
   function copyAll({ data }: Server, { data: from }: Server, behind = 0): void {
-    const { writes, timeline, left, access, setups } = structuredClone(from);
-    Object.assign(data, { writes: writes.slice(0, writes.length - behind), timeline, left, access, setups });
+    const { writes, timeline, left, access, setups, locale } = structuredClone(from);
+    Object.assign(data, {
+      writes: writes.slice(0, writes.length - behind),
+      timeline,
+      left,
+      access,
+      setups,
+      locale,
+    });
   }
 
   function link(): void {
@@ -84,6 +92,7 @@ export function postgresSimulator({
           data.writes = [...primary.data.writes];
           data.access = structuredClone(primary.data.access);
           data.setups = primary.data.setups;
+          data.locale = primary.data.locale;
         }
         continue;
       }
@@ -160,6 +169,7 @@ export function postgresSimulator({
     return {
       ...(isPrimary && isGiving && { obstacles: [...obstacles], physicalObstacles }),
       ...(data.isGetting && { uncopied: 0 }),
+      ...(data.locale && { locale: data.locale }),
       ...(data.isDesignated && { standby: { timeline: data.timeline } }),
       id,
       isPrimary,
@@ -335,6 +345,7 @@ export function postgresSimulator({
         isRecloning: !isFirst,
         access: structuredClone(noAccess),
         isGetting: isUpgradeTarget,
+        locale: localeIn(process.settings),
         major,
       } satisfies Data;
       const data = disk['data'] as Data;
@@ -369,6 +380,7 @@ export function postgresSimulator({
         confirming,
         access: structuredClone(access),
         setups: answer.value.setups,
+        locale: answer.value.locale,
         isRecloning: false,
         isGetting: uncopied !== undefined,
         major: Number.parseInt(version, 10),
