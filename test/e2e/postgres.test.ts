@@ -147,14 +147,14 @@ describe('PostgreSQL', { concurrency: 1 }, () => {
     await settles(3);
     const [host = ''] = (await poolers()).map(ipOf);
     const [one, other] = [await connect(host, 'app', 'app'), await connect(host, 'app', 'app')];
-    await one.query('PREPARE mine AS SELECT 1');
-    await assert.rejects(other.query('EXECUTE mine'), /does not exist/);
-    await one.query('EXECUTE mine');
+    await one.query('CREATE TEMPORARY TABLE mine ()');
+    await assert.rejects(other.query('TABLE mine'), /does not exist/);
+    await one.query('TABLE mine');
     const primary = cluster.leader();
     await patch({ config: { shared_buffers: '24MB' } });
     await until('another member is primary', () => cluster.leader() !== primary);
     await settles(3);
-    await assert.rejects(one.query('EXECUTE mine'));
+    await assert.rejects(one.query('TABLE mine'));
     const again = await connect(host, 'app', 'app');
     await again.query('INSERT INTO written DEFAULT VALUES');
     await Promise.all([one, other, again].map((client) => client.end()));

@@ -3,6 +3,7 @@ import type { MemberOptions } from '../../../members/auth/credentials.ts';
 import type { Connection } from '../../../members/client/member-client.ts';
 import type { UserAdmin } from '../../../members/steps/users.ts';
 import { probedRarely } from '../../../sdk/engine.ts';
+import { script } from '../../../sdk/plan.ts';
 import { forAnyRole, ownRole, restoreRole } from '../account.ts';
 import { segmentBytes } from '../backup/wal-files.ts';
 import { isPostgresError, postgresError } from '../errors.ts';
@@ -17,7 +18,6 @@ import {
 import {
   clientPort,
   closedHbaRules,
-  databaseFolder,
   fencedLine,
   hbaFile,
   hbaRules,
@@ -83,6 +83,8 @@ export interface PostgresServer
 }
 
 export type Connect = (ip: string, options: MemberOptions) => PostgresServer;
+
+const stopScript = script('libs/engines/postgres/pod/stop.sh');
 
 /** Time for all idle server processes to pick up a reload. */
 const reloadMs = 200;
@@ -285,11 +287,11 @@ export const connectPostgres: Connect = (ip, options) => {
     async restart() {
       await ask(write(restartFile, 'now'));
       // The server may exit before it responds.
-      await ask(
-        `COPY (SELECT WHERE false) TO PROGRAM 'kill -INT "$(head -n 1 ${databaseFolder}/postmaster.pid)"'`,
-      ).catch((error: unknown) => {
-        if (isPostgresError(error, 'POSTGRES_REFUSED')) throw error;
-      });
+      await ask(`COPY (SELECT WHERE false) TO PROGRAM ${escapeLiteral(stopScript)}`).catch(
+        (error: unknown) => {
+          if (isPostgresError(error, 'POSTGRES_REFUSED')) throw error;
+        },
+      );
     },
 
     async configure(text, clientPassword) {

@@ -1,0 +1,17 @@
+#!/bin/sh
+# A fast shutdown of the server whose data directory is the working directory.
+# A session that ends drops its temporary tables. On a fenced primary that commit waits for a standby, and only an immediate
+# shutdown ends the wait.
+
+pid=$(head -n 1 postmaster.pid)
+is_stuck() {
+  grep -l "^PPid:[[:space:]]*$pid\$" /proc/[0-9]*/status | sed 's/status$/cmdline/' | xargs -r cat | grep -qa ' waiting for [0-9A-F]*/'
+}
+# The postmaster signals the process group of each session, including this one's.
+trap '' TERM INT
+(
+  while sleep 5 && [ "$(head -n 1 postmaster.pid)" = "$pid" ]; do
+    ! is_stuck || kill -QUIT "$pid"
+  done
+) </dev/null >/dev/null 2>&1 &
+kill -INT "$pid"
