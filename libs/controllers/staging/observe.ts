@@ -65,6 +65,8 @@ export interface Scratch {
   container: object;
   volume: object;
   script: string;
+  /** It has logical backups beside physical ones. */
+  canDump: boolean;
 }
 
 export const childTypes: ResourceType[] = [restoreType, backupType, resourceTypes.pod, resourceTypes.claim];
@@ -163,6 +165,7 @@ async function observeScratch(
     ),
     volume: pick(pvc['spec'], 'storageClassName', 'resources'),
     script,
+    canDump: database.copying?.copyFiles !== undefined,
   };
   return { processes, scratch };
 }

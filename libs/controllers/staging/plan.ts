@@ -149,7 +149,7 @@ function masking(now: Situation, run: Run): Plan {
   const wanted = {
     cluster: { kind: spec.of.kind, name: names.scratch },
     to: { claim: { name: names.masked } },
-    type: 'logical',
+    ...(scratch.canDump && { type: 'logical' }),
   };
   const steps = [
     ...(child(resourceTypes.claim.kind, names.masked)
