@@ -144,7 +144,7 @@ describe('teams', { concurrency: 2 }, () => {
     const client = (
       kind: string,
     ) => `const kafka = await import('@platformatic/kafka'); const topics = ['shop.orders'];
-      const client = new kafka.${kind}({ clientId: 'test', groupId: b.username, bootstrapBrokers: [b['bootstrap-servers']],
+      const client = new kafka.${kind}({ clientId: 'test', groupId: b.username + Date.now(), bootstrapBrokers: [b['bootstrap-servers']],
         tls: { ca: b['ca.crt'] }, sasl: { mechanism: 'SCRAM-SHA-512', username: b.username, password: b.password } });`;
     const write = (
       bytes: number,
@@ -155,7 +155,8 @@ describe('teams', { concurrency: 2 }, () => {
     const factors = `${client('Consumer')}
       return (await client.metadata({ topics })).topics.get(topics[0]).partitions.map(({ isr }) => isr.length).join();`;
     assert.equal(await ofShop(write(10)), 'written');
-    assert.equal(await ofShop(read), 'k');
+    // Kafka creates the topic of the consumer groups for the first one.
+    await cluster.until('the message is read', async () => (await ofShop(read)) === 'k');
     assert.match(await ofBlog(read), /authorization failed/i);
     assert.partialDeepStrictEqual(
       seen.watched.decisions('kafka').findLast(({ facts }) => Object(facts).access?.ok)?.facts,
@@ -169,7 +170,7 @@ describe('teams', { concurrency: 2 }, () => {
       const wanted = [replicationFactor, replicationFactor].join();
       await cluster.until(`the ISR has ${wanted}`, async () => (await ofShop(factors)) === wanted);
     }
-    assert.equal(await ofShop(read), 'k');
+    await cluster.until('the message is still there', async () => (await ofShop(read)) === 'k');
     assert.equal(
       (await shop.get('topic', 'shop.orders')).metadata.annotations?.['quorate.io/config-keys'],
       undefined,
