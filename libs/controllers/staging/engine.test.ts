@@ -66,17 +66,15 @@ function world(name = 'staging') {
       data.set(cluster.name, data.get(backup) ?? 'missing');
       note(restore, { isDone: true });
       if (!cluster.temporary) published.push(data.get(backup) ?? 'missing');
-      else {
-        const own = {
-          name: `${cluster.name}-1`,
-          labels: { ...labelsOf({ ...key, engine: 'postgres', name: cluster.name }), [labels.member]: '1' },
-        };
-        put(resourceTypes.pod, own, {
-          spec: { containers: [{ name: 'postgres', image: 'a' }] },
-          status: isTrue('Ready'),
-        });
-        put(resourceTypes.claim, own, { spec: {} });
-      }
+      const own = {
+        name: `${cluster.name}-1`,
+        labels: { ...labelsOf({ ...key, engine: 'postgres', name: cluster.name }), [labels.member]: '1' },
+      };
+      put(resourceTypes.pod, own, {
+        spec: { containers: [{ name: 'postgres', image: 'a' }] },
+        status: isTrue('Ready'),
+      });
+      put(resourceTypes.claim, own, { spec: {} });
     }
   }
   const children = () =>

@@ -41,6 +41,7 @@ export interface Found {
   backup?: string;
   /** The cluster with this resource's name. `foreign`: no refresh has restored it. */
   target: 'absent' | 'ours' | 'foreign';
+  isTargetReady: boolean;
   children: Child[];
   /** Set while the cluster that is masked is Ready. */
   scratch?: Scratch;
@@ -116,38 +117,44 @@ function childOf(kind: string, object: KubeObject): Child {
 const pick = (from: unknown, ...fields: string[]): object =>
   Object.fromEntries(Object.entries(from ?? {}).filter(([field]) => fields.includes(field)));
 
-async function observeScratch(
+async function readCluster(
   database: Engine,
   name: string,
   { key: { namespace }, kube, signal }: ObserveContext,
-): Promise<Pick<Found, 'scratch' | 'processes'>> {
-  const own = {
-    namespace,
-    labels: { ...labelsOf({ engine: database.name, namespace, name }), [labels.member]: true as const },
-    signal,
-  };
-  const [
-    cluster,
-    { items: pods },
-    {
-      items: [pvc],
-    },
-  ] = await Promise.all([
+) {
+  const own = { ...labelsOf({ engine: database.name, namespace, name }), [labels.member]: true as const };
+  const [cluster, { items: pods }, { items: pvcs }] = await Promise.all([
     kube.get(resourceTypeOf(database.resource), namespace, name, signal),
-    kube.list(resourceTypes.pod, own),
-    kube.list(resourceTypes.claim, own),
+    kube.list(resourceTypes.pod, { namespace, labels: own, signal }),
+    kube.list(resourceTypes.claim, { namespace, labels: own, signal }),
   ]);
+  const isTrue = (object: KubeObject | undefined, type: string) =>
+    conditionOf(object, type)?.status === 'True';
+  // The status can be older than the restart that follows a restore.
+  const arePodsReady =
+    pods.length > 0 && pods.every((pod) => isTrue(pod, 'Ready') && !pod.metadata.deletionTimestamp);
+  return {
+    cluster,
+    pods,
+    pvcs,
+    isReady: arePodsReady && isTrue(cluster, 'Available') && isTrue(cluster, 'SpecApplied'),
+  };
+}
+
+async function observeScratch(
+  database: Engine,
+  name: string,
+  context: ObserveContext,
+): Promise<Pick<Found, 'scratch' | 'processes'>> {
+  const { pods, pvcs, isReady } = await readCluster(database, name, context);
   const processes = digest(
     pods.map((pod) => [
       pod.metadata.uid,
       statusOf(pod).containerStatuses?.map(({ containerID }) => containerID),
     ]),
   );
-  const [member] = pods;
-  const isReady = ['Available', 'SpecApplied'].every((type) => conditionOf(cluster, type)?.status === 'True');
-  const script = database.copying?.maskScript;
-  if (!member || !pvc || !script || !isReady || conditionOf(member, 'Ready')?.status !== 'True')
-    return { processes };
+  const [[member], [pvc], script] = [pods, pvcs, database.copying?.maskScript];
+  if (!member || !pvc || !script || !isReady) return { processes };
   const { containers } = member['spec'] as { containers: { name: string }[] };
   const scratch = {
     pod: pick(
@@ -185,9 +192,9 @@ async function find(
       .filter((item) => controllerOf(item)?.uid === own.uid)
       .map((item) => childOf(each.kind, item));
   });
-  const [source, target, backup, ...children] = await Promise.all([
+  const [source, { cluster: target, isReady }, backup, ...children] = await Promise.all([
     kube.get(type, namespace, spec.of.name, signal),
-    kube.get(type, namespace, name, signal),
+    readCluster(database, name, context),
     lastBackupOf(spec.of, '9999-01-01T00:00:00Z', type, context),
     ...lists,
   ]);
@@ -198,6 +205,7 @@ async function find(
     source: source ? (source['spec'] ?? {}) : null,
     ...(backup !== undefined && { backup }),
     target: !target ? 'absent' : isOurs ? 'ours' : 'foreign',
+    isTargetReady: isReady,
     children: children.flat(),
     // After the children: processes that are the same now were so while the backup ran.
     ...(run && !run.ended

@@ -167,6 +167,8 @@ function publishing(now: Situation, run: Run): Plan {
   const [restore, backup] = [restoreType, backupType].map(({ kind }) =>
     children.find((each) => each.kind === kind && each.name === masked),
   );
+  if (restore?.isComplete && !now.isTargetReady)
+    return report(now, 'Publishing', `waiting for ${name} to be available`, []);
   if (restore?.isComplete)
     return end(now, run, 'Complete', `${name} has the masked data of Backup ${run.backup}`);
   if (restore?.failure !== undefined) return end(now, run, 'RefreshFailed', restore.failure);
