@@ -122,7 +122,8 @@ export function rightsTemplates(engines: readonly Engine[]): string {
         verbs: ['delete'],
         why: 'To delete expired Backups and finished drills.',
       },
-      ...rulesFor(related, ['get', 'list']),
+      ...rulesFor(related, ['list']),
+      ...rulesFor(related, ['get'], '', 'To check the uid before a write.'),
       ...rulesFor(
         related.filter(({ kind }) => kind !== 'User'),
         ['patch'],

@@ -15858,7 +15858,11 @@ rules:
     verbs: [delete]
   - apiGroups: [quorate.io]
     resources: [users, databases, topics]
-    verbs: [get, list]
+    verbs: [list]
+  # To check the uid before a write.
+  - apiGroups: [quorate.io]
+    resources: [users, databases, topics]
+    verbs: [get]
   # For deletionPolicy: Delete.
   - apiGroups: [quorate.io]
     resources: [databases, topics]
