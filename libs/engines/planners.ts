@@ -1,6 +1,7 @@
 import { planner as backup } from '../controllers/backup/planner.ts';
 import { afterPreset, planner as preset } from '../controllers/preset/plan.ts';
 import { planner as restore } from '../controllers/restore/planner.ts';
+import { planner as staging } from '../controllers/staging/plan.ts';
 import { planner as upgrade } from '../controllers/upgrade/plan.ts';
 import type { Planner } from '../reconciler/decide.ts';
 import { planner as etcdBackup } from './etcd/compat/backup.ts';
@@ -14,6 +15,7 @@ import { engineNames } from './names.ts';
 const planners: Planner[] = [
   preset,
   upgrade,
+  staging,
   backup,
   restore,
   etcdBackup,

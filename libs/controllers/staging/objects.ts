@@ -56,7 +56,10 @@ export function maskPod(own: Own, name: string, cluster: string, scratch: Scratc
   });
   const env = [
     // Kubernetes would expand `$$` and `$(NAME)` in it.
-    { name: 'MASK', value: Buffer.from(mask).toString('base64') },
+    {
+      name: 'MASK',
+      value: btoa(Array.from(new TextEncoder().encode(mask), (byte) => String.fromCharCode(byte)).join('')),
+    },
     { name: 'DB_HOST', ...from('app', 'host') },
     { name: 'DB_PORT', ...from('app', 'port') },
     { name: 'DB_PASSWORD', ...from('password', 'members') },
