@@ -190,7 +190,7 @@ function withoutCandidate(world: World, name: string, obstacle: string): Decided
   return chosenManually(world, `${name} ${fate}, and ${obstacle}`);
 }
 
-/** The primary of a cache has lost its keys if it has restarted, so the server that has most takes over, without a person. */
+/** The primary of a cache has lost its keys if it has restarted, so Quorate fails over to the server with the highest replication offset. */
 function bestOfCache(world: World, name: string): Decided | undefined {
   const { ring, primary } = world;
   const silent = ring.nodes.find(({ pod, report }) => pod?.hasRun && !hasExited(pod) && !report);
