@@ -144,6 +144,8 @@ export interface Simulation<Facts = unknown> {
   act(step: Step): Outcome | Promise<Outcome>;
   /** Advances time by about half a second. */
   tick(): void;
+  /** What an object of a `Related` kind would say now, if the cluster has answered it. */
+  verdictOn?(object: KubeObject): { reason: string; message: string } | undefined;
 }
 
 type Outcome = StepOutcome['outcome'] | 'failed';
@@ -159,6 +161,8 @@ export interface ObserveContext {
   kube: ReadableKube;
   resource: KubeObject | undefined;
   signal: AbortSignal;
+  /** A simulation knows only the objects that were read, so nothing may be left for the next reconcile. */
+  isForForecast?: true;
 }
 
 export interface ActContext {

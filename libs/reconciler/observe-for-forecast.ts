@@ -11,7 +11,7 @@ export async function observeForForecast(
 ): Promise<Pick<Observed, 'facts' | 'objects'>> {
   const memory = remembering(withCurrentObjects(context.kube));
   const resource = context.resource && currentObject(context.resource);
-  const look = () => engine.observe({ ...context, resource, kube: memory.kube });
+  const look = () => engine.observe({ ...context, resource, kube: memory.kube, isForForecast: true });
   let facts = await look();
   // A process's first queries are its slowest, so a member counts as unreachable only after two attempts.
   if (isThere && engine.margin?.(facts)?.away.length !== 0) facts = await look();

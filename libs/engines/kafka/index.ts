@@ -13,6 +13,7 @@ import { kafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
 import { kafkaSimulator } from './simulator/simulator.ts';
 import { kafkaSteps } from './steps/index.ts';
+import { isTopicAtRest } from './topic-resources.ts';
 import { overviewOf } from './topology.ts';
 
 const answerTimeoutMs = 5000;
@@ -54,11 +55,13 @@ export const engine = defineEngine({
     };
   },
   steps: kafkaSteps,
-  simulator: ({ facts: { topics, access } }) =>
-    kafkaSimulator(undefined, {
+  simulator: ({ facts: { topics, topicsDue = [], access } }) => ({
+    leavesOut: (object) => isTopicAtRest(object, topicsDue),
+    ...kafkaSimulator(undefined, {
       topics: topics?.ok ? topics.value : {},
       ...(access?.ok && { users: access.value }),
     }),
+  }),
   copying: backupDriver,
   example,
   shell: { script: script('libs/engines/kafka/pod/shell.sh') },

@@ -1,3 +1,4 @@
+import type { KubeObject } from '../../kube/object.ts';
 import {
   type Holder,
   pending,
@@ -62,6 +63,13 @@ export function nextBatch(asked: Asked[], present: TopicsFact, size: number): As
       partitions += Math.max(0, topic.partitions - (entryOf(present, topic.name)?.partitions ?? 0));
       return index === 0 || partitions <= maxPartitionsPerRequest;
     });
+}
+
+/** The facts have nothing about such a Topic. */
+export function isTopicAtRest({ kind, metadata, spec }: KubeObject, due: Topic[]): boolean {
+  if (kind !== 'Topic' || metadata.deletionTimestamp !== undefined) return false;
+  const { name = metadata.name } = spec as { name?: string };
+  return !due.some((topic) => topic.name === name);
 }
 
 /** `undefined` while there is nothing new to say: most changes take one reconcile. */

@@ -1,10 +1,12 @@
 import { isError, QuorateError } from '../../errors/catalogue.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
+import type { ClusterKey } from '../../kube/key.ts';
 import type { Kube } from '../../kube/kube.ts';
 import { isFields, mergePatch } from '../../kube/merge-patch.ts';
 import type { KubeObject } from '../../kube/object.ts';
 import { commandAnnotations } from '../../members/commands/annotations.ts';
 import { approvalAnnotations } from '../../reconciler/approval.ts';
+import type { Engine } from '../../reconciler/contract.ts';
 import { sortedJson } from '../../reconciler/digest.ts';
 import type { Manifest } from './manifest.ts';
 
@@ -15,6 +17,9 @@ export interface Edited {
   isTried: boolean;
 }
 
+/** A cluster's manifest, or one of another kind. */
+type Written = { engine: Pick<Engine, 'resource'>; key: Omit<ClusterKey, 'engine'>; object: KubeObject };
+
 type Fields = Record<string, unknown>;
 type Patch = { metadata: Fields; spec: Fields };
 
@@ -24,7 +29,7 @@ type Patch = { metadata: Fields; spec: Fields };
  */
 export async function tryEdit(
   dryKube: Kube,
-  manifest: Manifest,
+  manifest: Written,
   present: KubeObject | undefined,
 ): Promise<Edited> {
   const { namespace, name } = manifest.key;
@@ -43,7 +48,7 @@ export async function tryEdit(
 }
 
 /** The API server quotes a regular expression where our schema says what to type. */
-function explained(error: unknown, { engine, object }: Manifest): unknown {
+function explained(error: unknown, { engine, object }: Written): unknown {
   const issues =
     isError(error, 'KUBE_INVALID') && engine.resource.spec.safeParse(object['spec']).error?.issues;
   if (!issues || !/should match|must be of type/.test(error.message)) return error;
@@ -105,7 +110,7 @@ export const ownOf = ({ metadata }: Partial<KubeObject>): Record<string, string>
   );
 
 /** Adds kubectl's last-applied annotation, from which the next apply computes removals. */
-function noted({ key: { namespace, name }, object }: Manifest): KubeObject {
+function noted({ key: { namespace, name }, object }: Written): KubeObject {
   const { status: _status, ...asked } = object;
   const given = Object.entries(object.metadata).filter(([field]) => !setByApi.has(field));
   const { [lastApplied]: _before, ...annotations } = ownOf(object);

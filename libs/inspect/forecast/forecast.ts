@@ -11,7 +11,14 @@ import { commandAnnotations } from '../../members/commands/annotations.ts';
 import { approveCommand, isPending, planHash, requiresApproval } from '../../reconciler/approval.ts';
 import type { BlockedStatus } from '../../reconciler/blocked.ts';
 import { withCommandsOf } from '../../reconciler/command-fields.ts';
-import type { Condition, Engine, FaultTolerance, Plan } from '../../reconciler/contract.ts';
+import type {
+  Condition,
+  Engine,
+  FaultTolerance,
+  Observed,
+  Plan,
+  Simulation,
+} from '../../reconciler/contract.ts';
 import { decide } from '../../reconciler/decide.ts';
 import { type Forecast, forecast } from '../../reconciler/forecast.ts';
 import { observeForForecast } from '../../reconciler/observe-for-forecast.ts';
@@ -19,6 +26,7 @@ import { exceededLimit } from '../../reconciler/spec-limits.ts';
 import { type Difference, differences } from '../timeline/differences.ts';
 import { tryEdit } from './edit.ts';
 import type { Manifest } from './manifest.ts';
+import { listing, type RelatedForecast, relatedForecast, tryRelated } from './related.ts';
 
 /** What an edit would do, before it is applied. */
 export interface EditForecast {
@@ -32,6 +40,8 @@ export interface EditForecast {
   blocked: BlockedStatus | undefined;
   /** Absent for a deletion, and for a spec that is invalid. */
   approval?: { hash: string; isRequired: boolean; command: string; isPending?: true };
+  /** The manifest's related objects. */
+  related?: RelatedForecast[];
 }
 
 /** `field` is the path with dots, e.g. `spec.size`. */
@@ -75,7 +85,8 @@ export async function forecastEdit(looking: ForecastContext, manifest: Manifest)
         `spec.${field} has no value, so it is ignored. To enable it with its defaults, write "${field}: {}"`,
     ),
   ];
-  return simulateEdit(looking, { engine, key, present, resource, edit, changes, notes });
+  const related = await tryRelated(looking, manifest);
+  return simulateEdit(looking, { engine, key, present, resource, edit, changes, notes, related });
 }
 
 export async function forecastDeletion(
@@ -99,11 +110,13 @@ interface Edit {
   edit: EditForecast['edit'];
   changes: readonly Difference[];
   notes: readonly string[];
+  related?: KubeObject[];
 }
 
 async function simulateEdit(looking: ForecastContext, edited: Edit): Promise<EditForecast> {
-  const { kube, now, signal } = looking;
-  const { engine, key, present, resource, edit, changes } = edited;
+  const { now, signal } = looking;
+  const { engine, key, present, resource, edit, changes, related = [] } = edited;
+  const kube = listing(looking.kube, related);
   const observed = resource && withCommandsOf(engine, resource, present);
   const { facts, objects } = await observeForForecast(
     engine,
@@ -130,11 +143,16 @@ async function simulateEdit(looking: ForecastContext, edited: Edit): Promise<Edi
       ...approval,
     };
   }
+  let simulation: Simulation | undefined;
+  const simulate = (observed: Observed) => {
+    simulation = engine.simulate?.(observed);
+    return simulation;
+  };
   const found =
     plan.reason === 'InvalidSpec' || plan.reason === presetReasons.refused
       ? currentState(plan, engine.margin?.(facts))
       : await forecast(
-          engine,
+          { ...engine, simulate },
           { spec, resource, facts, objects, nowMs, dryRunCreate: admission(looking) },
           withinLimit(signal),
         );
@@ -151,6 +169,7 @@ async function simulateEdit(looking: ForecastContext, edited: Edit): Promise<Edi
     forecast: rest,
     blocked: blocked && { ...blocked, since },
     ...approval,
+    ...(related.length > 0 && { related: related.map((object) => relatedForecast(object, simulation)) }),
   };
 }
 

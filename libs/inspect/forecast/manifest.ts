@@ -1,7 +1,8 @@
 import { createReadStream } from 'node:fs';
 import { parseAllDocuments } from 'yaml';
 import { messageOf, QuorateError } from '../../errors/catalogue.ts';
-import type { ClusterKey } from '../../kube/key.ts';
+import type { ResourceDefinition } from '../../kube/definition.ts';
+import { type ClusterKey, formatKey } from '../../kube/key.ts';
 import type { KubeObject } from '../../kube/object.ts';
 import { jsonOf, kubectlYaml } from '../../kube/yaml.ts';
 import type { Engine } from '../../reconciler/contract.ts';
@@ -11,7 +12,12 @@ export interface Manifest {
   engine: Engine;
   key: ClusterKey;
   object: KubeObject;
+  /** Objects that name this cluster, such as Users, and are applied with it. */
+  related?: KubeObject[];
 }
+
+/** A file may have a cluster's related objects without the cluster. */
+export type Proposal = Omit<Manifest, 'object'> & Partial<Pick<Manifest, 'object'>>;
 
 /**
  * Reads the custom resources of these engines from a YAML or JSON file, or from standard input for `-`. `others` names
@@ -34,9 +40,39 @@ export function parseManifests(
 ): { manifests: Manifest[]; others: string[] } {
   const objects = documentsIn(written, file).flatMap(itemsOf);
   const manifests = objects.flatMap((object) => manifestOf(object, namespace, engines));
-  const known = new Set<unknown>(manifests.map(({ object }) => object));
+  return { manifests, others: othersThan(manifests, objects, file, engines) };
+}
+
+/** Like `readManifests`, and also reads the objects that name a cluster. */
+export async function readProposals(
+  file: string,
+  namespace: string,
+  engines: readonly Engine[],
+): Promise<{ proposals: Proposal[]; others: string[] }> {
+  const objects = documentsIn(await readText(file), file).flatMap(itemsOf);
+  const proposals: Proposal[] = objects.flatMap((object) => manifestOf(object, namespace, engines));
+  for (const object of objects as KubeObject[]) {
+    const named = clusterNamedBy(object, namespace, engines);
+    if (!named) continue;
+    object.metadata.namespace ??= namespace;
+    const proposal = proposals.find(({ key }) => formatKey(key) === formatKey(named.key)) ?? named;
+    if (proposal === named) proposals.push(named);
+    proposal.related ??= [];
+    proposal.related.push(object);
+  }
+  return { proposals, others: othersThan(proposals, objects, file, engines) };
+}
+
+/** Throws if nothing was taken. */
+function othersThan(
+  taken: Proposal[],
+  objects: unknown[],
+  file: string,
+  engines: readonly Engine[],
+): string[] {
+  const known = new Set<unknown>(taken.flatMap(({ object, related = [] }) => [object, ...related]));
   const others = objects.filter((object) => object && !known.has(object)).map(nameOf);
-  if (manifests.length > 0) return { manifests, others };
+  if (taken.length > 0) return others;
   const kinds = engines.map(({ resource }) => `${resource.kind} of ${resource.group}/${resource.version}`);
   const found = others.length > 0 ? `${file} has ${others.slice(0, 10).join(', ')}` : file;
   throw new QuorateError('MANIFEST_INVALID', `${found}: it holds no ${kinds.join(' and no ')} with a name`);
@@ -84,12 +120,30 @@ const itemsOf = (object: unknown): unknown[] => {
   return kind === 'List' && Array.isArray(items) ? items : [object];
 };
 
+export const isOfKind = (object: unknown, { group, version, kind }: ResourceDefinition): boolean =>
+  Object(object).kind === kind &&
+  Object(object).apiVersion === `${group}/${version}` &&
+  typeof Object(object).metadata?.name === 'string';
+
+function clusterNamedBy(
+  object: KubeObject,
+  present: string,
+  engines: readonly Engine[],
+): Proposal | undefined {
+  for (const engine of engines) {
+    const related = engine.related?.find(({ resource }) => isOfKind(object, resource));
+    const name = related?.clusterOf(object);
+    if (typeof name !== 'string') continue;
+    const namespace = related?.namespaceOf?.(object) || (object.metadata.namespace ?? present);
+    return { engine, key: { engine: engine.name, namespace, name } };
+  }
+  return undefined;
+}
+
 function manifestOf(object: unknown, presentNamespace: string, engines: readonly Engine[]): Manifest[] {
-  const { apiVersion, kind, metadata } = (object ?? {}) as Partial<KubeObject>;
-  const engine = engines.find(
-    ({ resource }) => resource.kind === kind && `${resource.group}/${resource.version}` === apiVersion,
-  );
-  if (!engine || typeof metadata?.name !== 'string') return [];
+  const engine = engines.find(({ resource }) => isOfKind(object, resource));
+  if (!engine) return [];
+  const { metadata } = object as KubeObject;
   const namespace = metadata.namespace ?? presentNamespace;
   return [
     { engine, key: { engine: engine.name, namespace, name: metadata.name }, object: object as KubeObject },

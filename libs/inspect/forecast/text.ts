@@ -7,12 +7,12 @@ import type { EditForecast } from './forecast.ts';
 
 /** A forecast as text: each step with the available members, then the result. Pure. */
 export function forecastLines(editForecast: EditForecast, paint: Paint, wantsHash = false): string[] {
-  const { key, edit, changes, notes, forecast, blocked, approval } = editForecast;
+  const { key, edit, changes, notes, forecast, blocked, approval, related = [] } = editForecast;
   const { steps, margin, marginAtEnd, reason, message, end, window } = forecast;
   const what = {
     create: 'is created',
     delete: 'is deleted',
-    nothing: 'the edit changes nothing',
+    nothing: related.length > 0 ? 'its spec stays as it is' : 'the edit changes nothing',
     change: changes
       .map(({ path, before, after }) => `${path.join('.')} ${reported(before)} → ${reported(after)}`)
       .join(', '),
@@ -35,6 +35,7 @@ export function forecastLines(editForecast: EditForecast, paint: Paint, wantsHas
       : []),
     `${endWord}: ${reason}: ${message}${marginAtEnd ? `; ${faultToleranceText(marginAtEnd)}` : ''}`,
     ...(blocked ? blockedLines(blocked).map((line) => `  ${line}`) : []),
+    ...related.map((each) => `${each.kind} ${each.namespace}/${each.name}: ${each.reason}: ${each.message}`),
     ...(approval && (wantsHash || approval.isPending || (approval.isRequired && edit !== 'nothing'))
       ? approvalLines(approval)
       : []),

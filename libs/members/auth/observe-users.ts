@@ -21,14 +21,14 @@ const maxRead = 20;
 const turns = new RecentlyUsed<number>();
 
 /** The users whose turn it is. Each `list` has its own rotation. */
-function nextUsers<Each>({ key }: ObserveContext, asked: Each[], list = ''): Each[] {
-  if (asked.length <= maxRead) return asked;
+function nextUsers<Each>({ key, isForForecast }: ObserveContext, asked: Each[], list = ''): Each[] {
+  if (isForForecast || asked.length <= maxRead) return asked;
   const turn = ((turns.get(formatKey(key) + list) ?? -1) + 1) % Math.ceil(asked.length / maxRead);
   turns.set(formatKey(key) + list, turn);
   return asked.slice(turn * maxRead, (turn + 1) * maxRead);
 }
 
-/** Reads the Secrets of some Users, and first of those that wait. */
+/** Reads the Secrets of some Users, and first of those that wait. A failure concerns only its User. */
 async function readResources(
   rules: Rules,
   context: ObserveContext,
@@ -41,7 +41,7 @@ async function readResources(
   const read = [...some].map(async ({ claim: { origin }, user, rotation }) => {
     const address = addressOfUser(rules, context.key, template, user);
     const entriesFor = (password: string) => bindingEntries(address, { password, authority }, rules.binding);
-    return [user.name, await readSecrets(context, { origin, rotation }, entriesFor)] as const;
+    return [user.name, await answer(() => readSecrets(context, { origin, rotation }, entriesFor))] as const;
   });
   return new Map(await Promise.all(read));
 }
@@ -64,7 +64,9 @@ export async function observeUsers(
       : readResources(rules, context, withTenants(template, found), tenants.users, await authority()),
   );
   const secrets = ofResources.ok ? ofResources.value : undefined;
-  const generated = [...(secrets ?? [])].flatMap(([name, { login }]) => (login ? { name, ...login } : []));
+  const generated = [...(secrets ?? [])].flatMap(([name, read]) =>
+    read.ok && read.value.login ? { name, ...read.value.login } : [],
+  );
   const read = await answer(async () => {
     const some = nextUsers(context, users ?? []);
     const passwords = await readUserPasswords(context, some);
@@ -93,8 +95,10 @@ export async function observeUsers(
   if (!read.ok) return users ? { users: read } : {};
   const { versions, userBindings, refused } = read.value;
   const withSecrets = (each: UserClaim): UserClaim => {
-    const { fact } = secrets?.get(each.user.name) ?? {};
-    return { ...each, ...(fact && { secrets: fact }) };
+    const its = secrets?.get(each.user.name);
+    if (its?.ok) return { ...each, secrets: its.value.fact };
+    // After any other error, the User waits for its next turn.
+    return its?.code === 'KUBE_FORBIDDEN' ? { ...each, forbidden: its.error } : each;
   };
   return {
     ...((users || secrets) && { users: { ok: true, value: versions } }),

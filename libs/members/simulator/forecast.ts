@@ -1,7 +1,12 @@
 import { isError } from '../../errors/catalogue.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
+import type { KubeObject } from '../../kube/object.ts';
 import type { Engine, Observed, Simulation } from '../../reconciler/contract.ts';
 import type { Facts } from '../facts/facts.ts';
+import { verdictShownOn } from '../tenants/claims.ts';
+import { tenantsIn } from '../tenants/facts.ts';
+import { typeOf } from '../tenants/resources.ts';
+import type { TenantKind } from '../tenants/spec.ts';
 import { type Disk, type Simulator, simulatedNode } from './node.ts';
 import { readingsFrom, withReadings } from './volumes.ts';
 
@@ -9,6 +14,8 @@ import { readingsFrom, withReadings } from './volumes.ts';
 export interface SeededSimulator<MemberStatus> extends Simulator {
   /** The member's simulated disk, derived from all answers. `undefined` if it did not answer. */
   diskOf(name: string, answers: Record<string, MemberStatus>): Disk | undefined;
+  /** For objects that need no work, and of which there can be thousands. */
+  leavesOut?(object: KubeObject): boolean;
 }
 
 /**
@@ -28,12 +35,24 @@ export function simulationOf<Spec, MemberStatus, All extends Facts<MemberStatus>
   if (resource) kube.put(type, structuredClone(resource));
   // PVCs first: a pod's disk is its PVC's.
   const ordered = objects.toSorted((a, b) => Number(a.kind === 'Pod') - Number(b.kind === 'Pod'));
-  for (const object of ordered) node.adopt(object, simulator.diskOf(object.metadata.name, facts.members));
+  for (const object of ordered)
+    if (!simulator.leavesOut?.(object))
+      node.adopt(object, simulator.diskOf(object.metadata.name, facts.members));
   const key = { engine: engine.name, namespace: facts.namespace, name: facts.name };
   const { signal } = new AbortController();
   return {
     nowMs: node.nowMs,
     tick: node.tick,
+    verdictOn(object) {
+      const { uid } = object.metadata;
+      const simulated = kube
+        .kept(typeOf(object.kind as TenantKind))
+        .find((each) => each.metadata.uid === uid);
+      if (simulated) return verdictShownOn(simulated);
+      return (
+        tenantsIn(facts).reports.find(({ origin }) => origin.uid === uid)?.verdict ?? verdictShownOn(object)
+      );
+    },
     facts: async () =>
       withReadings(
         await engine.observe({ key, kube, signal, resource: await kube.get(type, key.namespace, key.name) }),

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../kube/object.ts';
 import type { Reason } from '../../reconciler/contract.ts';
-import { type Claim, type Deletion, type Report, reportFor } from './facts.ts';
+import { type Claim, type Deletion, type Report, reportFor, type Verdict } from './facts.ts';
 import type { TenantCondition } from './resources.ts';
 import { maxResources, owns, prefixOf, type Tenant, type TenantKind } from './spec.ts';
 
@@ -44,6 +44,10 @@ function nameOf(kind: TenantKind, object: KubeObject): string {
   const { name } = object.metadata;
   return String(specOf(object)['name'] ?? (kind === 'Topic' ? name : name.replaceAll('-', '_')));
 }
+
+/** What the resource says about its present spec. */
+export const verdictShownOn = (object: KubeObject): Verdict | undefined =>
+  claimOf(object.kind as TenantKind, object, false).shown;
 
 function claimOf(kind: TenantKind, object: KubeObject, wantsFinalizer: boolean): Claim {
   const { namespace = '', name, uid = '', generation = 0, resourceVersion = '' } = object.metadata;

@@ -53,6 +53,8 @@ export interface UserClaim {
   keepPreviousMs: number;
   /** Absent unless it was this user's turn to be read. */
   secrets?: SecretsFact;
+  /** Why Quorate may not read them. */
+  forbidden?: string;
 }
 
 export interface SecretsFact {

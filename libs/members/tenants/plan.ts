@@ -36,7 +36,7 @@ interface Progress {
 /** `database` is `undefined` if it cannot be asked. `outdated`: the users that it does not have as specified. */
 function progressOf(
   world: World,
-  { claim, user, denied, rotation, keepPreviousMs, secrets }: UserClaim,
+  { claim, user, denied, rotation, keepPreviousMs, secrets, forbidden }: UserClaim,
   database: { outdated: Set<string>; has(name: string): boolean } | undefined,
 ): Progress {
   const { rules, cluster, template, pods, nowMs } = world;
@@ -44,6 +44,7 @@ function progressOf(
   const subject = `${origin.namespace}/${origin.name}`;
   const common = { subject, independent: true } as const;
   const target = { origin, name: user.name, nowMs };
+  if (forbidden !== undefined) return { verdict: { reason: 'ChangeFailed', message: forbidden } };
   if (!secrets || isResting(claim, nowMs)) return { verdict: claim.shown ?? pending('waiting for its turn') };
   const taken =
     secrets.password === 'foreign' ? passwordSecretOf : secrets.binding === 'foreign' && bindingSecretOf;

@@ -5,11 +5,12 @@ import { isError, QuorateError } from '../../../libs/errors/catalogue.ts';
 import { readClusters } from '../../../libs/inspect/fleet/clusters.ts';
 import { createClusterState } from '../../../libs/inspect/fleet/state.ts';
 import type { EditForecast, ForecastContext } from '../../../libs/inspect/forecast/forecast.ts';
-import { readManifests } from '../../../libs/inspect/forecast/manifest.ts';
+import { type Manifest, type Proposal, readProposals } from '../../../libs/inspect/forecast/manifest.ts';
 import { forecastLines } from '../../../libs/inspect/forecast/text.ts';
 import { paintFor } from '../../../libs/inspect/text/paint.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
+import { formatKey } from '../../../libs/kube/key.ts';
 import type { Kube } from '../../../libs/kube/kube.ts';
 import { type KubeObject, resourceTypes } from '../../../libs/kube/object.ts';
 import { nodeFact } from '../../../libs/members/facts/objects.ts';
@@ -36,6 +37,7 @@ const help = `
 Shows the steps in order, the availability during each, and the end state. If a rule blocks
 the edit, it names the rule. Nothing is changed. Members are queried from the installed
 Quorate's pod if you have exec permission there, and otherwise from this machine.
+The file may also have Users, Databases and Topics, with or without their cluster.
 
 --lose and --drain show which clusters would fail over, degrade or stop, based on their status.
 They cover all namespaces, or the one given with -n.
@@ -92,14 +94,24 @@ async function plan(options: PlanOptions, command: Command): Promise<void> {
     if (key && deleted) forecast.push(await planDeletion(looking, deleted, key));
     if (options.file !== undefined) {
       const namespace = namespaceFrom(options.namespace);
-      const { manifests, others } = await readManifests(options.file, namespace, engines);
+      const { proposals, others } = await readProposals(options.file, namespace, engines);
       if (others.length > 0) openScreen(process.stderr).line(`Skipped, not clusters: ${others.join(', ')}`);
-      for (const manifest of manifests) forecast.push(await planEdit(looking, manifest));
+      for (const proposal of proposals)
+        forecast.push(await planEdit(looking, await withCluster(kube, proposal)));
     }
     show(forecast, options);
   } finally {
     await Promise.all([kube.close(), dryKube.close()]);
   }
+}
+
+/** A cluster that the file only names stays as it is. */
+async function withCluster(kube: Kube, proposal: Proposal): Promise<Manifest> {
+  const { engine, key } = proposal;
+  const object =
+    proposal.object ?? (await kube.get(resourceTypeOf(engine.resource), key.namespace, key.name));
+  if (!object) throw new QuorateError('NOT_FOUND', `there is no ${formatKey(key)}`);
+  return { ...proposal, object };
 }
 
 async function planOutage(outage: Outage, options: PlanOptions): Promise<void> {

@@ -103,7 +103,7 @@ export async function findInstalled(
         const { pod, container } = (await find(isWorker)) ?? first;
         const [args, input] =
           'object' in asked
-            ? [['--namespace', asked.key.namespace, '--file', '-'], JSON.stringify(asked.object)]
+            ? [['--namespace', asked.key.namespace, '--file', '-'], JSON.stringify(listOf(asked))]
             : [['--delete', formatKey(asked)], ''];
         try {
           return (
@@ -117,6 +117,11 @@ export async function findInstalled(
       }, wanted),
   };
 }
+
+const listOf = ({ object, related = [] }: Manifest): object => ({
+  kind: 'List',
+  items: [object, ...related],
+});
 
 const isRunning = ({ metadata, status }: KubeObject): boolean =>
   metadata.deletionTimestamp === undefined && (status as { phase?: string } | undefined)?.phase === 'Running';

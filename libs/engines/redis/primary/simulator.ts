@@ -6,7 +6,7 @@ import { redisError } from '../errors.ts';
 import { type NodeFact, type RedisMemberStatus, slotCount } from '../facts.ts';
 import { isWithoutAof } from '../simulator/cache.ts';
 import { refusing } from '../simulator/refusals.ts';
-import { aclCommands } from '../simulator/users.ts';
+import { aclCommands, seedUsers } from '../simulator/users.ts';
 import { isSecure } from '../tls.ts';
 import { noPrimary } from './facts.ts';
 
@@ -263,7 +263,7 @@ export function groupSimulator({
       const primary = up().find((each) => each.process.name === foundPrimary());
       if (data.copiesAt === process.ip && primary) primary.needsCopies = false;
       data.copiesAt = undefined;
-      servers.set(name, {
+      const server: Server = {
         process,
         disk: data,
         id: report?.id ?? `run-${++given}`,
@@ -275,7 +275,9 @@ export function groupSimulator({
         isLinked: report?.isLinked ?? false,
         linkedTick: ticks,
         copiedTick: ticks,
-      });
+      };
+      servers.set(name, server);
+      seedUsers(server, report?.users);
       return undefined;
     },
     diskOf(name, answers) {

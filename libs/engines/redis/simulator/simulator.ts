@@ -9,7 +9,7 @@ import { keysOf, type Node, newNode, type State, simulatedClient } from './keys.
 import { refusing } from './refusals.ts';
 import { refuse, slotCommands } from './slot-commands.ts';
 import { slotTable } from './slots.ts';
-import { aclCommands } from './users.ts';
+import { aclCommands, seedUsers } from './users.ts';
 
 /**
  * Simulates a Redis Cluster: gossip, slot ownership, replication and keys. The keys are a few counters, one per slot,
@@ -298,6 +298,7 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
       if (disk['isAdopted'] === undefined) return undefined;
       // It is already running, and reachable by all its peers.
       delete disk['isAdopted'];
+      seedUsers(node, disk['users']);
       Object.assign(node, { isLinked: true, linkedTick: ticks });
       for (const other of nodes.values()) {
         if (other === node || !(other.state.id in state.peers)) continue;
@@ -309,7 +310,7 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
     diskOf(name, answers) {
       const report = answers[name];
       if (!report?.ok) return undefined;
-      const { id, of, slots: own, lost, moving } = report.value;
+      const { id, of, slots: own, lost, moving, users } = report.value;
       for (const [first, last] of own) slots.give(first, last, id);
       const others = Object.entries(answers).flatMap(([other, answer]) =>
         answer.ok ? [[answer.value.id, other]] : [],
@@ -321,7 +322,7 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
       const node: State = { ...newNode(id, name), of, peers };
       for (const { slot, ...end } of moving) node.moving[slot] = end;
       known.set(id, node);
-      return { node, isAdopted: true };
+      return { node, isAdopted: true, users };
     },
     isReady: () => isWhole(),
     tick(running) {

@@ -4,6 +4,10 @@ import type { NodeFact } from '../facts.ts';
 /** By simulated server. Every start loses them, as in a pod of an earlier release. */
 const usersOf = new WeakMap<object, Record<string, string>>();
 
+/** For a server that was observed. */
+export const seedUsers = (server: object, users: unknown): void =>
+  void (users && usersOf.set(server, users as Record<string, string>));
+
 /** A server's ACL users, and its status with them. */
 export const aclCommands = <Server extends object>(
   found: () => Promise<Server>,
