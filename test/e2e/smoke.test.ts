@@ -10,6 +10,7 @@ const seen = await openStage();
 await shareCpuEvenly(seen.stage);
 await enforceRestricted(seen.stage);
 
-describe('smoke test', { concurrency: 3 }, () => {
+// Two clusters with their copies keep two cores busy. A third only starves Cassandra, whose members start one at a time.
+describe('smoke test', { concurrency: 2 }, () => {
   for (const [name, lifecycle] of chosenLifecycles()) smokeTest(seen, name, inGate(lifecycle));
 });

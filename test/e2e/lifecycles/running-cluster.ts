@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after } from 'node:test';
 import { engineOf } from '../../../libs/engines/index.ts';
-import type { KubeObject } from '../../../libs/kube/object.ts';
+import { type KubeObject, labels } from '../../../libs/kube/object.ts';
 import type { TrustedName } from '../../../libs/members/auth/credentials.ts';
 import { entriesOf } from '../../../libs/members/auth/password.ts';
 import { addressOf } from '../../../libs/members/names.ts';
@@ -184,6 +184,9 @@ export function runningCluster(seen: Seen, name: string, lifecycle: Lifecycle, h
       await stop();
       const names = [name, `${name}-again`, `${name}-drill`];
       await stage.kubectl('delete', `${plural}.${group}`, ...names, '--ignore-not-found', '--wait=false');
+      // Brokers that all shut down at once would run until their grace period ends.
+      const own = `${labels.engine}=${engine.name},${labels.cluster} in (${names})`;
+      await stage.kubectl('delete', 'pods', '-l', own, '--grace-period=1', '--wait=false');
     },
 
     /** Stops the writers. */
