@@ -255,7 +255,12 @@ describe('plan shows the steps for the resources in a file, and what each would 
     const dryKube = { ...node.kube, patch: refuse, create: refuse };
     const looking = { kube: node.kube, dryKube, now: node.nowMs, signal: new AbortController().signal };
     const writes = node.kube.writes.length;
-    const found = await forecastEdit(looking, { engine: withTenantResources(engine), key, object: resource(), related });
+    const found = await forecastEdit(looking, {
+      engine: withTenantResources(engine),
+      key,
+      object: resource(),
+      related,
+    });
     assert.equal(node.kube.writes.length, writes);
     return {
       steps: found.forecast.steps.map(({ why }) => why).join('\n'),

@@ -6,6 +6,7 @@ import { type Engine, engineOf, merged } from '../engines.ts';
 import type { History } from '../history.ts';
 import { faults } from '../operations/faults.ts';
 import type { Reach } from '../operations/operation.ts';
+import { maskedTables } from '../operations/staging.ts';
 import type { Step } from '../step.ts';
 import { commandLines } from './commands.ts';
 import { editsOf } from './edits.ts';
@@ -72,6 +73,8 @@ function drawStart(random: Random, { name, versions, schema }: Engine): Fields {
     [1, { pod: { sidecars: [sidecar] } }],
     [1, versions.older],
     [name !== 'app' && 1, { durability: 'strict' }],
+    [name === 'redis' && 2, { persistence: false }],
+    [name === 'postgres' && 1, { locale: { provider: 'icu', name: 'de-DE' } }],
     // The other drivers ask for three replicas.
     [!['kafka', 'cassandra', 'nats'].includes(name) && 1, { members: 1, size: 1, shards: 1, replicas: 0 }],
   ]);
@@ -112,7 +115,8 @@ function drawRound(drawing: Drawing): Step[] {
     { do: 'compare' },
     ...(has('apply-resources') ? [{ do: 'check-resources' }] : []),
     ...sometimes(random, has('change-schema') ? 1 : 4, { do: 'verify' }),
-    ...(has('backup') && !has('restore') ? [{ do: 'restore-copy' }] : []),
+    ...(has('stage') ? [{ do: 'check-staging' }] : []),
+    ...(has('backup') && !has('restore') && !has('stage') ? [{ do: 'restore-copy' }] : []),
   ];
 }
 
@@ -161,6 +165,7 @@ function drawOperation(drawing: Drawing): Step[] {
         ...sometimes(random, 2, { do: 'restore' }).filter(() => engine.name !== 'app'),
       ],
     ],
+    [engine.name in maskedTables && 2, () => [{ do: 'backup' }, { do: 'stage' }, soon]],
     [byHand.length > 0 && 4, () => [{ do: 'by-hand', name: random.pick(byHand), member: memberOf(random) }]],
     [3, () => [{ do: 'delete-secret', name: random.pick(secrets) }]],
     [hasOwnSecrets && 4, () => [{ do: 'renew-secret', name: random.pick(['own-tls', 'own-password']) }]],

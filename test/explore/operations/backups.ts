@@ -5,7 +5,7 @@ import { copyName } from '../run/surroundings.ts';
 import type { Operation } from './operation.ts';
 
 /** The latest Backup, if it completes. Amid faults it may fail. */
-async function completeBackup(run: Run): Promise<Run['backups'][number] | undefined> {
+export async function completeBackup(run: Run): Promise<Run['backups'][number] | undefined> {
   const backup = run.backups.at(-1);
   let seen: Seen | undefined;
   const hasEnded = async () => {

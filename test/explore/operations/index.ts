@@ -6,6 +6,7 @@ import { faults, shortStalls } from './faults.ts';
 import type { Operation } from './operation.ts';
 import { resources } from './resources.ts';
 import { secrets } from './secrets.ts';
+import { staging } from './staging.ts';
 import { changeUserPassword } from './users.ts';
 import { waits } from './waits.ts';
 
@@ -17,6 +18,7 @@ export const operations: Record<string, Operation> = {
   ...contents,
   ...secrets,
   ...resources,
+  ...staging,
   ...faults,
   'change-user-password': changeUserPassword,
   'short-stalls': shortStalls,

@@ -16,6 +16,8 @@ export class Cluster {
   readonly engine: Engine;
   readonly place: Place;
   readonly namespace: string;
+  /** Of its tenant. The step that needs it creates it. */
+  readonly teamNamespace: string;
   /** As the CLI takes it. */
   readonly key: string;
   readonly kube: WatchableKube;
@@ -30,6 +32,7 @@ export class Cluster {
     this.engine = engine;
     this.place = place;
     this.namespace = place.namespace;
+    this.teamNamespace = `${place.namespace}-team`;
     this.key = `${engine.name}/${place.namespace}/${this.name}`;
     this.kube = connectKube({
       id: 'local',
@@ -39,8 +42,8 @@ export class Cluster {
     });
   }
 
-  async list(type: ResourceType): Promise<Seen[]> {
-    return (await this.kube.list(type, { namespace: this.namespace })).items as Seen[];
+  async list(type: ResourceType, namespace = this.namespace): Promise<Seen[]> {
+    return (await this.kube.list(type, { namespace })).items as Seen[];
   }
 
   requests(kind: 'Backup' | 'Restore'): Promise<Seen[]> {

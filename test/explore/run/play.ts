@@ -119,6 +119,9 @@ export async function play(history: History, playing: Playing): Promise<Outcome>
   cleanup.defer(async () => {
     await run.attempt(cluster.patch({ spec: { deletionProtection: null } }));
     await run.attempt(cluster.remove(cluster.name));
+    await run.attempt(
+      place.kubectl.run('delete', 'namespace', cluster.teamNamespace, '--ignore-not-found', '--wait=false'),
+    );
   });
 
   const outcome: Outcome = {

@@ -91,6 +91,8 @@ async function hasAllWrites(run: Run, limitMs: number): Promise<boolean> {
   const promised = [...application.acknowledged];
   const stored = await run.until(() => application.readAll(), limitMs);
   if (!stored) return false;
+  // A cache promises its keys only through edits.
+  if (run.spec.current()['persistence'] === false && round.faults > 0) round.mayLoseSince(0);
   run.report(judgeWrites(promised, stored, (write) => round.mayLose(write)));
   const kept = promised.filter(({ slot, value }) => stored[slot] === value);
   round.lost = promised.length - kept.length;
