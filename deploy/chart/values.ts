@@ -158,14 +158,14 @@ export const values = z.strictObject({
     resources: resources({ cpu: '100m', memory: '256Mi' }, { cpu: '2', memory: '768Mi' }),
   }),
   standby: group(
-    'A standby operator on another node, which takes over when the main pods fail ' +
+    'A spare operator on another node, which takes over when the main pods fail ' +
       '(docs/operations/high-availability.md). It uses the resource settings of `operator`, `nats` and `redis`.',
     {
       enabled: z
         .boolean()
         .default(true)
         .describe(
-          'Runs the standby. It is never installed for the size `replicated` with external NATS and Redis.',
+          'Runs the spare operator. It is never installed for the size `replicated` with external NATS and Redis.',
         ),
     },
   ),

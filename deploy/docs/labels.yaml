@@ -75,5 +75,5 @@ Internal annotations on other objects:
   port-changed-at: On the Secret `<name>-app`. When its port changed.
   seen-uid: On a PVC. Its own uid, to recognize a restored copy.
   storage: On a PVC. The size and class of the last spec that it satisfied, to detect an edit.
-  unreachable: On the Lease. Members that the main pods cannot connect to. If the standby can, it acquires the Lease.
+  unreachable: On the Lease. Members that the main pods cannot connect to. If the spare operator can, it acquires the Lease.
   wanted-by: On the Lease. The process that asks the holder to release it.

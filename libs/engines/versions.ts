@@ -49,8 +49,10 @@ export const versions = {
   postgres: {
     product: 'PostgreSQL',
     default: '17.12',
-    upgrades: 'To any later major version, by logical replication. Minor versions in both directions.',
+    upgrades:
+      'To any later major version, by logical replication or pg_upgrade. Minor versions in both directions.',
     series: [
+      { name: '13', endOfLife: '2025-11-13' },
       { name: '14', endOfLife: '2026-11-12' },
       { name: '15', endOfLife: '2027-11-11', tested: ['15.18', '15.20'] },
       { name: '16', endOfLife: '2028-11-09' },

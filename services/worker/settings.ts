@@ -87,7 +87,7 @@ export const workerSettings = settings.extend({
     .string()
     .optional()
     .describe(
-      'For a standby with its own NATS: the NATS to which it moves its history before it releases the Lease.',
+      'For a spare operator with its own NATS: the NATS to which it moves its history before it releases the Lease.',
     ),
   QUORATE_LOCK_MS: z.coerce
     .number()

@@ -17,8 +17,7 @@ test('up brings the example to Available, refuses a second run, restarts dead pr
   assert.ok(kubeconfig?.startsWith(dir));
   await said(run, /etcd\/default\/example-etcd-cluster: Available, 3 of 3 members ready/);
   await said(run, /Running until Ctrl-C/);
-  const notices = run.output.match(/The sandbox runs etcd 3\.\d+\.\d+, not the requested 3\.2\.13/g);
-  assert.equal(notices?.length, 1);
+  assert.doesNotMatch(run.output, /The sandbox runs|end of life/);
   assert.ok(run.output.includes(`export KUBECONFIG=${kubeconfig}`));
 
   const second = quorate(t, ['up', '--dir', dir]);
@@ -82,13 +81,16 @@ test('after kill -9 its children exit, external servers keep running, and the fo
 
   const next = quorate(t, ['up', '--workers', '2', '--dir', dir]);
   await said(next, /Running: .*watcher, worker-1, worker-2, observer\n/);
-  // A cluster can be applied once that line is printed.
+  // A cluster can be applied once that line is printed. This one is the example of CoreOS, unchanged.
   const example = join(import.meta.dirname, '../../deploy/examples/etcd-cluster.yaml');
   const environment = { ...process.env, KUBECONFIG: join(dir, 'sandbox/kubeconfig') };
   await promisify(execFile)(process.env['KUBECTL'] ?? 'kubectl', ['apply', '-f', example], {
     env: environment,
   });
   await said(next, /Running until Ctrl-C/);
+  await said(next, /example-etcd-cluster: Available, 3 of 3 members ready/);
+  const notices = next.output.match(/The sandbox runs etcd 3\.\d+\.\d+, not the requested 3\.2\.13/g);
+  assert.equal(notices?.length, 1);
   next.child.kill('SIGTERM');
   assert.equal(await next.exited, 0);
 });

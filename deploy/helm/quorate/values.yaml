@@ -77,11 +77,12 @@ operator:
       cpu: "2"
       memory: 768Mi
 
-# A standby operator on another node, which takes over when the main pods fail
+# A spare operator on another node, which takes over when the main pods fail
 # (docs/operations/high-availability.md). It uses the resource settings of `operator`, `nats` and
 # `redis`.
 standby:
-  # Runs the standby. It is never installed for the size `replicated` with external NATS and Redis.
+  # Runs the spare operator. It is never installed for the size `replicated` with external NATS and
+  # Redis.
   enabled: true
 
 # The watcher publishes Kubernetes changes as events. Size `replicated` only.

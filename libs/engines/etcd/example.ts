@@ -2,7 +2,7 @@ import type { Example } from '../../reconciler/example.ts';
 import { servers } from './local-programs.ts';
 
 export const example: Example = {
-  file: 'etcd-cluster.yaml',
+  file: 'etcd-quickstart.yaml',
   required: { size: 3, password: {}, tls: {}, networkPolicy: {} },
   servers,
   tries: [

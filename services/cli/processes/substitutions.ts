@@ -1,4 +1,4 @@
-import { type KubeObject, resourceTypes } from '../../../libs/kube/object.ts';
+import { type KubeObject, labels, resourceTypes } from '../../../libs/kube/object.ts';
 import { type WatchOptions, watchObjects } from '../../../libs/kube/watch.ts';
 import { isSameVersion } from '../../../libs/members/spec/versions.ts';
 import { runsAnnotation } from '../../../libs/sandbox/node/binding.ts';
@@ -17,15 +17,17 @@ function substitutionOf({ metadata, spec }: KubeObject): string | undefined {
   return `The sandbox runs ${runs}, not the requested ${version}: it pulls no images, and this machine has that version.`;
 }
 
-/** Reports each substitution once, also for clusters that are applied later, until the signal is aborted. */
+/** Reports each substitution once, also for clusters that are applied later, until the signal is aborted. `exempt` names a cluster. */
 export async function reportSubstitutions(
   watch: Omit<WatchOptions, 'type'>,
   say: (text: string) => void,
+  exempt?: string,
 ): Promise<void> {
   const report = new Set<string>();
   for await (const change of watchObjects({ ...watch, type: resourceTypes.pod })) {
     if (change.type === 'listing') continue;
     for (const pod of change.type === 'listed' ? change.items : [change.object]) {
+      if (exempt !== undefined && pod.metadata.labels?.[labels.cluster] === exempt) continue;
       const notice = substitutionOf(pod);
       if (notice === undefined || report.has(notice)) continue;
       report.add(notice);

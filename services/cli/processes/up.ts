@@ -2,6 +2,7 @@ import { join, resolve } from 'node:path';
 import { engineOf, engines } from '../../../libs/engines/index.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import { untilServed } from '../../../libs/inspect/fleet/clusters.ts';
+import { readManifests } from '../../../libs/inspect/forecast/manifest.ts';
 import { paintFor } from '../../../libs/inspect/text/paint.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
 import type { Example } from '../../../libs/reconciler/example.ts';
@@ -128,6 +129,11 @@ function introduce(
   say(`Logs: ${runFolder(stack.dir).logs}`);
 }
 
+async function clusterNameOf({ file }: Example): Promise<string | undefined> {
+  const { manifests } = await readManifests(join(examplesFolder, file), 'default', engines);
+  return manifests[0]?.key.name;
+}
+
 interface Following {
   screen: Screen;
   say(text: string): void;
@@ -155,6 +161,8 @@ async function follow(
     // The user may apply a cluster as soon as this is printed.
     say(`Running: ${stack.processes.map(({ name }) => name).join(', ')}`);
     screen.line(`KUBECONFIG=${stack.kubeconfigPath}`);
+    // An example asks for no version, so the machine's is as good as any.
+    const exempt = example && isBrief ? await clusterNameOf(example) : undefined;
     const following = AbortSignal.any([signal, end.signal]);
     const view = { screen, say, paint: paintFor(process.stdout), log: logTo(say) };
     const progress = showProgress({
@@ -184,7 +192,8 @@ async function follow(
       for (const line of ['', ...howToReach(stack.kubeconfigPath, place), '', ...tries]) screen.line(line);
       say('Running until Ctrl-C.');
     };
-    const substitutions = isSandbox && reportSubstitutions({ kube, log: view.log, signal: following }, say);
+    const substitutions =
+      isSandbox && reportSubstitutions({ kube, log: view.log, signal: following }, say, exempt);
     await Promise.all([work(), progress.ended, substitutions]);
   } finally {
     // A rejected file also stops the progress output.

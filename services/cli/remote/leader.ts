@@ -36,6 +36,6 @@ export function leaseWarning(
   if (nowMs - Date.parse(lease.renewTime) > staleMs)
     return `Warning: no Quorate has run since ${lease.renewTime.slice(0, 19)}Z. Every status is stale, and nothing heals. ${look}`;
   return lease.holder.includes('-standby-')
-    ? `Warning: Quorate's standby has taken over. The earlier history is back when the main pods are. ${look}`
+    ? `Warning: Quorate's spare operator has taken over. The earlier history is back when the main pods are. ${look}`
     : undefined;
 }
