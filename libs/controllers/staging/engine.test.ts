@@ -43,7 +43,8 @@ function world(name = 'staging') {
   put(stagingType, { generation: 1 }, { spec: { of, mask: 'good', schedule: '0 3 * * *' } });
   const source = { backup: { to: place.to }, password: { secret: 'production' }, users: [] };
   put(clusterType, { name: 'orders' }, { spec: source });
-  put(backupType, { name: 'nightly' }, { spec: { cluster: of } });
+  // It need not be beside the archive.
+  put(backupType, { name: 'nightly' }, { spec: { cluster: of, to: { claim: { name: 'elsewhere' } } } });
   note(kube.kept(backupType)[0] as KubeObject, ended);
   /** By cluster, and by Backup. */
   const data = new Map([['nightly', 'unmasked']]);

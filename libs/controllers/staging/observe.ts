@@ -15,7 +15,7 @@ import { answer } from '../../members/facts/answer.ts';
 import { stateAnnotation } from '../../members/state.ts';
 import { type Answer, type Engine, labelsOf, type ObserveContext } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
-import { lastBackupOf } from '../restore/last-backup.ts';
+import { completeBackupsOf } from '../restore/last-backup.ts';
 import { restoreStateOf } from '../restore/state.ts';
 import { type StagingSpec, stagingSpec } from './resource.ts';
 import { isPublishing, namesOf, type StagingState, stagingState } from './state.ts';
@@ -195,7 +195,7 @@ async function find(
   const [source, { cluster: target, isReady }, backup, ...children] = await Promise.all([
     kube.get(type, namespace, spec.of.name, signal),
     readCluster(database, name, context),
-    lastBackupOf(spec.of, '9999-01-01T00:00:00Z', type, context),
+    completeBackupsOf(spec.of, context).then((all) => all.at(-1)?.name),
     ...lists,
   ]);
   const origin = parseOrigin(target?.metadata.annotations?.[originAnnotation]);
