@@ -144,6 +144,26 @@ export function nodeFact(nodes: string, clusterInfo: string, info: string, nodeT
   };
 }
 
+/** A node as another one lists it. A voter is a primary with slots that has not failed. */
+export interface Peer {
+  id: string;
+  ip: string;
+  of: string | null;
+  isVoter: boolean;
+}
+
+export const peersIn = (nodes: string): Peer[] =>
+  nodes
+    .trim()
+    .split('\n')
+    .map(readLine)
+    .map(({ id, ip, of, slots, flags }) => ({
+      id,
+      ip,
+      of,
+      isVoter: slots.length > 0 && !flags.includes('fail'),
+    }));
+
 interface NodeLine {
   id: string;
   ip: string;

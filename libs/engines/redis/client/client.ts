@@ -12,7 +12,16 @@ import { readingOfSilence } from '../../../sdk/engine.ts';
 import { addressOf, type DiskReading, diskErrorIn } from '../../../sdk/plan.ts';
 import { ownUser } from '../account.ts';
 import { errorOf, redisError } from '../errors.ts';
-import { diskStatusOf, fieldOf, isInCluster, type NodeFact, nodeFact, type Range } from '../facts.ts';
+import {
+  diskStatusOf,
+  fieldOf,
+  isInCluster,
+  type NodeFact,
+  nodeFact,
+  type Peer,
+  peersIn,
+  type Range,
+} from '../facts.ts';
 import { busPort, clientPort, portFor, tlsPort } from '../ports.ts';
 import {
   isLoading,
@@ -82,6 +91,8 @@ export interface ClusterCommands {
   replicate(id: string): Promise<void>;
   /** Starts a manual failover to this replica, without waiting for it. The primary pauses writes, so none are lost. `isForced` needs neither the primary nor an election. */
   takeOver(isForced?: boolean): Promise<void>;
+  /** All nodes, as far as this one has heard. */
+  peers(): Promise<Peer[]>;
   /** Marks a slot as MIGRATING or IMPORTING. */
   openSlot(slot: number, move: { to: string } | { from: string }): Promise<void>;
   /** Its config epoch, and the highest epoch that it knows. The simulator has none. */
@@ -271,6 +282,7 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
     async takeOver(isForced) {
       await cluster('FAILOVER', ...(isForced ? ['TAKEOVER'] : []));
     },
+    peers: async () => peersIn(String(await cluster('NODES'))),
     async openSlot(slot, move) {
       if ('to' in move) await cluster('SETSLOT', slot, 'MIGRATING', move.to);
       else await cluster('SETSLOT', slot, 'IMPORTING', move.from);

@@ -196,6 +196,7 @@ export function groupSimulator({
         ...([
           'This instance has cluster support disabled',
           'meet',
+          'peers',
           'forget',
           'addSlots',
           'seizeSlots',

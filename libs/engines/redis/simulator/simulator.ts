@@ -254,6 +254,10 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
         Object.assign(node, { isLinked: false, linkedTick: undefined });
         Object.assign(state, { of: id, follows: state.peers[id]?.ip, keys: {}, moving: {} });
       },
+      async peers() {
+        await found();
+        return up().map(({ state: { id, of }, process: { ip } }) => ({ id, ip, of, isVoter: of === null }));
+      },
       async takeOver(isForced) {
         const node = await found();
         if (isForced) return promote(node, node.state.of ?? '');

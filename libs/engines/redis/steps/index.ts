@@ -8,11 +8,12 @@ import { sharedSteps } from '../../../members/steps/table.ts';
 import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
 import type { ActionTable } from '../../../reconciler/step.ts';
+import { expiring } from '../../../sdk/engine.ts';
 import { ownUser } from '../account.ts';
 import type { Connect, RedisNode } from '../client/client.ts';
 import { settingsOf, startOnly } from '../config.ts';
 import { isRedisError, redisError } from '../errors.ts';
-import { countOf, hasSlot, type Range, shortId, slotsAtOnce } from '../facts.ts';
+import { countOf, hasSlot, type NodeFact, type Range, shortId, slotsAtOnce } from '../facts.ts';
 import { primarySteps } from '../primary/steps/index.ts';
 import { redisRules } from '../rules.ts';
 import { tlsSteps } from './tls.ts';
@@ -87,11 +88,16 @@ const timeoutMs = 3000;
 /** Time limit for one migration step. It blocks all other work on the cluster, including recovery. */
 const moveForMs = 3000;
 
+/** Each CLUSTER FAILOVER pauses writes for up to 5 s. If the election fails, clients get as long again before the next. */
+const switchoverEveryMs = 10_000;
+
 export function redisSteps(
   connect: Connect,
   now: () => number,
   passwordsOf: (ip: string) => Passwords | undefined,
 ) {
+  const switchovers = expiring<number>(switchoverEveryMs);
+
   async function at<Result>(
     ip: string,
     { signal }: ActContext,
@@ -126,6 +132,22 @@ export function redisSteps(
       if (!report.isWhole) return 'not all slots are served';
     }
     return undefined;
+  }
+
+  /**
+   * A primary that has not heard of a replica's role denies its vote, and the replica asks again only after four node timeouts.
+   * One that does not answer casts no vote anyway.
+   */
+  async function isKnownAsReplica(
+    node: RedisNode,
+    { id, of }: NodeFact,
+    context: ActContext,
+  ): Promise<boolean> {
+    const voters = (await node.peers()).filter(({ isVoter }) => isVoter);
+    const views = voters.map(({ ip }) => at(ip, context, (voter) => voter.peers()).catch(() => undefined));
+    return (await Promise.all(views)).every(
+      (peers) => !peers || peers.some((each) => each.id === id && each.of === of),
+    );
   }
 
   async function holderOf([first]: Range[], ends: End[], context: ActContext): Promise<End> {
@@ -263,7 +285,14 @@ export function redisSteps(
         if (report.id !== id) return { outcome: 'moved', detail: 'the node ID has changed' };
         if (report.of === null) return { outcome: 'nothing', detail: 'already primary' };
         if (!report.isLinked) return { outcome: 'moved', detail: 'the replica has not synced yet' };
+        if (!(await isKnownAsReplica(node, report, context)))
+          return { outcome: 'nothing', detail: 'not every primary knows it as a replica yet' };
+        // Each failover raises the epoch.
+        const epoch = (await node.epochs?.())?.own;
+        if (epoch !== undefined && switchovers.get(id, now()) === epoch)
+          return { outcome: 'nothing', detail: 'its last attempt has not succeeded yet' };
         await node.takeOver();
+        if (epoch !== undefined) switchovers.set(id, epoch, now());
         return { outcome: 'done' };
       }),
 
