@@ -98,6 +98,7 @@ function world(name = 'staging') {
     };
     const facts = JSON.parse(JSON.stringify(await engine.observe(context)));
     const { plan } = decide(engine, { spec: resource()['spec'], deleting: false, facts, nowMs });
+    if (plan.reason === 'Complete') assert.equal(plan.status?.['backup'], 'nightly');
     for (const { step, args } of plan.steps.slice(0, steps))
       await engine.steps[step]?.(JSON.parse(JSON.stringify(args)), context);
     return plan;

@@ -90,7 +90,9 @@ function start(now: Situation, retries?: number): Plan {
 function end(now: Situation, run: Run, reason: Reason, message: string): Plan {
   const refreshed = { backup: run.backup, at: `${new Date(now.nowMs).toISOString().slice(0, 19)}Z` };
   const change = { run: { ...run, ended: { reason, message } }, ...(reason === 'Complete' && { refreshed }) };
-  return report(now, reason, message, [record(now, change, message)], true);
+  // Whoever waits for Complete must find this refresh in the status.
+  const after = { ...now, resource: { ...now.resource, state: { ...now.resource.state, ...change } } };
+  return report(after, reason, message, [record(now, change, message)], true);
 }
 
 /** Up to the masked backup. The copy is untouched so far. */

@@ -52,7 +52,8 @@ export const staging: Record<string, Operation> = {
         if (!first || isTrue(first, 'Failed')) await refresh(run, 'again');
         const ended = await run.until(hasEnded, 600_000, 2000);
         const stored = ended && isTrue(ended, 'Complete') && (await run.until(() => readCopy(run), 60_000));
-        const { beganMs = 0 } = run.backups.find(({ name }) => name === Object(ended).status?.backup) ?? {};
+        const { beganMs = Infinity } =
+          run.backups.find(({ name }) => name === Object(ended).status?.backup) ?? {};
         const before = application.acknowledged.filter(({ atMs }) => atMs < beganMs);
         run.timeline.add('result', `the staging copy must have ${before.length} rows`);
         if (stored)
