@@ -16217,9 +16217,13 @@ spec:
           image: "docker.io/library/nats:2.14.5-alpine"
           imagePullPolicy: IfNotPresent
           command:
-            - nats-server
-            - --config
-            - /etc/nats/nats.conf
+            - sh
+            - -c
+            - GOMEMLIMIT=$((LIMIT_MIB * 4 / 5))MiB exec nats-server --config /etc/nats/nats.conf
+          env:
+            - name: LIMIT_MIB
+              valueFrom:
+                resourceFieldRef: { resource: limits.memory, divisor: 1Mi }
           ports:
             - name: nats
               containerPort: 4222
@@ -16523,9 +16527,13 @@ spec:
           image: "docker.io/library/nats:2.14.5-alpine"
           imagePullPolicy: IfNotPresent
           command:
-            - nats-server
-            - --config
-            - /etc/nats/nats.conf
+            - sh
+            - -c
+            - GOMEMLIMIT=$((LIMIT_MIB * 4 / 5))MiB exec nats-server --config /etc/nats/nats.conf
+          env:
+            - name: LIMIT_MIB
+              valueFrom:
+                resourceFieldRef: { resource: limits.memory, divisor: 1Mi }
           ports:
             - name: nats
               containerPort: 4222

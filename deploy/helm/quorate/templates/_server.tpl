@@ -1,7 +1,8 @@
 {{/*
 A bundled NATS or Redis server. Its data is disposable: Quorate refills an empty server from the Kubernetes API.
 All templates here take a map: root, server, port, command (YAML) and probe (YAML). Optional keys: healthPort,
-config (the content of its ConfigMap), persistence (the values for its PVC), isPrivate (no other pod may connect).
+config (the content of its ConfigMap), persistence (the values for its PVC), isPrivate (no other pod may connect),
+readsLimit (it gets its memory limit as LIMIT_MIB).
 */}}
 
 {{/* The server's Service and PVC, which are the same in both sizes, and its StatefulSet in size replicated. */}}
@@ -162,6 +163,12 @@ spec:
   {{- include "quorate.image" (list .root $values.image) | nindent 2 }}
   command:
     {{- .command | nindent 4 }}
+  {{- if .readsLimit }}
+  env:
+    - name: LIMIT_MIB
+      valueFrom:
+        resourceFieldRef: { resource: limits.memory, divisor: 1Mi }
+  {{- end }}
   ports:
     - name: {{ .server }}
       containerPort: {{ .port }}

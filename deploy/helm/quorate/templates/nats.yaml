@@ -8,7 +8,7 @@ jetstream {
   max_file_store: 2560MB
 }
 {{- end }}
-{{/* The bundled NATS: the map for the templates in _server.tpl, without root. */}}
+{{/* The bundled NATS: the map for the templates in _server.tpl, without root. Go does not know the container's memory limit, and a burst of messages would exceed it. */}}
 {{- define "quorate.nats" -}}
 {{ toYaml (dict
   "server" "nats"
@@ -16,7 +16,8 @@ jetstream {
   "healthPort" 8222
   "config" (include "quorate.natsConfig" .)
   "persistence" .Values.nats.persistence
-  "command" (toYaml (list "nats-server" "--config" "/etc/nats/nats.conf"))
+  "command" (toYaml (list "sh" "-c" "GOMEMLIMIT=$((LIMIT_MIB * 4 / 5))MiB exec nats-server --config /etc/nats/nats.conf"))
+  "readsLimit" true
   "probe" (toYaml (dict "httpGet" (dict "path" "/healthz" "port" "health")))
   "aliveProbe" (toYaml (dict "httpGet" (dict "path" "/healthz?js-enabled-only=true" "port" "health")))
 ) }}
