@@ -5,7 +5,10 @@
 
 pid=$(head -n 1 postmaster.pid)
 is_stuck() {
-  grep -l "^PPid:[[:space:]]*$pid\$" /proc/[0-9]*/status | sed 's/status$/cmdline/' | xargs -r cat | grep -qa ' waiting for [0-9A-F]*/'
+  for process in /proc/[0-9]*; do
+    grep -q "^PPid:[[:space:]]*$pid\$" "$process/status" && grep -qa ' waiting for [0-9A-F]*/' "$process/cmdline" && return
+  done
+  return 1
 }
 # The postmaster signals the process group of each session, including this one's.
 trap '' TERM INT
