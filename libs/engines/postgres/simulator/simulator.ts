@@ -349,6 +349,8 @@ export function postgresSimulator({
         major,
       } satisfies Data;
       const data = disk['data'] as Data;
+      // An observed server runs, also where the sandbox has given it another version than its tag.
+      if ('isLinked' in disk && major > 0) data.major = major;
       if (data.major !== major) return `database files are incompatible with server: ${data.major}`;
       if (!data.isReplica && pod?.metadata.annotations?.[configAnnotation]?.includes(standbyLine))
         data.isDesignated = true;
