@@ -1,82 +1,14 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { QuorateError } from '../errors/catalogue.ts';
-import { forecastEdit } from '../inspect/forecast/forecast.ts';
-import { type KubeObject, resourceTypes } from '../kube/object.ts';
-import { dataOf, entriesOf } from '../members/auth/password.ts';
+import { resourceTypes } from '../kube/object.ts';
+import { dataOf } from '../members/auth/password.ts';
 import { typeOf } from '../members/tenants/resources.ts';
-import type { TenantKind } from '../members/tenants/spec.ts';
 import { forecast } from '../reconciler/forecast.ts';
 import { observeForForecast } from '../reconciler/observe-for-forecast.ts';
 import { postgresSpec } from './postgres/resource.ts';
-import { withTenantResources } from './tenant-resources.ts';
-import { reconciled } from './testing/reconciled.ts';
 import type { Simulated } from './testing/simulated.ts';
-
-/** Users, Databases and Topics of the teams `shop` and `blog`, in the simulator. */
-
-type Cluster = Awaited<ReturnType<typeof reconciled>>;
-type Asked = [kind: TenantKind, path: string, spec: object];
-
-const limits = { maxUsers: 30, maxDatabases: 2, maxTopics: 5000 };
-const tenants = ['shop', 'blog'].map((namespace) => ({ namespace, ...limits }));
-
-const specs: Partial<Record<Simulated, object>> = {
-  postgres: {},
-  mysql: {},
-  mongodb: {},
-  cassandra: {},
-  redis: { password: {} },
-  'redis with one shard': { password: {} },
-  kafka: { tls: {}, users: [] },
-};
-
-async function shared(engine: Simulated, spec: object = {}) {
-  const cluster = await reconciled(engine, { ...specs[engine], tenants, ...spec });
-  const { kube } = cluster.node;
-  const ref = { kind: cluster.engine.resource.kind, namespace: 'default', name: 'example' };
-  let clock = 0;
-  function put(kind: TenantKind, path: string, own: object = {}) {
-    const [namespace = '', name = ''] = path.split('/');
-    const rights = kind === 'User' && engine.startsWith('redis') && { access: 'read' };
-    const creationTimestamp = new Date(++clock * 1000).toISOString();
-    const { uid } = kube.put(typeOf(kind), {
-      ...{ apiVersion: 'quorate.io/v1alpha1', kind, spec: { cluster: ref, ...rights, ...own } },
-      metadata: { namespace, name, generation: 1, creationTimestamp, uid: `${kind}-${clock}` },
-    }).metadata;
-    const find = () => kube.kept(typeOf(kind)).find(({ metadata }) => metadata.uid === uid) as KubeObject;
-    const change = (patch: object, metadata = {}) =>
-      kube.patch(typeOf(kind), namespace, name, {
-        ...patch,
-        metadata: { ...metadata, generation: (find().metadata.generation ?? 0) + 1 },
-      });
-    const entries = (suffix: string) =>
-      entriesOf(
-        kube
-          .kept(resourceTypes.secret)
-          .find(({ metadata }) => metadata.namespace === namespace && metadata.name === `${name}-${suffix}`),
-      );
-    return {
-      find,
-      entries,
-      edit: (patch: object) => change({ spec: patch }),
-      ready: () => Object(find()['status']).conditions?.[0] ?? {},
-      /** As the API server does. */
-      async delete() {
-        if (find().metadata.finalizers?.length) await change({}, { deletionTimestamp: creationTimestamp });
-        else kube.remove(typeOf(kind), find());
-      },
-    };
-  }
-  /** What the steps have done since the last call. */
-  const done = () =>
-    cluster.decisions
-      .splice(0)
-      .flatMap(({ steps }) => steps.filter(({ outcome }) => outcome === 'done').map(({ why }) => why))
-      .join('\n');
-  done();
-  return { cluster, kube, put, done };
-}
+import { shared, specs, tenants } from './testing/tenants.ts';
 
 describe('a User gets a login and a binding, rotates its password, and loses its login', () => {
   for (const engine of Object.keys(specs) as Simulated[])
@@ -237,74 +169,6 @@ test('plan shows that a tenant loses its logins, and its resources say so and ca
   await cluster.rest('Deleted');
   assert.deepEqual([database.ready().reason, database.find().metadata.finalizers], ['NoCluster', []]);
   assert.doesNotMatch(done(), /dropping/);
-});
-
-describe('plan shows the steps for the resources in a file, and what each would say', () => {
-  async function planOf({ engine, key, node, resource }: Cluster, ...asked: Asked[]) {
-    const cluster = { kind: engine.resource.kind, namespace: key.namespace, name: key.name };
-    const related = asked.map(([kind, path, spec]) => {
-      const [namespace = '', name = ''] = path.split('/');
-      return {
-        apiVersion: 'quorate.io/v1alpha1',
-        kind,
-        metadata: { namespace, name },
-        spec: { cluster, ...spec },
-      };
-    });
-    const refuse = () => Promise.reject(new QuorateError('KUBE_FORBIDDEN', 'a dry run'));
-    const dryKube = { ...node.kube, patch: refuse, create: refuse };
-    const looking = { kube: node.kube, dryKube, now: node.nowMs, signal: new AbortController().signal };
-    const writes = node.kube.writes.length;
-    const found = await forecastEdit(looking, {
-      engine: withTenantResources(engine),
-      key,
-      object: resource(),
-      related,
-    });
-    assert.equal(node.kube.writes.length, writes);
-    return {
-      steps: found.forecast.steps.map(({ why }) => why).join('\n'),
-      reasons: found.related?.map(({ name, reason }) => `${name} ${reason}`),
-    };
-  }
-
-  for (const engine of Object.keys(specs) as Simulated[])
-    test(`${engine}: beside more Users than a reconcile reads`, async () => {
-      const { cluster, put } = await shared(engine);
-      const users = Array.from({ length: 25 }, (_, index) => put('User', `blog/blog-${index}`));
-      await cluster.until(() => users.every((each) => each.ready().status === 'True'));
-      await cluster.rest();
-      assert.equal((await planOf(cluster)).steps, '');
-      const rights = engine.startsWith('redis') ? { access: 'read' } : {};
-      const asked = ['shop/shop-api', 'shop/blog-1', 'other/other-api'];
-      const { steps, reasons } = await planOf(
-        cluster,
-        ...asked.map((path) => ['User', path, rights] as Asked),
-      );
-      assert.deepEqual(reasons, ['shop-api Reconciled', 'blog-1 NotAllowed', 'other-api Pending']);
-      assert.match(steps, /generating a password.*user shop_api.*writing Secret shop-api-binding/s);
-      assert.doesNotMatch(steps, /blog/);
-    });
-
-  test('Topics, beside others that stay as they are', async () => {
-    const { cluster, put } = await shared('kafka');
-    for (const name of 'abc') put('Topic', `shop/shop.${name}`, { partitions: 2 });
-    await cluster.rest();
-    const { steps, reasons } = await planOf(
-      cluster,
-      ['Topic', 'shop/shop.a', { partitions: 2 }],
-      ['Topic', 'shop/shop.b', { partitions: 4 }],
-      ['Topic', 'shop/shop.new', {}],
-      ['Topic', 'shop/second', { name: 'shop.c' }],
-    );
-    assert.deepEqual(reasons, [
-      'shop.a Reconciled',
-      'shop.b Reconciled',
-      'shop.new Reconciled',
-      'second NameConflict',
-    ]);
-    assert.deepEqual(steps.match(/shop\.\w+/g)?.sort(), ['shop.b', 'shop.new']);
-  });
 });
 
 test("a namespace whose Secrets cannot be read holds up no other's Users", async () => {
