@@ -64,7 +64,7 @@ export const nats = group('NATS with JetStream: the message bus.', {
     image('docker.io/library/nats', '2.14.5-alpine'),
   ),
   persistence,
-  resources: resources({ cpu: '50m', memory: '256Mi' }, { cpu: '1', memory: '512Mi' }),
+  resources: resources({ cpu: '50m', memory: '192Mi' }, { cpu: '1', memory: '512Mi' }),
 });
 
 export const redis = group('Redis: the task queue.', {

@@ -16264,7 +16264,7 @@ spec:
               memory: 512Mi
             requests:
               cpu: 50m
-              memory: 256Mi
+              memory: 192Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -16437,7 +16437,7 @@ spec:
               memory: 512Mi
             requests:
               cpu: 50m
-              memory: 256Mi
+              memory: 192Mi
           volumeMounts:
             - name: nats-claim
               mountPath: /data
@@ -16574,7 +16574,7 @@ spec:
               memory: 512Mi
             requests:
               cpu: 50m
-              memory: 256Mi
+              memory: 192Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -229,7 +229,7 @@ nats:
     # Resources that the scheduler reserves.
     requests:
       cpu: 50m
-      memory: 256Mi
+      memory: 192Mi
     # The container is restarted above the memory limit, and throttled above the CPU limit.
     limits:
       cpu: "1"
