@@ -103,10 +103,7 @@ export const shortId = (id: string): string => id.slice(0, 10);
 
 /** Parses CLUSTER NODES, CLUSTER INFO and INFO. Omits values that change in a steady state. */
 export function nodeFact(nodes: string, clusterInfo: string, info: string, nodeTimeoutMs = 5000): NodeFact {
-  const lines = nodes
-    .split('\n')
-    .filter((line) => line.trim() !== '')
-    .map(readLine);
+  const lines = readLines(nodes);
   const own = lines.find(({ flags }) => flags.includes('myself'));
   if (!own) throw new Error('CLUSTER NODES does not list the node itself');
   const others = lines.filter((line) => line !== own && !line.flags.includes('handshake'));
@@ -153,16 +150,12 @@ export interface Peer {
 }
 
 export const peersIn = (nodes: string): Peer[] =>
-  nodes
-    .trim()
-    .split('\n')
-    .map(readLine)
-    .map(({ id, ip, of, slots, flags }) => ({
-      id,
-      ip,
-      of,
-      isVoter: slots.length > 0 && !flags.includes('fail'),
-    }));
+  readLines(nodes).map(({ id, ip, of, slots, flags }) => ({
+    id,
+    ip,
+    of,
+    isVoter: slots.length > 0 && !flags.includes('fail'),
+  }));
 
 interface NodeLine {
   id: string;
@@ -174,6 +167,12 @@ interface NodeLine {
   slots: Range[];
   moving: NodeFact['moving'];
 }
+
+const readLines = (nodes: string): NodeLine[] =>
+  nodes
+    .split('\n')
+    .filter((line) => line.trim() !== '')
+    .map(readLine);
 
 /** `id ip:port@bus,hostname flags primary ping pong epoch link slot…` (Redis, "CLUSTER NODES"). */
 function readLine(line: string): NodeLine {

@@ -1,4 +1,4 @@
-import type { ResourceType } from '../../../libs/kube/object.ts';
+import { type ResourceType, resourceTypes } from '../../../libs/kube/object.ts';
 import { testNamespaceLabels } from '../../e2e/bench/bench.ts';
 import { conditionOf, entriesOf, type Fields, isCurrent, type Seen } from '../checks/objects.ts';
 import type { Run } from '../run/run.ts';
@@ -7,8 +7,6 @@ import type { Operation } from './operation.ts';
 /** A User, with a Database or a Topic where the engine has them, in a tenant's namespace. */
 
 const name = 'team-api';
-
-const namespaces = { group: '', version: 'v1', kind: 'Namespace', plural: 'namespaces', namespaced: false };
 
 const typeOf = (kind: string): ResourceType => ({
   ...{ group: 'quorate.io', version: 'v1alpha1', kind },
@@ -38,7 +36,7 @@ const existing = async (run: Run): Promise<Seen[]> =>
 async function admitTeam({ cluster, spec }: Run): Promise<void> {
   const { kube, teamNamespace: namespace, engine } = cluster;
   const metadata = { name: namespace, labels: testNamespaceLabels() };
-  await kube.apply(namespaces, { apiVersion: 'v1', kind: namespaces.kind, metadata });
+  await kube.apply(resourceTypes.namespace, { apiVersion: 'v1', kind: 'Namespace', metadata });
   const limits = Object.keys(Object(engine.schema.properties?.['tenants']).items.properties)
     .filter((field) => /^max(Users|Databases|Topics)$/.test(field))
     .map((field) => [field, 1]);
@@ -79,8 +77,9 @@ export const resources: Record<string, Operation> = {
           .map((each) => `${each.kind}: ${conditionOf(each, 'Ready')?.message}`);
       if (!(await run.until(async () => (await pending()).length === 0, 120_000)))
         return fail(`not Ready: ${(await pending()).join('; ')}`);
-      const type = { group: '', version: 'v1', kind: 'Secret', plural: 'secrets', namespaced: true };
-      const binding = entriesOf(await cluster.kube.get(type, cluster.teamNamespace, `${name}-binding`));
+      const binding = entriesOf(
+        await cluster.kube.get(resourceTypes.secret, cluster.teamNamespace, `${name}-binding`),
+      );
       if (hasLogins && !(await run.until(() => application.logIn(binding), 20_000)))
         return fail('the User is Ready, but its binding Secret does not log in');
       for (const { kind, metadata } of await existing(run))
