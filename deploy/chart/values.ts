@@ -158,7 +158,7 @@ export const values = z.strictObject({
     resources: resources({ cpu: '100m', memory: '256Mi' }, { cpu: '2', memory: '768Mi' }),
   }),
   standby: group(
-    'A spare operator on another node, which takes over when the main pods fail ' +
+    'A spare operator on another node, which acquires the Lease when the main pods fail ' +
       '(docs/operations/high-availability.md). It uses the resource settings of `operator`, `nats` and `redis`.',
     {
       enabled: z

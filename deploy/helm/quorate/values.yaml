@@ -77,7 +77,7 @@ operator:
       cpu: "2"
       memory: 768Mi
 
-# A spare operator on another node, which takes over when the main pods fail
+# A spare operator on another node, which acquires the Lease when the main pods fail
 # (docs/operations/high-availability.md). It uses the resource settings of `operator`, `nats` and
 # `redis`.
 standby:

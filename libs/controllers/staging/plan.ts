@@ -90,7 +90,7 @@ function start(now: Situation, retries?: number): Plan {
 function end(now: Situation, run: Run, reason: Reason, message: string): Plan {
   const refreshed = { backup: run.backup, at: `${new Date(now.nowMs).toISOString().slice(0, 19)}Z` };
   const change = { run: { ...run, ended: { reason, message } }, ...(reason === 'Complete' && { refreshed }) };
-  // Whoever waits for Complete must find this refresh in the status.
+  // status.backup and status.refreshedAt must be current when the condition Complete becomes True.
   const after = { ...now, resource: { ...now.resource, state: { ...now.resource.state, ...change } } };
   return report(after, reason, message, [record(now, change, message)], true);
 }
