@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { type KubeObject, resourceTypes } from '../kube/object.ts';
+import { type KubeObject, labels, resourceTypes } from '../kube/object.ts';
 import { blockedStateOf } from '../reconciler/blocked-status.ts';
 import type { Plan } from '../reconciler/contract.ts';
 import { decisionSchema } from '../reconciler/decision.ts';
@@ -91,7 +91,7 @@ for (const name of allSimulated)
       }
     });
 
-    test('a paused cluster is not available while sidecars keep all members out of the Services', async () => {
+    test('a paused cluster is not available while its Service has no endpoint', async () => {
       const cluster = simulated(name);
       await cluster.settle();
       cluster.edit({ paused: true });
@@ -101,9 +101,28 @@ for (const name of allSimulated)
         status.conditions = [{ type: 'Ready', status: 'False' }];
         status.containerStatuses.push({ name: 'sidecar', ready: false, state: { running: {} } });
       }
-      const { status, message = '' } = conditionOf(await frozenReconcile(cluster), 'Available') ?? {};
-      assert.equal(status, 'False');
-      assert.match(message, /an unready sidecar keeps example-\d/);
+      const available = async () => {
+        const { status, message } = conditionOf(await frozenReconcile(cluster), 'Available') ?? {};
+        return `${status}: ${message}`;
+      };
+      const { kube } = cluster.node;
+      const services = kube.kept(resourceTypes.service);
+      if (services.some(({ metadata }) => metadata.name === 'example-primary')) {
+        assert.match(await available(), /^True/, "the primary's Service does not wait for readiness");
+        for (const { metadata } of cluster.pods()) delete metadata.labels?.[labels.role];
+        assert.match(await available(), /^False/);
+      } else assert.match(await available(), /^False: an unready sidecar keeps example-\d/);
+    });
+
+    test('a paused cluster is not available without its Service', async () => {
+      const cluster = simulated(name);
+      await cluster.settle();
+      cluster.edit({ paused: true });
+      const { kube } = cluster.node;
+      for (const service of kube.kept(resourceTypes.service))
+        if (service.metadata.name !== 'example') kube.remove(resourceTypes.service, service);
+      const { status, message } = conditionOf(await frozenReconcile(cluster), 'Available') ?? {};
+      assert.match(`${status}: ${message}`, /^False: Service example-(client|primary) is missing/);
     });
 
     test('a volume that does not grow is named, with its error', async () => {

@@ -54,6 +54,15 @@ export function composeStatus<Where extends World>(
     refusedConfig
       ? notApplied(refusedConfig)
       : withTrialOutcome(world, withMissingInput(world, withPending(own, maintenance)));
+  // A later one overrides an earlier one.
+  const corrections: ((world: Where, conditions: Condition[]) => Condition[])[] = [
+    withEndpoints,
+    withProgress,
+    withCopyCheck,
+    withDrift,
+    (_, conditions) => withDiskFaults(world, operation.survives, conditions),
+    (_, conditions) => withStorageConditions(world, operation, choice, conditions),
+  ];
   const status = {
     ...report,
     placement,
@@ -62,19 +71,9 @@ export function composeStatus<Where extends World>(
     ...(facts.installation && { selector: selectorText(rules, cluster) }),
     ...(isBound && { binding: { name: bindingSecretName(facts.name) } }),
     conditions: withDurability(world, [
-      ...withStorageConditions(
-        world,
-        operation,
-        choice,
-        withDiskFaults(
-          world,
-          operation.survives,
-          withDrift(
-            world,
-            withCopyCheck(world, withProgress(world, withEndpoints(world, report.conditions))),
-          ),
-        ),
-      ).map((each) => (each.type === 'SpecApplied' ? applied(each) : each)),
+      ...corrections
+        .reduce((conditions, correct) => correct(world, conditions), report.conditions)
+        .map((each) => (each.type === 'SpecApplied' ? applied(each) : each)),
       degraded,
       ...maintenance,
       ...survivalConditions(world, placement, report['phase'] === 'Creating'),

@@ -1,18 +1,33 @@
 import type { Condition } from '../../reconciler/contract.ts';
+import { roleServiceName } from '../names.ts';
+import { leads } from '../nodes/state.ts';
 import type { World } from '../world.ts';
 
-/** While paused, objects/serving-labels.ts keeps no member in the Services. So clients may reach none that serves. Pure. */
-export function withEndpoints({ spec, pods }: World, conditions: Condition[]): Condition[] {
-  if (!spec.paused) return conditions;
+/** Why the Service in the connection Secret selects no member that serves. */
+function whyUnreachable(world: World): string | undefined {
+  const { cluster, template, services, pods } = world;
+  const [role] = template.roles ?? [];
+  const service = roleServiceName(cluster.name, role ?? 'client');
+  if (!services.some(({ name }) => name === service)) return `Service ${service} is missing`;
+  if (role !== undefined) {
+    const leaders = pods.filter((pod) => leads(world, pod));
+    return leaders[0] && !leaders.some((pod) => pod.role === role)
+      ? `Service ${service} does not select ${leaders[0].name}, the ${role},`
+      : undefined;
+  }
   const ready = pods.filter((pod) => pod.ready && !pod.deleting);
-  const primaries = ready.filter(({ role }) => role === 'primary');
-  const needed = primaries.length > 0 ? primaries : ready;
-  if (needed.length === 0 || needed.some((pod) => !pod.sidecar || pod.hasServingLabel)) return conditions;
-  const names = needed.map(({ name }) => name).join(', ');
-  const message = `an unready sidecar keeps ${names} out of the Services while spec.paused is true`;
+  return ready.length > 0 && ready.every((pod) => pod.sidecar && !pod.hasServingLabel)
+    ? `an unready sidecar keeps ${ready.map(({ name }) => name).join(', ')} out of Service ${service}`
+    : undefined;
+}
+
+/** `Available` needs an endpoint. Each reconcile repairs the Services and the labels, unless the cluster is paused. Pure. */
+export function withEndpoints(world: World, conditions: Condition[]): Condition[] {
+  const why = world.template.paused && whyUnreachable(world);
+  if (!why) return conditions;
   return conditions.map((each) =>
     each.type === 'Available' && each.status === 'True'
-      ? { ...each, status: 'False', reason: 'Paused', message }
+      ? { ...each, status: 'False', reason: 'Paused', message: `${why} while spec.paused is true` }
       : each,
   );
 }
