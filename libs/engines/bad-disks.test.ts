@@ -74,6 +74,14 @@ describe('a primary that cannot commit', () => {
   });
 });
 
+test('the status does not blame the volume alone for a Kafka broker whose log stands still', async () => {
+  const cluster = await reconciled('kafka');
+  breakDisk(cluster.node, names(cluster)[0], 'starved');
+  await cluster.until(() => cluster.condition('Degraded') === 'True DiskStalled');
+  assert.match(JSON.stringify(cluster.status), /for lack of CPU.*request more CPU/);
+  await heal(cluster);
+});
+
 describe('no failover', () => {
   test('for stalls of 10 s, or a slow disk that moves', async () => {
     const cluster = await reconciled('postgres');

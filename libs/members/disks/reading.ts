@@ -8,6 +8,8 @@ export type DiskReading =
   | { state: 'Waiting'; waitedMs: number; position?: string }
   /** The server is stuck, and cannot say on what: its disk, a frozen process or a long command. */
   | { state: 'Waiting'; waitedMs: number; position?: string; isInferred: true }
+  /** Only the other members see that its log stands still. A server that is starved of CPU looks the same. */
+  | { state: 'Waiting'; waitedMs: number; position?: string; isSeenByPeers: true }
   | { state: 'Failed'; error: string }
   /** The query has failed, which says nothing of the disk. */
   | { state: 'Unknown' };

@@ -19,6 +19,7 @@ const diskFault = z.object({
   error: z.string().optional(),
   /** See `DiskReading`. */
   isInferred: z.boolean().optional(),
+  isSeenByPeers: z.boolean().optional(),
   /** The uid of its PVC, or of its pod if it has none. */
   volume: z.string(),
   /** The uid of the pod that it had then. */
@@ -57,9 +58,10 @@ export function diskFaultOf(
   return fault?.state === 'Waiting' ? undefined : fault;
 }
 
-export function faultText({ state, error, sinceMs, isInferred }: DiskFault): string {
+export function faultText({ state, error, sinceMs, isInferred, isSeenByPeers }: DiskFault): string {
   const time = new Date(sinceMs).toISOString();
   if (state === 'Failed') return `its volume has failed (${error})`;
+  if (isSeenByPeers) return `its log has stood still since ${time}, on a hung volume or for lack of CPU`;
   return isInferred
     ? `it has been stuck since ${time}, on its volume or in a frozen process`
     : `its volume stopped taking writes at ${time}`;

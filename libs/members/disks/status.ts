@@ -22,7 +22,10 @@ export const diskCauses = (world: World): Cause[] =>
         ? ''
         : `; or, to replace the member: quorate replace POD -n ${world.cluster.namespace}`;
       const restart = isHung(fault) ? '; or, if that is healthy: kubectl delete pod POD' : '';
-      const action = `repair the storage behind its volume, see kubectl describe pod POD${restart}${replace}`;
+      const cpu = fault.isSeenByPeers
+        ? '; or, if that is healthy: request more CPU in spec.pod.resources'
+        : '';
+      const action = `repair the storage behind its volume, see kubectl describe pod POD${restart}${cpu}${replace}`;
       return [{ reason: reasonOf(fault), object: name, problem: faultText(fault), action, sinceMs: 0 }];
     });
 

@@ -72,6 +72,7 @@ function nextFault(world: World, pod: PodFact, volume: string, before?: DiskFaul
       sinceMs: before ? nowMs : nowMs - Math.min(reading.waitedMs, pollMs),
       ...(position && { position }),
       ...('isInferred' in reading && { isInferred: true }),
+      ...('isSeenByPeers' in reading && { isSeenByPeers: true }),
     };
   }
   return before?.state === 'Waiting' ? aged(world, pod, before) : before;

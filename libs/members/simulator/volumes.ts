@@ -29,6 +29,6 @@ export function readingsFrom(observed: Facts): (name: string) => VolumeReading |
  * `unmountable` has failed with a reboot of its node.
  */
 export interface BadDisk {
-  kind: 'slow' | 'hung' | 'unkillable' | 'silent' | 'failed' | 'unmountable';
+  kind: 'slow' | 'hung' | 'unkillable' | 'silent' | 'starved' | 'failed' | 'unmountable';
   sinceMs: number;
 }

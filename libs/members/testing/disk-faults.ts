@@ -46,6 +46,7 @@ function readingOf({ kind, sinceMs }: BadDisk, nowMs: number): DiskReading {
   if (kind === 'failed') return { state: 'Failed', error: 'Input/output error' };
   return {
     ...(kind === 'silent' && { isInferred: true }),
+    ...(kind === 'starved' && { isSeenByPeers: true }),
     state: 'Waiting',
     waitedMs: nowMs - sinceMs,
     position: String(kind === 'slow' ? Math.floor(nowMs / 6000) : 0),

@@ -19,7 +19,8 @@ export function withWaitingDisks(facts: KafkaFacts): KafkaFacts['members'] {
     const { stoppedAt } = [...voters, ...observers].find((each) => each.number === number) ?? {};
     const isPending = stoppedAt !== undefined && brokers.includes(number);
     const disk = readingOfProgress(uid, { position: `${epoch} ${stoppedAt}`, isPending });
-    if (disk.state === 'Waiting') members[name] = Object.assign({}, report, { disk });
+    if (disk.state === 'Waiting')
+      members[name] = Object.assign({}, report, { disk: { ...disk, isSeenByPeers: true } });
   }
   return members;
 }
