@@ -22,6 +22,11 @@ const entries = {
     'the member could not join or leave the replication group',
     "Quorate retries. If it persists, read the member's log.",
   ),
+  MYSQL_APPLIER_STUCK: entry(
+    true,
+    'the target of the switchover is not applying its backlog',
+    'Run SHOW PROCESSLIST on it, and look for a lock or a long statement. Quorate retries.',
+  ),
   MYSQL_DIVERGED: entry(
     false,
     'the member has errant transactions and cannot join the group',

@@ -27,7 +27,9 @@ export const commands: Record<string, Operation> = {
       const pod = run.cluster.member(member);
       if (!pod) return;
       if (lockingOut.includes(name)) run.round.mayStopWrites = true;
-      run.round.addFaults(name === 'stop-replication' ? 1 : 0);
+      run.round.addFaults(['stop-replication', 'lock-replica'].includes(name) ? 1 : 0);
+      if (name === 'lock-replica')
+        run.round.remedies.unshift(() => run.attempt(run.application.byHand('kill-connections', pod)));
       if (name === 'read-only')
         run.round.remedies.unshift(() =>
           run.attempt(run.until(() => run.application.byHand('allow-writes', pod).then(() => true), 15_000)),

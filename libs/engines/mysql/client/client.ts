@@ -32,6 +32,8 @@ export interface MysqlServer extends Connection<ServerFact>, UserAdmin {
   join(seeds: string[], isEmpty: boolean, isMultiPrimary: boolean): Promise<void>;
   /** Returns whether the member has left its group. */
   leave(): Promise<boolean>;
+  /** Whether it has applied all that it received, or applies more within two seconds. */
+  isApplying(): Promise<boolean>;
   /** Makes the member with this `server_uuid` the primary. */
   handOver(id: string): Promise<void>;
   /** Switches to multi-primary mode, or to single-primary mode with this member as primary. */
@@ -258,6 +260,15 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
         if (isMysqlError(error, 'MYSQL_REFUSED')) throw error;
         return false;
       });
+    },
+
+    async isApplying() {
+      await ask(`SET @before = @@GLOBAL.gtid_executed, @received = IFNULL(${received}, '')`);
+      await ask('DO WAIT_FOR_EXECUTED_GTID_SET(@received, 2)');
+      const [row] = await ask<{ moves: number }>(
+        'SELECT GTID_SUBSET(@received, @before) OR NOT GTID_SUBSET(@@GLOBAL.gtid_executed, @before) AS moves',
+      );
+      return Number(row?.moves) === 1;
     },
 
     async handOver(id) {

@@ -210,6 +210,7 @@ export function mysqlSimulator({
         server.group = undefined;
         return true;
       },
+      isApplying: async () => Number.isFinite((await at()).recovering),
       async handOver(id) {
         const { group } = await at();
         const candidate = all().find(({ data }) => data.id === id);

@@ -123,8 +123,12 @@ export function mysqlSteps(connect: Connect, passwordsOf: (ip: string) => Passwo
     handOver: ({ heir, ...args }: SetPrimary, context) =>
       at(args, context, async (server, { isPrimary }) => {
         if (!isPrimary) return moved('the member is no longer primary');
-        await server.handOver(heir.id);
-        return done;
+        return at(heir, context, async (target) => {
+          // MySQL stops the writes first, and then waits for the target's backlog without a limit.
+          if (!(await target.isApplying())) throw mysqlError('MYSQL_APPLIER_STUCK', heir.name);
+          await server.handOver(heir.id);
+          return done;
+        });
       }),
 
     changeMode: ({ isMultiPrimary, ...args }: ChangeMode, context) =>

@@ -14,7 +14,8 @@ const omitted = [
   /^group_replication_(group_name|group_seeds|local_address|ip_allowlist|clone_threshold|view_change_uuid)$/,
 ];
 
-async function open(binding: Binding): Promise<Query> {
+/** With `isKept`, only the server ends the connection. */
+async function open(binding: Binding, isKept = false): Promise<Query> {
   const { host, port, auth, tls } = loginOf(binding);
   const connection = createConnection({
     host,
@@ -27,7 +28,7 @@ async function open(binding: Binding): Promise<Query> {
   })
     .on('error', ignore)
     .promise();
-  onClose(() => connection.end());
+  if (!isKept) onClose(() => connection.end());
   await connection.connect();
   return async (sql, values) => (await connection.query<RowDataPacket[]>(sql, values))[0];
 }
@@ -104,6 +105,13 @@ export const driver: Driver = {
         await query('SELECT group_replication_set_as_primary(?)', [next['id']]);
       }),
     'stop-replication': statement('STOP GROUP_REPLICATION'),
+    /** As mysqldump does. The secondary stays ONLINE, and applies nothing. */
+    'lock-replica': ({ binding, member }) =>
+      briefly(async () => {
+        const query = await open({ ...binding, host: member }, true);
+        const [row] = await query('SELECT @@super_read_only AS isReplica');
+        if (row?.['isReplica']) await query('LOCK TABLES explore.entries READ');
+      }),
     'read-only': statement('SET GLOBAL super_read_only = ON'),
     compact: onPrimary('OPTIMIZE TABLE explore.entries'),
   },
