@@ -66,7 +66,10 @@ export interface Lifecycle {
   beside?(living: RunningCluster): { verify(): Promise<string>; stop(): Promise<void> };
   /** Engine-specific checks after a phase. */
   also?: Partial<
-    Record<Phase, (living: RunningCluster, did: (step: string) => string[]) => void | Promise<void>>
+    Record<
+      Phase,
+      (living: RunningCluster, did: (step: string, why?: string) => string[]) => void | Promise<void>
+    >
   >;
 }
 
@@ -194,8 +197,8 @@ export function lifecycleTest(seen: Seen, name: string, lifecycle: Lifecycle): R
       t.diagnostic(cluster.takePause());
       clients ??= lifecycle.beside?.(cluster);
       if (clients) t.diagnostic(await clients.verify());
-      await lifecycle.also?.[phase as Phase]?.(cluster, (step) =>
-        doneTo(step, seen.watched.decisions(name).slice(begun)),
+      await lifecycle.also?.[phase as Phase]?.(cluster, (step, why = '') =>
+        doneTo(step, why, seen.watched.decisions(name).slice(begun)),
       );
       passed[phase as Phase] = true;
     });
@@ -233,9 +236,11 @@ export function sequentialPhases(): (what: string, tell: (t: TestContext) => Pro
 }
 
 /** The targets of this step in these reconciles, in order. */
-const doneTo = (step: string, passes: Decision[]): string[] =>
+const doneTo = (step: string, why: string, passes: Decision[]): string[] =>
   passes.flatMap(({ steps }) =>
-    steps.flatMap((each) => (each.step === step && each.outcome === 'done' ? (each.subject ?? '') : [])),
+    steps.flatMap((each) =>
+      each.step === step && each.why.includes(why) && each.outcome === 'done' ? (each.subject ?? '') : [],
+    ),
   );
 
 const imageOf = (pod: KubeObject): string =>

@@ -63,13 +63,17 @@ export const redisLifecycle: Lifecycle = {
 
 /**
  * A config change restarts no member. In an upgrade, this many primaries switch over before they restart. A switchover
- * may be requested twice.
+ * may be requested twice, and others spread the primaries over the nodes again.
  */
 export function sparesClients(step: string, primaries: number): NonNullable<Lifecycle['also']> {
   return {
     'spec.config changes: every member applies it': (_living, did) => assert.deepEqual(did('deletePod'), []),
     'it is upgraded, one member after another': (_living, did) =>
-      assert.equal(new Set(did(step)).size, primaries, `handed over to: ${did(step).join(', ')}`),
+      assert.equal(
+        new Set(did(step, 'must restart')).size,
+        primaries,
+        `handed over to: ${did(step).join(', ')}`,
+      ),
   };
 }
 
