@@ -14,7 +14,7 @@ const omitted = [
   /^group_replication_(group_name|group_seeds|local_address|ip_allowlist|clone_threshold|view_change_uuid)$/,
 ];
 
-/** With `isKept`, only the server ends the connection. */
+/** With `isKept`, only the server ends the connection. Call it outside `briefly` then. */
 async function open(binding: Binding, isKept = false): Promise<Query> {
   const { host, port, auth, tls } = loginOf(binding);
   const connection = createConnection({
@@ -106,12 +106,12 @@ export const driver: Driver = {
       }),
     'stop-replication': statement('STOP GROUP_REPLICATION'),
     /** As mysqldump does. The secondary stays ONLINE, and applies nothing. */
-    'lock-replica': ({ binding, member }) =>
-      briefly(async () => {
-        const query = await open({ ...binding, host: member }, true);
-        const [row] = await query('SELECT @@super_read_only AS isReplica');
-        if (row?.['isReplica']) await query('LOCK TABLES explore.entries READ');
-      }),
+    async 'lock-replica'(access) {
+      const [row] = await onMember(access, (query) => query('SELECT @@super_read_only AS isReplica'));
+      if (!row?.['isReplica']) return;
+      const query = await open({ ...access.binding, host: access.member }, true);
+      query('LOCK TABLES explore.entries READ').catch(ignore);
+    },
     'read-only': statement('SET GLOBAL super_read_only = ON'),
     compact: onPrimary('OPTIMIZE TABLE explore.entries'),
   },
