@@ -150,6 +150,17 @@ test('a planned PostgreSQL switchover is not reported as PrimaryLost', async () 
   assert.deepEqual([reasons.has('Switchover'), reasons.has('PrimaryLost')], [true, false]);
 });
 
+test('a MySQL primary that does not answer is available only if its Service selects it', async () => {
+  const cluster = simulated('mysql');
+  await cluster.settle();
+  const primary = () => cluster.pods().find(({ metadata }) => metadata.labels?.[labels.role] === 'primary');
+  const process = cluster.node.running().find(({ name }) => name === primary()?.metadata.name);
+  Object.assign(process ?? assert.fail(), { hiddenTicks: 100 });
+  assert.equal(conditionOf(await frozenReconcile(cluster), 'Available')?.status, 'True');
+  delete (primary() ?? assert.fail()).metadata.labels?.[labels.role];
+  assert.equal(conditionOf(await frozenReconcile(cluster), 'Available')?.status, 'False');
+});
+
 test('unknown fields of MySQL are named', async () => {
   const plan = await simulated('mysql', { tsl: {}, memebrs: 5, networkPolicy: {} }).settle();
   assert.match(conditionOf(plan, 'SpecUnderstood')?.message ?? '', /spec\.memebrs, spec\.tsl$/);

@@ -4,6 +4,7 @@ import { lowestVersion } from '../../members/spec/versions.ts';
 import { condition, statusFor } from '../../members/status/status.ts';
 import type { ClusterStatus, Condition, Reason } from '../../reconciler/contract.ts';
 import { mysqlResource } from './resource.ts';
+import { roles } from './rules.ts';
 import { isFenced } from './situations/source.ts';
 import type { World } from './topology.ts';
 
@@ -13,9 +14,11 @@ export function statusOf(world: World, reason: Reason, decided: Decided): Cluste
   const ready = group.map(({ name }) => name);
   const lowest = lowestVersion(pods.flatMap(({ version }) => version || [])) ?? template.version;
   const formed = notes?.formed === true;
-  // A primary too busy to respond still counts if the other members can reach it.
+  // A primary too busy to respond still counts if the other members can reach it. But not a new one that has never
+  // responded: it holds all queries until it has applied its backlog, and is not in the Service yet.
+  const inService = pods.filter(({ role }) => role === roles.primary).map(({ name }) => name);
   const isLed = group.some(({ report }) =>
-    report.group.some(({ isPrimary, isHeard }) => isPrimary && isHeard),
+    report.group.some(({ name, isPrimary, isHeard }) => isPrimary && isHeard && inService.includes(name)),
   );
   const serves = formed && (primary !== undefined || isLed) && !isFenced(world);
   const sentence = isFollowing(notes?.source) ? 'the primary serves reads' : 'the primary accepts writes';
