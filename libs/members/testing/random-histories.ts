@@ -104,7 +104,7 @@ export async function runHistories<Spec, Actions extends Scenario<Spec>>(
   });
   const report = <Input>(result: fc.RunDetails<Input>) => {
     if (!result.failed) return;
-    const rerun = `SEED=${seed} RUNS=${numRuns} npx node --test ${scenarios.file}`;
+    const rerun = `SEED=${seed} STORY=${result.counterexamplePath} RUNS=1 npx node --test ${scenarios.file}`;
     throw new Error(
       `${messageOf(result.errorInstance)}\n${fc.defaultReportMessage(result)}\nRun it again: ${rerun}`,
     );

@@ -1,6 +1,7 @@
 import { updatePod } from '../../../members/situations/rolling-update.ts';
 import { restartAs as restartPodAs } from '../../../members/steps/plan.ts';
 import type { Step } from '../../../reconciler/contract.ts';
+import { isTerminating } from '../../../sdk/plan.ts';
 import type { OutdatedMember } from '../pending-updates.ts';
 import { endpointOf, type Member, type Membership, type PodMember, quorumOf } from '../topology.ts';
 import type { QuorateWorld } from '../world.ts';
@@ -47,10 +48,14 @@ export function removeMember(membership: Membership, member: Member, why: string
   return etcdStep('removeMember', { subject: name, why, args, disruptive: true });
 }
 
+/** A terminating member may still answer, and must not count in a step's recheck. */
 const othersOf = ({ voters }: Membership, member: Member): Voter['others'] =>
   voters
     .filter((other) => other.id !== member.id)
-    .map((other) => ({ id: other.id, endpoint: endpointOf(other) ?? null }));
+    .map((other) => ({
+      id: other.id,
+      endpoint: other.pod && isTerminating(other.pod) ? null : (endpointOf(other) ?? null),
+    }));
 
 /** Restarting a healthy voter needs all other voters to have quorum. An unhealthy one needs a majority. */
 function voterOf(membership: Membership, member: Member): Voter {
