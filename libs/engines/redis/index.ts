@@ -1,6 +1,7 @@
-import { answerTimeoutMs, queryOnce } from '../../members/client/member-client.ts';
+import { queryOnce } from '../../members/client/member-client.ts';
 import { defineEngine, pollMembers, timedClient } from '../../members/runtime.ts';
 import { script } from '../../members/scripts/load.ts';
+import { answerTimeoutMs } from '../../sdk/engine.ts';
 import { ownUser } from './account.ts';
 import { backupDriver } from './backup/index.ts';
 import { type Connect, connectRedis } from './client/client.ts';
@@ -16,7 +17,7 @@ import { redisSteps } from './steps/index.ts';
 
 /** Falls back to Quorate's own user if the default user is refused. */
 async function ask(connect: Connect, ip: string, signal: AbortSignal): Promise<RedisMemberStatus> {
-  const options = { timeoutMs: answerTimeoutMs, signal };
+  const options = { timeoutMs: answerTimeoutMs(), signal };
   const report = await queryOnce(() => connect(ip, options), ip);
   if (report.ok && report.value.diskError) report.disk = { state: 'Failed', error: report.value.diskError };
   if (report.ok || report.code !== 'REDIS_LOGIN_REFUSED') return report;

@@ -4,6 +4,7 @@ import type { DiskReading } from '../disks/reading.ts';
 import { answer } from '../facts/observe.ts';
 import { forgetReading, measured } from '../storage/measure.ts';
 import type { VolumeReading } from '../storage/use.ts';
+import { answerTimeoutMs } from './answer-timeout.ts';
 import { readingOfError } from './disk-probe.ts';
 import type { DriftCheck } from './drift.ts';
 
@@ -34,8 +35,6 @@ export interface MemberClient<Open, MemberStatus> {
   open?(connect: Open, ip: string, signal: AbortSignal): Connection<unknown>;
 }
 
-/** A frozen member delays a reconcile by this much. */
-export const answerTimeoutMs = 1500;
 /** For several logins. */
 const driftTimeoutMs = 5000;
 
@@ -45,7 +44,7 @@ export async function queryOnce<Value>(
   address?: string,
 ): Promise<Answer<Value> & { volume?: VolumeReading; disk?: DiskReading }> {
   let member: Connection<Value> | undefined;
-  const startMs = performance.now();
+  const lateMs = performance.now() + 0.9 * answerTimeoutMs();
   try {
     const report = await answer(() => {
       member = open();
@@ -55,7 +54,7 @@ export async function queryOnce<Value>(
     if (!report.ok) forgetReading(address);
     // First, because the next query may wait for the disk.
     const disk = await member
-      ?.disk?.(report.ok, !report.ok && performance.now() - startMs > 0.9 * answerTimeoutMs)
+      ?.disk?.(report.ok, !report.ok && performance.now() > lateMs)
       .catch(readingOfError);
     const volume = report.ok && member?.volume && (await measured(address, member.volume.bind(member)));
     return { ...report, ...(volume && { volume }), ...(disk && { disk }) };
@@ -76,7 +75,7 @@ export const memberClient = <Client extends Connection<unknown>>(
   ask: (open, ip, signal) =>
     queryOnce(
       () =>
-        open(ip, AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs)])) as Connection<
+        open(ip, AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs())])) as Connection<
           ValueOf<Client>
         >,
       ip,
@@ -96,7 +95,7 @@ export const timedClient = <Client extends Connection<unknown>>(
   connect,
   authenticated: (open, credentials) => (ip, options) =>
     open(ip, { ...options, ...login(credentials.get(ip) ?? {}) }),
-  open: (open, ip, signal) => open(ip, { timeoutMs: answerTimeoutMs, signal }),
+  open: (open, ip, signal) => open(ip, { timeoutMs: answerTimeoutMs(), signal }),
   ask: (open, ip, signal) =>
-    queryOnce(() => open(ip, { timeoutMs: answerTimeoutMs, signal }) as Connection<ValueOf<Client>>, ip),
+    queryOnce(() => open(ip, { timeoutMs: answerTimeoutMs(), signal }) as Connection<ValueOf<Client>>, ip),
 });

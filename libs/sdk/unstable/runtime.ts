@@ -1,6 +1,7 @@
 /** Unstable, like plan.ts. These are for clients, steps and simulators. */
 
 export type { TrustedName } from '../../members/auth/credentials.ts';
+export { answerTimeoutMs } from '../../members/client/answer-timeout.ts';
 export {
   type Progress,
   probedRarely,

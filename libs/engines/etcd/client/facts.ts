@@ -2,14 +2,11 @@ import { answer } from '../../../members/runtime.ts';
 import { ofFiles } from '../../../members/storage/measure.ts';
 import { behindBy } from '../../../reconciler/lag.ts';
 import type { Answer } from '../../../sdk/engine.ts';
-import { readingOfStuck } from '../../../sdk/engine.ts';
+import { answerTimeoutMs, readingOfStuck } from '../../../sdk/engine.ts';
 import { isFragmented } from '../database.ts';
 import type { MemberFact } from '../facts.ts';
 import type { Connect } from './client.ts';
 import { isEtcdError } from './errors.ts';
-
-/** A frozen member delays a reconcile by this much. */
-const queryTimeoutMs = 1500;
 
 /** etcd does not report its WAL. By default it keeps five files of 64 MB, and preallocates another. */
 const walBytes = 6 * 64_000_000;
@@ -18,7 +15,7 @@ const walBytes = 6 * 64_000_000;
 export const queryMember =
   (connect: Connect) =>
   async (endpoint: string, signal: AbortSignal): Promise<MemberFact> => {
-    const client = connect(endpoint, { timeoutMs: queryTimeoutMs, signal });
+    const client = connect(endpoint, { timeoutMs: answerTimeoutMs(), signal });
     let fileBytes = 0;
     let position = 'silent';
     // A member that is cut off soon knows no leader. One whose Raft loop waits for its disk notices nothing.
