@@ -1,7 +1,7 @@
 import type { Decided } from '../../members/index.ts';
 import { clientServiceName } from '../../members/names.ts';
 import { lowestVersion } from '../../members/spec/versions.ts';
-import { specApplied } from '../../members/status/spec-applied.ts';
+import { differingFields, specApplied } from '../../members/status/spec-applied.ts';
 import type { ClusterStatus, Condition, ConditionType, Reason } from '../../reconciler/contract.ts';
 import { authenticationOn } from './alarms.ts';
 import { clientPort } from './names.ts';
@@ -116,13 +116,15 @@ function conditions(world: World, reason: Reason, decided: Decided): Condition[]
 }
 
 /** How pending changes get applied. If that would break quorum, the user decides. */
-function adviceFor({ membership, claims, spec }: World): string {
+function adviceFor(world: World): string {
+  const { membership, claims, spec, pods, cluster } = world;
   if (!membership) return 'Members are updated once they have quorum.';
   if (membership.voters.length >= 3) return 'Members are updated one at a time.';
   const why = 'With fewer than three voting members, any restart breaks quorum, so none is restarted.';
   const grow = `set spec.size to 3, and back to ${spec.size} when this condition is True`;
-  const wait = 'or delete these pods one at a time, with downtime until each is back';
-  return `${why} What you can do: ${[grow, ...(claims.length > 0 ? [wait] : [])].join('; ')}.`;
+  const next = pods.find((pod) => differingFields(world, pod).length > 0);
+  const wait = `or delete these pods one at a time, with downtime until each is back: kubectl -n ${cluster.namespace} delete pod ${next?.name}`;
+  return `${why} What you can do: ${[grow, ...(next && claims.length > 0 ? [wait] : [])].join('; ')}.`;
 }
 
 const unusedFields = ({ pod = {} }: EtcdSpec): string[] =>

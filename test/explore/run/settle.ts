@@ -56,7 +56,16 @@ async function paste(run: Run, text: string): Promise<void> {
   }
 }
 
-/** Waits until the cluster is Ready, and follows the advice of `Blocked`. */
+/** That of `Blocked`, or that for a restart which is left to the user. */
+function adviceOf({ cluster: { resource } }: Run): string | undefined {
+  const { reason, message } = conditionOf(resource, 'SpecApplied') ?? {};
+  return (
+    resource?.status?.blocked?.action ??
+    (reason === 'PodsOlder' ? message?.split('What you can do: ')[1] : undefined)
+  );
+}
+
+/** Waits until the cluster is Ready, and follows the advice in its status. */
 export async function becomesReady(run: Run): Promise<boolean> {
   const { cluster } = run;
   const [states, followed, beganMs] = [new Set<string>(), new Set<string>(), Date.now()];
@@ -74,7 +83,7 @@ export async function becomesReady(run: Run): Promise<boolean> {
     if (!states.has(state)) progressMs = nowMs;
     states.add(state);
     if (nowMs - progressMs > stuckMs || nowMs - beganMs > endlessMs) return run.giveUp(pending);
-    const { action } = cluster.resource?.status?.blocked ?? {};
+    const action = adviceOf(run);
     if (action === undefined || followed.has(action) || !isCurrent(cluster.resource)) continue;
     if (!action.includes('approved-plan') && nowMs - progressMs < hesitationMs) continue;
     // Edits that are good alone may be refused together, or on this cluster.
