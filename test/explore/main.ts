@@ -46,12 +46,20 @@ async function runAll(jobs: IteratorObject<() => Promise<Result>>, atOnce: numbe
 function explore({ engines, seed: first, minutes, parallel, where }: Options, run: Play): Promise<Result[]> {
   const reaches: Reach[] = where === 'sandbox' ? [] : parallel > 1 ? ['pod'] : ['pod', 'nodes'];
   const endMs = Date.now() + minutes * 60_000;
+  const turns = engines.map((engine) => ({ engine, running: 0, seed: first }));
   function* jobs() {
-    for (let seed = first; ; seed++)
-      for (const engine of engines) {
-        if (Date.now() > endMs) return;
-        yield async () => run(`${engine} seed ${seed}`, await drawHistory(engine, seed, reaches), { endMs });
-      }
+    // With as many at once as there are engines, each engine gets the whole time.
+    for (;;) {
+      const [turn] = turns.toSorted((a, b) => a.running - b.running || a.seed - b.seed);
+      if (!turn || Date.now() > endMs) return;
+      const { engine, seed } = turn;
+      turn.running++;
+      turn.seed++;
+      yield async () =>
+        run(`${engine} seed ${seed}`, await drawHistory(engine, seed, reaches), { endMs }).finally(
+          () => turn.running--,
+        );
+    }
   }
   return runAll(jobs(), parallel);
 }
