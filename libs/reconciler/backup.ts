@@ -20,6 +20,8 @@ export interface BackupDriver {
   isEachAlone?: true;
   /** Spec overrides for the smallest cluster that can hold a full backup, usually one member. */
   smallest: object;
+  /** A regular expression for the settings of `spec.config` that only a larger cluster accepts. */
+  smallestRefuses?: string;
   /** Each member restores the whole backup. Except for tar archives, its volume needs space for the files and the data. */
   isUnpacked?: true;
   /** What a restore into a cluster of this spec cannot keep. */

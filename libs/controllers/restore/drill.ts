@@ -83,6 +83,7 @@ export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
   if (drill?.value.earlier) return refuted(`the drill ${drill.value.earlier} is still running`, false);
   const unfit = found ? undefined : pods.value.find(({ failed }) => failed?.retryable === false)?.failed;
   if (unfit) return refuted(`the backup cannot be restored: ${unfit.message}`);
+  if (found?.invalid) return refuted(`the spec of the restored cluster is invalid: ${found.invalid}`);
   const reader = pods.value.find(({ name }) => name === readerName(resource));
   const isLate = isOverdue(resource.createdAtMs, drill?.value, found, reader, nowMs);
   if (!found?.formed || !('origin' in source.value))

@@ -140,7 +140,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     const grown = cluster && (await grownSize(kind, cluster, { key, kube, resource, signal }));
     const clusterSpec = cluster?.['spec'] ? (grown ? withSize(values, grown) : values) : null;
     const of = cluster ? { name: cluster.metadata.name, uid: cluster.metadata.uid ?? '' } : null;
-    const { smallest = {}, isEachAlone, isUnpacked } = copyingOf(kind) ?? {};
+    const { smallest = {}, smallestRefuses, isEachAlone, isUnpacked } = copyingOf(kind) ?? {};
     const { drill } = (resource?.['spec'] ?? {}) as Partial<RestoreSpec>;
     return {
       origin: origin.to.claim && !drill ? { ...origin, releasesClaim: true } : origin,
@@ -148,6 +148,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       kind,
       clusterSpec,
       smallest,
+      ...(smallestRefuses && { smallestRefuses }),
       of,
       ...(isEachAlone && { isEachAlone }),
       ...(isUnpacked ? { isUnpacked } : { isSpread: true }),
@@ -243,6 +244,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       ...(phase !== 'Promoted' && { follows: true }),
       mayEnd: claims?.items.length !== 0 || !serves,
       formed,
+      ...(!formed && invalidSpecOf(cluster)),
       ...(spec.drill && begun && { restored: begun }),
       ...(replace &&
         database.copying?.canRestore &&
@@ -330,6 +332,15 @@ const isAvailable = (cluster: KubeObject): boolean =>
   ((cluster['status'] ?? {}) as { conditions?: KubeCondition[] }).conditions?.some(
     ({ type, status }) => type === 'Available' && status === 'True',
   ) === true;
+
+function invalidSpecOf(cluster: KubeObject): Pick<Target, 'invalid'> {
+  const { conditions, blocked } = (cluster['status'] ?? {}) as {
+    conditions?: KubeCondition[];
+    blocked?: { evidence: string };
+  };
+  const isInvalid = conditions?.some(({ type, reason }) => type === 'Blocked' && reason === 'InvalidSpec');
+  return isInvalid && blocked ? { invalid: blocked.evidence } : {};
+}
 
 /** The status lags, so it counts only while the members that it calls ready still are. */
 function servesWith(cluster: KubeObject, pods: KubeObject[]): boolean {

@@ -173,6 +173,7 @@ test('a drill reads the restored data, reports the result on the cluster, and cl
     afterMs: number,
     pod?: Partial<BackupPodFact>,
     drill?: DrillFact,
+    more?: Partial<Target>,
   ) => {
     const facts: RestoreFacts = {
       ...(drill && { drill: { ok: true, value: drill } }),
@@ -197,7 +198,10 @@ test('a drill reads the restored data, reports the result on the cluster, and cl
           counts: { keys: 5 },
         },
       },
-      target: { ok: true, value: formed === null ? null : { ...cluster, isOurs: true, formed, members } },
+      target: {
+        ok: true,
+        value: formed === null ? null : { ...cluster, isOurs: true, formed, members, ...more },
+      },
       pods: {
         ok: true,
         value: pod ? [{ ...reader, name: 'd-read', createdAtMs: nowMs + 9000, ...pod }] : [],
@@ -220,6 +224,11 @@ test('a drill reads the restored data, reports the result on the cluster, and cl
   const damaged = { code: 'DAMAGED', message: 'it is damaged', retryable: false };
   const refuted = ['Refuted', reported, 'the backup cannot be restored: it is damaged'];
   assert.deepEqual(endOf(null, 0, { ...first, phase: 'Failed', failed: damaged }), refuted);
+  assert.deepEqual(endOf(false, 0, undefined, undefined, { invalid: 'too small' }), [
+    'Refuted',
+    reported,
+    'the spec of the restored cluster is invalid: too small',
+  ]);
   assert.deepEqual(endOf(false, hourMs), ['Beginning', [], undefined]);
   assert.deepEqual(endOf(false, 12 * hourMs), ['Refuted', reported, never]);
   assert.deepEqual(endOf(true, 60_000), ['Reading', ['createPod'], undefined]);

@@ -11,10 +11,10 @@ import {
   type RestoreSpec,
   restoreResource,
 } from '../../members/backup/restore-resource.ts';
-import type { ClusterBackup } from '../../members/backup/spec.ts';
 import type { Counts } from '../../reconciler/backup.ts';
 import type { Answer, Plan, Step } from '../../reconciler/contract.ts';
 import { restoreStep } from './builder.ts';
+import { copySpec } from './copy-spec.ts';
 import { type DrillFact, drilled } from './drill.ts';
 import { replaced } from './replace.ts';
 import { recordResult, type StoredRestore } from './state.ts';
@@ -61,6 +61,7 @@ export interface FoundSource {
   clusterSpec: object | null;
   /** See `Copying`. */
   smallest: object;
+  smallestRefuses?: string;
   isEachAlone?: true;
   isUnpacked?: true;
   /** The members share the backup's files. */
@@ -89,6 +90,8 @@ export interface Target {
   laterBackup?: string;
   /** Its status reports it as available. */
   serves: boolean;
+  /** Why its spec is refused. */
+  invalid?: string;
   /** It has formed, and is an ordinary cluster from now on. */
   formed: boolean;
   /** A member still mounts the PVC of the backup, and is about to restart without it. */
@@ -174,6 +177,8 @@ function decide(spec: RestoreSpec | undefined, facts: RestoreFacts, nowMs: numbe
     const report = wasBefore ? doneBefore : done;
     return { ...served(report), steps: [recordResult(resource, report, { wasBefore })] };
   }
+  if (found?.isOurs && found.invalid)
+    return waiting('Beginning', `${name} waits until you correct its spec: ${found.invalid}`, 'Running');
   if (found?.isOurs)
     return waiting('Beginning', `${name} is restoring the backup: see its status`, 'Running');
   if ('missing' in source.value) {
@@ -190,7 +195,7 @@ function decide(spec: RestoreSpec | undefined, facts: RestoreFacts, nowMs: numbe
 function created(
   spec: RestoreSpec,
   facts: Asked,
-  { origin: asked, apiVersion, kind, clusterSpec, smallest, archived }: FoundSource,
+  { origin: asked, apiVersion, kind, clusterSpec, archived, ...driver }: FoundSource,
   nowMs: number,
   asking: Asking,
 ): Plan {
@@ -201,16 +206,7 @@ function created(
     const rule = 'the new cluster needs a spec';
     return blocked('NoSpec', rule, evidence, 'set spec.cluster.spec');
   }
-  const wanted = {
-    ...clusterSpec,
-    // The copy must not claim the DNS name of its source.
-    externalAccess: undefined,
-    stopped: undefined,
-    source: undefined,
-    ...(spec.drill && drillSpec(clusterSpec, smallest)),
-    ...(spec.cluster.temporary && unretained(clusterSpec)),
-    ...spec.cluster.spec,
-  };
+  const wanted = copySpec(spec, clusterSpec, driver);
   const looking = {
     // A member retries a corrupt backup forever, and a drill's members are not monitored.
     command: spec.drill ? ('verify' as const) : ('reach' as const),
@@ -257,29 +253,3 @@ export function sizeIn(spec: object): string | undefined {
   };
   return storage?.size ?? volumeClaimTemplate?.spec?.resources?.requests?.storage;
 }
-
-/** The smallest cluster that the database allows, with no data retained. */
-const drillSpec = (
-  clusterSpec: {
-    storage?: object;
-    config?: object;
-    tls?: { secret?: string };
-    backup?: ClusterBackup;
-  } | null,
-  smallest: { config?: object },
-) => ({
-  ...smallest,
-  ...(smallest.config && { config: { ...clusterSpec?.config, ...smallest.config } }),
-  // The user's certificate does not cover the drill's names.
-  ...(clusterSpec?.tls?.secret !== undefined && { tls: {} }),
-  // Without a schedule, it writes nothing there.
-  backup: clusterSpec?.backup?.pods && { to: clusterSpec.backup.to, pods: clusterSpec.backup.pods },
-  deletionProtection: undefined,
-  maintenance: undefined,
-  pooler: undefined,
-  ...unretained(clusterSpec),
-});
-
-const unretained = (clusterSpec: { storage?: object } | null) => ({
-  storage: { ...clusterSpec?.storage, keepAfterDelete: 0 },
-});

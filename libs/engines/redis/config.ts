@@ -60,7 +60,7 @@ export const startOnly = new Set([
 ]);
 
 /** Managed by Quorate in single-primary mode. */
-const ownOfPrimary =
+export const ownOfPrimary =
   /^(min-(replicas|slaves)-|(replica|slave)-(announce|read-only)|repl-(ping|diskless-sync-delay))/;
 
 /** Managed by Quorate when TLS is on. */

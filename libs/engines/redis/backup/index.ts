@@ -7,6 +7,7 @@ import { messageOf } from '../../../errors/catalogue.ts';
 import { compareVersions } from '../../../members/spec/versions.ts';
 import type { BackupAccess, BackupDriver } from '../../../reconciler/backup.ts';
 import { connectRedis, type RedisNode } from '../client/client.ts';
+import { ownOfPrimary } from '../config.ts';
 import { redisError } from '../errors.ts';
 import { countOf, type NodeFact, slotCount } from '../facts.ts';
 import type { Position } from '../primary/facts.ts';
@@ -40,6 +41,7 @@ interface Shard {
 export const backupDriver: BackupDriver = {
   // This one member holds the keys of all shards and must not evict any.
   smallest: { shards: 1, replicas: 0, config: { 'maxmemory-policy': 'noeviction' } },
+  smallestRefuses: ownOfPrimary.source,
 
   async copy(hosts, access) {
     const shards = await shardsAt(hosts, access);

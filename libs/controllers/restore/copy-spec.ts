@@ -1,0 +1,54 @@
+import type { RestoreSpec } from '../../members/backup/restore-resource.ts';
+import type { ClusterBackup } from '../../members/backup/spec.ts';
+import type { BackupDriver } from '../../reconciler/backup.ts';
+
+/** The spec of the cluster that a Restore creates. Without overrides, it must be valid whenever its source's is. Pure. */
+
+interface SourceSpec {
+  storage?: object;
+  config?: object;
+  tls?: { secret?: string };
+  backup?: ClusterBackup;
+  paused?: boolean;
+}
+
+type Smallest = Pick<BackupDriver, 'smallest' | 'smallestRefuses'>;
+
+export const copySpec = (
+  { drill, cluster }: RestoreSpec,
+  source: SourceSpec | null,
+  driver: Smallest,
+): object => ({
+  ...source,
+  // The copy must not claim the DNS name of its source.
+  externalAccess: undefined,
+  stopped: undefined,
+  ...(source?.paused && { paused: undefined }),
+  source: undefined,
+  ...(drill && drillSpec(source ?? {}, driver)),
+  // No data is retained.
+  ...((drill || cluster.temporary) && { storage: { ...source?.storage, keepAfterDelete: 0 } }),
+  ...cluster.spec,
+});
+
+/** The smallest cluster that the database allows. */
+function drillSpec(
+  { config = {}, tls, backup }: SourceSpec,
+  { smallest, smallestRefuses }: Smallest,
+): object {
+  const { config: own }: SourceSpec = smallest;
+  const kept = Object.entries(config).filter(([name]) => !smallestRefuses || !name.match(smallestRefuses));
+  return {
+    ...smallest,
+    ...((own || smallestRefuses) && { config: { ...Object.fromEntries(kept), ...own } }),
+    // The user's certificate does not cover the drill's names.
+    ...(tls?.secret !== undefined && { tls: {} }),
+    // Without a schedule, it writes nothing there.
+    backup: backup?.pods && { to: backup.to, pods: backup.pods },
+    deletionProtection: undefined,
+    // Strict needs a second member.
+    durability: undefined,
+    maintenance: undefined,
+    pooler: undefined,
+  };
+}

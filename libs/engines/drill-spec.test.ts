@@ -1,0 +1,20 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { copySpec } from '../controllers/restore/copy-spec.ts';
+import { restoreSpec } from '../members/backup/restore-resource.ts';
+import { allSimulated, type Simulated, simulated } from './testing/simulated.ts';
+
+const drill = restoreSpec.parse({ backup: 'b', cluster: { name: 'example' }, drill: true });
+
+async function assertForms(name: Simulated, more: object) {
+  const storage = name === 'app' ? { size: '1Gi', path: '/data' } : {};
+  const spec = copySpec(drill, { ...more, storage }, simulated(name).engine.copying ?? assert.fail());
+  assert.equal((await simulated(name, JSON.parse(JSON.stringify(spec))).settle()).reason, 'Healthy');
+}
+
+for (const name of allSimulated)
+  test(`${name}: the drill of a strict, paused cluster forms`, () =>
+    assertForms(name, { paused: true, ...(name !== 'app' && { durability: 'strict' }) }));
+
+test('the drill of a Redis Cluster drops the settings that one shard refuses', () =>
+  assertForms('redis', { config: { 'min-replicas-to-write': 1 } }));
