@@ -9,7 +9,8 @@ const drill = restoreSpec.parse({ backup: 'b', cluster: { name: 'example' }, dri
 async function assertForms(name: Simulated, more: object) {
   const storage = name === 'app' ? { size: '1Gi', path: '/data' } : {};
   const spec = copySpec(drill, { ...more, storage }, simulated(name).engine.copying ?? assert.fail());
-  assert.equal((await simulated(name, JSON.parse(JSON.stringify(spec))).settle()).reason, 'Healthy');
+  const copy = simulated(name === 'redis' ? 'redis with one shard' : name, JSON.parse(JSON.stringify(spec)));
+  assert.equal((await copy.settle()).reason, 'Healthy');
 }
 
 for (const name of allSimulated)
