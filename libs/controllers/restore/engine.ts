@@ -1,16 +1,8 @@
 import { isError } from '../../errors/catalogue.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
-import {
-  apiVersionOf,
-  controllerOf,
-  type KubeCondition,
-  type KubeObject,
-  labels as labelNames,
-  resourceTypes,
-} from '../../kube/object.ts';
+import { apiVersionOf, controllerOf, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import { type BackupSpec, backupType } from '../../members/backup/backup-resource.ts';
 import { inheritedFrom } from '../../members/backup/inherited.ts';
-import { isReady } from '../../members/backup/job-pod.ts';
 import { jobPodsOf, ownImage } from '../../members/backup/observe.ts';
 import {
   isLater,
@@ -48,6 +40,7 @@ import { planner } from './planner.ts';
 import type { ReplaceData } from './replace.ts';
 import { fromCluster } from './source-cluster.ts';
 import { ownFacts } from './state.ts';
+import { invalidSpecOf, isAvailable, servesWith } from './target-status.ts';
 
 /** A Restore has its own reconciles, like a Backup. They only create the target cluster's resource. */
 export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec, RestoreFacts> {
@@ -254,7 +247,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
         pods?.items.some(restores) && { mountsBackup: true }),
       ...(begun?.releasesClaim &&
         claims?.items.length &&
-        !servesWith(cluster, pods?.items ?? []) && { isRestarting: true }),
+        !servesWith(cluster, pods?.items ?? [], database.copying?.isEachAlone) && { isRestarting: true }),
       createdAtMs: timeOf(cluster.metadata.creationTimestamp),
       size: grownSizeOf(cluster['spec'], claims?.items ?? []) ?? sizeIn(cluster['spec'] ?? {}),
       ...(spec.drill &&
@@ -326,29 +319,6 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       return { outcome: 'moved', detail: 'a cluster of that name was created meanwhile' };
     }
   }
-}
-
-const isAvailable = (cluster: KubeObject): boolean =>
-  ((cluster['status'] ?? {}) as { conditions?: KubeCondition[] }).conditions?.some(
-    ({ type, status }) => type === 'Available' && status === 'True',
-  ) === true;
-
-function invalidSpecOf(cluster: KubeObject): Pick<Target, 'invalid'> {
-  const { conditions, blocked } = (cluster['status'] ?? {}) as {
-    conditions?: KubeCondition[];
-    blocked?: { evidence: string };
-  };
-  const isInvalid = conditions?.some(({ type, reason }) => type === 'Blocked' && reason === 'InvalidSpec');
-  return isInvalid && blocked ? { invalid: blocked.evidence } : {};
-}
-
-/** The status lags, so it counts only while the members that it calls ready still are. */
-function servesWith(cluster: KubeObject, pods: KubeObject[]): boolean {
-  const { readyMembers = 0 } = (cluster['status'] ?? {}) as { readyMembers?: number };
-  const ready = pods.filter(
-    (pod) => pod.metadata.labels?.[labelNames.member] && isReady(pod) && !pod.metadata.deletionTimestamp,
-  );
-  return isAvailable(cluster) && ready.length >= readyMembers;
 }
 
 const askedBy = (resource: KubeObject | undefined) => ({

@@ -1,0 +1,35 @@
+import { type KubeCondition, type KubeObject, labels } from '../../kube/object.ts';
+import { isReady } from '../../members/backup/job-pod.ts';
+
+/** What a Restore reads from the status of its cluster. Pure. */
+
+interface Status {
+  conditions?: KubeCondition[];
+  blocked?: { evidence: string };
+  readyMembers?: number;
+  members?: { unready?: string[] };
+}
+
+const statusOf = (cluster: KubeObject): Status => cluster['status'] ?? {};
+
+export const isAvailable = (cluster: KubeObject): boolean =>
+  statusOf(cluster).conditions?.some(({ type, status }) => type === 'Available' && status === 'True') ===
+  true;
+
+export function invalidSpecOf(cluster: KubeObject): { invalid?: string } {
+  const { conditions, blocked } = statusOf(cluster);
+  const isInvalid = conditions?.some(({ type, reason }) => type === 'Blocked' && reason === 'InvalidSpec');
+  return isInvalid && blocked ? { invalid: blocked.evidence } : {};
+}
+
+/**
+ * Whether clients can read all data. That takes every member if each has its own. The status lags, so it counts only while
+ * the members that it calls ready still are.
+ */
+export function servesWith(cluster: KubeObject, pods: KubeObject[], isEachAlone = false): boolean {
+  const { readyMembers = 0, members } = statusOf(cluster);
+  const ready = pods.filter(
+    (pod) => pod.metadata.labels?.[labels.member] && isReady(pod) && !pod.metadata.deletionTimestamp,
+  );
+  return isAvailable(cluster) && ready.length >= readyMembers && !(isEachAlone && members?.unready?.length);
+}
