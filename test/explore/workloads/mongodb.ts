@@ -128,7 +128,8 @@ export function drawCommand(random: Random, database: string): { db: string; com
   ];
   const creations = [
     { create: name, ...options },
-    { createIndexes: name, indexes: [{ key, name: index, ...indexOptions }] },
+    // No collMod names a wildcard index: mongod 8.0 aborts when that gives it a TTL.
+    { createIndexes: name, indexes: [{ key, name: '$**' in key ? 'wildcard' : index, ...indexOptions }] },
   ];
   // `cappedMax` is left out: it can crash mongod 8.0.
   const changes = [
