@@ -161,6 +161,14 @@ test('a MySQL primary that does not answer is available only if its Service sele
   assert.equal(conditionOf(await frozenReconcile(cluster), 'Available')?.status, 'False');
 });
 
+test('NATS is not available with an expired certificate, although its members answer', async () => {
+  const cluster = simulated('nats', { tls: {} });
+  await cluster.settle();
+  cluster.skip(400 * 24 * 3_600_000);
+  assert.equal(conditionOf(await cluster.pass(), 'Available')?.reason, 'CertificateExpiring');
+  assert.equal(conditionOf(await cluster.settle(), 'Available')?.status, 'True');
+});
+
 test('unknown fields of MySQL are named', async () => {
   const plan = await simulated('mysql', { tsl: {}, memebrs: 5, networkPolicy: {} }).settle();
   assert.match(conditionOf(plan, 'SpecUnderstood')?.message ?? '', /spec\.memebrs, spec\.tsl$/);

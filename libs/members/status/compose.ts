@@ -18,6 +18,7 @@ import { sourceStatusOf } from '../source/status.ts';
 import { versionSupported } from '../spec/version-support.ts';
 import { withStorageConditions } from '../storage/conditions.ts';
 import { returned } from '../storage/pvc-retention.ts';
+import { withExpiredCertificates } from '../tls/expired.ts';
 import type { Choice, World } from '../world.ts';
 import { withDurability } from './durable.ts';
 import { withEndpoints } from './endpoints.ts';
@@ -57,6 +58,7 @@ export function composeStatus<Where extends World>(
   // A later one overrides an earlier one.
   const corrections: ((world: Where, conditions: Condition[]) => Condition[])[] = [
     withEndpoints,
+    withExpiredCertificates,
     withProgress,
     withCopyCheck,
     withDrift,

@@ -1,3 +1,4 @@
+import type { Condition } from '../../reconciler/contract.ts';
 import { isKept, isTerminating, type PodFact } from '../facts/facts.ts';
 import { servesIn } from '../facts/serving.ts';
 import { deletePod } from '../steps/plan.ts';
@@ -74,3 +75,16 @@ const isOneRestarting = (world: World): boolean =>
     if (isTerminating(pod)) return (pod.endsByMs ?? 0) > world.nowMs;
     return !servesIn(world, pod) && world.nowMs - (pod.createdAtMs ?? 0) < startMs;
   });
+
+/** Corrects Available. A health poll without TLS, as that of NATS, does not notice what clients do. */
+export function withExpiredCertificates({ pods, nowMs }: World, conditions: Condition[]): Condition[] {
+  const ready = pods.filter((pod) => pod.ready && !pod.deleting);
+  if (ready.length === 0 || ready.some(({ tls }) => (tls?.untilMs ?? Number.POSITIVE_INFINITY) > nowMs))
+    return conditions;
+  const message = "clients cannot connect, because the members' certificate has expired";
+  return conditions.map((each) =>
+    each.type === 'Available' && each.status === 'True'
+      ? { ...each, status: 'False', reason: 'CertificateExpiring', message }
+      : each,
+  );
+}
