@@ -53,6 +53,8 @@ export const unheard: Situation<World<NatsSpec, Answer<NatsMemberStatus>>> = {
   reason: 'Voiceless',
   decide(world) {
     const { pods, facts, nowMs } = world;
+    // A restarted member rejects peers whose certificate has expired. Restarting it again would put off their restarts for ever.
+    if (pods.some(({ tls }) => (tls?.untilMs ?? Number.POSITIVE_INFINITY) <= nowMs)) return undefined;
     const [name] = unheardIn(facts.members, nowMs);
     const pod = pods.find((each) => each.name === name);
     // Let missing members return first, which may be enough.

@@ -77,9 +77,12 @@ const isOneRestarting = (world: World): boolean =>
   });
 
 /** Corrects Available. A health poll without TLS, as that of NATS, does not notice what clients do. */
-export function withExpiredCertificates({ pods, nowMs }: World, conditions: Condition[]): Condition[] {
-  const ready = pods.filter((pod) => pod.ready && !pod.deleting);
-  if (ready.length === 0 || ready.some(({ tls }) => (tls?.untilMs ?? Number.POSITIVE_INFINITY) > nowMs))
+export function withExpiredCertificates(world: World, conditions: Condition[]): Condition[] {
+  const serving = world.pods.filter((pod) => servesIn(world, pod));
+  if (
+    serving.length === 0 ||
+    serving.some(({ tls }) => (tls?.untilMs ?? Number.POSITIVE_INFINITY) > world.nowMs)
+  )
     return conditions;
   const message = "clients cannot connect, because the members' certificate has expired";
   return conditions.map((each) =>
