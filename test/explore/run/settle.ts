@@ -89,6 +89,9 @@ export async function becomesReady(run: Run): Promise<boolean> {
     // Edits that are good alone may be refused together, or on this cluster.
     if (commandsIn(action).length === 0 && run.spec.edits.length > 0) await run.spec.revert(() => true);
     else {
+      // An approval replaces the one before, whose plan may return.
+      if (action.includes('approved-plan'))
+        for (const each of followed) if (each.includes('approved-plan')) followed.delete(each);
       followed.add(action);
       await paste(run, action);
     }
