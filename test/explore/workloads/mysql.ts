@@ -131,7 +131,8 @@ const alterations: Statements = ({ table, other, column: { name, type }, value, 
     `ADD FULLTEXT i${n} (c_text)`,
     pick([`DROP INDEX i${n}`, `RENAME INDEX i${n} TO i${id % 3}`, `ALTER INDEX i${n} INVISIBLE`]),
     `ADD CONSTRAINT k${n} CHECK (n <> ${id} OR k <> 'x') ${pick(['', 'NOT ENFORCED'])}`,
-    `ADD CONSTRAINT f${n} FOREIGN KEY (n) REFERENCES ${other} (id) ON DELETE ${pick(['CASCADE', 'SET NULL', 'RESTRICT'])}`,
+    // MySQL silently replaces an implicit index, but not its copy from a dump. A promotion rightly refuses that difference.
+    `ADD INDEX (n), ADD CONSTRAINT f${n} FOREIGN KEY (n) REFERENCES ${other} (id) ON DELETE ${pick(['CASCADE', 'SET NULL', 'RESTRICT'])}`,
     `DROP CONSTRAINT ${pick(['k', 'f'])}${n}`,
     `DROP PRIMARY KEY, ADD PRIMARY KEY (${pick(['id', 'k, id'])})`,
     pick([
