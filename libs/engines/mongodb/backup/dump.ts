@@ -188,7 +188,7 @@ export async function dumpOf(
         each.db('admin').collection(collection).aggregate(pipeline, { raw: true }),
       ),
     );
-    const listed = new Map<string, Document>();
+    const reinserted = new Set<string>();
     for (const name of ['admin', ...names]) {
       for (const raw of await rawOf(client.db(name).listCollections({}, { raw: true }))) {
         const { name: collection, type, options } = driver().BSON.deserialize(raw, { bsonRegExp: true });
@@ -201,7 +201,7 @@ export async function dumpOf(
               ? []
               : await rawOf(client.db(name).collection(collection).listIndexes({ raw: true }));
           refuseUnrestorable(name, collection, options, indexes);
-          listed.set(`${name}.${collection}`, options);
+          if (needsReinsert(options, String(version))) reinserted.add(`${name}.${collection}`);
           parts.push(text(`${stemOf(name, collection)}.metadata.json`, metadataOf(collection, raw, indexes)));
         }
         if (type === 'collection')
@@ -212,7 +212,7 @@ export async function dumpOf(
           );
       }
     }
-    parts.push(part(oplogName, (each) => oplogSince(each, begin, listed)));
+    parts.push(part(oplogName, (each) => oplogSince(each, begin, reinserted)));
     return { version: String(version), parts, logFile: logFileAt(begin) };
   } catch (error) {
     signal.throwIfAborted();
@@ -280,11 +280,19 @@ async function oplogStartOf(client: MongoClient): Promise<Timestamp> {
   return begin;
 }
 
-/** `listed`: the options of each dumped collection. */
+/**
+ * The dump may already have a document that the oplog inserts. mongod then updates it in place, which breaks the order of a capped
+ * collection. It also relies on a DuplicateKey error, which it fails to build in a clustered collection if the `_id` has a
+ * fraction, NaN or a very large number. Before 6.0, a delete from a capped collection may be refused.
+ */
+const needsReinsert = ({ clusteredIndex, capped }: Document, version: string): boolean =>
+  Boolean(clusteredIndex || (capped && Number.parseInt(version, 10) >= 6));
+
+/** `reinserted`: the collections in which a delete goes before each insert. */
 async function* oplogSince(
   client: MongoClient,
   begin: Timestamp,
-  listed: Map<string, Document>,
+  reinserted: Set<string>,
 ): AsyncGenerator<unknown> {
   const log = oplogOf(client);
   const [last] = await log.find().sort({ $natural: -1 }).limit(1).toArray();
@@ -307,10 +315,8 @@ async function* oplogSince(
     throw new Error(`${what} during the backup (${name}): retry the backup`);
   }
   yield accountsMark(begin);
-  // The dump may already have an inserted document. mongod then relies on a DuplicateKey error, which it fails to
-  // build in a clustered collection if the `_id` has a fraction, NaN or a very large number.
   const deletions = trackTransactions((each) =>
-    each.op === 'i' && listed.get(each.ns)?.['clusteredIndex'] ? [deletionOf(each, begin)] : [],
+    each.op === 'i' && reinserted.has(each.ns) ? [deletionOf(each, begin)] : [],
   );
   for await (const raw of log.find<Buffer>(since, { raw: true })) {
     const entry = entryOf(raw);
