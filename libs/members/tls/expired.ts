@@ -76,7 +76,7 @@ const isOneRestarting = (world: World): boolean =>
     return !servesIn(world, pod) && world.nowMs - (pod.createdAtMs ?? 0) < startMs;
   });
 
-/** Corrects Available. A health poll without TLS, as that of NATS, does not notice what clients do. */
+/** Corrects Available. A health poll without TLS does not notice what clients do. */
 export function withExpiredCertificates(world: World, conditions: Condition[]): Condition[] {
   const serving = world.pods.filter((pod) => servesIn(world, pod));
   if (
