@@ -20,4 +20,4 @@ steps:
   - settle
 sweep:
   each: [kill-before, kill-after, stop-before]
-  writes: 22
+  writes: 26
