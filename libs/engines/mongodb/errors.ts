@@ -11,6 +11,11 @@ const entries = {
     'the MongoDB server is not ready for the request',
     'No action needed: Quorate retries.',
   ),
+  MONGODB_DUMP_INCONSISTENT: entry(
+    true,
+    'the oplog cannot make the dump consistent',
+    'Quorate retries. If it persists, back up at a quieter time, or take physical backups.',
+  ),
   MONGODB_LOGIN_REFUSED: entry(
     true,
     'MongoDB keyfile authentication failed',

@@ -133,6 +133,10 @@ export async function dumpOf(
 ): Promise<{ version: string; parts: BackupFile[]; logFile: string }> {
   const { signal } = access;
   const connect = () => connectTo(endpoint, access);
+  const failure = (error: unknown): QuorateError =>
+    error instanceof QuorateError
+      ? error
+      : mongoError('MONGODB_UNREACHABLE', `${endpoint}: ${messageOf(error)}`);
 
   /** Each part has its own connection, because it may be opened much later. */
   async function* stream(read: (client: MongoClient) => AsyncIterable<unknown>): AsyncGenerator<Buffer> {
@@ -152,7 +156,7 @@ export async function dumpOf(
       yield Buffer.concat(waiting);
     } catch (error) {
       signal.throwIfAborted();
-      throw mongoError('MONGODB_UNREACHABLE', `${endpoint}: ${messageOf(error)}`);
+      throw failure(error);
     } finally {
       signal.removeEventListener('abort', close);
       close();
@@ -216,9 +220,7 @@ export async function dumpOf(
     return { version: String(version), parts, logFile: logFileAt(begin) };
   } catch (error) {
     signal.throwIfAborted();
-    throw error instanceof QuorateError
-      ? error
-      : mongoError('MONGODB_UNREACHABLE', `${endpoint}: ${messageOf(error)}`);
+    throw failure(error);
   } finally {
     await client.close();
   }
@@ -297,7 +299,8 @@ async function* oplogSince(
   const log = oplogOf(client);
   const [last] = await log.find().sort({ $natural: -1 }).limit(1).toArray();
   if (!(await log.findOne({ ts: begin })))
-    throw new Error(
+    throw mongoError(
+      'MONGODB_DUMP_INCONSISTENT',
       'the oplog no longer reaches back to the start of the backup: raise replication.oplogSizeMB in spec.config',
     );
   const since = { ts: { $gte: begin, $lte: last?.ts ?? begin }, ns: { $not: ownNames } };
@@ -312,7 +315,7 @@ async function* oplogSince(
     const [what, name] = renamed
       ? ['a collection was renamed', renamed]
       : ['an index was changed', `${found.ns.split('.')[0]}.${collMod}`];
-    throw new Error(`${what} during the backup (${name}): retry the backup`);
+    throw mongoError('MONGODB_DUMP_INCONSISTENT', `${what} during the backup (${name}): retry the backup`);
   }
   yield accountsMark(begin);
   const deletions = trackTransactions((each) =>
