@@ -163,6 +163,9 @@ export const phases = {
   'it is deleted by mistake and applied again: it has its data': survivesDeletion,
 } satisfies Record<string, (living: RunningCluster) => Promise<void>>;
 
+/** A switchover or an election on busy cores takes up to 10 s. A pause this long is an outage. */
+const downtimeMs = 45_000;
+
 /** Whether an engine has no such phase. */
 function isLeftOut(phase: Phase, { configChange, changeAs, hasTls, isSlow }: Lifecycle): boolean {
   switch (phase) {
@@ -194,7 +197,7 @@ export function lifecycleTest(seen: Seen, name: string, lifecycle: Lifecycle): R
       const begun = seen.watched.decisions(name).length;
       await happens(cluster);
       await cluster.servesAll();
-      t.diagnostic(cluster.takePause());
+      t.diagnostic(cluster.takePause(phase.endsWith('without downtime') ? downtimeMs : undefined));
       clients ??= lifecycle.beside?.(cluster);
       if (clients) t.diagnostic(await clients.verify());
       await lifecycle.also?.[phase as Phase]?.(cluster, (step, why = '') =>

@@ -104,10 +104,12 @@ export function runningCluster(seen: Seen, name: string, lifecycle: Lifecycle, h
     servesAll,
     writers,
     write,
-    /** The longest pause of writes since the last call, as a line for the report. */
-    takePause(): string {
-      const pausesMs = [...writers.values()].map((writer) => writer.takePauseMs());
-      return `the longest pause of writes: ${(Math.max(...pausesMs) / 1000).toFixed(1)} s`;
+    /** The longest pause of writes since the last call, as a line for the report. Throws if it exceeds `limitMs`. */
+    takePause(limitMs = Number.POSITIVE_INFINITY): string {
+      const pauseMs = Math.max(...[...writers.values()].map((writer) => writer.takePauseMs()));
+      const line = `the longest pause of writes: ${(pauseMs / 1000).toFixed(1)} s`;
+      assert.ok(pauseMs <= limitMs, line);
+      return line;
     },
     /** Clients reload the binding Secret. Returns whether it tells them to use TLS. */
     async readBinding(): Promise<boolean> {
