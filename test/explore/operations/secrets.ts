@@ -20,6 +20,9 @@ export const secrets: Record<string, Operation> = {
             kubectl.feed('create', { ...secret, metadata: { ...metadata, resourceVersion: undefined } }),
           ),
         );
+      // The manual's command: without a password, an idle cluster rereads no Secret until its resync.
+      if (name === 'app' && !Object(secret['data']).password)
+        round.remedies.push(() => cluster.annotate('reconcile', String(Date.now())));
       round.undisturbed = undefined;
       await kubectl.run('delete', 'secret', metadata.name, '--ignore-not-found');
     },
