@@ -1,6 +1,7 @@
 import {
   type Answer,
   deletePod,
+  hasExpired,
   isTerminating,
   type PodFact,
   type Situation,
@@ -54,7 +55,7 @@ export const unheard: Situation<World<NatsSpec, Answer<NatsMemberStatus>>> = {
   decide(world) {
     const { pods, facts, nowMs } = world;
     // A restarted member rejects peers whose certificate has expired. Restarting it again would put off their restarts for ever.
-    if (pods.some(({ tls }) => (tls?.untilMs ?? Number.POSITIVE_INFINITY) <= nowMs)) return undefined;
+    if (pods.some((pod) => hasExpired(pod, nowMs))) return undefined;
     const [name] = unheardIn(facts.members, nowMs);
     const pod = pods.find((each) => each.name === name);
     // Let missing members return first, which may be enough.

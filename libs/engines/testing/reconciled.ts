@@ -10,8 +10,8 @@ import { runReconcile } from '../../reconciler/reconcile.ts';
 import { everything } from '../../reconciler/scope.ts';
 import { type Simulated, simulated } from './simulated.ts';
 
-/** A healthy simulated cluster on four nodes. It gets a worker's whole reconciles, and the status that an observer would write. */
-export async function reconciled(name: Simulated, spec: object = {}) {
+/** A new simulated cluster on four nodes. It gets a worker's whole reconciles, and the status that an observer would write. */
+export function applied(name: Simulated, spec: object = {}) {
   const { engine, node, pods, secret, simulator } = simulated(name, spec);
   const { kube } = node;
   addNodes(node, true);
@@ -83,6 +83,12 @@ export async function reconciled(name: Simulated, spec: object = {}) {
     rest: (reason = 'Healthy'): Promise<Decision> =>
       cluster.until(({ plan, steps }) => plan?.reason === reason && steps.length === 0),
   };
+  return cluster;
+}
+
+/** The same, once it is healthy. */
+export async function reconciled(name: Simulated, spec: object = {}) {
+  const cluster = applied(name, spec);
   await cluster.rest();
   return cluster;
 }

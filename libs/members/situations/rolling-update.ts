@@ -1,6 +1,7 @@
 import type { Blocked, Step } from '../../reconciler/contract.ts';
 import { type WorkClass, yieldsTo } from '../arbiter/table.ts';
 import { passwordLine } from '../auth/password.ts';
+import { mountsBackup } from '../backup/mounted.ts';
 import { isRestartDue } from '../commands/restart.ts';
 import { isKept, type PodFact } from '../facts/facts.ts';
 import { servesIn } from '../facts/serving.ts';
@@ -163,10 +164,6 @@ function hasObsoleteRestore(world: World, pod: PodFact): boolean {
   const isDue = hasExited(pod) || (mountsBackup(world, pod) && servesIn(world, pod));
   return pod.restores === true && isDue && world.notes?.formed === true && isKept(pvcOfPod(world, pod));
 }
-
-/** The Restore is not complete until this pod is recreated. */
-export const mountsBackup = ({ resource: { origin } }: World, pod: PodFact): boolean =>
-  pod.restores === true && origin !== 'damaged' && origin?.releasesClaim === true;
 
 /**
  * A PVC that is being deleted survives only as long as its pod. So the pod is not recreated if no other member has its

@@ -20,7 +20,7 @@ import { withStorageConditions } from '../storage/conditions.ts';
 import { returned } from '../storage/pvc-retention.ts';
 import { withExpiredCertificates } from '../tls/expired.ts';
 import type { Choice, World } from '../world.ts';
-import { withDurability } from './durable.ts';
+import { withDurability, withPendingReplication } from './durable.ts';
 import { withEndpoints } from './endpoints.ts';
 import { withMissingInput } from './missing-input.ts';
 import { openCondition } from './open.ts';
@@ -58,6 +58,7 @@ export function composeStatus<Where extends World>(
   // A later one overrides an earlier one.
   const corrections: ((world: Where, conditions: Condition[]) => Condition[])[] = [
     withEndpoints,
+    withPendingReplication,
     withExpiredCertificates,
     withProgress,
     withCopyCheck,

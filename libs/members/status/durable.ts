@@ -22,17 +22,31 @@ function powerLoss({ pods, nowMs }: World): string | undefined {
   return `the nodes of ${names.join(', ')} returned from a crash or power loss at ${new Date(lastMs).toISOString()}`;
 }
 
+/** Whether a replica could take over from the primary. `undefined` if the database elects its own. */
+const hasSuccessor = ({ rules, notes }: World): boolean | undefined =>
+  rules.hasChosenPrimary && notes?.leader ? Boolean(notes.leader.copies ?? notes.leader.history) : undefined;
+
+/** Corrects Recovering. The replicas are ready a moment before a failover to them is possible. */
+export function withPendingReplication(world: World, conditions: Condition[]): Condition[] {
+  const { template, notes, resource, pods } = world;
+  if (resource.rollout === undefined || notes?.source || !notes?.formed) return conditions;
+  if (Math.min(template.members, pods.length) < 2 || hasSuccessor(world) !== false) return conditions;
+  const message = 'no replica can take over from the primary yet';
+  return conditions.map((each) =>
+    each.type === 'Recovering' && each.status === 'False'
+      ? { ...each, status: 'True', reason: 'SingleCopy', message }
+      : each,
+  );
+}
+
 function riskOf(world: World, isAvailable: boolean): [Reason, string] | undefined {
-  const { rules, template, notes } = world;
+  const { rules, template } = world;
   const late = unsynced(world);
   const loss = late.length > 0 && powerLoss(world);
   if (loss) return ['PowerLost', `${loss}: acknowledged writes that were not synced yet may be lost`];
   if (!template.claim)
     return ['NoVolumes', 'the members have no PVCs: the loss of their pods loses all data'];
-  const isAlone =
-    rules.hasChosenPrimary && notes?.leader
-      ? !(notes.leader.copies ?? notes.leader.history)
-      : servingWithout(world, []).length < 2;
+  const isAlone = !(hasSuccessor(world) ?? servingWithout(world, []).length >= 2);
   if (template.members < 2 || (isAvailable && isAlone))
     return ['SingleCopy', 'new writes are on one member only: the loss of its volume loses them'];
   const { shortfall, isAsynchronous } = rules.durability ?? {};

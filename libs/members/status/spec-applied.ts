@@ -1,4 +1,5 @@
 import type { Condition } from '../../reconciler/contract.ts';
+import { mountingBackup } from '../backup/mounted.ts';
 import { commandAnnotations } from '../commands/annotations.ts';
 import { isRestartDue } from '../commands/restart.ts';
 import type { PodFact, PvcFact } from '../facts/facts.ts';
@@ -32,6 +33,11 @@ export function specApplied(world: World, advice: string, unused: string[] = [])
   );
   if (older.size === 0 && growing.length > 0)
     return { type, status: 'False', reason: 'VolumesGrowing', message: growing.join(', ') };
+  const mounting = mountingBackup(world);
+  if (older.size === 0 && mounting.length > 0) {
+    const message = `${mounting.join(', ')} must restart once, to release the backup's PVC`;
+    return { type, status: 'False', reason: 'PodsOlder', message };
+  }
   if (older.size === 0) {
     const message = ['all members match the spec.', ...report].join(' ').replace(/\.$/, '');
     return { type, status: 'True', reason: 'AsAsked', message };

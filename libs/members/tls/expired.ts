@@ -76,14 +76,14 @@ const isOneRestarting = (world: World): boolean =>
     return !servesIn(world, pod) && world.nowMs - (pod.createdAtMs ?? 0) < startMs;
   });
 
+/** Whether the certificate that the pod has loaded is known to have expired. */
+export const hasExpired = ({ tls }: PodFact, nowMs: number): boolean =>
+  tls?.untilMs !== undefined && tls.untilMs <= nowMs;
+
 /** Corrects Available. A health poll without TLS does not notice what clients do. */
 export function withExpiredCertificates(world: World, conditions: Condition[]): Condition[] {
   const serving = world.pods.filter((pod) => servesIn(world, pod));
-  if (
-    serving.length === 0 ||
-    serving.some(({ tls }) => (tls?.untilMs ?? Number.POSITIVE_INFINITY) > world.nowMs)
-  )
-    return conditions;
+  if (serving.length === 0 || serving.some((pod) => !hasExpired(pod, world.nowMs))) return conditions;
   const message = "clients cannot connect, because the members' certificate has expired";
   return conditions.map((each) =>
     each.type === 'Available' && each.status === 'True'

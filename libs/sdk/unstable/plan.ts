@@ -13,6 +13,7 @@ export {
   repairOrRequest,
 } from '../../members/arbiter/classes.ts';
 export { passwordLine, passwordVariables } from '../../members/auth/password.ts';
+export { mountsBackup } from '../../members/backup/mounted.ts';
 export { originAnnotation } from '../../members/backup/origin.ts';
 export { backupWithoutQueries } from '../../members/backup/spec.ts';
 export { listed } from '../../members/contents/differences.ts';
@@ -91,7 +92,7 @@ export {
   tenantsWithUsers,
 } from '../../members/tenants/spec.ts';
 export { type MemberTls, migrateTls, tls } from '../../members/tls/certificates.ts';
-export { certificateExpiredUnless } from '../../members/tls/expired.ts';
+export { certificateExpiredUnless, hasExpired } from '../../members/tls/expired.ts';
 export { modeOf, onlyTls, tlsIn, withoutUnusedTlsOption, withTlsMode } from '../../members/tls/modes.ts';
 export { amending, byName, highestNumber, memberNumbers, onlyIf, wantedNames } from '../../members/world.ts';
 export { acceptLossAnnotation } from '../../reconciler/blocked.ts';

@@ -1,6 +1,6 @@
 import { isFinished } from '../../../members/facts/facts.ts';
 import { hasExited } from '../../../members/situations/config.ts';
-import { mountsBackup, pendingUpdateOf, updatePod } from '../../../members/situations/rolling-update.ts';
+import { pendingUpdateOf, updatePod } from '../../../members/situations/rolling-update.ts';
 import { isSameVersion, minorOf } from '../../../members/spec/versions.ts';
 import { deletePod } from '../../../members/steps/plan.ts';
 import type { Blocked } from '../../../reconciler/contract.ts';
@@ -10,6 +10,7 @@ import {
   dueVersion,
   finish,
   isKept,
+  mountsBackup,
   plannedUpdate,
   recordState,
   repair,
