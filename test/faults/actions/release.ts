@@ -38,12 +38,13 @@ export const release = action(
       struck.push({ scenario, number, write, how: 'killed' });
       return;
     }
-    worker.signal('SIGCONT');
-    const answer = await until('the late write is answered', () =>
-      readJournal(lane.hookFolder).find(
+    const answer = await until('the late write is answered', () => {
+      // The worker notes the strike before it stops itself, so the first signal may come too early.
+      worker.signal('SIGCONT');
+      return readJournal(lane.hookFolder).find(
         (entry) => entry.is === 'answered' && entry.number === number && entry.worker === name,
-      ),
-    );
+      );
+    });
     struck.push({
       scenario,
       number,
