@@ -1,6 +1,7 @@
 import { globSync } from 'node:fs';
 import { engineNames } from '../libs/engines/names.ts';
 import { releases } from './compat/releases.ts';
+import { sandboxOnly } from './e2e/run/sandbox-only.ts';
 import { nodeTest, type Part } from './parts.ts';
 
 const node = process.execPath;
@@ -16,9 +17,6 @@ export const simulationTests = globSync('libs/**/histories.test.ts').sort();
 const upgradeBatches = ['redis,postgres,etcd,nats,app', 'cassandra,zookeeper', 'kafka,mysql,mongodb'];
 
 const nodeBatches = ['postgres,redis,etcd,nats,app', 'mysql,mongodb,zookeeper', 'kafka', 'cassandra'];
-
-/** The gate or another part runs these. `cutover-pause` is a benchmark. */
-const runElsewhere = ['life', 'smoke', 'example', 'stalls', 'postgres-workload', 'cutover-pause'];
 
 const onFourNodes = ['env', 'IMAGES=explore', 'test/kubernetes/four-nodes.sh', '--chart-defaults'];
 
@@ -58,7 +56,7 @@ export const releaseParts: Part[] = [
         ]),
       ),
       [...onFourNodes, '--set', 'size=replicated', 'standby'],
-      [...onFourNodes, 'under-load'],
+      [...onFourNodes, 'under-load', 'postgres-forced', 'mysql-source-standby'],
       [node, 'test/e2e/main.ts', 'stalls'],
     ],
   },
@@ -114,9 +112,9 @@ export const releaseParts: Part[] = [
   },
   {
     name: 'sandbox',
-    about: 'the end-to-end tests in the sandbox',
+    about: 'the end-to-end tests that need no real Kubernetes',
     commands: [
-      [node, 'test/e2e/main.ts', ...runElsewhere.flatMap((name) => ['--except', name])],
+      [node, 'test/e2e/main.ts', ...sandboxOnly.filter((name) => name !== 'postgres-workload')],
       // PostgreSQL's mishaps include its major upgrade.
       [
         'env',

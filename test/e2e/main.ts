@@ -16,6 +16,7 @@ import { readAuditLog, readPermissions } from './rbac/read.ts';
 import { type FileResult, nameOf, runFiles } from './run/files.ts';
 import { chartArguments, cleanUp, install, operatorNamespace, presentKinds } from './run/install.ts';
 import { type Options, readOptions, usage } from './run/options.ts';
+import { sandboxOnly } from './run/sandbox-only.ts';
 import { summaryOf } from './run/summary.ts';
 
 /** `npm run e2e`: the end-to-end tests, in the sandbox or on any Kubernetes. `usage` explains the options. */
@@ -78,17 +79,10 @@ const alone: Record<'sandbox' | 'real', string[]> = {
  */
 const last = ['console', 'sizes'];
 
-/** In parallel, these starve their members on two cores. Not applied when files are named explicitly. */
+/** In parallel, these starve their members on two cores. */
 const heavy = ['life', 'secure', 'smoke', 'daily', 'pages', 'kafka', 'cassandra', 'mongodb-physical'];
 
 const isLong = (file: string): boolean => ['pages', 'life'].includes(nameOf(file));
-
-/** These test forecasts or database internals, not Kubernetes. On a real Kubernetes they run only when named. */
-const sandboxOnly = [
-  ...['plan', 'pitr', 'major-version', 'mysql-settings', 'waves'],
-  ...['pg-upgrade', 'postgres-cutover', 'postgres-workload'],
-  ...['kafka', 'mongodb', 'cassandra', 'cassandra-backups'],
-];
 
 /** They need images, an installation or a quiet machine of their own. */
 const namedOnly = [
@@ -123,8 +117,7 @@ async function runWanted(
     .filter((file) => isAsked(nameOf(file)) && ![...last, ...except].includes(nameOf(file)))
     .sort();
   wanted.sort((a, b) => Number(isLong(b)) - Number(isLong(a)));
-  const isAlone = (file: string) =>
-    [...alone[kubernetes], ...(only.length === 0 ? heavy : [])].includes(nameOf(file));
+  const isAlone = (file: string) => [...alone[kubernetes], ...heavy].includes(nameOf(file));
   const together = wanted.filter((file) => !isAlone(file));
   return timed('tests', async () => [
     ...(await runFiles(together, filesAtOnce[kubernetes], title, stop.signal)),
