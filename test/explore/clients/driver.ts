@@ -7,6 +7,9 @@ export type Binding = Record<string, string>;
 /** A writer goes through this many lanes. Together they reach every shard and partition. */
 export const lanes = 12;
 
+/** Begins the keys of a saturating load, which nobody reads back. */
+export const loadPrefix = 'load-';
+
 export interface Write {
   /** Writes of one lane go to the same shard or partition. */
   lane: number;

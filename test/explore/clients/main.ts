@@ -1,6 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createRandom } from '../../support/random.ts';
-import { type Access, type Binding, type Connection, type Driver, lanes, type Receipt } from './driver.ts';
+import {
+  type Access,
+  type Binding,
+  type Connection,
+  type Driver,
+  lanes,
+  loadPrefix,
+  type Receipt,
+} from './driver.ts';
 
 /** `main.ts ENGINE`: an application. It is a process of its own, so that it can have the cluster's DNS, or run on a node. */
 
@@ -67,7 +75,7 @@ const calls = {
     let [sent, done] = [0, 0];
     const session = async (connection: Connection) => {
       for (; Date.now() < endMs; done++)
-        await connection.write({ lane: sent % lanes, key: `load-${endMs}-${sent++}`, value: 'x' });
+        await connection.write({ lane: sent % lanes, key: `${loadPrefix}${endMs}-${sent++}`, value: 'x' });
     };
     const writer = async () => {
       while (Date.now() < endMs) await connected(binding, session).catch(() => sleep(500));

@@ -1,12 +1,13 @@
 import { JetStreamApiCodes, JetStreamApiError, jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
-import type { Binding, Driver } from '../driver.ts';
-import { inBatches } from './support/batches.ts';
+import { type Binding, type Driver, loadPrefix } from '../driver.ts';
 import { loginOf } from './support/login.ts';
 import { briefly, connector, onClose, timeoutMs } from './support/scope.ts';
 import { dotted, getText, settingsWithout } from './support/settings.ts';
 
 const stream = 'explore';
+/** Minutes of load are too many messages to read one by one. */
+const loadSubject = 'load';
 const monitoringPort = 8222;
 
 /** The rest of `/varz` is statistics and names. */
@@ -42,17 +43,26 @@ export const driver: Driver = {
       });
     return {
       async prepare() {
-        if (!(await findStream())) await streams.add({ name: stream, subjects: [stream], num_replicas: 3 });
+        if (!(await findStream()))
+          await streams.add({ name: stream, subjects: [stream, loadSubject], num_replicas: 3 });
       },
-      write: async ({ value }) => ({ slot: String((await client.publish(stream, value)).seq) }),
+      async write({ key, value }) {
+        const { seq } = await client.publish(key.startsWith(loadPrefix) ? loadSubject : stream, value);
+        return { slot: String(seq) };
+      },
       async readAll() {
         const info = await findStream();
         if (!info) return {};
         if (!info.cluster?.leader) throw new Error('the stream has no leader');
-        const sequences = Array.from({ length: info.state.last_seq }, (_, index) => index + 1);
+        const stored: Record<string, string> = {};
         // The leader answers these. A consumer may be placed on a replica that lags.
-        const messages = await inBatches(sequences, (seq) => streams.getMessage(stream, { seq }));
-        return Object.fromEntries(messages.flatMap((each) => (each ? [[each.seq, each.string()]] : [])));
+        for (const next = { seq: 1, next_by_subj: stream }; next.seq <= info.state.last_seq; ) {
+          const message = await streams.getMessage(stream, next);
+          if (!message) break;
+          stored[message.seq] = message.string();
+          next.seq = message.seq + 1;
+        }
+        return stored;
       },
     };
   }),
