@@ -105,7 +105,7 @@ const runbook: Situation<World>[] = [
       repair(podsMissing),
       repair(correcting),
       guard(bootstrapping),
-      finish(formed),
+      guard(formed),
       repairOrRequest(switchover),
       finish(versionProven),
       repairOrChange(scalingOut),
