@@ -51,9 +51,10 @@ export const heal = (runner: AnyRunner): Promise<boolean> =>
     return isAvailable && !holds(plan, 'Recovering') && (memberPods(runner) as Pod[]).every(isServing);
   });
 
-/** A start may await approval. And a restore does not begin without the certificate that it needs. */
-const isGuarded = ({ reason, status }: Plan): boolean =>
-  reason === 'Stopped' || (reason === 'CertificateMissing' && status?.['phase'] === 'Creating');
+/** A start may await approval. And neither a start nor a restore begins without the certificate that the spec asks for. */
+const isGuarded = ({ reason, status }: Plan, isStarting: boolean): boolean =>
+  reason === 'Stopped' ||
+  (reason === 'CertificateMissing' && (isStarting || status?.['phase'] === 'Creating'));
 
 /** A request for promotion is lost with its resource, and a stopped cluster refuses it. The user then repeats it. */
 async function promoteAgain(runner: AnyRunner): Promise<boolean> {
@@ -69,9 +70,10 @@ async function promoteAgain(runner: AnyRunner): Promise<boolean> {
 export async function finish(runner: AnyRunner): Promise<void> {
   if (!runner.stories.drawsOperations) return void (await runner.end());
   runner.calm();
+  const isStarting = runner.begun.has(stopped) && memberPods(runner).length === 0;
   if (runner.begun.has(stopped)) await revert(runner, stopped);
   const inForce = [...runner.begun.keys()];
-  const isHeldUp = inForce.length > 0 && !(await heal(runner)) && !isGuarded(await runner.pass());
+  const isHeldUp = inForce.length > 0 && !(await heal(runner)) && !isGuarded(await runner.pass(), isStarting);
   await revertAll(runner);
   const isHealthy = (await rest(runner)) && (await promoteAgain(runner));
   if (!(await runner.end())) return;
