@@ -1,7 +1,7 @@
 """Volumes as a cloud gives them: a file system of the size asked for, owned by root, with lost+found.
 
 Class `local` ties a volume to the node of its first pod. Class `network` lets any node mount it. Both grow with their claim.
-Class `ext4` is local, does not grow, and turns read-only after an error.
+Class `ext4` is local, does not grow, and turns read-only after an error. Any other class of this provisioner is like `local`.
 usage: provisioner.py API_URL RUN_FOLDER
 """
 
@@ -19,6 +19,7 @@ from pathlib import Path
 api, run = sys.argv[1], Path(sys.argv[2])
 token = (run / "tokens.csv").read_text().split(",")[0]
 tls = ssl.create_default_context(cafile=run / "ca.crt")
+NAME = "nodes.test/disk"
 SMALLEST = 320 * 2**20  # XFS makes nothing smaller. It is XFS because some hosts do not let a mounted ext4 grow.
 UNITS = {
     "": 1,
@@ -62,7 +63,7 @@ def create(name: str, claim: dict, node: str) -> None:
         (folder / "lost+found").mkdir(mode=0o700, exist_ok=True)
     where = {"operator": "In", "values": [node]} if spec["storageClassName"] != "network" else {"operator": "Exists"}
     call("POST", "persistentvolumes", {
-        "metadata": {"name": name, "annotations": {"pv.kubernetes.io/provisioned-by": "nodes.test/disk"}},
+        "metadata": {"name": name, "annotations": {"pv.kubernetes.io/provisioned-by": NAME}},
         "spec": {
             "capacity": {"storage": size}, "accessModes": spec["accessModes"], "storageClassName": spec["storageClassName"],
             "persistentVolumeReclaimPolicy": "Delete", "local": {"path": str(folder)},
@@ -114,9 +115,10 @@ def one_round() -> None:
     volumes = {volume["metadata"]["name"]: volume for volume in call("GET", "persistentvolumes")["items"]}
     for claim in call("GET", "persistentvolumeclaims")["items"]:
         name, spec = f"pvc-{claim['metadata']['uid']}", claim["spec"]
-        node = claim["metadata"].get("annotations", {}).get("volume.kubernetes.io/selected-node")
+        annotations = claim["metadata"].get("annotations", {})
+        node = annotations.get("volume.kubernetes.io/selected-node")
         has = claim["status"].get("capacity", {}).get("storage")
-        if name not in volumes and node and spec.get("storageClassName") in ("local", "network", "ext4"):
+        if name not in volumes and node and annotations.get("volume.kubernetes.io/storage-provisioner") == NAME:
             start(create, name, claim, node)
         elif name in volumes and has and in_bytes(has) < in_bytes(spec["resources"]["requests"]["storage"]):
             start(grow, name, claim)
