@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { agentImage } from '../bench/agent.ts';
 import { adoptCluster, specOf } from '../cluster.ts';
-import { etcdCluster, openStage } from '../stage.ts';
+import { conditionOf, etcdCluster, openStage } from '../stage.ts';
 
 /** Node events under a running cluster. */
 
@@ -28,7 +28,12 @@ test('all nodes are drained: one member is evicted and reported unschedulable, a
   try {
     // The drain blocks on the PDB, because no node is left for the first member.
     await assert.rejects(stage.kubectl('drain', nodes, ...drain), /disruption budget|timeout/i);
-    await cluster.says('Degraded', 'Unschedulable', /unschedulable.*uncordon a node/);
+    // A local volume narrows the advice to its node.
+    await cluster.until('it advises to uncordon', () =>
+      /unschedulable.*uncordon a node|which is cordoned.*kubectl uncordon/.test(
+        conditionOf(seen.watched.resource('resident'), 'Degraded')?.message ?? '',
+      ),
+    );
     await writesGoOn();
     const kept = cluster.pods().filter(({ metadata }) => before.includes(metadata.uid));
     assert.equal(kept.length, 2, 'two of three members stay');

@@ -137,23 +137,17 @@ describe('platform', { concurrency: 3 }, () => {
       '--show-only',
       'templates/crds/redises.quorate.io.yaml',
     ];
-    const setVersions = (versions: unknown) =>
-      stage.kubectl(
-        'patch',
-        'crd',
-        'redises.quorate.io',
-        '--type=merge',
-        '--field-manager=helm',
-        '-p',
-        JSON.stringify({ spec: { versions } }),
-      );
-    const { versions } = ((await stage.get('crd', 'redises.quorate.io')) ?? assert.fail())['spec'] as {
-      versions: unknown;
-    };
-    await setVersions(
-      parse(await helm('template', 'quorate', 'deploy/helm/quorate', ...flags)).spec.versions,
-    );
-    t.after(() => setVersions(versions));
+    const crd = 'crd/redises.quorate.io';
+    const patch = (change: object) =>
+      stage.kubectl('patch', crd, '--type=merge', '-p', JSON.stringify(change));
+    const before = JSON.parse(await stage.kubectl('get', crd, '-o', 'json', '--show-managed-fields'));
+    const { versions } = parse(await helm('template', 'quorate', 'deploy/helm/quorate', ...flags)).spec;
+    await patch({ spec: { versions } });
+    t.after(async () => {
+      await patch({ spec: { versions: before.spec.versions } });
+      // Otherwise the next helm upgrade conflicts with these patches.
+      await patch({ metadata: { managedFields: before.metadata.managedFields } });
+    });
     const chart = freshFolder(t);
     mkdirSync(join(chart, 'templates'));
     writeFileSync(join(chart, 'Chart.yaml'), '{apiVersion: v2, name: judged, version: 1.0.0}');
