@@ -17,6 +17,7 @@ export async function endStateOf({ stage, watched }: Scene, { cluster, size }: S
   };
   const names = [
     [resource?.metadata.uid, '<uid>'],
+    ...objects.map((object) => [object.metadata.uid, `<uid of ${placeOf(object)}>`] as const),
     [stage.namespace, '<namespace>'],
   ] as const;
   let text = JSON.stringify(state);
