@@ -27,6 +27,20 @@ tolerations:
 enableServiceLinks: false
 {{- end }}
 
+{{/*
+The operator's anti-affinity keeps these pods Pending while `size` changes. Unless they have such a rule too, some schedulers
+retry them only five minutes after the operator has terminated (kubernetes/kubernetes#134393).
+*/}}
+{{- define "quorate.afterOperator" -}}
+affinity:
+  podAntiAffinity:
+    requiredDuringSchedulingIgnoredDuringExecution:
+      - topologyKey: kubernetes.io/hostname
+        labelSelector:
+          matchLabels:
+            {{- include "quorate.selector" (list . "operator") | nindent 12 }}
+{{- end }}
+
 {{/* Fields shared by all containers. */}}
 {{- define "quorate.container" -}}
 securityContext:

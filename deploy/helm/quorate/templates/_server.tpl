@@ -86,6 +86,7 @@ spec:
       {{- end }}
     spec:
       {{- include "quorate.pod" .root | nindent 6 }}
+      {{- include "quorate.afterOperator" .root | nindent 6 }}
       automountServiceAccountToken: false
       {{- with include "quorate.serverOwnsVolume" . }}
       initContainers:

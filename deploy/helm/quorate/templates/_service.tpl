@@ -28,6 +28,9 @@ spec:
         app.kubernetes.io/part-of: quorate-services
     spec:
       {{- include "quorate.pod" .root | nindent 6 }}
+      {{- if eq (last $name) "worker" }}
+      {{- include "quorate.afterOperator" .root | nindent 6 }}
+      {{- end }}
       serviceAccountName: {{ include "quorate.name" $name }}
       automountServiceAccountToken: true
       topologySpreadConstraints:
