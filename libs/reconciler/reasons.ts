@@ -11,7 +11,7 @@ export const sharedReasons = {
       'Quorate is working toward the spec. The reason and message are those of the condition that it summarizes.',
     Stalled: 'The resource is blocked, or the request has failed.',
     Open: 'Clients need no password, and no NetworkPolicy limits them.',
-    Recovering: 'A member of a bootstrapped cluster is not ready.',
+    Recovering: 'A member of a bootstrapped cluster is not ready, or no replica can take over yet.',
     Scaling: 'Members are being added or removed, or data is being rebalanced.',
     Upgrading: 'A version change is in progress. The reason `Upgrading` is one of its steps.',
     SpecApplied: 'Every member runs with the current spec.',
