@@ -69,7 +69,9 @@ export function slotCommands({ slots, found, known, up, violations }: CommandCon
       const versionOf = ({ process }: Node) => serverVersion(process);
       if (compareMinors(versionOf(target), versionOf(await found())) < 0)
         throw refuse('Target instance replied with error: ERR DUMP payload version or checksum are wrong');
-      target.state.keys[slot] = count;
+      // Like any write, it reaches the connected replicas at once.
+      const replicas = up().filter((each) => each.isLinked && each.state.of === target.state.id);
+      for (const each of [target, ...replicas]) each.state.keys[slot] = count;
       delete state.keys[slot];
       return 1;
     },

@@ -97,3 +97,18 @@ test('a new shard has its replica before it gets slots', async () => {
   }
   await scenario.settle();
 });
+
+test('no slots migrate to a shard whose replicas are all down', async () => {
+  const scenario = await scenarioOf({ shards: 4, replicas: 1 });
+  const facts = await scenario.facts();
+  const replicas = scenario.node.running().filter((_, index) => facts[index]?.of !== null);
+  for (const process of replicas) process.frozenTicks = Number.POSITIVE_INFINITY;
+  await scenario.edit({ shards: 3 });
+  for (let count = 0; count < 10; count++) {
+    const { steps } = await scenario.live(2);
+    assert.ok(!steps.some(({ step }) => step === 'moveSlots'));
+  }
+  for (const process of replicas) process.frozenTicks = 0;
+  await scenario.settle();
+  assert.equal(scenario.pods().length, 6);
+});

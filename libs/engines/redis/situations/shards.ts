@@ -151,6 +151,12 @@ export const moving: RedisSituation = {
       const message = `waiting for ${to.name} to report cluster_state:ok before migrating slots to it`;
       return { message, about: [to.name], requeueAfterMs: 500 };
     }
+    // The source's replicas drop each moved key. A failover to a replica that was away would then lose it.
+    const replicas = ring.nodes.filter(({ of }) => of === to.id);
+    if (spec.replicas > 0 && replicas.length > 0 && !replicas.some(({ report }) => report?.isLinked)) {
+      const message = `waiting for a replica of ${to.name} to connect before migrating slots to it`;
+      return { message, about: replicas.map(({ name }) => name), requeueAfterMs: 1000 };
+    }
     const why = `migrating ${countOf(slots)} slots from ${from.name} to ${to.name}: ${ring.shards.length} shards, ${spec.shards} desired`;
     return {
       message: why,
