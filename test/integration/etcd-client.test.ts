@@ -209,8 +209,14 @@ test('a lagging member returns the current membership after a linearizable read'
   const lists = async () => (await lagging.client.members()).some((member) => member.id === added.id);
   await until('the lagging member to list the new one', lists);
   process.kill(lagging.member.pid, 'SIGSTOP');
+  // On busy cores, other threads run on until one has handled the signal.
+  await until('the lagging member to stop', () =>
+    lagging.client.status().then(
+      () => false,
+      (error: unknown) => isEtcdError(error, 'ETCD_TIMEOUT'),
+    ),
+  );
   await retryOn(untaken, () => leader.client.removeMember(added.id));
-  await rejectsWith('ETCD_TIMEOUT', lagging.client.status());
   process.kill(lagging.member.pid, 'SIGCONT');
   // The member may have campaigned meanwhile and caused an election.
   await retryOn(leaderless, () => lagging.client.readLinearizable());
