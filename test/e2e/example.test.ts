@@ -53,7 +53,11 @@ test('the status has every field that users of the etcd operator know', async ()
     selector: `quorate.io/engine=etcd,quorate.io/cluster=${name}`,
   });
   const held = Object.fromEntries(conditions.map(({ type, status: holds }) => [type, holds]));
-  const isSandbox = stage.bench.kubernetes === 'sandbox';
+  const nodes = cluster.pods().map(({ spec }) => (spec as { nodeName: string }).nodeName);
+  const zoneLabel = '-o=jsonpath={.metadata.labels.topology\\.kubernetes\\.io/zone}';
+  const zones = await Promise.all(nodes.map((node) => stage.kubectl('get', 'node', node, zoneLabel)));
+  const survives = (places: string[]) =>
+    places.includes('') ? 'Unknown' : new Set(places).size === 3 ? 'True' : 'False';
   assert.deepEqual(held, {
     Available: 'True',
     Recovering: 'False',
@@ -70,9 +74,8 @@ test('the status has every field that users of the etcd operator know', async ()
     Durable: 'False',
     // The example of the etcd operator names a version of 2018.
     VersionSupported: 'False',
-    // They depend on the nodes. The sandbox has one, without a zone.
-    SurvivesNodeLoss: isSandbox ? 'False' : held['SurvivesNodeLoss'],
-    SurvivesZoneLoss: isSandbox ? 'Unknown' : held['SurvivesZoneLoss'],
+    SurvivesNodeLoss: survives(nodes),
+    SurvivesZoneLoss: survives(zones),
   });
   for (const condition of conditions as unknown as Record<string, string>[]) {
     assert.match(condition['lastTransitionTime'] ?? '', /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/);

@@ -29,11 +29,12 @@ test('all nodes are drained: one member is evicted and reported unschedulable, a
     // The drain blocks on the PDB, because no node is left for the first member.
     await assert.rejects(stage.kubectl('drain', nodes, ...drain), /disruption budget|timeout/i);
     // A local volume narrows the advice to its node.
-    await cluster.until('it advises to uncordon', () =>
-      /unschedulable.*uncordon a node|which is cordoned.*kubectl uncordon/.test(
-        conditionOf(seen.watched.resource('resident'), 'Degraded')?.message ?? '',
-      ),
-    );
+    await cluster.until('it advises to uncordon', () => {
+      const { reason, message } = conditionOf(seen.watched.resource('resident'), 'Degraded') ?? {};
+      return /^Unschedulable: .*uncordon a node|^VolumeNodeUnavailable: .*kubectl uncordon/.test(
+        `${reason}: ${message}`,
+      );
+    });
     await writesGoOn();
     const kept = cluster.pods().filter(({ metadata }) => before.includes(metadata.uid));
     assert.equal(kept.length, 2, 'two of three members stay');
