@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { formatOrigin } from '../members/backup/origin.ts';
 import { origin } from '../members/testing/restored.ts';
-import { engineNames } from './names.ts';
+import { mountingBackups } from './testing/mounting-backups.ts';
 import { applied } from './testing/reconciled.ts';
-import type { Simulated } from './testing/simulated.ts';
+import { allSimulated } from './testing/simulated.ts';
 
 /** Deployments wait for Ready, and then start to write. So no restart and no setup of replication may come after it. */
 
@@ -17,18 +17,7 @@ async function assertDoneWhenReady(cluster: ReturnType<typeof applied>): Promise
   assert.deepEqual(state(), first);
 }
 
-const mounting: Simulated[] = [
-  'etcd',
-  'postgres',
-  'mysql',
-  'mongodb',
-  'zookeeper',
-  'app',
-  'redis',
-  'redis with one shard',
-];
-
-for (const name of [...engineNames, 'redis with one shard'] as Simulated[])
+for (const name of allSimulated)
   test(`${name}: a new cluster is done when it is first Ready`, () => assertDoneWhenReady(applied(name)));
 
 test('postgres is Ready only when a failover to its first replica is possible', async () => {
@@ -38,7 +27,7 @@ test('postgres is Ready only when a failover to its first replica is possible', 
   await assertDoneWhenReady(cluster);
 });
 
-for (const name of mounting)
+for (const [name] of mountingBackups)
   test(`${name}: a restored cluster is done when it is first Ready`, async () => {
     const cluster = applied(name);
     await cluster.annotate('restored-from', formatOrigin({ ...origin, releasesClaim: true }));

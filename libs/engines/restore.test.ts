@@ -8,28 +8,15 @@ import { origin } from '../members/testing/restored.ts';
 import { backupDriverOf } from './backups.ts';
 import { engineOf } from './index.ts';
 import { engineNames } from './names.ts';
-import { type Simulated, simulated } from './testing/simulated.ts';
+import { mountingBackups } from './testing/mounting-backups.ts';
+import { simulated } from './testing/simulated.ts';
 
 test('a backup pod loads the backup driver of every engine', async () => {
   for (const name of engineNames)
     assert.equal(await backupDriverOf(name), engineOf(name)?.copying ?? assert.fail(name));
 });
 
-const sizes = (field: string, counts = [1, 2, 3]) => counts.map((count) => ({ [field]: count }));
-
-/** The other engines load a backup through a client pod, so their members never mount it. */
-const specs: [Simulated, object[]][] = [
-  ['etcd', sizes('size')],
-  ['postgres', sizes('members')],
-  ['mysql', sizes('members')],
-  ['mongodb', sizes('members')],
-  ['zookeeper', sizes('members')],
-  ['app', sizes('members')],
-  ['redis', sizes('replicas', [0, 1])],
-  ['redis with one shard', sizes('replicas', [0, 1, 2])],
-];
-
-for (const [name, variants] of specs)
+for (const [name, variants] of mountingBackups)
   for (const spec of variants)
     test(`${name} with ${JSON.stringify(spec)}: restored members release the backup's PVC, and keep their own`, async () => {
       const cluster = simulated(name, spec);
