@@ -180,6 +180,7 @@ describe('a member that hangs and cannot say why', () => {
       hang(cluster, sick, 1000);
       await live(cluster, 30);
       assert.deepEqual([cluster.condition('Degraded'), fenced(cluster)], ['True MemberHung', []]);
+      assert.match(JSON.stringify(cluster.status), /for lack of CPU.*request more CPU.*delete pod/);
       cluster.node.skip(30 * 60_000);
       await cluster.rest();
       assert.deepEqual([names(cluster).includes(sick), names(cluster).length], [false, others.length + 1]);

@@ -78,7 +78,7 @@ export const sharedReasons = {
     DiskFailed: "A member's volume returns I/O errors, or has turned read-only.",
     MemberDamaged: 'The last backup found a page of this member that fails its checksum.',
     MemberHung:
-      'A member accepts connections, but has been stuck for 12 s. Its disk may hang, or its process be frozen.',
+      'A member accepts connections, but has been stuck for 12 s. Its disk may hang, or its process be frozen or short of CPU.',
     DiskStalled: "A member's volume has completed no write for 12 s, and the member has not recovered since.",
     MemberFenced:
       "A member's pod is deleted at once, because its volume takes no writes and the others can serve.",

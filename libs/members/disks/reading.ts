@@ -6,7 +6,7 @@ export type DiskReading =
   | { state: 'Writable' }
   /** A write or sync is pending. `position` changes while other writes complete, as a WAL flush position does. */
   | { state: 'Waiting'; waitedMs: number; position?: string }
-  /** The server is stuck, and cannot say on what: its disk, a frozen process or a long command. */
+  /** The server is stuck, and cannot say on what: its disk, a frozen process, a long command or too little CPU. */
   | { state: 'Waiting'; waitedMs: number; position?: string; isInferred: true }
   /** Only the other members see that its log stands still. A server that is starved of CPU looks the same. */
   | { state: 'Waiting'; waitedMs: number; position?: string; isSeenByPeers: true }

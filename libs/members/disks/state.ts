@@ -63,7 +63,7 @@ export function faultText({ state, error, sinceMs, isInferred, isSeenByPeers }: 
   if (state === 'Failed') return `its volume has failed (${error})`;
   if (isSeenByPeers) return `its log has stood still since ${time}, on a hung volume or for lack of CPU`;
   return isInferred
-    ? `it has been stuck since ${time}, on its volume or in a frozen process`
+    ? `it has been stuck since ${time}, on its volume, in a frozen process or for lack of CPU`
     : `its volume stopped taking writes at ${time}`;
 }
 

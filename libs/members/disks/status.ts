@@ -21,11 +21,12 @@ export const diskCauses = (world: World): Cause[] =>
       const replace = world.rules.isGapless
         ? ''
         : `; or, to replace the member: quorate replace POD -n ${world.cluster.namespace}`;
-      const restart = isHung(fault) ? '; or, if that is healthy: kubectl delete pod POD' : '';
-      const cpu = fault.isSeenByPeers
-        ? '; or, if that is healthy: request more CPU in spec.pod.resources'
-        : '';
-      const action = `repair the storage behind its volume, see kubectl describe pod POD${restart}${cpu}${replace}`;
+      const cpu =
+        fault.isSeenByPeers || isHung(fault)
+          ? '; or, if that is healthy: request more CPU in spec.pod.resources'
+          : '';
+      const restart = isHung(fault) ? '; or, if it has enough: kubectl delete pod POD' : '';
+      const action = `repair the storage behind its volume, see kubectl describe pod POD${cpu}${restart}${replace}`;
       return [{ reason: reasonOf(fault), object: name, problem: faultText(fault), action, sinceMs: 0 }];
     });
 
