@@ -117,3 +117,24 @@ test('state is written after a status update, but not after any other change', a
   assert.equal((await record()).outcome, 'done');
   assert.equal((await record()).outcome, 'moved', 'others have written notes');
 });
+
+test('an unused pod gets a short grace period, unless a container runs', async (t) => {
+  for (const [each, grace] of [
+    [{ waiting: {} }, 5],
+    [{ running: {} }, undefined],
+  ]) {
+    const kube = createMemoryKube();
+    kube.put(resourceTypes.pod, { ...pod, status: { containerStatuses: [{ state: each }] } });
+    const {
+      name,
+      uid = '',
+      resourceVersion = '',
+    } = kube.kept(resourceTypes.pod)[0]?.metadata ?? assert.fail();
+    const { mock } = t.mock.method(kube, 'delete');
+    await deleteObject({ type: 'pod', name, uid, resourceVersion }, contextOf(kube));
+    assert.deepEqual(
+      mock.calls.map((call) => call.arguments[3].gracePeriodSeconds),
+      [grace],
+    );
+  }
+});

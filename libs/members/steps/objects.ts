@@ -202,9 +202,26 @@ export async function patchSeen(
   }
 }
 
+/**
+ * The kubelet may be starting the server of an unused pod just now. As process 1, that ignores SIGTERM until it has a handler,
+ * and would then run for its whole grace period.
+ */
+async function graceOfUnused(
+  { type, name, resourceVersion }: DeleteObject,
+  { kube, key, signal }: ActContext,
+): Promise<number | undefined> {
+  if (type !== 'pod' || resourceVersion === undefined) return undefined;
+  const pod = await kube.get(resourceTypes.pod, key.namespace, name, signal);
+  const { containerStatuses = [] } = (pod?.['status'] ?? {}) as {
+    containerStatuses?: { state?: { running?: object } }[];
+  };
+  return containerStatuses.some(({ state }) => state?.running) ? undefined : 5;
+}
+
 /** Deletes only the observed object. */
 export async function deleteObject(args: DeleteObject, context: ActContext): Promise<StepOutcome> {
-  const { type, name, uid, resourceVersion, force, gracePeriodSeconds } = args;
+  const { type, name, uid, resourceVersion, force } = args;
+  const gracePeriodSeconds = args.gracePeriodSeconds ?? (await graceOfUnused(args, context));
   try {
     const result = await context.kube.delete(
       resourceTypes[type],
