@@ -22,6 +22,8 @@ const seen = await openStage();
 const { stage } = seen;
 await shareCpuEvenly(stage);
 await enforceRestricted(stage);
+// Signals need privileged pods, and so another namespace.
+const { node } = (await openStage()).stage;
 const prometheus = await startPrometheus(stage);
 after(prometheus.stop);
 
@@ -98,8 +100,13 @@ function queriesOf(name: string, cluster: string): string[] {
   );
 }
 
+/** Its query has data only during the fault, so MongoDB's phase makes it fire. */
+const diskAlert = 'QuorateDiskTakesNoWrites';
+
 const measuresOf = (engine: string | undefined): string[] =>
-  alerts.flatMap(({ measure }) => (/engine="(\w+)"/.exec(measure)?.[1] === engine ? measure : []));
+  alerts
+    .filter(({ name }) => name !== diskAlert)
+    .flatMap(({ measure }) => (/engine="(\w+)"/.exec(measure)?.[1] === engine ? measure : []));
 
 async function isScraped({ name, lifecycle: { engine, members } }: RunningCluster): Promise<void> {
   const all = (metric: string): string => `count(${metric}{cluster="${name}"} == 1) == ${members}`;
@@ -143,6 +150,12 @@ const more: Record<string, (cluster: RunningCluster, phase: Phase) => void> = {
         .map(({ metadata }) => metadata.name);
       await cluster.loses(...lost.flatMap((name) => [`pvc/${name}`, `pod/${name}`]));
       await fires('QuorateClusterUnavailable', 'cluster="etcd"');
+    });
+  },
+  mongodb(cluster, phase) {
+    phase(`${diskAlert} fires when a member hangs`, async () => {
+      await node.signal(cluster.pods(), 'SIGSTOP');
+      await fires(diskAlert, 'cluster="mongodb"').finally(() => node.signal(cluster.pods(), 'SIGCONT'));
     });
   },
   session(cluster, phase) {
