@@ -18,8 +18,12 @@ export interface Node {
 
 /** The id of the pod's first container, e.g. `containerd://0123`; throws if it has none. */
 export function containerIdOf(pod: KubeObject): string {
-  const status = pod['status'] as { containerStatuses?: { containerID?: string }[] } | undefined;
-  const id = status?.containerStatuses?.[0]?.containerID;
+  const [first] = (pod['spec'] as { containers: { name: string }[] }).containers;
+  const status = pod['status'] as
+    | { containerStatuses?: { name: string; containerID?: string }[] }
+    | undefined;
+  // The kubelet sorts the statuses by name.
+  const id = status?.containerStatuses?.find(({ name }) => name === first?.name)?.containerID;
   if (!id) throw new Error(`${pod.metadata.name} has no container that runs`);
   return id;
 }
