@@ -110,7 +110,13 @@ function world(name = 'staging') {
       for (const pod of kube.kept(resourceTypes.pod).filter((each) => !each['status'])) {
         const isGood = atob(Object(pod['spec']).containers[0].env[0].value) === 'good';
         data.set(pod.metadata.name.replace(/-mask$/, ''), isGood ? 'masked' : 'half masked');
-        pod['status'] = { phase: isGood ? 'Succeeded' : 'Failed' };
+        pod['status'] = {
+          phase: 'Running',
+          containerStatuses: [
+            { name: 'a-mesh', state: { running: {} } },
+            { name: 'mask', state: { terminated: { exitCode: isGood ? 0 : 1 } } },
+          ],
+        };
       }
     },
     backUp() {

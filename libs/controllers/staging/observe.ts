@@ -78,6 +78,7 @@ interface Status {
   observedGeneration?: number;
   conditions?: KubeCondition[];
   containerStatuses?: {
+    name: string;
     containerID?: string;
     state?: { terminated?: { message?: string; exitCode?: number } };
   }[];
@@ -98,9 +99,11 @@ function outcomeOf(kind: string, object: KubeObject): { isDone: boolean; failure
     return { isDone: state !== undefined, failure: state?.failed?.message };
   }
   const { phase, message, containerStatuses } = statusOf(object);
-  const { terminated } = containerStatuses?.[0]?.state ?? {};
+  // An injected sidecar keeps the pod Running after the mask has ended.
+  const { terminated } = containerStatuses?.find(({ name }) => name === 'mask')?.state ?? {};
+  const isDone = terminated?.exitCode === 0;
   const words = terminated?.message?.trim() || message || `exit code ${terminated?.exitCode}`;
-  return { isDone: phase === 'Succeeded', failure: phase === 'Failed' ? words : undefined };
+  return { isDone, failure: !isDone && (terminated || phase === 'Failed') ? words : undefined };
 }
 
 function childOf(kind: string, object: KubeObject): Child {
