@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { rm, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import { nodeOf, type Seen, serverOf } from '../checks/objects.ts';
+import { nodeOf, type Seen } from '../checks/objects.ts';
 import { allNodes, execute, onNode, script } from '../run/nodes.ts';
 import type { Run } from '../run/run.ts';
 import type { Operation, Reach } from './operation.ts';
@@ -56,13 +56,9 @@ const kubectl = ({ cluster }: Run, ...args: string[]): Promise<string> => cluste
 const deletePod = (run: Run, { metadata }: Seen): Promise<string> =>
   kubectl(run, 'delete', 'pod', metadata.name, '--wait=false', '--ignore-not-found');
 
-/** The node's agent aims at a pod's first container status. */
-const withOnlyServer = (pod: Seen): KubeObject =>
-  ({ ...pod, status: { containerStatuses: [serverOf(pod)] } }) as unknown as KubeObject;
-
 /** The container may have just ended. */
 const signal = (run: Run, pod: Seen, name: NodeJS.Signals): Promise<unknown> =>
-  run.attempt(run.cluster.place.node.signal([withOnlyServer(pod)], name));
+  run.attempt(run.cluster.place.node.signal([pod as unknown as KubeObject], name));
 
 /** The PVC may have just been deleted, or the volume be broken already. */
 const disk = (run: Run, verb: string, { metadata }: Seen): Promise<string | undefined> =>
@@ -105,7 +101,7 @@ export const faults: Record<string, Fault> = {
   }),
   /** A firewall around the pod. Its kubelet still reports to Kubernetes. */
   'isolate-pod': fault(1, 'pod', async (run, pod) => {
-    const reconnect = await run.attempt(run.cluster.place.node.cutOff(withOnlyServer(pod)));
+    const reconnect = await run.attempt(run.cluster.place.node.cutOff(pod as unknown as KubeObject));
     // If the container has restarted, the agent cannot find the pod's firewall again.
     if (reconnect) run.round.remedies.push(() => reconnect().catch(() => deletePod(run, pod)));
   }),
