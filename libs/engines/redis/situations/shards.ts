@@ -67,8 +67,8 @@ export const joining: RedisSituation = {
 /** A replica that learns its primary's new address only through gossip keeps connecting to the old one. */
 export const stalePrimaryAddress: RedisSituation = {
   reason: 'ReplicaMisled',
-  decide({ ring }) {
-    for (const { primary, replicas } of ring.shards) {
+  decide(world) {
+    for (const { primary, replicas } of [...world.ring.shards, ...newShards(world)]) {
       const ip = primary.report && primary.pod?.ip;
       const node = replicas
         .filter(isReachable)
