@@ -3,7 +3,7 @@ import type { z } from 'zod';
 import { backupDriverOf } from '../../libs/engines/backups.ts';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
 import { compareJob, type dataRead, readJob } from '../../libs/members/backup/job.ts';
-import { compare } from '../../libs/members/contents/compare.ts';
+import { compare, extentOf } from '../../libs/members/contents/compare.ts';
 import { listed } from '../../libs/members/contents/differences.ts';
 import { checkRestored } from './drill.ts';
 import { accessFor, jobAs, placeOf, sourceAccess } from './environment.ts';
@@ -81,6 +81,6 @@ export async function compareWithSource(signal: AbortSignal): Promise<Read> {
   if (differences.length > 0) throw new QuorateError('COPY_DIFFERS', listed(differences));
   return {
     counts: {},
-    checked: `${objects} objects, and the contents of ${tables}${skipped.length > 0 ? `; not compared: ${listed(skipped, 600)}` : ''}`,
+    checked: `${extentOf({ objects, tables })}${skipped.length > 0 ? `; not compared: ${listed(skipped, 600)}` : ''}`,
   };
 }

@@ -125,7 +125,7 @@ test('an etcd with its own authentication is copied once, keeps it, and is compa
   await startFrom(t, host, await backupDriver.copy([source.host], sourceAccess(source, t.signal)));
   await until('it serves', () => fresh('--user root:secret get a').catch(() => false));
   await assert.rejects(fresh('get a'), /user name is empty/);
-  assert.equal((await compareWithSource(t.signal)).checked, '1 objects, and the contents of 1');
+  assert.equal((await compareWithSource(t.signal)).checked, '1 object, 1 compared by checksum');
   await fresh('--user root:secret put a 2');
   await assert.rejects(compareWithSource(t.signal), /the key space has other contents/);
 });

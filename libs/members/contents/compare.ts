@@ -41,6 +41,9 @@ export interface Comparison {
   tables: number;
 }
 
+export const extentOf = ({ objects, tables }: Pick<Comparison, 'objects' | 'tables'>): string =>
+  `${objects} ${objects === 1 ? 'object' : 'objects'}, ${tables} compared by checksum`;
+
 export const piecesOf = (contents: Contents, range: Range, items: number): AsyncIterable<Range> | Range[] =>
   contents.split?.(range, items) ?? [range];
 

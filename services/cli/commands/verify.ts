@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
-import { compare } from '../../../libs/members/contents/compare.ts';
+import { compare, extentOf } from '../../../libs/members/contents/compare.ts';
 import type { ContentsDriver } from '../../../libs/reconciler/contents.ts';
 import { exitCodes } from '../daily/run.ts';
 import { type ClusterOptions, clusterCommand, type NamedCluster, withCluster } from '../remote/cluster.ts';
@@ -92,9 +92,7 @@ async function areEqual({ open }: ContentsDriver, one: Members, other: Members):
       isAtRest: false,
     });
     console.log(
-      differences.length > 0
-        ? `${both} differ:`
-        : `${both} are equal: ${objects} objects, and the contents of ${tables}.`,
+      differences.length > 0 ? `${both} differ:` : `${both} are equal: ${extentOf({ objects, tables })}.`,
     );
     for (const line of [...differences, ...skipped.map((text) => `not compared: ${text}`)])
       console.log(`  ${line}`);
