@@ -3,14 +3,15 @@ import { currentObject } from '../../libs/compat/objects.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
 import { memberNumber } from '../../libs/members/names.ts';
 import { parseState, stateAnnotation } from '../../libs/members/state.ts';
+import { serverStatusOf } from './bench/server-status.ts';
 import { isReady, type Watched } from './watched.ts';
 /** Observations of a cluster in Kubernetes, for any engine. */
 
 /** The cluster's objects and last decision, for failure messages. */
 export function describeCluster(watched: Watched, name: string): string {
   const pods = watched.pods(name).map((pod) => {
-    const { phase, containerStatuses } = pod['status'] as PodStatus;
-    const state = JSON.stringify(containerStatuses?.[0]?.state ?? {});
+    const { phase } = pod['status'] as PodStatus;
+    const state = JSON.stringify(serverStatusOf(pod)?.state ?? {});
     return `  pod ${pod.metadata.name} ${phase}${isReady(pod) ? ' ready' : ''}${isDeleting(pod) ? ' going' : ''} ${state.slice(0, 200)}`;
   });
   const claims = watched
@@ -47,8 +48,7 @@ export interface PodStatus {
   containerStatuses?: { containerID?: string; restartCount: number; state?: object }[];
 }
 
-export const restartsOf = (pod: KubeObject): number =>
-  (pod['status'] as PodStatus | undefined)?.containerStatuses?.[0]?.restartCount ?? 0;
+export const restartsOf = (pod: KubeObject): number => serverStatusOf(pod)?.restartCount ?? 0;
 
 export const isDeleting = (object: KubeObject): boolean => object.metadata.deletionTimestamp !== undefined;
 

@@ -5,6 +5,7 @@ import { type KubeObject, labels, type ResourceType, resourceTypes } from '../..
 import { watchObjects } from '../../libs/kube/watch.ts';
 import type { Decision } from '../../libs/reconciler/decision.ts';
 import { createTestLog } from '../support/log.ts';
+import { serverStatusOf } from './bench/server-status.ts';
 import { clusterTypes } from './kinds.ts';
 import type { Stage } from './stage.ts';
 
@@ -113,13 +114,11 @@ interface PodShape {
   spec?: { volumes?: { persistentVolumeClaim?: { claimName: string } }[] };
   status?: {
     conditions?: { type: string; status: string }[];
-    containerStatuses?: { containerID?: string }[];
   };
 }
 
 /** The id of the database container, which changes with each restart. */
-export const containerOf = (pod: KubeObject): string | undefined =>
-  (pod as PodShape).status?.containerStatuses?.[0]?.containerID;
+export const containerOf = (pod: KubeObject): string | undefined => serverStatusOf(pod)?.containerID;
 
 /** False for anything but a pod. */
 export const isReady = (object: KubeObject): boolean =>

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { KubeObject } from '../../../libs/kube/object.ts';
+import { serverStatusOf } from './server-status.ts';
 
 /** Injects faults into a pod from its node, bypassing Kubernetes. */
 export interface Node {
@@ -18,12 +19,7 @@ export interface Node {
 
 /** The id of the pod's first container, e.g. `containerd://0123`; throws if it has none. */
 export function containerIdOf(pod: KubeObject): string {
-  const [first] = (pod['spec'] as { containers: { name: string }[] }).containers;
-  const status = pod['status'] as
-    | { containerStatuses?: { name: string; containerID?: string }[] }
-    | undefined;
-  // The kubelet sorts the statuses by name.
-  const id = status?.containerStatuses?.find(({ name }) => name === first?.name)?.containerID;
+  const id = serverStatusOf(pod)?.containerID;
   if (!id) throw new Error(`${pod.metadata.name} has no container that runs`);
   return id;
 }
