@@ -112,3 +112,32 @@ test('no slots migrate to a shard whose replicas are all down', async () => {
   await scenario.settle();
   assert.equal(scenario.pods().length, 6);
 });
+
+test('a new shard gets its slots although its replica has a stale address of the primary', async () => {
+  let misled: string | undefined;
+  let isCorrected = false;
+  const speaking =
+    (connect: Connect): Connect =>
+    (ip, options) => {
+      const node = connect(ip, options);
+      return {
+        ...node,
+        async replicate(id) {
+          await node.replicate(id);
+          if (ip === misled) isCorrected = true;
+          if (old && !old.includes(ip)) misled ??= ip;
+        },
+        async look() {
+          const fact = await node.look();
+          return ip === misled && !isCorrected ? { ...fact, isLinked: false, follows: '192.0.2.1' } : fact;
+        },
+      };
+    };
+  let old: string[] | undefined;
+  const scenario = await scenarioOf({ shards: 3, replicas: 1 }, { speaking });
+  old = scenario.node.running().map(({ ip }) => ip);
+  await scenario.edit({ shards: 4 });
+  await scenario.settle();
+  assert.ok(isCorrected);
+  assert.equal(scenario.simulator.owners().length, 4);
+});
