@@ -64,6 +64,26 @@ for (const [what, fault] of [
     assert.throws(() => second.lock.check());
   });
 
+test('a term that lapses does not start the wait for the Lease again', async (t) => {
+  const { lease, candidate } = election(t);
+  const [main, standby] = [candidate('main'), candidate('standby')];
+  async function lapse(who: typeof main, term: Term) {
+    who.isFit = false;
+    await until('the term has lapsed', () => term.lock.signal.aborted);
+    await term.release();
+    who.isFit = true;
+    return (await lease.read())?.holder;
+  }
+  assert.equal(await lapse(main, await main.stand()), 'main');
+  assert.equal(await lapse(standby, await standby.stand()), 'standby');
+  standby.reads = 0;
+  const resumed = await standby.stand();
+  assert.equal(standby.reads, 1);
+
+  await lease.want('main');
+  assert.equal(await lapse(standby, resumed), '', 'a starved standby does not keep it from the main pods');
+});
+
 test('a standby leaves a Lease alone that was never held: an earlier release may still be running', async (t) => {
   const standby = election(t).candidate('standby');
   standby.stand().catch(() => undefined);

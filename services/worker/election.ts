@@ -36,7 +36,7 @@ export interface Term {
   wanted: AbortSignal;
   /** A reconcile got no answer from these members. */
   suspect(addresses: string[]): void;
-  /** Lets another take the Lease at once. Nothing may be written from then on. */
+  /** Lets another take the Lease at once, unless the term has lapsed and nobody asks for it. Nothing may be written from then on. */
   release(): Promise<void>;
 }
 
@@ -153,7 +153,10 @@ function termOf(
       suspected = { addresses, untilMs: performance.now() + 2 * durationMs };
     },
     async release() {
+      const hasLapsed = lock.signal.aborted;
       lock.abort('the Lease was released');
+      // A standby waits a whole duration after any write, even after its own release. Under its own name it resumes at once.
+      if (hasLapsed && !(await lease.read().catch(() => undefined))?.isWanted) return;
       await writeIfHeld('');
     },
   };

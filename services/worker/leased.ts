@@ -44,7 +44,11 @@ export const whileLeased =
       // Other workers go on under the same name.
       if (role === 'shared') term.lock.stop();
       else await term.release();
-      if (!signal.aborted) log.warn({ role }, 'the Lease is no longer held; reconciling has stopped');
+      if (!signal.aborted)
+        log.warn(
+          { role, reason: messageOf(term.lock.signal.reason ?? 'it was handed over') },
+          'the Lease is no longer held; reconciling has stopped',
+        );
       for (const { name } of metrics.getMetricsAsArray())
         if (!lasting.includes(name)) metrics.removeSingleMetric(name);
     }
