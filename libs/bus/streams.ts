@@ -97,8 +97,11 @@ async function ensureStream(
   type Copied = { num_replicas?: number };
   if (present === undefined) {
     await wait(settleMs);
-    // Adding an existing stream with the same configuration succeeds.
-    const add = (copied: Copied = {}) => manager.streams.add({ ...wanted, ...copied });
+    // Another client may have been faster. NATS then refuses, unless it has the space for a second stream of that size.
+    const add = (copied: Copied = {}) =>
+      manager.streams
+        .add({ ...wanted, ...copied })
+        .catch(async (error: unknown) => (await streamInfo(manager, wanted.name)) ?? Promise.reject(error));
     return isClustered ? withCopies(add, add) : add();
   }
   const { config } = present;

@@ -1,9 +1,13 @@
 import assert from 'node:assert/strict';
+import { mkdtempDisposable, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { test } from 'node:test';
 import { jetstreamManager } from '@nats-io/jetstream';
 import { connect as connectNats } from '@nats-io/transport-node';
 import { connectBus } from '../../libs/bus/bus.ts';
 import { retentionOf, retentionSettings } from '../../libs/bus/retention.ts';
+import { defaultLimits, ensureStreams } from '../../libs/bus/streams.ts';
 import { decisionFilter } from '../../libs/bus/subjects.ts';
 import { freePort } from '../../services/cli/processes/servers.ts';
 import { createTestLog } from '../support/log.ts';
@@ -118,4 +122,18 @@ test('in a NATS cluster each stream has three replicas, and survives the loss of
     await bus.close();
     await Promise.all(servers.map((server) => server.stop()));
   }
+});
+
+test('several clients create the streams at once, on a server with space for just those', async (t) => {
+  await using dir = await mkdtempDisposable(join(tmpdir(), 'quorate-streams-'));
+  const config = join(dir.path, 'nats.conf');
+  await writeFile(config, 'jetstream { max_file_store: 2200MB }');
+  const nats = await startNats({ arguments: ['--config', config] });
+  const connection = await connectNats({ servers: nats.url });
+  t.after(() => connection.close().then(() => nats.stop()));
+  const manager = await jetstreamManager(connection);
+  const created = await Promise.all(
+    [0, 100, 200].map((settleMs) => ensureStreams(manager, defaultLimits, { isClustered: false, settleMs })),
+  );
+  assert.equal(new Set(created).size, 1);
 });
