@@ -74,7 +74,8 @@ export const sharedReasons = {
     ClaimMissing: 'A Pending pod refers to a PVC that does not exist. Quorate creates it.',
     ClaimPending: 'A PVC is unbound, so its pod cannot be scheduled. Check the StorageClass.',
     ClaimTerminating: 'The PVC of a running member was deleted. Its data disappears when the pod ends.',
-    ContainerFailing: 'A container keeps exiting. The message quotes its termination message.',
+    ContainerFailing:
+      'A container has exited or cannot start, and is not ready again. The message quotes its termination message.',
     DiskFailed: "A member's volume returns I/O errors, or has turned read-only.",
     MemberDamaged: 'The last backup found a page of this member that fails its checksum.',
     MemberHung:

@@ -46,7 +46,7 @@ test('a pod problem is reported with the Kubernetes message and a remedy', () =>
     [
       'ContainerFailing',
       'CrashLoopBackOff (exit code 1: bad flag)',
-      /keeps exiting.*bad flag.*kubectl -n default logs/,
+      /has failed.*bad flag.*kubectl -n default logs/,
     ],
     [
       'PodFailed',

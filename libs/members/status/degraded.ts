@@ -273,7 +273,7 @@ const plain = (words: string): string => words.trim().replace(/\.$/, '');
 const problems: Record<Problem['reason'], string> = {
   Unschedulable: 'its pod cannot be scheduled',
   ImagePull: 'its image cannot be pulled',
-  ContainerFailing: 'its container keeps exiting',
+  ContainerFailing: 'its container has failed',
   PodFailed: 'its pod has terminated',
   ResizePending: 'its node cannot provide the requested resources',
 };
