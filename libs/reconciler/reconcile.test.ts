@@ -264,6 +264,13 @@ test('an aborted reconcile writes nothing, and records that', async () => {
   assert.deepEqual(kube.writes, []);
 });
 
+test('an aborted reconcile ends although its observation never does', async () => {
+  const controller = new AbortController();
+  const observe = () => new Promise<never>(() => setImmediate(() => controller.abort()));
+  const decision = await reconcile(kubeWith({ count: 2 }), counterEngine({ observe }), controller.signal);
+  assert.equal(decision.error?.code, 'TASK_LOST');
+});
+
 test('a reconcile that is aborted between two steps does not start the second', async () => {
   const kube = kubeWith({ count: 2 });
   const controller = new AbortController();

@@ -1,6 +1,7 @@
 import { currentObject, withCurrentObjects } from '../compat/objects.ts';
 import { QuorateError } from '../errors/catalogue.ts';
 import { resourceTypeOf } from '../kube/definition.ts';
+import { unlessAborted } from '../kube/exchange.ts';
 import { type ClusterKey, formatKey } from '../kube/key.ts';
 import type { Kube } from '../kube/kube.ts';
 import type { KubeObject, ResourceType } from '../kube/object.ts';
@@ -106,7 +107,8 @@ async function attemptReconcile(options: ReconcileOptions, acceptancesLeft: numb
     }
     const stored = read && currentObject(read);
     const planFor = async (resource: KubeObject | undefined) => {
-      const facts = plainJson(await engine.observe({ key, kube, resource, signal }));
+      // A driver may ignore the signal.
+      const facts = plainJson(await unlessAborted(engine.observe({ key, kube, resource, signal }), signal));
       decision.facts = recorded(facts);
       decision.nowMs = now();
       decision.durationMs.observe = decision.nowMs - startedMs;

@@ -16,5 +16,9 @@ export function createClient(config: ClientConfig): Client {
   const { connection } = client;
   closeAfterEnd(connection.stream);
   connection.once('sslconnect', () => closeAfterEnd(connection.stream));
+  // After `end()` the driver would never settle a pending `connect()`, not even by its timeout.
+  const interrupt = () => connection.emit('error', new Error('the connection was closed during the login'));
+  connection.once('end', interrupt);
+  client.once('connect', () => connection.off('end', interrupt));
   return client;
 }
