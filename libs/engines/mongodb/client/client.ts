@@ -68,9 +68,7 @@ export const majorityNote = (wtimeout: number): Document => ({
 
 export type Connect = (ip: string, options: MemberOptions) => MongodbMember;
 
-/**
- * These give a failover within 5 s for an unresponsive primary. If its process has exited, `electing` skips the wait.
- */
+/** These shorten the failover from an unresponsive primary. If its process has exited, `electing` skips the wait. */
 const settings = {
   /** Members add up to 15% jitter. A primary survives a pause of a second or two, such as a live migration. */
   electionTimeoutMillis: 3500,
@@ -79,6 +77,11 @@ const settings = {
    * member.
    */
   catchUpTimeoutMillis: 500,
+  /**
+   * A secondary's read of the oplog times out after about 7 s. Unless its sync source counts as down by then, it tries that
+   * one again, and majority writes wait twice as long.
+   */
+  heartbeatTimeoutSecs: 4,
 };
 
 /** The maximum replication lag. An idle primary writes every ten seconds. */
