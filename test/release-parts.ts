@@ -18,6 +18,9 @@ const upgradeBatches = ['redis,postgres,etcd,nats,app', 'cassandra,zookeeper', '
 
 const nodeBatches = ['postgres,redis,etcd,nats,app', 'mysql,mongodb,zookeeper', 'kafka', 'cassandra'];
 
+/** Only a drain and the permanent loss of a node depend on whether a volume can move. */
+const nodeFaults = { local: 'drain,deletion,taint', network: 'power,partition,drain,deletion,taint,replace' };
+
 const onFourNodes = ['env', 'IMAGES=explore', 'test/kubernetes/four-nodes.sh', '--chart-defaults'];
 
 /** `npm run test:release`: all that the gate leaves out. Each part stands alone. */
@@ -46,10 +49,11 @@ export const releaseParts: Part[] = [
     about:
       "power loss, partition, drain and deletion of nodes under each engine; the loss of Quorate's node, replicated; operations under pgbench; 30 minutes of stalls",
     commands: [
-      ...['local', 'network'].flatMap((storage) =>
+      ...Object.entries(nodeFaults).flatMap(([storage, faults]) =>
         nodeBatches.map((engines) => [
           'env',
           `STORAGE=${storage}`,
+          `FAULTS=${faults}`,
           `LIFE=${engines}`,
           ...onFourNodes,
           'node-failures',
