@@ -378,7 +378,7 @@ describe('a worker, the pod and the store are killed in the middle', {
         /no pod (and no|or) PVC/.test(statusOf(cluster.resource()).blocked?.evidence ?? '') &&
         conditionOf(cluster.resource(), 'Available')?.status === 'False';
       await cluster.until('it cannot go on', isStuck);
-      const way = `It loses all since .* ago.\n +quorate recover ${keyOf(side)} --with ${without(side, 'worker')}\n`;
+      const way = `It loses all writes since .* ago.\n +quorate recover ${keyOf(side)} --with ${without(side, 'worker')}\n`;
       assert.match(await quorate(stage, 'recover', keyOf(side)), RegExp(way));
     });
     const interrupt = async () => {
