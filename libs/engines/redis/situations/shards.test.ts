@@ -139,5 +139,5 @@ test('a new shard gets its slots although its replica has a stale address of the
   await scenario.edit({ shards: 4 });
   await scenario.settle();
   assert.ok(isCorrected);
-  assert.equal(scenario.simulator.owners().length, 4);
+  assert.equal((await scenario.facts()).filter(({ slots }) => slots.length > 0).length, 4);
 });
