@@ -15,7 +15,14 @@ export async function secretIsDeleted(cluster: RunningCluster): Promise<void> {
   const name = `${cluster.name}-password`;
   const containers = cluster.pods().map(containerOf);
   const { metadata, ...secret } = (await stage.get('secret', name)) ?? assert.fail(name);
-  await stage.kubectl('delete', 'secret', name);
+  // Quorate would restore either from the other.
+  await cluster.patch({ paused: true });
+  await cluster.until(
+    'it is paused',
+    () => watched.decisions(cluster.name).at(-1)?.plan?.reason === 'Paused',
+  );
+  await stage.kubectl('delete', 'secret', name, `${name}-copy`);
+  await cluster.patch({ paused: false });
   await says(cluster, 'Blocked', /^PasswordMissing: .*is gone/);
   await stage.apply({ ...secret, metadata: { name, labels: metadata.labels ?? {} } });
   await cluster.settles(cluster.lifecycle.members);

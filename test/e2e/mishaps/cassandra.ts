@@ -79,7 +79,7 @@ scenario(
       });
 
     phase('clients take all connections', () => connectionsAreTaken(cluster, 30));
-    phase('its Secret is deleted', () => secretIsDeleted(cluster));
+    phase('its Secret and the copy are deleted', () => secretIsDeleted(cluster));
 
     phase('a scale-in is reverted during the decommission (scylla-operator 1189)', async () => {
       await patch({ members: 2 });

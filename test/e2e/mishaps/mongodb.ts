@@ -100,7 +100,7 @@ scenario(
     );
 
     phase('clients take all connections', () => connectionsAreTaken(cluster, 120));
-    phase('its Secret is deleted', () => secretIsDeleted(cluster));
+    phase('its Secret and the copy are deleted', () => secretIsDeleted(cluster));
 
     phase('no step-down is tried while all secondaries have priority 0', async () => {
       const primary = leader();
