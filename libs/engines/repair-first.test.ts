@@ -91,6 +91,10 @@ describe('Secrets', () => {
       const [secret = assert.fail(), uids] = [cluster.secret('example-password'), cluster.uids()];
       assert.equal(cluster.engine.look?.isUnwatched?.((await cluster.pass()).facts), true);
       cluster.node.kube.remove(resourceTypes.secret, secret);
+      const { plan, facts } = await cluster.pass();
+      assert.equal(plan?.status?.conditions.find(({ type }) => type === 'Available')?.status, 'True');
+      for (const value of Object.values<string>(Object(secret['data'])))
+        assert.ok(!JSON.stringify(facts).includes(atob(value)), 'the record has no password');
       await cluster.rest();
       assert.deepEqual(
         [cluster.secret('example-password')?.['data'], cluster.uids()],

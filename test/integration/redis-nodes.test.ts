@@ -195,7 +195,9 @@ test('a password is generated and rotated while clients connect', async () => {
     .find(({ metadata: { name } }) => name === 'example-password');
   assert.ok(secret);
   kube.remove(resourceTypes.secret, secret);
-  assert.equal((await pass()).reason, 'PasswordRestored');
+  const restoring = await pass();
+  assert.equal(restoring.reason, 'PasswordRestored');
+  assert.doesNotMatch(JSON.stringify(restoring.status), /NOAUTH|LoginRefused/);
   await passUntil(async (plan) => isHealthy(plan) && (await greet(second)) === 'PONG');
 
   for (const each of kube.kept(resourceTypes.secret))

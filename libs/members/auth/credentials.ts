@@ -58,7 +58,7 @@ export async function observeWithCredentials<MemberStatus>(
   hasPassword: boolean,
 ): Promise<Facts<MemberStatus>> {
   const { key: cluster, resource } = context;
-  const { fact, passwords, ...ofSecrets } = hasPassword ? await readPassword(rules, context) : {};
+  const { fact, passwords, copied, ...ofSecrets } = hasPassword ? await readPassword(rules, context) : {};
   const read = secretReader(rules, context);
   const own = ownCertificate(cluster.name);
   const authority = async () => (await read(own.secret))?.[own.authority];
@@ -80,7 +80,7 @@ export async function observeWithCredentials<MemberStatus>(
       const { [own.certificate]: cert, [own.key]: key } = (trusted && (await read(own.secret))) || {};
       const pair = cert && key ? { cert, key } : undefined;
       known.set(ip, {
-        passwords,
+        passwords: passwords ?? copied,
         member: { name, config },
         ...(trusted && { tls: { authority: trusted, name: host, pair } }),
       });

@@ -95,7 +95,12 @@ export async function readPassword(
   rules: Rules,
   { key, kube, resource, signal }: ObserveContext,
 ): Promise<
-  { fact: Answer<PasswordFact | null>; passwords?: Passwords } & Pick<Facts, 'missingSecret' | 'passwordCopy'>
+  {
+    fact: Answer<PasswordFact | null>;
+    passwords?: Passwords;
+    /** Those of the copy, while the Secret is missing. Without a login, serving members would be reported as down. */
+    copied?: Passwords;
+  } & Pick<Facts, 'missingSecret' | 'passwordCopy'>
 > {
   const spec = rules.resource.spec.safeParse(resource?.['spec']);
   const asked = spec.success ? rules.template(spec.data).password : undefined;
@@ -118,11 +123,10 @@ export async function readPassword(
       return {
         fact: { ok: true, value: null },
         ...missing,
-        ...(!secret && isOwnCopy && { passwordCopy: 'alone' }),
+        ...(!secret && isOwnCopy && { passwordCopy: 'alone', copied: passwordsIn(copy) }),
       };
     const isCopyDue =
       !isForeign && (!copy || (isOwnCopy && !isDeepStrictEqual(copy['data'], secret['data'])));
-    const other = next ?? previous;
     const fact: PasswordFact = {
       version: versionOf(secret),
       ...(members !== undefined && {
@@ -137,14 +141,16 @@ export async function readPassword(
       fact: { ok: true, value: fact },
       ...missing,
       ...(isCopyDue && { passwordCopy: 'outdated' }),
-      passwords: {
-        password,
-        ...(other !== undefined && { other }),
-        ...(members !== undefined && { members }),
-      },
+      passwords: passwordsIn(secret),
     };
   } catch (error) {
     const { code, message } = describeError(error);
     return { fact: { ok: false, code, error: message } };
   }
+}
+
+function passwordsIn(secret: KubeObject): Passwords {
+  const { password = '', next, previous, members } = entriesOf(secret);
+  const other = next ?? previous;
+  return { password, ...(other !== undefined && { other }), ...(members !== undefined && { members }) };
 }

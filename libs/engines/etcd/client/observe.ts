@@ -57,13 +57,13 @@ export async function observeEtcd(
   const spec = etcdSpec.safeParse(resource?.['spec']).data;
   const stored = resource && resourceFact(etcdRules, resource).notes;
   const hasPassword = spec?.password || (stored?.state === 'recorded' && 'passwordVersion' in stored.notes);
-  const { fact, passwords, ...ofSecrets } = hasPassword ? await readPassword(etcdRules, context) : {};
+  const { fact, passwords, copied, ...ofSecrets } = hasPassword ? await readPassword(etcdRules, context) : {};
   const questions: MemberQueries<MemberFact> = {
     async ask({ name, ip, tls }, { signal }) {
       const endpoint = addressOf(ip, clientPort);
       const found = tls?.clients && (await clientTls(tls.clients.own, key, name, read));
-      const login =
-        passwords?.members === undefined ? undefined : loginAt(name, passwords.members, passwords.password);
+      const held = passwords ?? copied;
+      const login = held?.members === undefined ? undefined : loginAt(name, held.members, held.password);
       const known: EtcdCredentials = { tls: found, ...(login && { login }) };
       if (found || login) credentials.set(endpoint, known);
       else credentials.delete(endpoint);
