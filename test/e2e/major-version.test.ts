@@ -78,7 +78,8 @@ test('upgrades to another major version while clients write, and rolls back on r
     await sql(`ALTER ROLE postgres IN DATABASE postgres SET ${setting} = off`);
 
   const writer = startWriter({
-    endpoints: () => addressesOf(primaries(), 5432),
+    // Like a client of the headless Service, it tries the next member when the primary is fenced.
+    endpoints: () => addressesOf(watched.pods('shop'), 5432),
     connect: connectServer,
     prefix: 'w/',
     betweenWritesMs: 10,
@@ -112,6 +113,13 @@ test('upgrades to another major version while clients write, and rolls back on r
       .catch(() => '');
   await until('it has copied', async () => (await copied()).trim() === '1000', limitMs);
   assert.match(await sql('SHOW server_version'), /^15\./);
+  const [target = ''] = addressesOf(
+    watched.pods('shop').filter(({ metadata }) => metadata.name === 'shop-2'),
+    5432,
+  );
+  const stray = connectServer(target, { timeoutMs: 30_000 });
+  await assert.rejects(stray.put('stray', ''), /pg_hba.conf rejects/);
+  stray.close();
   await sql(`DROP TABLE prices; ${create}; ${fill}`);
   await setWindow(null);
   await runs(newer, 1);

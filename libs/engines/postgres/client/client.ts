@@ -26,6 +26,7 @@ import {
   restartFile,
   resyncFile,
   settingsFile,
+  targetRules,
 } from '../pod/files.ts';
 import type { Setup } from '../setup.ts';
 import { sqlSessions } from './connection.ts';
@@ -39,6 +40,7 @@ import {
   factOf,
   isClosed,
   isDetached,
+  isUpgradeTarget,
   type MemberStatus,
   positionOf,
   statusQuery,
@@ -149,8 +151,9 @@ export const connectPostgres: Connect = (ip, options) => {
     `COPY (SELECT line FROM unnest(string_to_array(${escapeLiteral(text)}, E'\\n')) AS line WHERE line <> '')
       TO ${escapeLiteral(file)} (FORMAT csv, DELIMITER E'\\x01', QUOTE E'\\x02')`;
 
-  async function reloadAccess(settings: string): Promise<void> {
-    await ask(write(hbaFile, hbaRules(settings)));
+  async function reloadAccess(settings: string, isReleased = false): Promise<void> {
+    const isTarget = !isReleased && (await queryValue<boolean>(isUpgradeTarget));
+    await ask(write(hbaFile, isTarget ? closedHbaRules(settings, targetRules) : hbaRules(settings)));
     await ask('SELECT pg_reload_conf()');
   }
 
@@ -324,7 +327,7 @@ export const connectPostgres: Connect = (ip, options) => {
       hasReplayed: () => awaitTrue(isDetached, terminateBlockingQueries),
       restart: () => server.restart(),
     }),
-    ...upgradeAdmin(ask, awaitTrue, closeToClients),
+    ...upgradeAdmin(ask, awaitTrue, closeToClients, async () => reloadAccess(await settingsText(), true)),
   };
   return server;
 };

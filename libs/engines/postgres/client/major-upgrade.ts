@@ -26,7 +26,7 @@ export interface UpgradeAdmin {
   closeToClients(): Promise<boolean>;
   /** Whether the upgrade target has confirmed this LSN. */
   hasPassedOn(location: string): Promise<boolean>;
-  /** Drops the target's subscriptions. */
+  /** Lets clients log in to the target, and drops its subscriptions. */
   release(): Promise<void>;
   /** Drops the publications and slots of an abandoned upgrade. They would prevent a start with the old settings. */
   forgetSuccessor(): Promise<void>;
@@ -121,6 +121,7 @@ export const upgradeAdmin = (
   ask: RunSql,
   isTrue: (expression: string) => Promise<boolean>,
   closeToClients: UpgradeAdmin['closeToClients'],
+  openToClients: () => Promise<void>,
 ): UpgradeAdmin => ({
   closeToClients,
   upgradeBlockers: () => upgradeBlockersOf(ask),
@@ -139,6 +140,8 @@ export const upgradeAdmin = (
   },
 
   async release() {
+    // First, because an interrupted release is repeated only while the marker or a subscription is left.
+    await openToClients();
     // From here on, a source pod with an outdated order changes nothing.
     await ask(
       `COPY (SELECT WHERE false) TO PROGRAM 'cd ${dataFolder} && { [ -e released ] || mv source released; } && sync . && rm -rf old'`,

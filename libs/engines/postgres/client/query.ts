@@ -69,6 +69,8 @@ export const supersededSetting = 'quorate.superseded';
 /** For the cutover of a major upgrade, the server refuses all clients. */
 export const isClosed = `position('${closedRule}' IN pg_read_file('${hbaFile}')) > 0`;
 
+export const isUpgradeTarget = `pg_read_file('${upgradeTargetFile}', 0, 0, true) IS NOT NULL`;
+
 export const clientSessions = `SELECT pid FROM pg_stat_activity WHERE backend_type = 'client backend' AND usename <> '${ownRole}'`;
 
 const walKeep = `(SELECT json_build_object('mib', bytes / 1048576, 'isRaised', altered IS NOT NULL)
@@ -100,7 +102,7 @@ export const statusQuery = `SELECT json_build_object(
   'setups', ${setups},
   'isGiving', position('${upgradeLine}' IN pg_read_file('${settingsFile}')) > 0,
   'isClosed', ${isClosed},
-  'isGetting', pg_read_file('${upgradeTargetFile}', 0, 0, true) IS NOT NULL
+  'isGetting', ${isUpgradeTarget}
     OR EXISTS (SELECT FROM pg_subscription WHERE starts_with(subname, '${upgradeName}')),
   'lacksAccount', NOT starts_with(pg_read_file('${passwordFile}'), '${forAnyRole}')
     OR current_user <> '${ownRole}' AND NOT pg_is_in_recovery(),

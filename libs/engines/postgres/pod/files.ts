@@ -88,5 +88,9 @@ export const closedRule = 'host all all all reject # cutover';
 /** Follows those rules once the fence is proven, and Quorate itself writes nothing more. */
 export const fencedLine = '# fenced for the cutover';
 
-export const closedHbaRules = (settings: string): string =>
-  hbaRules(settings).replace(/^host\w* replication .*\n/m, `$&${closedRule}\n`);
+/** On the target until then. The headless Service resolves to it, and a write that it took would be missing on the primary. */
+export const targetRules =
+  'host postgres metrics_exporter 127.0.0.1/32 scram-sha-256\nhost all all all reject # upgrade target';
+
+export const closedHbaRules = (settings: string, rule = closedRule): string =>
+  hbaRules(settings).replace(/^host\w* replication .*\n/m, `$&${rule}\n`);

@@ -72,6 +72,10 @@ case "$SETTINGS" in *'# nobody comes without TLS'*) host=hostssl ;; *) host=host
 local all all trust
 host all quorate-admin all scram-sha-256
 host replication postgres,quorate-admin all scram-sha-256'
+  if [ -e /data/source ] || { [ "$1" = successor ] && [ ! -e /data/db ] && [ ! -e /data/released ]; }; then
+    echo 'host postgres metrics_exporter 127.0.0.1/32 scram-sha-256'
+    echo 'host all all all reject # upgrade target'
+  fi
   sed -n 's/^# hba //p' /data/settings.conf
   echo 'host all all all scram-sha-256'
 } | sed "s/^host /$host /" >/data/pg_hba.conf
