@@ -78,7 +78,7 @@ services:
     volumes:
       - nats:/data
     healthcheck:
-      test: wget -q --spider http://127.0.0.1:8222/healthz
+      test: wget -q --spider http://127.0.0.1:8222/healthz?js-enabled-only=true
       interval: 5s
       timeout: 5s
       retries: 6

@@ -16234,7 +16234,7 @@ spec:
           # Loading stored data can be slow, and a restart would start it over.
           startupProbe:
             httpGet:
-              path: /healthz
+              path: /healthz?js-enabled-only=true
               port: health
             periodSeconds: 2
             timeoutSeconds: 3
@@ -16248,7 +16248,7 @@ spec:
             failureThreshold: 12
           readinessProbe:
             httpGet:
-              path: /healthz
+              path: /healthz?js-enabled-only=true
               port: health
             periodSeconds: 10
             timeoutSeconds: 3
@@ -16544,7 +16544,7 @@ spec:
           # Loading stored data can be slow, and a restart would start it over.
           startupProbe:
             httpGet:
-              path: /healthz
+              path: /healthz?js-enabled-only=true
               port: health
             periodSeconds: 2
             timeoutSeconds: 3
@@ -16558,7 +16558,7 @@ spec:
             failureThreshold: 12
           readinessProbe:
             httpGet:
-              path: /healthz
+              path: /healthz?js-enabled-only=true
               port: health
             periodSeconds: 10
             timeoutSeconds: 3

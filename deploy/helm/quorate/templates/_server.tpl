@@ -186,7 +186,7 @@ spec:
     timeoutSeconds: 3
     failureThreshold: 900
   livenessProbe:
-    {{- .aliveProbe | default .probe | nindent 4 }}
+    {{- .probe | nindent 4 }}
     periodSeconds: {{ include "quorate.probeSeconds" .root }}
     timeoutSeconds: 3
     failureThreshold: 12

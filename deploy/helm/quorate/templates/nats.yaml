@@ -8,7 +8,8 @@ jetstream {
   max_file_store: 2560MB
 }
 {{- end }}
-{{/* The bundled NATS: the map for the templates in _server.tpl, without root. Go does not know the container's memory limit, and a burst of messages would exceed it. */}}
+{{/* The bundled NATS: the map for the templates in _server.tpl, without root. Go does not know the container's memory limit, and a burst of messages would exceed it.
+The probe ignores streams: a power loss can damage one, and Quorate must reach the server to create it again. */}}
 {{- define "quorate.nats" -}}
 {{ toYaml (dict
   "server" "nats"
@@ -18,8 +19,7 @@ jetstream {
   "persistence" .Values.nats.persistence
   "command" (toYaml (list "sh" "-c" "GOMEMLIMIT=$((LIMIT_MIB * 4 / 5))MiB exec nats-server --config /etc/nats/nats.conf"))
   "readsLimit" true
-  "probe" (toYaml (dict "httpGet" (dict "path" "/healthz" "port" "health")))
-  "aliveProbe" (toYaml (dict "httpGet" (dict "path" "/healthz?js-enabled-only=true" "port" "health")))
+  "probe" (toYaml (dict "httpGet" (dict "path" "/healthz?js-enabled-only=true" "port" "health")))
 ) }}
 {{- end }}
 {{- if not .Values.nats.url }}
