@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { statSync } from 'node:fs';
-import { open, readFile } from 'node:fs/promises';
+import { open, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { describe } from 'node:test';
 import { generateX25519Identity } from 'age-encryption';
@@ -336,7 +336,8 @@ describe('a worker, the pod and the store are killed in the middle', {
     await each(async (side) => {
       const { name, cluster } = side;
       const [backup, pods] = [without(side, 'store'), uidsOf(cluster.pods())];
-      const file = await open(await chunkOf(side, backup), 'r+');
+      const chunk = await chunkOf(side, backup);
+      const [sound, file] = [await readFile(chunk), await open(chunk, 'r+')];
       await file.write('damaged', 1000).finally(() => file.close());
       await own('Restore', `${name}-refused`, { backup, cluster: { name, replace: true } });
       const refusal = async () => conditionOf(await requestOf('restores', `${name}-refused`), 'Complete');
@@ -358,6 +359,8 @@ describe('a worker, the pod and the store are killed in the middle', {
       );
       await cluster.servesAll();
       assert.deepEqual(uidsOf(cluster.pods()), pods);
+      // The other backups share it.
+      await writeFile(chunk, sound);
     });
   });
 
