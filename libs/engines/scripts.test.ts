@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { passwordLine } from '../members/auth/password.ts';
+import { metricsUser } from '../members/monitoring/source.ts';
 import { noZone } from '../members/nodes/zone.ts';
 import { commandFolder, zoneName } from '../members/objects/pod.ts';
 import { script } from '../members/scripts/load.ts';
@@ -90,8 +91,11 @@ const literals: Record<string, string[]> = {
     `${postgres.tlsFolder}/tls.crt`,
     `*'${postgres.formedLine}'*`,
     `*'${postgres.onlyTlsLine}'*) host=hostssl ;;`,
-    // The spec's rules stand before the last line.
-    `echo '${postgres.hbaRules('').replace(/\n(.*)\n$/, `'\n  sed -n 's/^# hba //p' ${postgres.settingsFile}\n  echo '$1'`)}`,
+    // The rules of an upgrade target, and then the spec's, stand before the last line.
+    `echo '${postgres.hbaRules('').replace(/\n.*\n$/, '')}'\n  if [ -e ${postgres.upgradeTargetFile} ] `,
+    `then\n${postgres.targetRules.replace(/.+/g, "    echo '$&'")}\n  fi
+  sed -n 's/^# hba //p' ${postgres.settingsFile}\n  echo '${postgres.hbaRules('').split('\n').at(-2)}'`,
+    `host postgres ${metricsUser} `,
     `grep -qF '${postgres.onlyTlsLine}' ${postgres.settingsFile} || echo '${postgres.onlyTlsOptions}'`,
     `hba_file=${postgres.hbaFile} `,
     `[ -e ${postgres.resyncFile} ] || [ -e ${postgres.restartFile} ]`,
