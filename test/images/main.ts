@@ -82,7 +82,7 @@ async function main({ nodes, only }: Options): Promise<boolean> {
     });
   const wanted = recipesOf(only);
   const results = await Promise.all([
-    job('quorate', (root) => importQuorate(nodes, root, only === undefined).then(() => 'built')),
+    job('quorate', (root) => importQuorate(nodes, root, only === undefined)),
     ...releases
       .filter((commit) => commit === only)
       .map((commit) => job(commit, (root) => importRelease(nodes, root, commit))),
