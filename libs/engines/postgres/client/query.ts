@@ -14,10 +14,10 @@ import { defaultLocale, localeQuery } from '../locale.ts';
 import {
   closedRule,
   hbaFile,
+  isUpgradeTarget,
   onlyTlsOptions,
   passwordFile,
   settingsFile,
-  upgradeTargetFile,
 } from '../pod/files.ts';
 import { upgradeLine, upgradeName } from '../pod/major-upgrade.ts';
 import { raisedMark, type SlotSync, slotSyncQuery } from '../slots.ts';
@@ -68,8 +68,6 @@ export const supersededSetting = 'quorate.superseded';
 
 /** For the cutover of a major upgrade, the server refuses all clients. */
 export const isClosed = `position('${closedRule}' IN pg_read_file('${hbaFile}')) > 0`;
-
-export const isUpgradeTarget = `pg_read_file('${upgradeTargetFile}', 0, 0, true) IS NOT NULL`;
 
 export const clientSessions = `SELECT pid FROM pg_stat_activity WHERE backend_type = 'client backend' AND usename <> '${ownRole}'`;
 

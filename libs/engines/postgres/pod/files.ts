@@ -79,6 +79,9 @@ export const migrationLine = '# read-only migration from spec.source';
 /** Marks the target of a major upgrade until the cutover. */
 export const upgradeTargetFile = `${dataFolder}/source`;
 
+/** As an SQL expression. */
+export const isUpgradeTarget = `pg_read_file('${upgradeTargetFile}', 0, 0, true) IS NOT NULL`;
+
 /** See pod/note-errors.sh. */
 export const replicationErrorFile = `${dataFolder}/replication-error`;
 

@@ -1,6 +1,6 @@
 import { digest, type SourceLink } from '../../../sdk/plan.ts';
 import { escapeIdentifier, escapeLiteral } from '../client/driver.ts';
-import { migrationLine, settingsFile, upgradeTargetFile } from '../pod/files.ts';
+import { isUpgradeTarget, migrationLine, settingsFile } from '../pod/files.ts';
 import type { Connections, Database, Server } from './connections.ts';
 import { type SourceSettings, settingsSchema } from './settings.ts';
 
@@ -23,7 +23,7 @@ export function copyOf(link: SourceLink, { source, primary }: Connections): Copy
 /** A pod with an outdated order must never replace a database that clients have written to. */
 export async function assertIsTarget({ target, isUpgrade }: Copy): Promise<void> {
   const isMarked = isUpgrade
-    ? `pg_read_file('${upgradeTargetFile}', 0, 0, true) IS NOT NULL`
+    ? isUpgradeTarget
     : `position('${migrationLine}' IN pg_read_file('${settingsFile}')) > 0 AND NOT pg_is_in_recovery()`;
   if ((await target().ask(`SELECT WHERE ${isMarked}`)).length === 0)
     throw new Error('waiting for a primary that is read-only for clients');
