@@ -149,7 +149,8 @@ export const releaseParts: Part[] = [
     name: 'simulation',
     about: '1,000 random histories for each engine',
     commands: [nodeTest(2, simulationTests, 2_400_000)],
-    env: { RUNS: '1000' },
+    // A variant that differs only in its bootstrap or persistence keeps its smaller share.
+    env: { RUNS_FACTOR: String(1000 / 60) },
   },
   {
     name: 'integration',

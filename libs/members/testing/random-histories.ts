@@ -66,7 +66,9 @@ export async function runHistories<Spec, Actions extends Scenario<Spec>>(
   defaultRuns: number,
 ): Promise<void> {
   const seed = Number(process.env['SEED'] ?? 1);
-  const numRuns = Number(process.env['RUNS'] ?? defaultRuns);
+  const numRuns = Number(
+    process.env['RUNS'] ?? Math.round(defaultRuns * Number(process.env['RUNS_FACTOR'] ?? 1)),
+  );
   const happenings = Object.keys({
     [undone]: {},
     [forgotten]: {},
