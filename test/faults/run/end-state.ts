@@ -20,7 +20,8 @@ export async function endStateOf({ stage, watched }: Scene, { cluster, size }: S
     ...objects.map((object) => [object.metadata.uid, `<uid of ${placeOf(object)}>`] as const),
     [stage.namespace, '<namespace>'],
   ] as const;
-  let text = JSON.stringify(state);
+  // A PVC that an interrupted bootstrap left looks like a retained one, whose files may be another user's.
+  let text = JSON.stringify(state, (key, value) => (key === 'fsGroupChangePolicy' ? undefined : value));
   for (const [own, word] of names) if (own !== undefined) text = text.replaceAll(own, word);
   return JSON.parse(text) as EndState;
 }
