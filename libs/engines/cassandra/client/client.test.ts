@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
 import { until } from '../../../../test/support/wait.ts';
 import { ports } from '../pod/start.ts';
 import { connectCassandra } from './client.ts';
 import { peersIn } from './peers.ts';
+import { openSession } from './session.ts';
 
 /** A loopback address that no sandbox pod uses. */
 const host = '127.94.2.1';
@@ -82,6 +83,44 @@ test("reports the login error of Quorate's user, not that of the default superus
   await once(server.listen(ports.client, host), 'listening');
   const asked = connectCassandra(host, AbortSignal.timeout(10_000)).look();
   await assert.rejects(asked, /wrong password/);
+});
+
+/** Answers the requests that arrive together in reverse order. `rowsFor` gets the statement. */
+async function openReversingServer(t: TestContext, rowsFor: (statement: Buffer) => Buffer) {
+  const seen = { roundTrips: 0 };
+  const server = createServer((socket) =>
+    socket
+      .on('error', () => undefined)
+      .on('data', (block: Buffer) => {
+        seen.roundTrips++;
+        const replies = [];
+        for (let left = block; left.length > 0; left = left.subarray(9 + left.readInt32BE(5))) {
+          const [code, body] =
+            left[4] === query
+              ? [result, rowsFor(left.subarray(13, 13 + left.readInt32BE(9)))]
+              : [ready, ints()];
+          replies.unshift(Buffer.from([132, 0, ...left.subarray(2, 4), code]), ints(body.length), body);
+        }
+        socket.write(Buffer.concat(replies));
+      }),
+  );
+  t.after(() => server.close());
+  await once(server.listen(ports.client, host), 'listening');
+  return seen;
+}
+
+test('concurrent queries each get their own reply', async (t) => {
+  await openReversingServer(t, (statement) => Buffer.concat([ints(2, 4, 1, 1, statement.length), statement]));
+  const session = await openSession(host, ports.client, { signal: t.signal });
+  const replies = await Promise.all(['a', 'b', 'c'].map((each) => session.query(each)));
+  session.close();
+  assert.deepEqual(replies.map(String), ['a', 'b', 'c']);
+});
+
+test('the state of a member takes two round trips after the login', async (t) => {
+  const seen = await openReversingServer(t, () => ints(2, 4, 1, 0));
+  await connectCassandra(host, t.signal).look();
+  assert.equal(seen.roundTrips, 1 + 2);
 });
 
 test('a peer whose tokens a newer one has is no longer in the ring', async () => {

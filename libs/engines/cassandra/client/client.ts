@@ -78,8 +78,11 @@ export const connectCassandra: Connect = (ip, signal, { tls, passwords } = {}) =
     ...accessKeeper((run) => within(open(), run)),
     look: () =>
       within(openFirst(), async (session) => {
-        const fact = await factOf(session);
-        progress = await writeProgressOf(session).catch(() => undefined);
+        const [fact, writes] = await Promise.all([
+          factOf(session),
+          writeProgressOf(session).catch(() => undefined),
+        ]);
+        progress = writes;
         return fact;
       }),
     // Soon the writes that wait hold all its request threads.
@@ -102,15 +105,19 @@ export const connectCassandra: Connect = (ip, signal, { tls, passwords } = {}) =
   };
 };
 
+/** The login and all queries share one timeout. One after another, they would make a busy member look down. */
 async function factOf(session: Session): Promise<MemberFact> {
   const { query } = session;
-  const [[id, version] = []] = await query('SELECT host_id, release_version FROM system.local');
-  const known = (await peersIn(session, 'host_id, peer, rack'))
+  const [[[id, version] = []], peers, keyspaces, streams, cleanup] = await Promise.all([
+    query('SELECT host_id, release_version FROM system.local'),
+    peersIn(session, 'host_id, peer, rack'),
+    query('SELECT keyspace_name, replication, WRITETIME(durable_writes) FROM system_schema.keyspaces'),
+    streamsIn(session),
+    cleanupIn(session),
+  ]);
+  const known = peers
     .map(([peer, address, rack]) => ({ id: uuidOf(peer), ip: inetOf(address), rack: textOf(rack) }))
     .sort((a, b) => (a.id < b.id ? -1 : 1));
-  const keyspaces = await query(
-    'SELECT keyspace_name, replication, WRITETIME(durable_writes) FROM system_schema.keyspaces',
-  );
   const copied = keyspaces.map(([name, replication]) => ({
     keyspace: textOf(name),
     copies: replicationFactorOf(mapOf(replication)),
@@ -122,23 +129,27 @@ async function factOf(session: Session): Promise<MemberFact> {
     .map(([name, , time]) => [textOf(name), time?.toString('hex') ?? ''] as const)
     .filter(([name]) => !systemKeyspace.test(name));
   const access = copied.find(({ keyspace }) => keyspace === 'system_auth');
+  const [users, repairs] = await Promise.all([
+    isGuarded(access?.copies ?? 0) && usersIn(session),
+    repairsIn(
+      session,
+      copied.flatMap(({ keyspace, copies }) => (copies > 1 ? keyspace : [])),
+    ),
+  ]);
   return {
     id: uuidOf(id),
     version: textOf(version),
     peers: Object.fromEntries(known.map((each) => [each.id, each.ip])),
     racks: Object.fromEntries(known.map((each) => [each.id, each.rack])),
-    ...(isGuarded(access?.copies ?? 0) && { users: await usersIn(session) }),
+    ...(users && { users }),
     ...(created.length > 0 && { keyspaces: Object.fromEntries(created) }),
-    ...(await repairsIn(
-      session,
-      copied.flatMap(({ keyspace, copies }) => (copies > 1 ? keyspace : [])),
-    )),
+    ...repairs,
     ...(ofUsers[0] && {
       mostCopied: ofUsers[0],
       fewestCopies: Math.min(...ofUsers.map(({ copies }) => copies)),
     }),
-    ...(await streamsIn(session)),
-    ...(await cleanupIn(session)),
+    ...streams,
+    ...cleanup,
   };
 }
 
@@ -152,14 +163,15 @@ async function repairsIn(
   copied: string[],
 ): Promise<Pick<MemberFact, 'repaired' | 'repairing' | 'caughtUpAtMs'>> {
   const { query } = session;
+  const [tables, repairs] = await Promise.all([
+    query('SELECT DISTINCT keyspace_name FROM system_schema.tables'),
+    query(
+      'SELECT keyspace_name, id, completed, failure_cause, options_primary_range, last_updated_at FROM system_views.repairs',
+    ),
+  ]);
   // The repair of a keyspace without tables is reported as failed.
-  const withTables = (await query('SELECT DISTINCT keyspace_name FROM system_schema.tables')).map(([name]) =>
-    textOf(name),
-  );
+  const withTables = tables.map(([name]) => textOf(name));
   const keyspaces = copied.filter((name) => name !== leftOut && withTables.includes(name)).sort();
-  const repairs = await query(
-    'SELECT keyspace_name, id, completed, failure_cause, options_primary_range, last_updated_at FROM system_views.repairs',
-  );
   const began = repairs
     .filter(([, , isOver, failure, isWhole]) => isOver?.[0] === 1 && !failure && isWhole?.[0] === 1)
     .map(([keyspace, id]) => [textOf(keyspace), timeOf(id)] as const);

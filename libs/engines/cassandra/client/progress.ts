@@ -30,11 +30,11 @@ export async function streamsIn({ query }: Session): Promise<Pick<MemberFact, 's
 }
 
 export async function cleanupIn({ query }: Session): Promise<Pick<MemberFact, 'cleaning' | 'cleanedAfter'>> {
-  const [[mark] = []] = await query('SELECT value FROM system_views.settings WHERE name = ?', [markSetting]);
+  const [[[mark] = []], tasks] = await Promise.all([
+    query('SELECT value FROM system_views.settings WHERE name = ?', [markSetting]),
+    query('SELECT kind, keyspace_name, table_name, progress, total FROM system_views.sstable_tasks'),
+  ]);
   const cleanedAfter = Number.parseInt(textOf(mark), 10) - markOf(0);
-  const tasks = await query(
-    'SELECT kind, keyspace_name, table_name, progress, total FROM system_views.sstable_tasks',
-  );
   const [, keyspace, table, done, all] = tasks.find(([kind]) => textOf(kind) === 'cleanup') ?? [];
   // Steps of 10%, because progress restarts with each SSTable and every change writes the status.
   const percent = 10 * Math.floor((10 * numberOf(done)) / Math.max(1, numberOf(all)));
@@ -50,8 +50,10 @@ export async function repairPercent({ query }: Session, repair: Buffer): Promise
     const rows = await query(`SELECT repair_id, ${column} FROM system_views.${table}`);
     return rows.flatMap(([id, value]) => (id?.equals(repair) ? [value] : []));
   };
-  const jobs = await rowsOf('repair_jobs', 'completed');
-  const read = await rowsOf('repair_validations', 'progress_percentage');
+  const [jobs, read] = await Promise.all([
+    rowsOf('repair_jobs', 'completed'),
+    rowsOf('repair_validations', 'progress_percentage'),
+  ]);
   const donePercent = 100 * jobs.filter((isOver) => isOver?.[0] === 1).length;
   const readPercent = read.reduce((sum, percent) => sum + (percent?.readFloatBE() ?? 0), 0);
   return Math.min(99, Math.floor((donePercent + readPercent) / Math.max(1, 2 * jobs.length)));

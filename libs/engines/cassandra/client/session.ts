@@ -1,3 +1,4 @@
+import type { Socket } from 'node:net';
 import type { TrustedName } from '../../../members/auth/credentials.ts';
 import { framesOf, openSocket } from '../../../members/client/socket.ts';
 import { cassandraError } from '../errors.ts';
@@ -7,7 +8,7 @@ import { cassandraError } from '../errors.ts';
  * members, and keeps trying after the caller has given up.
  */
 export interface Session {
-  /** Only one query may run at a time. */
+  /** Concurrent queries share one round trip, and the server runs them in any order. */
   query(statement: string, values?: string[]): Promise<Value[][]>;
   close(): void;
 }
@@ -62,19 +63,47 @@ const shortText = (value: string): Buffer =>
 const longText = (value: string): Buffer =>
   Buffer.concat([int(Buffer.byteLength(value)), Buffer.from(value)]);
 
+/** Sends requests, and matches each reply to its request by the stream ID. */
+function requestsOn(socket: Socket): (code: number, body: Buffer) => Promise<Reply> {
+  const frames = framesOf(socket, headerLength);
+  const waiting = new Map<number, PromiseWithResolvers<Reply>>();
+  async function receive(): Promise<void> {
+    const { value, done } = await frames.next();
+    if (done) throw new Error('the server closed the connection');
+    const stream = value.readInt16BE(2);
+    const request = waiting.get(stream);
+    if (!request) throw new Error(`the server replied on the unused stream ${stream}`);
+    request.resolve(replyIn(value));
+    waiting.delete(stream);
+  }
+  return (code, body) => {
+    let stream = 0;
+    while (waiting.has(stream)) stream++;
+    const request = Promise.withResolvers<Reply>();
+    waiting.set(stream, request);
+    // Nagle's algorithm would hold back all but the first of several writes.
+    socket.cork();
+    process.nextTick(() => socket.uncork());
+    socket.write(
+      Buffer.concat([Buffer.from([version, 0]), short(stream), Buffer.from([code]), int(body.length), body]),
+    );
+    receive().catch((error: unknown) => {
+      socket.destroy();
+      for (const { reject } of waiting.values()) reject(error);
+    });
+    return request.promise;
+  };
+}
+
 export async function openSession(
   host: string,
   port: number,
   options: SessionOptions,
 ): Promise<PagedSession> {
   const socket = openSocket(host, port, options.signal, options.tls);
-  const replies = framesOf(socket, headerLength);
+  const send = requestsOn(socket);
   async function ask(code: number, ...parts: Buffer[]): Promise<Buffer> {
-    const body = Buffer.concat(parts);
-    socket.write(Buffer.concat([Buffer.from([version, 0, 0, 0, code]), int(body.length), body]));
-    const { value, done } = await replies.next();
-    if (done) throw new Error('the server closed the connection');
-    const reply = replyIn(value);
+    const reply = await send(code, Buffer.concat(parts));
     if (reply.code === codes.error) {
       const words = reply.body.subarray(6, 6 + reply.body.readUInt16BE(4)).toString();
       const error = reply.body.readInt32BE(0);
