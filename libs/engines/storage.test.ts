@@ -142,6 +142,18 @@ test('a smaller size is refused while the data would not fit or is unknown', asy
   assert.deepEqual([uids(), shapes()], [before, ['10Gi a']]);
 });
 
+test('a move to smaller volumes is not called refused while the successor has no volume use to report', async () => {
+  const { until, pass, change, pods, node, state } = await running('cassandra', { size: '10Gi', class: 'a' });
+  const { length } = pods();
+  node.disturbances.unschedulableTicks = 1e6;
+  change({ size: '5Gi', class: 'a' });
+  await until('the successor is Pending', () => pods().length > length);
+  state.reading = undefined;
+  assert.equal(conditionOf(await pass(), 'SpecApplied')?.reason, 'StorageMigrating');
+  state.reading = { usedBytes: 5 * gib };
+  assert.equal(conditionOf(await pass(), 'SpecApplied')?.reason, 'StorageRefused');
+});
+
 test('while a smaller size is refused, a new member gets the old one, and shrinks with the others later', async () => {
   const { state, until, settle, change, edit, shapes, pods } = await running('postgres', {
     size: '10Gi',

@@ -49,7 +49,7 @@ export function specApplied(world: World, advice: string, unused: string[] = [])
   const how = [
     ...(paths.some((path) => path !== claim) ? [advice] : []),
     ...[...unreached].map((why) => `External access is pending: ${why}.`),
-    ...(paths.includes(claim) ? [`${claim} applies only to new PVCs.`] : []),
+    ...(paths.includes(claim) ? [`Except for a larger size, ${claim} applies only to new PVCs.`] : []),
   ];
   const message = [changed, ...how, ...report].join(' ').replace(/\.$/, '');
   return { type, status: 'False', reason: 'PodsOlder', message };

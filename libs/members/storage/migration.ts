@@ -44,7 +44,8 @@ export function migrationOf<Where extends World>(
   }
   const fitting = outdated.filter((claim) => whyUnfit(world, claim) === undefined);
   const [first] = outdated;
-  if (first && fitting.length === 0) {
+  // A member that joins or leaves in this very move reports no volume use. That refuses nothing.
+  if (first && fitting.length === 0 && whyUnfit(world, first, !notes?.storageMove)) {
     const blocked = {
       rule: `a member moves to a smaller volume only if its data fills at most ${fittingShare * 100} % of it`,
       evidence: whyUnfit(world, first) ?? '',
@@ -62,14 +63,14 @@ export function migrationOf<Where extends World>(
 }
 
 /** A new member may get the data of any member of its group. */
-function whyUnfit(world: World, claim: PvcFact): string | undefined {
+function whyUnfit(world: World, claim: PvcFact, needsAllReadings = true): string | undefined {
   const size = intendedSize(world, templateOf(world, claim));
   if (size === undefined || bytesOf(size) >= bytesOf(claim.size)) return undefined;
   const peers = peersOf(world, claim.group);
   const used = mostUsed(world, peers) ?? 0;
   if (used > fittingShare * bytesOf(size))
     return `a member holds ${quantityOf(used)}, which needs a size of ${quantityOf(used / fittingShare)}, not ${size}`;
-  const unknown = peers.find(({ name }) => readingOf(world.facts, name) === undefined);
+  const unknown = peers.find(({ name }) => needsAllReadings && readingOf(world.facts, name) === undefined);
   return unknown && `the volume use of ${unknown.name} is unknown, so its data may not fit into ${size}`;
 }
 
