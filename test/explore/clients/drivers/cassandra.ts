@@ -1,5 +1,6 @@
 import { lookup } from 'node:dns/promises';
 import cassandra, { type Client } from 'cassandra-driver';
+import { markSetting } from '../../../../libs/engines/cassandra/pod/cleanup-mark.ts';
 import type { Binding, Driver } from '../driver.ts';
 import { asAdmin, atMember, loginOf, passwordByHand, verifyAs } from './support/login.ts';
 import { briefly, connector, longTimeoutMs, onClose, timeoutMs } from './support/scope.ts';
@@ -8,7 +9,15 @@ import { settingsWithout } from './support/settings.ts';
 const { loadBalancing, retry } = cassandra.policies;
 const { consistencies, responseErrorCodes } = cassandra.types;
 const patiently = { readTimeout: longTimeoutMs };
-const omitted = [/^(cluster_name|initial_token|auto_bootstrap)$/, /^seed_provider/, /_address$/, /password/];
+const omitted = [
+  /^(cluster_name|initial_token|auto_bootstrap)$/,
+  /^seed_provider/,
+  /_address$/,
+  /password/,
+  // Cassandra derives them from the size of the volume when it starts.
+  /^(commitlog|cdc)_total_space/,
+  RegExp(`^${markSetting}$`),
+];
 
 async function open(binding: Binding): Promise<Client> {
   const { host, port, auth, tls } = loginOf(binding);
