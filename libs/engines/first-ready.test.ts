@@ -2,9 +2,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { formatOrigin } from '../members/backup/origin.ts';
 import { origin } from '../members/testing/restored.ts';
+import { readinessOf } from '../reconciler/readiness.ts';
 import { mountingBackups } from './testing/mounting-backups.ts';
 import { applied } from './testing/reconciled.ts';
-import { allSimulated } from './testing/simulated.ts';
+import { allSimulated, type SimulatedCluster, simulated } from './testing/simulated.ts';
 
 /** Deployments wait for Ready, and then start to write. So no restart and no setup of replication may come after it. */
 
@@ -19,6 +20,34 @@ async function assertDoneWhenReady(cluster: ReturnType<typeof applied>): Promise
 
 for (const name of allSimulated)
   test(`${name}: a new cluster is done when it is first Ready`, () => assertDoneWhenReady(applied(name)));
+
+const kubernetesSteps = /^(apply(Budget|Service)|keepPassword|noteBegun|recordNotes|setLabels|takeClaim)$/;
+
+/** The steps on the servers that are planned while the status says that all is done. */
+async function stepsWhileReady({ until }: SimulatedCluster): Promise<string[]> {
+  const found: string[] = [];
+  await until('it rests', ({ status, steps, reason }) => {
+    const [, reconciling] = readinessOf(status?.conditions ?? [], false);
+    if (status && reconciling?.status === 'False')
+      found.push(
+        ...steps.flatMap(({ step, independent }) => (independent || kubernetesSteps.test(step) ? [] : step)),
+      );
+    return reason === 'Healthy' && steps.length === 0;
+  });
+  return found;
+}
+
+for (const name of allSimulated)
+  test(`${name}: no server of a new cluster is set up after Ready`, async () =>
+    assert.deepEqual(await stepsWhileReady(simulated(name)), []));
+
+for (const edit of [{ replicas: 2 }, { shards: 4 }])
+  test(`redis is Ready with ${JSON.stringify(edit)} only when the new nodes are in their shards`, async () => {
+    const cluster = simulated('redis');
+    await cluster.settle();
+    cluster.edit(edit);
+    assert.deepEqual(await stepsWhileReady(cluster), []);
+  });
 
 test('postgres is Ready only when a failover to its first replica is possible', async () => {
   const cluster = applied('postgres', { members: 1 });

@@ -23,16 +23,23 @@ export function statusOf(
   const names = [...new Set([...pods.map(({ name }) => name), ...ring.nodes.map(({ name }) => name)])].sort();
   const versions = ring.nodes.flatMap(versionOf);
   const lowest = lowestVersion(versions) ?? template.version;
+  const unready = names.filter((name) => !serving.includes(name));
+  // A node outside the shards answers like any other, but the shard that it is meant for may have no replica yet.
+  const isPlacing =
+    world.spec.shards > 1 &&
+    ring.idle.length > 0 &&
+    unready.length === 0 &&
+    world.facts.installation !== undefined;
   const status = statusFor(world, reason, decided, {
     // Nodes that Quorate cannot reach may be available. If they were not, their peers would report it.
     serves: notes?.formed === true && ring.isWhole && !refusesWrites,
     sentence: isReadOnly(notes?.source) ? 'the primary serves reads' : sentenceFor(world, decided),
     ready: serving,
-    unready: names.filter((name) => !serving.includes(name)),
+    unready,
     wanted: world.template.members,
     present: pods.length,
     currentVersion: lowest,
-    isMoving: reason === 'SlotsMoving',
+    isMoving: reason === 'SlotsMoving' || isPlacing,
     targetVersion: notes?.formed && !isSameVersion(lowest, wantedVersion) ? wantedVersion : undefined,
     formed: notes?.formed === true,
     advice: 'Members are updated one at a time.',
