@@ -57,7 +57,11 @@ export const everyType: unknown[] = [
   ],
 ];
 
-export function drawCommand(random: Random, database: string): { db: string; command: Document } {
+export function drawCommand(
+  random: Random,
+  database: string,
+  collation: Document = { locale: 'de', strength: 2 },
+): { db: string; command: Document } {
   const { below, pick } = random;
   const [name, other, field, index] = [pick(collections), pick(collections), pick(fields), pick(indexes)];
   const [user, role, value] = [pick(users), pick(roles), pick(everyType)];
@@ -78,7 +82,6 @@ export function drawCommand(random: Random, database: string): { db: string; com
     [{ $set: { b: '$n' } }],
     { replaced: value },
   ]);
-  const collation = { locale: 'de', strength: 2 };
   const validator = pick([{ $jsonSchema: { required: ['n'] } }, { [field]: { $nin: [value] } }]);
   const view = { viewOn: other, pipeline: [{ $match: { [field]: value } }] };
   const key = pick<Document>([

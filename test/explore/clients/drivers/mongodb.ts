@@ -82,7 +82,12 @@ export const driver: Driver = {
   changeSchema: (access, random, count) =>
     briefly(async () => {
       const client = await openAsAdmin(access, 'primary');
-      for (const { db, command } of Array.from({ length: count }, () => drawCommand(random, 'workload')))
+      // Unlike the official images, the test images of 7.0 and 8.0 link different ICU versions. 8.0 would not start with 7.0's collations.
+      const { version } = await client.db('admin').command({ buildInfo: 1 });
+      const collation = String(version).startsWith('7.') ? { locale: 'simple' } : undefined;
+      for (const { db, command } of Array.from({ length: count }, () =>
+        drawCommand(random, 'workload', collation),
+      ))
         await client.db(db).command(command).catch(ignore);
     }),
   dump: (access) => briefly(async () => dumpOf(await openAsAdmin(access, 'member'), 'workload')),
