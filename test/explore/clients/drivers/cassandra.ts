@@ -1,6 +1,5 @@
 import { lookup } from 'node:dns/promises';
 import cassandra, { type Client } from 'cassandra-driver';
-import { markSetting } from '../../../../libs/engines/cassandra/pod/cleanup-mark.ts';
 import type { Binding, Driver } from '../driver.ts';
 import { asAdmin, atMember, loginOf, passwordByHand, verifyAs } from './support/login.ts';
 import { briefly, connector, longTimeoutMs, onClose, timeoutMs } from './support/scope.ts';
@@ -16,7 +15,8 @@ const omitted = [
   /password/,
   // Cassandra derives them from the size of the volume when it starts.
   /^(commitlog|cdc)_total_space/,
-  RegExp(`^${markSetting}$`),
+  // The pod marks a finished cleanup in it.
+  /^entire_sstable_inter_dc_stream_throughput_outbound$/,
 ];
 
 async function open(binding: Binding): Promise<Client> {
