@@ -25,11 +25,12 @@ export function statusOf(
   const lowest = lowestVersion(versions) ?? template.version;
   const unready = names.filter((name) => !serving.includes(name));
   // A node outside the shards answers like any other, but the shard that it is meant for may have no replica yet.
+  // Records of earlier releases lack `rollout`, and replay as they were decided.
   const isPlacing =
     world.spec.shards > 1 &&
     ring.idle.length > 0 &&
     unready.length === 0 &&
-    world.facts.installation !== undefined;
+    world.resource.rollout !== undefined;
   const status = statusFor(world, reason, decided, {
     // Nodes that Quorate cannot reach may be available. If they were not, their peers would report it.
     serves: notes?.formed === true && ring.isWhole && !refusesWrites,
