@@ -26,6 +26,8 @@ export const postgresState = z.object({
       takingAtMs: z.number().int().optional(),
       /** When a switchover was last abandoned. */
       triedAtMs: z.number().int().optional(),
+      /** Whether that was at the time limit. */
+      timedOut: z.boolean().optional(),
     })
     .optional(),
   /** After a major upgrade: the members whose PVCs hold the old version's data, for a rollback. */

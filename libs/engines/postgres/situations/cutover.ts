@@ -14,14 +14,11 @@ import { postgresStep } from '../steps/builder.ts';
 import type { FinalSync } from '../steps/index.ts';
 import { leaderAt, processOf } from '../steps/plan.ts';
 import { isResponding, isRunningPrimary, type Responding, type World } from '../topology.ts';
-import { type Upgrading, whyOutdated, withoutTarget } from './upgrade.ts';
+import { cutoverTimeoutsMs, type Upgrading, whyOutdated, withoutTarget } from './upgrade.ts';
 
 /** The end of a major upgrade: the primary is fenced, and the target becomes the primary if it is equal. */
 
 const pollMs = 250;
-
-/** The longest time that clients are refused. */
-const timeoutsMs = { logical: 60_000, pg_upgrade: 30 * 60_000 };
 
 /** The new primary is still subscribed to the old one. Clients must not connect until that ends. */
 export const unsubscribing: Situation<World> = {
@@ -37,11 +34,15 @@ export const unsubscribing: Situation<World> = {
 };
 
 /** A stalled reconcile that still tries to promote the target fails on the changed state. */
-function givingUp(world: World, notes: Upgrading, backsOff: boolean): Decided {
+function givingUp(world: World, notes: Upgrading, backsOff: boolean, timedOut = false): Decided {
   const { takingAtMs: _takingAtMs, fenced: _fenced, ...waits } = notes.successor;
   const why = `${notes.leader?.name} stays primary: cannot switch over to the upgrade target now`;
   const copy = waits.copy && ({ ...waits.copy, phase: 'Following', sinceMs: world.nowMs } as const);
-  const successor = { ...waits, ...(copy && { copy }), ...(backsOff && { triedAtMs: world.nowMs }) };
+  const successor = {
+    ...waits,
+    ...(copy && { copy, timedOut }),
+    ...(backsOff && { triedAtMs: world.nowMs }),
+  };
   return { message: why, steps: [recordState(world, { ...notes, successor }, why)], requeueAfterMs: 100 };
 }
 
@@ -84,11 +85,12 @@ export const upgradeSwitchover: Situation<World> = {
     const noted = notes?.successor;
     if (noted?.takingAtMs === undefined || !notes?.leader) return undefined;
     const upgrading = { ...notes, successor: noted };
-    const isLate = Math.abs(nowMs - noted.takingAtMs) > timeoutsMs[noted.copy?.method ?? 'logical'];
+    const isLate = Math.abs(nowMs - noted.takingAtMs) > cutoverTimeoutsMs[noted.copy?.method ?? 'logical'];
     // A missed answer is no reason to start over while the primary's replicas still hear from it.
     if (!isLate && noted.fenced && !primary?.report && world.replicas.some(({ report }) => report?.isLinked))
       return { message: `waiting for ${notes.leader.name} to answer`, requeueAfterMs: pollMs };
-    if (isLate || whyOutdated(world) || !isRunningPrimary(primary)) return givingUp(world, upgrading, isLate);
+    if (isLate) return givingUp(world, upgrading, true, true);
+    if (whyOutdated(world) || !isRunningPrimary(primary)) return givingUp(world, upgrading, false);
     const unfinished = noted.copy && untilCompared(world, upgrading, primary);
     if (unfinished) return unfinished;
     if (!isResponding(successor) || successor.report.uncopied !== 0) return givingUp(world, upgrading, false);

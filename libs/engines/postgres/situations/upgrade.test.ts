@@ -22,6 +22,11 @@ async function untilTargetExists({ pods, node, pass }: Scenario): Promise<void> 
   }
 }
 
+async function untilStep({ node, pass }: Scenario, step: string): Promise<void> {
+  for (let count = 0; !(await pass()).steps.some((each) => each.step === step); node.tick())
+    assert.ok(count++ < 100, step);
+}
+
 for (const majorUpgrade of ['logical', 'pg_upgrade'] as const)
   test(`a major upgrade (${majorUpgrade}) copies all data and retains the old PVCs for a manual rollback`, async () => {
     const scenario = await scenarioOf(before);
@@ -126,18 +131,27 @@ test('a blocked upgrade changes no settings, and intermittent blockers cause no 
 test('the old primary serves again if the target is lost behind the fence', async () => {
   const scenario = await scenarioOf(before);
   const { node, pass, pods } = scenario;
-  const until = async (step: string) => {
-    for (let count = 0; !(await pass()).steps.some((each) => each.step === step); node.tick())
-      assert.ok(count++ < 100, step);
-  };
   scenario.edit(after);
-  await until('closeToClients');
+  await untilStep(scenario, 'closeToClients');
   node.kube.remove(
     resourceTypes.pod,
     pods().find(({ metadata }) => metadata.name === 'example-3') ?? assert.fail(),
   );
   assert.match((await pass()).message, /stays primary/);
-  await until('confirm');
+  await untilStep(scenario, 'confirm');
+  await scenario.untilHealthy();
+  assert.deepEqual([imagesOf(scenario), scenario.simulator.violations()], [['17.12', '17.12'], []]);
+});
+
+test('a logical cutover that times out says so, and the advised method completes the upgrade', async () => {
+  const scenario = await scenarioOf(before);
+  scenario.edit(after);
+  await untilStep(scenario, 'closeToClients');
+  scenario.node.skip(61_000);
+  await untilStep(scenario, 'confirm');
+  for (let count = 0; count < 10; count++, scenario.node.tick()) await scenario.pass();
+  assert.match((await scenario.pass()).message, /timed out after 60 s; retrying in 10 min.*: pg_upgrade/);
+  scenario.edit({ ...after, majorUpgrade: 'pg_upgrade' });
   await scenario.untilHealthy();
   assert.deepEqual([imagesOf(scenario), scenario.simulator.violations()], [['17.12', '17.12'], []]);
 });

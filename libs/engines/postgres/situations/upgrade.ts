@@ -19,6 +19,9 @@ import { isRunningPrimary, type Responding, type World } from '../topology.ts';
  * compares the two. cutover.ts then makes the target the primary. The old PVCs are retained until the user deletes them.
  */
 
+/** The longest time that clients are refused. */
+export const cutoverTimeoutsMs = { logical: 60_000, pg_upgrade: 30 * 60_000 };
+
 /** Backoff after a cutover was given up. */
 const pauseMs = 10 * 60_000;
 
@@ -215,7 +218,7 @@ export type Upgrading = State & Required<Pick<State, 'successor'>> & { successor
 function copying(world: World, notes: Upgrading, primary: Responding): Decided {
   const { successor, nowMs } = world;
   const { name = '', pod, report } = successor ?? {};
-  const { copy, triedAtMs = 0 } = notes.successor;
+  const { copy, timedOut, triedAtMs = 0 } = notes.successor;
   const waits = (message: string): Decided => ({
     message,
     about: [name],
@@ -247,9 +250,15 @@ function copying(world: World, notes: Upgrading, primary: Responding): Decided {
     return waits(`${name}: ${trouble ?? activity}`);
   const againMs = triedAtMs + pauseMs - nowMs;
   if (againMs > 0) {
-    const ended = copy ? 'was given up' : 'timed out after 60 s';
+    const seconds = cutoverTimeoutsMs[copy?.method ?? 'logical'] / 1000;
+    const ended = copy && !timedOut ? 'was given up' : `timed out after ${seconds} s`;
+    // The next attempt has the same work to do, and refuses clients just as long.
+    const advice =
+      timedOut && copy?.method === 'logical'
+        ? '. With many databases or tables, set spec.majorUpgrade: pg_upgrade, which may pause for longer'
+        : '';
     return {
-      ...waits(`switchover to ${name} ${ended}; retrying in ${Math.ceil(againMs / 60_000)} min`),
+      ...waits(`switchover to ${name} ${ended}; retrying in ${Math.ceil(againMs / 60_000)} min${advice}`),
       requeueAfterMs: againMs,
     };
   }
