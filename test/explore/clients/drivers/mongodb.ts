@@ -6,7 +6,13 @@ import { briefly, connector, ignore, longTimeoutMs, onClose, timeoutMs } from '.
 import { dotted, settingsWithout } from './support/settings.ts';
 
 const duplicateKey = 11000;
-const omitted = [/^setParameter\.(ok$|operationTime|\$|saslHostName)/, /^net\.bindIp$/, /password/i];
+const omitted = [
+  /^setParameter\.(ok$|operationTime|\$|saslHostName)/,
+  /^net\.bindIp$/,
+  /password/i,
+  // Its value at startup, which a resize outdates.
+  /^replication\.oplogSizeMB$/,
+];
 
 function open(binding: Binding, options: MongoClientOptions = {}): Promise<MongoClient> {
   const client = new MongoClient(binding['uri'] ?? '', {
