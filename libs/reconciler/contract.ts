@@ -91,6 +91,8 @@ export interface Poll<Facts = unknown> {
    * often.
    */
   critical?(facts: Facts): string[];
+  /** Whether the members must be asked every few seconds even without `answers`. Reconciles then do that. */
+  mustAskAgain?(facts: Facts): boolean;
   /** Whether the facts depend on an unwatched object that users edit, e.g. a Secret. If so, reconciles reread it. */
   isUnwatched?(facts: Facts): boolean;
   /** Whether the reconcile has read only some of those objects. If so, the next one follows sooner. */

@@ -32,11 +32,12 @@ function dueIn({ members, critical }: PollBaseline, nowMs: number): PollBaseline
   return { members: Object.fromEntries(Object.entries(members).filter(([name]) => critical.includes(name))) };
 }
 
-/** Polls start only after an untriggered reconcile. A member may fail before that, with no event for a minute. */
+/** Polls need steady state. Members can fail without an event at any other time too, e.g. while the plan waits for another one. */
 function untilAskedAgainMs({ look }: Engine, { facts, wokenBy }: Decision): number {
   if (!look || !facts) return Number.POSITIVE_INFINITY;
   if (wokenBy.length > 0 && look.critical?.(facts).length) return criticalMs;
-  return Object.keys(look.answers(facts) ?? {}).length > 0 ? longestMs : Number.POSITIVE_INFINITY;
+  const mustAskAgain = look.mustAskAgain?.(facts) ?? Object.keys(look.answers(facts) ?? {}).length > 0;
+  return mustAskAgain ? longestMs : Number.POSITIVE_INFINITY;
 }
 
 /** The reconcile interval of a cluster that depends on unwatched objects. It matches the kubelet's Secret refresh. */

@@ -31,6 +31,9 @@ export const engine = defineEngine({
         ? undefined
         : {},
     ask: async () => null,
+    // An exec is costly, so the plan of a healthy App sets a longer interval.
+    mustAskAgain: ({ pods, members }: Facts<AppStatus>) =>
+      pods.ok && pods.value.some(({ ready }) => !ready) && Object.values(members).some(({ role }) => role),
   }),
   simulator: () => anything,
   copying: backupDriver,

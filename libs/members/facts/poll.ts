@@ -56,6 +56,7 @@ export const pollMembers = <MemberStatus>({
     return answers.length === pods.value.length ? Object.fromEntries(answers) : undefined;
   },
   ask,
+  mustAskAgain: ({ members }) => Object.keys(members).length > 0,
   critical({ pods }) {
     if (!watchesPrimary || !pods.ok || pods.value.length < 2) return [];
     return pods.value.filter(({ role }) => role === 'primary').map(({ name }) => name);
