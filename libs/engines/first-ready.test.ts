@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { resourceTypes } from '../kube/object.ts';
 import { formatOrigin } from '../members/backup/origin.ts';
 import { origin } from '../members/testing/restored.ts';
 import { readinessOf } from '../reconciler/readiness.ts';
@@ -61,4 +62,17 @@ for (const [name] of mountingBackups)
     const cluster = applied(name);
     await cluster.annotate('restored-from', formatOrigin({ ...origin, releasesClaim: true }));
     await assertDoneWhenReady(cluster);
+  });
+
+// The last pod of a rolling update may still answer, and no other is outdated.
+for (const name of allSimulated)
+  test(`${name}: a cluster is not done while a member's pod terminates`, async (t) => {
+    const cluster = simulated(name);
+    await cluster.settle();
+    const pod = cluster.pods().at(-1) ?? assert.fail();
+    const deletionTimestamp = new Date(cluster.node.nowMs() + 30_000).toISOString();
+    cluster.node.kube.put(resourceTypes.pod, { ...pod, metadata: { ...pod.metadata, deletionTimestamp } });
+    t.mock.method(cluster.node, 'tick', () => undefined);
+    const [, reconciling] = readinessOf((await cluster.pass()).status?.conditions ?? assert.fail(), false);
+    assert.equal(reconciling?.status, 'True');
   });

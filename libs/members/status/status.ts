@@ -5,6 +5,7 @@ import { failoversField } from '../../reconciler/failovers.ts';
 import { healthFields } from '../../reconciler/health.ts';
 import { operationsField } from '../../reconciler/operations.ts';
 import { observedStatus } from '../../reconciler/status.ts';
+import { isTerminating } from '../facts/facts.ts';
 import { neededOf, servesIn } from '../facts/serving.ts';
 import { heldVersion } from '../maintenance/hold.ts';
 import { roleServiceName } from '../names.ts';
@@ -109,10 +110,26 @@ export interface Health {
   advice: string;
 }
 
+/** A member that is about to stop is not ready, though it still answers. Records of earlier releases lack `rollout`. */
+function withTerminating(
+  { pods, resource }: World,
+  { ready, unready }: Health,
+): Pick<Health, 'ready' | 'unready'> {
+  const terminating = pods
+    .filter((pod) => isTerminating(pod) && ready.includes(pod.name))
+    .map(({ name }) => name);
+  if (resource.rollout === undefined) return { ready, unready };
+  return {
+    ready: ready.filter((name) => !terminating.includes(name)),
+    unready: [...unready, ...terminating],
+  };
+}
+
 export function statusFor(world: World, reason: Reason, { message }: Decided, health: Health): ClusterStatus {
   const { isMoving = false, currentVersion, formed } = health;
   const targetVersion = heldVersion(world) === undefined ? health.targetVersion : undefined;
-  const { serves, sentence, ready, unready, wanted, present } = health;
+  const { serves, sentence, wanted, present } = health;
+  const { ready, unready } = withTerminating(world, health);
   // A new cluster may serve before its last member has joined, and is not Ready until then.
   const isGrowing = serves && ready.length < wanted && world.resource.rollout !== undefined;
   const sizeReached = `no scaling in progress, ${wanted} members wanted`;
