@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { rm, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import { nodeOf, type Seen } from '../checks/objects.ts';
+import { isTrue, nodeOf, type Seen } from '../checks/objects.ts';
 import { allNodes, execute, onNode, script } from '../run/nodes.ts';
 import type { Run } from '../run/run.ts';
 import type { Operation, Reach } from './operation.ts';
@@ -22,6 +22,16 @@ type Strike = (run: Run, pod: Seen) => Promise<unknown>;
 const unsyncedMs = (): number =>
   Number(readFileSync('/proc/sys/vm/dirty_expire_centisecs', 'utf8')) * 10 + 30_000;
 
+/** A shard's only replica misses writes while a rolling update restarts it, and must not take over. */
+function mayBeAloneInShard({ cluster: { resource, members } }: Run, pod: Seen): boolean {
+  const { shards, replicas } = resource?.spec ?? {};
+  const others = members.filter(
+    (each) =>
+      each.metadata.name !== pod.metadata.name && isTrue(each, 'Ready') && !each.metadata.deletionTimestamp,
+  );
+  return replicas === 1 && others.length + 1 < 2 * Number(shards);
+}
+
 const fault = (weight: number, reach: Reach | undefined, strike: Strike): Fault => ({
   weight,
   ...(reach && { reach }),
@@ -34,9 +44,11 @@ const fault = (weight: number, reach: Reach | undefined, strike: Strike): Fault 
     const hit = reach === 'nodes' ? cluster.members.filter((each) => nodeOf(each) === nodeOf(pod)).length : 1;
     round.addFaults(1);
     const remedies = round.remedies.length;
+    const wasAlone = mayBeAloneInShard(run, pod);
     await strike(run, pod);
     // No database serves while half of its members are kept down.
-    if (round.remedies.length > remedies && hit * 2 >= Math.min(cluster.members.length, run.size))
+    const isHalf = hit * 2 >= Math.min(cluster.members.length, run.size);
+    if (round.remedies.length > remedies && (isHalf || wasAlone || mayBeAloneInShard(run, pod)))
       round.mayStopWrites = true;
   },
 });

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { resourceTypes } from '../../../kube/object.ts';
 import type { Connect } from '../client/client.ts';
 import { scenarioOf } from '../testing/scenario.ts';
 
@@ -50,4 +51,15 @@ test('if no node responds, the status shows why', async () => {
   refusal = 'WRONGPASS invalid username-password pair';
   const { message } = await scenario.live(2);
   assert.match(message, /waiting for a response from example-1, .*WRONGPASS/);
+});
+
+test('if a primary is lost while its only replica restarts, the status says why nothing fails over', async () => {
+  const { node, facts, podNamed, live } = await scenarioOf({ shards: 3, replicas: 1 });
+  const [all, running] = [await facts(), node.running()];
+  const index = all.findIndex(({ of }) => of !== null);
+  const { name } = running[index] ?? assert.fail();
+  const primary = running[all.findIndex(({ id }) => id === all[index]?.of)] ?? assert.fail();
+  node.kube.remove(resourceTypes.pod, podNamed(name) ?? assert.fail());
+  primary.frozenTicks = Number.POSITIVE_INFINITY;
+  assert.match((await live(40)).message, RegExp(`no failover, because ${name} may have missed writes`));
 });
