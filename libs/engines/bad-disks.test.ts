@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
+import type { Facts } from '../members/facts/facts.ts';
 import { breakDisk, mendDisksAndNetwork } from '../members/testing/disk-faults.ts';
+import { decide } from '../reconciler/decide.ts';
 import { reconciled } from './testing/reconciled.ts';
 import { allSimulated } from './testing/simulated.ts';
 
@@ -244,4 +246,17 @@ test('SurvivesNodeLoss stays False while a replica crashes and the primary times
     await cluster.pass();
     assert.equal(cluster.condition('SurvivesNodeLoss'), 'False MembersMissing');
   }
+});
+
+test('a setting that was changed by hand is reported while a hung disk keeps it from being put back', async () => {
+  const cluster = await reconciled('mongodb');
+  const [name = ''] = names(cluster);
+  await cluster.edit({ paused: true });
+  breakDisk(cluster.node, name, 'hung');
+  const { spec, facts, nowMs } = await cluster.until(
+    () => cluster.condition('Degraded') === 'True DiskStalled',
+  );
+  Object.assign((facts as Facts).members[name] ?? assert.fail(), { drift: { settings: ['slowms'] } });
+  const { plan } = decide(cluster.engine, { spec, facts, nowMs, deleting: false });
+  assert.equal(plan.status?.conditions.find(({ type }) => type === 'SpecApplied')?.reason, 'Drifted');
 });

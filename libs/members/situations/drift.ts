@@ -1,6 +1,6 @@
 import type { Condition, Step } from '../../reconciler/contract.ts';
 import { mayRun } from '../arbiter/in-force.ts';
-import type { PodFact } from '../facts/facts.ts';
+import { isTerminating, type PodFact } from '../facts/facts.ts';
 import { servesIn } from '../facts/serving.ts';
 import { leads } from '../nodes/state.ts';
 import { isFollowing } from '../source/state.ts';
@@ -27,17 +27,20 @@ function drifted(world: World): [PodFact, DriftFact][] {
   if (!isOpen(world.notes) || isFollowing(world.notes?.source)) return [];
   return world.pods.flatMap((pod): [PodFact, DriftFact][] => {
     const drift: DriftFact | undefined = world.facts.members[pod.name]?.drift;
-    return drift && servesIn(world, pod) ? [[pod, drift]] : [];
+    return drift && pod.ready && !isTerminating(pod) ? [[pod, drift]] : [];
   });
 }
 
 const namesIn = ({ settings = [], password }: DriftFact): string =>
   [...(password ? ['the password of the binding Secret'] : []), ...settings].join(', ');
 
+const isPutBack = (world: World, pod: PodFact): boolean => mayRun(world, 'repair') && servesIn(world, pod);
+
 /** One member at a time, and only beside a runbook that waits: its own steps may change the same things. */
 export function driftSteps(world: World, [, decided]: Choice): Step[] {
-  if (hasOwnSteps(decided) || decided.class === 'guard' || !mayRun(world, 'repair')) return [];
-  const [pod, drift] = drifted(world).find(([, each]) => namesIn(each) !== '') ?? [];
+  if (hasOwnSteps(decided) || decided.class === 'guard') return [];
+  const [pod, drift] =
+    drifted(world).find(([member, each]) => isPutBack(world, member) && namesIn(each) !== '') ?? [];
   if (!pod?.ip || !drift) return [];
   const why = `${pod.name}: putting back ${namesIn(drift)}, changed on the server`;
   return [
@@ -47,17 +50,18 @@ export function driftSteps(world: World, [, decided]: Choice): Step[] {
 
 /** Corrects Available and SpecApplied for what stays as it is. */
 export function withDrift(world: World, conditions: Condition[]): Condition[] {
-  const isPutBack = mayRun(world, 'repair');
   const said = (textOf: (drift: DriftFact, pod: PodFact) => unknown): string =>
     drifted(world)
       .flatMap(([pod, drift]) => (textOf(drift, pod) ? `${pod.name}: ${textOf(drift, pod)}` : []))
       .join('; ');
-  const changed = (drift: DriftFact) =>
-    !isPutBack && namesIn(drift) && `${namesIn(drift)} changed on the server`;
+  const changed = (drift: DriftFact, pod: PodFact) =>
+    !isPutBack(world, pod) && namesIn(drift) && `${namesIn(drift)} changed on the server`;
   const refusal = said(
-    (drift, pod) => (leads(world, pod) && drift.readOnly) || (drift.password && changed(drift)),
+    (drift, pod) =>
+      servesIn(world, pod) &&
+      ((leads(world, pod) && drift.readOnly) || (drift.password && changed(drift, pod))),
   );
-  const difference = said((drift) => drift.manual ?? changed(drift));
+  const difference = said((drift, pod) => drift.manual ?? changed(drift, pod));
   return conditions.map((each): Condition => {
     const { type, status } = each;
     if (type === 'Available' && status === 'True' && refusal)
