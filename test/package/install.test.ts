@@ -107,7 +107,7 @@ describe('an installation', { concurrency: 2 }, () => {
     await runsTheExample(t, await installed('from-git', `git+file://${repository}`));
   });
 
-  test('from the tarball runs the example, backups, the kubectl plugin and programs that import it', async (t) => {
+  test('from the tarball runs the example, a backup and its restore, the kubectl plugin and programs that import it', async (t) => {
     await run('.', process.env, 'npm', 'pack', '--loglevel=error', '--pack-destination', dir);
     const user = await installed('from-tarball', join(dir, `quorate-${version}.tgz`));
     const typed = await runsTheExample(t, user);
@@ -132,13 +132,19 @@ describe('an installation', { concurrency: 2 }, () => {
     const items = [
       { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'one' }, spec: claim },
       { apiVersion: 'quorate.io/v1alpha1', kind: 'Backup', metadata: { name: 'one' }, spec: backup },
+      {
+        apiVersion: 'quorate.io/v1alpha1',
+        kind: 'Restore',
+        metadata: { name: 'one' },
+        spec: { backup: 'one', cluster: { name: 'again', spec: { size: 1, version: '3.5.16' } } },
+      },
     ];
     writeFileSync(
       join(user.folder, 'backup.json'),
       JSON.stringify({ apiVersion: 'v1', kind: 'List', items }),
     );
     await typed(
-      'kubectl apply -f backup.json && kubectl wait --for=condition=Complete backups.quorate.io/one --timeout=200s',
+      'kubectl apply -f backup.json && kubectl wait --for=condition=Complete backups.quorate.io/one restores.quorate.io/one --timeout=200s',
     );
 
     const [, engine = ''] =

@@ -8,5 +8,5 @@ export const servers: Servers = {
   // A machine may have only the server, and the example needs etcdctl.
   versionCommand: ['sh', '-c', 'command -v etcdctl >/dev/null && etcd --version'],
   variables: { ETCD: 'etcd', ETCDCTL: 'etcdctl' },
-  scripts: ['etcd', 'etcdctl'].map((name) => join(import.meta.dirname, 'sandbox', name)),
+  scripts: ['etcd', 'etcdctl', 'etcdutl'].map((name) => join(import.meta.dirname, 'sandbox', name)),
 };
