@@ -27,10 +27,7 @@ export function statusOf(
   // A node outside the shards answers like any other, but the shard that it is meant for may have no replica yet.
   // Records of earlier releases lack `rollout`, and replay as they were decided.
   const isPlacing =
-    world.spec.shards > 1 &&
-    ring.idle.length > 0 &&
-    unready.length === 0 &&
-    world.resource.rollout !== undefined;
+    world.spec.shards > 1 && ring.idle.length > 0 && unready.length === 0 && !world.isOldRecord;
   const status = statusFor(world, reason, decided, {
     // Nodes that Quorate cannot reach may be available. If they were not, their peers would report it.
     serves: notes?.formed === true && ring.isWhole && !refusesWrites,

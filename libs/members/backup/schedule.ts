@@ -99,7 +99,7 @@ function drillSteps(world: World): Step[] | undefined {
   const isEarly = archivingCondition(world).some(
     ({ reason }) => reason === 'NoBackup' || (reason === 'Starting' && !isFollowing(notes.source)),
   );
-  if (isEarly && resource.rollout !== undefined) return undefined;
+  if (isEarly && !world.isOldRecord) return undefined;
   const spec = { backup: lastBackup.name, cluster: { name: drillName(cluster.name) }, drill: true };
   const object = requestFor(restoreResource, { ...cluster, ...spec.cluster }, nowMs, spec);
   const why = `a restore drill of ${lastBackup.name} is due`;

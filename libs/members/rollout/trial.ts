@@ -167,7 +167,7 @@ export const trialDueMs = ({ rollout, pods }: World): number | undefined =>
 /** Records the spec once all members work with it, and forgets the trial of an edit that is gone. */
 export function recordWorking(world: World): Step[] {
   const { resource, pods, notes, template, facts, rollout } = world;
-  if (resource.rollout === undefined || pods.length === 0) return [];
+  if (world.isOldRecord || pods.length === 0) return [];
   const {
     trial,
     changesUser,

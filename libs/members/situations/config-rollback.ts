@@ -49,7 +49,7 @@ export function tryConfig<Where extends World>(
     world,
     decided: {
       message: why,
-      ...(world.resource.rollout !== undefined && { about: pods.map(({ name }) => name) }),
+      ...(!world.isOldRecord && { about: pods.map(({ name }) => name) }),
       steps: [recordState(world, { ...notes, ...more }, why)],
       requeueAfterMs: 100,
     },

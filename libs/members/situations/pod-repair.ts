@@ -126,7 +126,7 @@ function recreateCrashing(world: World): Decided | undefined {
 
 /** An outdated pod that has never served is recreated, whatever keeps it from starting. */
 function recreateUnstarted(world: World): Decided | undefined {
-  if (world.resource.rollout === undefined) return undefined;
+  if (world.isOldRecord) return undefined;
   const pod = world.pods.find((each) => {
     const { ready, deleting, hasRun, restores, claimName, startingSinceMs } = each;
     const hasPvc = isKept(pvcOfPod(world, each));

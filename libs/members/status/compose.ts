@@ -69,7 +69,7 @@ export function composeStatus<Where extends World>(
   const status = {
     ...report,
     placement,
-    ...(operations.length > 0 && seen.resource.rollout !== undefined && { operations }),
+    ...(operations.length > 0 && !seen.isOldRecord && { operations }),
     ...(source && { source }),
     ...(facts.installation && { selector: selectorText(rules, cluster) }),
     ...(isBound && { binding: { name: bindingSecretName(facts.name) } }),

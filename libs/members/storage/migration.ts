@@ -111,13 +111,13 @@ function stepOf<Where extends World>(
   replacing: Replacing<Where>,
   pod: PodFact,
 ): Decided | string {
-  const { template, rules, notes, resource, pods, surgeFor } = world;
+  const { template, rules, notes, pods, surgeFor } = world;
   const { name: member } = pod;
   const because = `${template.paths.claim} changed`;
   const hasRoom = template.members < rules.mostMembers && notes?.storageMove?.phase !== 'noRoom';
   // The scale-in may be paused.
   if (pods.length > template.members && world.draining) return `${world.draining} still has data to move`;
-  if (surgeFor !== member && hasRoom && replacing.surge && resource.rollout !== undefined)
+  if (surgeFor !== member && hasRoom && replacing.surge && !world.isOldRecord)
     return recordMove(
       world,
       { member, phase: 'adding' },

@@ -15,7 +15,7 @@ export const hasCaughtUp = ({ caughtUpAtMs }: MemberFact, nowMs: number): boolea
 
 export function needsRepair(world: World, { name, report }: Member): boolean {
   const { replaces, unrepaired = false } = world.notes?.places?.[name] ?? {};
-  const isReplacement = unrepaired || (replaces !== undefined && world.resource.rollout !== undefined);
+  const isReplacement = unrepaired || (replaces !== undefined && !world.isOldRecord);
   return isReplacement && numbersIn(world).length > 1 && !hasCaughtUp(report, world.nowMs);
 }
 

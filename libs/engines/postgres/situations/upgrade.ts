@@ -39,13 +39,11 @@ const costs = {
 
 /** Why the target is of no more use. An earlier release made one that cannot be compared. */
 export function whyOutdated(world: World): string | undefined {
-  const { notes, askedVersion, resource } = world;
+  const { notes, askedVersion } = world;
   const { version = '', of, copy } = notes?.successor ?? {};
   if (majorOf(askedVersion) !== majorOf(version)) return `spec.version is now ${askedVersion}`;
   if (notes?.leader?.claim !== of) return 'the primary has changed';
-  return resource.rollout === undefined || copy?.method === methodOf(world)
-    ? undefined
-    : 'the method has changed';
+  return world.isOldRecord || copy?.method === methodOf(world) ? undefined : 'the method has changed';
 }
 
 export const majorOf = (version: string): number => partsOf(version).major;
@@ -150,8 +148,7 @@ export const upgrading: Situation<World> = {
       );
     if (!template.claim)
       return refused('the members have no PVCs', 'revert spec.version, and restore a backup');
-    const isEarlier = world.resource.rollout === undefined;
-    if (isEarlier && template.backup?.continuous)
+    if (world.isOldRecord && template.backup?.continuous)
       return refused(
         'backup.continuous archives WAL, and another major version cannot continue that archive',
         'remove backup.continuous; after the upgrade, enable it again with a new destination in backup.to',
@@ -170,9 +167,14 @@ export const upgrading: Situation<World> = {
       const waits = { about: [primary.name], requeueAfterMs: 500 };
       if (!obstacles) return { message: `running the upgrade prechecks on ${primary.name}`, ...waits };
       const number = highestNumber(world) + 1;
-      const why = `${memberName(world.cluster.name, number)} will copy all data and become primary on version ${askedVersion}${isEarlier ? '' : `, ${costs[method]}`}`;
+      const why = `${memberName(world.cluster.name, number)} will copy all data and become primary on version ${askedVersion}${world.isOldRecord ? '' : `, ${costs[method]}`}`;
       const copy = { method, phase: 'Following', sinceMs: world.nowMs } as const;
-      const noted = { number, version: askedVersion, of: notes.leader.claim, ...(!isEarlier && { copy }) };
+      const noted = {
+        number,
+        version: askedVersion,
+        of: notes.leader.claim,
+        ...(!world.isOldRecord && { copy }),
+      };
       const steps = [recordState(world, { ...notes, lastNumber: number, successor: noted }, why)];
       return { message: why, steps, requeueAfterMs: 100 };
     }

@@ -59,11 +59,8 @@ export const shardsDown: RedisSituation = {
     const names = down.map(({ primary }) => primary.name);
     const isAsked = isAccepted(world);
     const lost = lostShards(world).filter((shard) => !isAsked(shard));
-    // Records of earlier releases lack `rollout`, and replay as they were decided.
     const stale = down.flatMap(({ replicas }) =>
-      world.resource.rollout !== undefined && replicas.every(({ report }) => report?.isElectable === false)
-        ? replicas
-        : [],
+      !world.isOldRecord && replicas.every(({ report }) => report?.isElectable === false) ? replicas : [],
     );
     const why = stale.length > 0 ? `; no failover, because ${namesOf(stale)} may have missed writes` : '';
     const message = `unreachable primaries: ${names.join(', ')} (of ${ring.shards.length})${why}`;
