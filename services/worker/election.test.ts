@@ -84,6 +84,24 @@ test('a term that lapses does not start the wait for the Lease again', async (t)
   assert.equal(await lapse(standby, resumed), '', 'a starved standby does not keep it from the main pods');
 });
 
+test('a standby takes the Lease at once when the main pod releases it, but not after its own release', async (t) => {
+  const { candidate } = election(t, 4000);
+  const [main, standby] = [candidate('main'), candidate('standby')];
+  const first = await main.stand();
+  const taking = standby.stand();
+  await until('it has looked', () => standby.reads > 1);
+  await first.release();
+  standby.reads = 0;
+  const second = await taking;
+  assert.ok(standby.reads <= 1, `it looked ${standby.reads} times`);
+
+  await second.release();
+  Object.assign(standby, { reads: 0, term: undefined });
+  standby.stand().catch(() => undefined);
+  await until('it has looked', () => standby.reads > 1);
+  assert.equal(standby.term, undefined);
+});
+
 test('a standby leaves a Lease alone that was never held: an earlier release may still be running', async (t) => {
   const standby = election(t).candidate('standby');
   standby.stand().catch(() => undefined);

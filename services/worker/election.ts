@@ -17,7 +17,7 @@ export interface Candidate {
   lease: Lease;
   /** Workers that share a queue share this name, too. */
   holder: string;
-  /** It takes only a Lease that has lapsed or is offered, and is asked to release it. */
+  /** It takes only a Lease that has lapsed, was released or is offered, and is asked to release it. */
   isStandby: boolean;
   durationMs: number;
   /** An unhealthy candidate neither acquires nor renews the Lease. */
@@ -43,17 +43,31 @@ export interface Term {
 const help =
   "If NetworkPolicies are enforced, the chart value networkPolicies.apiServerPorts must list the API server's port.";
 
+interface Seen {
+  state: LeaseState | undefined;
+  lapsesAtMs: number;
+}
+
+/**
+ * A holder that releases the Lease has stopped writing, so nobody waits: in a drain, an evicted primary needs its switchover now.
+ * A standby's own release precedes its campaign, which leaves the main pods time to take the Lease.
+ */
+function afterRead(seen: Seen | undefined, state: LeaseState | undefined, durationMs: number): Seen {
+  if (seen && seen.state?.holder === state?.holder && seen.state?.renewTime === state?.renewTime) return seen;
+  const isReleased = seen?.state?.holder && state?.holder === '' && state.renewTime !== undefined;
+  return { state, lapsesAtMs: performance.now() + (isReleased ? 0 : durationMs) };
+}
+
 /** Waits until it has the Lease; `undefined` if the signal is aborted before. */
 export async function campaign(candidate: Candidate, signal: AbortSignal): Promise<Term | undefined> {
   const { lease, durationMs, log } = candidate;
-  let seen: { text: string; sinceMs: number } | undefined;
+  let seen: Seen | undefined;
   let problem: string | undefined;
   for (; !signal.aborted; await wait(durationMs / 10, signal)) {
     try {
       const state = await lease.read();
-      const text = `${state?.holder} ${state?.renewTime}`;
-      if (seen?.text !== text) seen = { text, sinceMs: performance.now() };
-      const term = await claim(candidate, state, performance.now() - seen.sinceMs >= durationMs);
+      seen = afterRead(seen, state, durationMs);
+      const term = await claim(candidate, state, performance.now() >= seen.lapsesAtMs);
       if (term) return term;
       problem = undefined;
     } catch (error) {
@@ -155,7 +169,7 @@ function termOf(
     async release() {
       const hasLapsed = lock.signal.aborted;
       lock.abort('the Lease was released');
-      // A standby waits a whole duration after any write, even after its own release. Under its own name it resumes at once.
+      // A standby waits a whole duration after its own release. Under its own name it resumes at once.
       if (hasLapsed && !(await lease.read().catch(() => undefined))?.isWanted) return;
       await writeIfHeld('');
     },

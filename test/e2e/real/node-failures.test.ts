@@ -173,8 +173,8 @@ const faults: Record<string, () => Promise<void>> = {
       // An evicted primary does not wait until an evicted Quorate is back.
       if (!hasQuorate) assert.deepEqual(failovers(), before, `the drain of ${node} is a switchover`);
       await allIsHealthy();
+      printPauses(`drain of ${node}${hasQuorate ? ", Quorate's" : ''}`, clusters);
     }
-    printPauses('drain of each node', clusters);
   },
 
   deletion: () => loseForGood((node) => stage.kubectl('delete', 'node', node)),
