@@ -156,7 +156,10 @@ export const releaseParts: Part[] = [
     name: 'integration',
     about:
       'presets, waves and usage on thirty clusters; the tutorial; the example of each engine; a long recording in the console',
-    commands: [nodeTest(2, [...slowIntegrationTests, 'test/console/recording.test.ts'], 900_000)],
+    commands: [
+      [node, 'test/console/prepare.ts'],
+      nodeTest(2, [...slowIntegrationTests, 'test/console/recording.test.ts'], 900_000),
+    ],
     env: { EXAMPLES: engineNames.join(), RECORDS: '100000' },
   },
   {
