@@ -7,7 +7,7 @@ import type { Log } from '../../libs/service/log.ts';
 /**
  * Leader election between a release's main pods and its standby. They have different queues, so the lock of a task cannot keep them
  * apart. A holder stops trusting the Lease after three quarters of its duration without a renewal. Others take it only after they have
- * seen it unchanged for the whole duration, each by its own clock.
+ * seen it unchanged for the whole duration, each by its own clock, or after it was released.
  *
  * A holder on the minority side of a partition can repair nothing. It names the members that it cannot reach on the Lease, and hands
  * over only to a standby that does reach them. If both fail to connect, the Lease stays.
@@ -49,7 +49,7 @@ interface Seen {
 }
 
 /**
- * A holder that releases the Lease has stopped writing, so nobody waits: in a drain, an evicted primary needs its switchover now.
+ * A released Lease can be acquired at once, because its holder has stopped writing. In a drain, a wait would delay the switchover.
  * A standby's own release precedes its campaign, which leaves the main pods time to take the Lease.
  */
 function afterRead(seen: Seen | undefined, state: LeaseState | undefined, durationMs: number): Seen {
