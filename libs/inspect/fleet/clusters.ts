@@ -70,8 +70,9 @@ export async function untilServed(
   engines: readonly Engine[],
   signal: AbortSignal,
 ): Promise<void> {
-  const deadlineMs = performance.now() + servedTimeoutMs;
   for (const engine of engines) {
+    // Per CRD: a watcher that makes progress has not failed.
+    const deadlineMs = performance.now() + servedTimeoutMs;
     while (!(await isServed(kube, engine, signal))) {
       signal.throwIfAborted();
       if (performance.now() > deadlineMs) {
@@ -80,7 +81,7 @@ export async function untilServed(
           `it does not serve ${engine.resource.plural}.${engine.resource.group}; the watcher's log says why`,
         );
       }
-      await wait(25, signal);
+      await wait(100, signal);
     }
   }
 }
