@@ -133,7 +133,9 @@ export function nextVersion({ dir, environment, kube, quorate, decisions }: Flee
       );
       assert.match(stdout, /^\d{3,} reconciles of 3\d resources replayed: \d+ equal, \d+ different/m);
       // Each kind of difference is shown with its first reconcile.
-      const differing = [...stdout.matchAll(/(\w+) +different: app/g)].map(([, situation]) => situation);
+      const differing = [...stdout.matchAll(/(\w+) +different: recorded by app/g)].map(
+        ([, situation]) => situation,
+      );
       assert.deepEqual(new Set(differing), new Set(['Healthy']));
       assert.match(stdout, /The retained history starts at/);
       return code === 1;

@@ -102,22 +102,27 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
     await redisCommand({ url: stack.redisUrl }, 'FLUSHALL');
     // Earlier than every sample of this worker, since one in progress may outlast the loss of NATS.
     const since = new Date().toISOString();
-    const settings = { QUORATE_USAGE_MS: '2000', QUORATE_USAGE_EXEC: 'true' };
+    // A sample measures PVCs for about half of its period, and skips the rest.
+    const settings = { QUORATE_USAGE_MS: '20000', QUORATE_USAGE_EXEC: 'true' };
     const worker = startService(t, [process.execPath, 'services/worker/main.ts'], {
       ...environment,
       ...settings,
     });
 
+    let lastGaps = '';
     /** Covers the command's startup time, once a sample with every PVC applies to it. */
     const measured = (...args: string[]) =>
       until(
         'all claims are measured',
         async () => {
           const reported = await report(new Date().toISOString(), ...args);
-          return !/no samples|storage usage/.test(reported.gaps) && reported;
+          lastGaps = reported.gaps;
+          return !/no samples|storage usage/.test(lastGaps) && reported;
         },
         limitMs,
-      );
+      ).catch((cause: unknown) => {
+        throw new Error(`the last report said: ${lastGaps}`, { cause });
+      });
 
     await t.test('the metrics have the requests and usage of thirty clusters', async () => {
       const read = (text: string, unit: string, measure: string, whose: string) =>
