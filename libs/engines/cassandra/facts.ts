@@ -10,6 +10,8 @@ export interface MemberFact {
   version: string;
   /** The last known address of each peer in the ring, by host ID. */
   peers: Record<string, string>;
+  /** Host IDs in `system.peers_v2` without tokens. */
+  tokenless?: string[];
   /** By host ID. */
   racks: Record<string, string>;
   /** The password version of each user. Absent while the default superuser is enabled. */
@@ -33,6 +35,10 @@ export interface MemberFact {
   /** This process has finished the cleanup for the join of this member number. */
   cleanedAfter?: number;
 }
+
+/** A node's data is deleted only once this is false on every peer. One that changes its address has no tokens for a moment. */
+export const mayBeInRing = (id: string, { peers, tokenless = [] }: MemberFact): boolean =>
+  id in peers || tokenless.includes(id);
 
 export interface Stream {
   /** The same on all participating members. */

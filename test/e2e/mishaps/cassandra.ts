@@ -43,6 +43,19 @@ scenario(
       },
     );
 
+    phase(
+      'late gossip leaves a peer without tokens: no node is removed, and later operations finish',
+      async () => {
+        await ask(
+          "INSERT INTO system.peers_v2 (peer, peer_port, host_id) VALUES ('127.0.0.9', 7000, uuid())",
+        );
+        const [, second] = pods();
+        await cluster.loses(`pod/${second?.metadata.name}`);
+        await settles(3);
+        assert.doesNotMatch(JSON.stringify(pods()), /"quorate.io\/command":"removenode/);
+      },
+    );
+
     // Backups have their own test, with the types of version 5: ../cassandra-backups.test.ts.
     if (isUpgrade)
       phase('awkward data', async () => {

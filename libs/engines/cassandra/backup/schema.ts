@@ -27,7 +27,7 @@ export interface SchemaAgreement {
 export async function schemaAgreement({ query }: Session): Promise<SchemaAgreement> {
   const columns = 'host_id, schema_version, release_version';
   const local = await query(`SELECT ${columns} FROM system.local`);
-  const all = [...local, ...(await peersIn({ query }, columns))];
+  const all = [...local, ...(await peersIn({ query }, columns)).owners];
   const schemas = new Set(all.map(([, schema]) => uuidOf(schema)));
   if (schemas.size > 1) throw new Error('there is no schema agreement yet');
   const ids = all.map(([id]) => uuidOf(id)).sort();

@@ -42,12 +42,14 @@ async function openServer(t: TestContext, answers: Record<string, () => Rows>): 
     socket.on('error', () => undefined);
     socket.on('data', (block) => {
       left = Buffer.concat([left, block]);
-      if (left.length < 9 || left.length < 9 + left.readInt32BE(5)) return;
-      const found = Object.entries(answers).find(([words]) => left.includes(words))?.[1]() ?? [];
-      const counts = [2, 4, found[0]?.length ?? 1, found.length].map(int);
-      const reply = Buffer.concat([...counts, ...found.flat().map(withLength)]);
-      socket.write(Buffer.concat([Buffer.from([132, 0, 0, 0, 8]), withLength(reply)]));
-      left = Buffer.alloc(0);
+      while (left.length >= 9 && left.length >= 9 + left.readInt32BE(5)) {
+        const request = left.subarray(0, 9 + left.readInt32BE(5));
+        const found = Object.entries(answers).find(([words]) => request.includes(words))?.[1]() ?? [];
+        const counts = [2, 4, found[0]?.length ?? 1, found.length].map(int);
+        const reply = Buffer.concat([...counts, ...found.flat().map(withLength)]);
+        socket.write(Buffer.concat([Buffer.from([132, 0, ...request.subarray(2, 4), 8]), withLength(reply)]));
+        left = left.subarray(request.length);
+      }
     });
   });
   await once(server.listen(ports.client, host), 'listening');
@@ -157,7 +159,9 @@ test('a snapshot is deleted when its lease expires', async (t) => {
 });
 
 test('a backup fails while a member is down', async (t) => {
-  const { access } = await openMember(t, { 'FROM system.peers_v2': () => [['other', 'schema', '5.0.9']] });
+  const { access } = await openMember(t, {
+    'FROM system.peers_v2': () => [['other', 'schema', '5.0.9', 'tokens', '1']],
+  });
   await assert.rejects(snapshotOf([host], access), /1 of 2 members are ready/);
 });
 

@@ -123,11 +123,18 @@ test('the state of a member takes two round trips after the login', async (t) =>
   assert.equal(seen.roundTrips, 1 + 2);
 });
 
-test('a peer whose tokens a newer one has is no longer in the ring', async () => {
+test('only a peer that owns its tokens is in the ring', async () => {
   const row = (id: string, tokens: string, at: string) =>
-    [id, 'ip', 'rack', tokens, at].map((text) => Buffer.from(text));
-  const ringOf = (...rows: Buffer[][]) => peersIn({ query: async () => rows }, 'host_id, peer, rack');
+    [id, 'ip', 'rack', tokens, at].map((text) => (text ? Buffer.from(text) : null));
+  const peersOf = (...rows: (Buffer | null)[][]) =>
+    peersIn(
+      { query: async (cql) => (cql.includes('local') ? [[Buffer.from('own')]] : rows) },
+      'host_id, peer, rack',
+    );
   const [dead, other, replacement] = [row('a', 'x', '1'), row('b', 'y', '1'), row('c', 'x', '2')];
-  assert.deepEqual(await ringOf(dead, other, replacement), [other, replacement]);
-  assert.deepEqual(await ringOf(dead, other), [dead, other]);
+  assert.deepEqual((await peersOf(dead, other)).owners, [dead, other]);
+  assert.deepEqual((await peersOf(dead, other, replacement)).owners, [other, replacement]);
+  assert.deepEqual((await peersOf(row('a', 'own', '3'), other)).owners, [other]);
+  const gossiped = row('a', '', '3');
+  assert.deepEqual(await peersOf(gossiped, replacement), { owners: [replacement], tokenless: [gossiped] });
 });

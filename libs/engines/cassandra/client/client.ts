@@ -115,7 +115,7 @@ async function factOf(session: Session): Promise<MemberFact> {
     streamsIn(session),
     cleanupIn(session),
   ]);
-  const known = peers
+  const known = peers.owners
     .map(([peer, address, rack]) => ({ id: uuidOf(peer), ip: inetOf(address), rack: textOf(rack) }))
     .sort((a, b) => (a.id < b.id ? -1 : 1));
   const copied = keyspaces.map(([name, replication]) => ({
@@ -140,6 +140,7 @@ async function factOf(session: Session): Promise<MemberFact> {
     id: uuidOf(id),
     version: textOf(version),
     peers: Object.fromEntries(known.map((each) => [each.id, each.ip])),
+    ...(peers.tokenless.length > 0 && { tokenless: peers.tokenless.map(([peer]) => uuidOf(peer)).sort() }),
     racks: Object.fromEntries(known.map((each) => [each.id, each.rack])),
     ...(users && { users }),
     ...(created.length > 0 && { keyspaces: Object.fromEntries(created) }),

@@ -5,6 +5,7 @@ import { createMember, deletePod, deletePvc, recordNumber } from '../../../membe
 import { highestNumber, pvcOfPod } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { dueVersion, type PodFact, recordState, type Situation, waiting } from '../../../sdk/plan.ts';
+import { mayBeInRing } from '../facts.ts';
 import type { Start } from '../rules.ts';
 import type { State } from '../state.ts';
 import type { CassandraActions } from '../steps/builder.ts';
@@ -147,7 +148,7 @@ export const left: Situation<World> = {
         requeueAfterMs: 500,
       };
     }
-    if (answers || others.length === 0 || others.some(({ report }) => id in report.peers))
+    if (answers || others.length === 0 || others.some(({ report }) => mayBeInRing(id, report)))
       return command(pod, decommission, `${pod.name}: decommissioning${sentSoFar(ring)}`);
     const why = `${pod.name}: decommissioned`;
     return { message: why, steps: dismiss(world, pod, why, { left: evidence }), requeueAfterMs: 500 };

@@ -9,6 +9,7 @@ import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
 import type { ActionTable } from '../../../reconciler/step.ts';
 import type { CassandraMember, Connect } from '../client/client.ts';
+import { mayBeInRing } from '../facts.ts';
 import { app } from '../resource.ts';
 import { cassandraRules } from '../rules.ts';
 
@@ -49,8 +50,8 @@ export function cassandraSteps(connect: Connect) {
     async (args, context) => {
       const { left } = args;
       for (const ip of left?.others ?? []) {
-        const { peers } = await at({ ip }, context).look();
-        if (left && left.id in peers !== (left.stays === true))
+        const report = await at({ ip }, context).look();
+        if (left && mayBeInRing(left.id, report) !== (left.stays === true))
           return moved(left.stays ? 'the member has left the ring' : 'the member is still in the ring');
       }
       return action(args, context);
