@@ -16,7 +16,10 @@ printf '#!/bin/sh\nexec "%s/kube-apiserver" "$@" %s\n' "$KUBE_BIN" "$audit_flags
 chmod +x "$work/cache/bin/kube-apiserver"
 KUBE_CACHE=$work/cache "$kube/up.sh"
 node test/kubernetes/dead-sandboxes.ts "$KUBE_RUN/containerd.sock" &
-helper=$!
+helpers+=($!)
+# Its hostPath volumes ignore fsGroup, and the smoke test runs no container as root. local-path-provisioner uses this mode too.
+while sleep 0.2; do find /tmp/hostpath_pv -mindepth 1 -maxdepth 1 -user root -perm 750 -exec chmod 777 {} + 2>/dev/null || true; done &
+helpers+=($!)
 took 'start'
 
 nodes=("ctr -a '$KUBE_RUN/containerd.sock'")

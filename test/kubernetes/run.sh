@@ -12,9 +12,9 @@ took() {
   phase_began=$SECONDS
 }
 
-work=$(mktemp -d) helper=''
+work=$(mktemp -d) helpers=()
 finish() {
-  [ -z "$helper" ] || kill "$helper" 2>/dev/null || true
+  [ ${#helpers[@]} = 0 ] || kill "${helpers[@]}" 2>/dev/null || true
   "$kube/down.sh" >/dev/null 2>&1 || true
   rm -rf "$work"
   [ -z "$times" ] || echo "Kubernetes $KUBE_VERSION: $times"
