@@ -83,6 +83,13 @@ test('a container that exited on a full disk, whatever it logged afterwards', ()
   assert.equal(hindrance?.lacksRoom, true);
 });
 
+test('a start script that may not enter its volume, in bash and in dash', () => {
+  for (const message of ['cd: /data: Permission denied\n', "zookeeper: 17: cd: can't cd to /data\n"]) {
+    const ended = { terminated: { exitCode: 2, message } };
+    assert.equal(podFact(pod(waiting('CrashLoopBackOff', '', ended, 3))).hindrance?.lacksPermission, true);
+  }
+});
+
 test('a Java termination message is the line before the stack trace', () => {
   const message = 'ERROR fatal\nCaused by: java.io.IOException: locked\n\tat a.B.c(B.java:1)\n\t... 3 more\n';
   const ended = { terminated: { exitCode: 1, message } };

@@ -392,11 +392,13 @@ function problemOf(
         !waiting &&
         container?.restartCount === (running ? 1 : 0) && { isCleanRestart: true }),
       ...(tellsOfFullDisk(ended.message) && { lacksRoom: true }),
-      ...(/permission denied|operation not permitted|AccessDeniedException/i.test(ended.message ?? '') && {
-        lacksPermission: true,
-      }),
+      ...(permissionError.test(ended.message ?? '') && { lacksPermission: true }),
     };
   }
   if (waiting?.reason === undefined || isBeginning(waiting.reason)) return null;
   return because('ContainerFailing', `${waiting.reason}: ${waiting.message ?? ''}`, since);
 }
+
+/** dash's `cd` gives no reason. A mount point exists, so only the permission can be missing. */
+const permissionError =
+  /permission denied|operation not permitted|AccessDeniedException|can't cd to \/\w+$/im;
