@@ -36,7 +36,7 @@ export interface MemberFact {
   cleanedAfter?: number;
 }
 
-/** A node's data is deleted only once this is false on every peer. One that changes its address has no tokens for a moment. */
+/** A leaver's PVC is deleted only once this is false on every peer. A node that changes its address has no tokens for a moment. */
 export const mayBeInRing = (id: string, { peers, tokenless = [] }: MemberFact): boolean =>
   id in peers || tokenless.includes(id);
 
