@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
 import { after, before, describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -50,6 +51,16 @@ function rejectsWith(code: EtcdErrorCode, call: Promise<unknown>, message?: RegE
 /** Asserts that etcd rejects a membership change, rather than dropping it. */
 const refuses = (code: EtcdErrorCode, change: () => Promise<unknown>, message?: RegExp): Promise<void> =>
   rejectsWith(code, retryOn(untaken, change), message);
+
+/** On busy cores, threads run on after the signal is sent. */
+async function freeze(pid: number): Promise<void> {
+  process.kill(pid, 'SIGSTOP');
+  await until('all its threads have stopped', () =>
+    readdirSync(`/proc/${pid}/task`).every((id) =>
+      readFileSync(`/proc/${pid}/task/${id}/stat`, 'utf8').includes(') T '),
+    ),
+  );
+}
 
 /** Measures a call in timer ticks, so that a machine stall, which also delays every deadline, does not count. */
 async function elapsedMs(call: Promise<unknown>): Promise<number> {
@@ -208,14 +219,7 @@ test('a lagging member returns the current membership after a linearizable read'
   );
   const lists = async () => (await lagging.client.members()).some((member) => member.id === added.id);
   await until('the lagging member to list the new one', lists);
-  process.kill(lagging.member.pid, 'SIGSTOP');
-  // On busy cores, other threads run on until one has handled the signal.
-  await until('the lagging member to stop', () =>
-    lagging.client.status().then(
-      () => false,
-      (error: unknown) => isEtcdError(error, 'ETCD_TIMEOUT'),
-    ),
-  );
+  await freeze(lagging.member.pid);
   await retryOn(untaken, () => leader.client.removeMember(added.id));
   process.kill(lagging.member.pid, 'SIGCONT');
   // The member may have campaigned meanwhile and caused an election.
@@ -339,10 +343,9 @@ test('a member that cannot be reached, a frozen one and an aborted signal end th
   t.after(() => nobody.close());
   await rejectsWith('ETCD_UNREACHABLE', nobody.status(), /ECONNREFUSED/);
 
-  process.kill(pid, 'SIGSTOP');
+  await freeze(pid);
   const impatient = connectEtcd(endpoint, { timeoutMs: 300 });
   t.after(() => impatient.close());
-  // Its threads stop one after the other: one of them may still have accepted the connection.
   const frozen = assert.rejects(
     impatient.status(),
     (error) => isEtcdError(error, 'ETCD_UNREACHABLE') || isEtcdError(error, 'ETCD_TIMEOUT'),
