@@ -70,3 +70,23 @@ test('a long cleanup reports progress, survives pod loss, and delays decommissio
     'cleanup 1, cleanup 1, repair 1, cleanup 1, cleanup 2, cleanup 3, decommission 4',
   );
 });
+
+test("a leaver's PVC is kept while a peer lists it without tokens", async () => {
+  const { edit, until, settle, instead, node } = await begin();
+  edit({ members: 4 });
+  await settle();
+  const leaver = () => [...node.disks().values()][3]?.['data'] as { id: string; state: string } | undefined;
+  instead.tokenless = [leaver()?.id ?? assert.fail()];
+  edit({ members: 3 });
+  let reconciles = 0;
+  await until('it has long left the ring', ({ steps }) => {
+    assert.deepEqual(
+      steps.filter(({ step }) => step.startsWith('delete')),
+      [],
+    );
+    return leaver()?.state === 'left' && ++reconciles > 10;
+  });
+  delete instead.tokenless;
+  await settle();
+  await until('its PVC is deleted', () => leaver() === undefined);
+});
