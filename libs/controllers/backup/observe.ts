@@ -1,5 +1,5 @@
 import { resourceTypeOf } from '../../kube/definition.ts';
-import { type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
+import { type KubeCondition, type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
 import { type BackupSpec, backupType } from '../../members/backup/backup-resource.ts';
 import type { BackupFacts, ClusterFact } from '../../members/backup/facts.ts';
 import { inheritedFrom } from '../../members/backup/inherited.ts';
@@ -131,6 +131,7 @@ export async function clusterFact(
     hosts: reachable.map(hostOf).sort(),
     ...(volumes && { volumes }),
     ...(reader && isResizing(found) && { awaitsMembers: true }),
+    readySinceMs: readySinceMs(found),
     ...(tls && { tls }),
     ...(paused && { isPaused: true }),
     ...pullSecretsOf(ready),
@@ -147,6 +148,12 @@ function isResizing(cluster: KubeObject): boolean {
   return (
     phase === 'Creating' || conditions.some(({ type, status }) => type === 'Scaling' && status === 'True')
   );
+}
+
+function readySinceMs(cluster: KubeObject): number | null {
+  const { conditions = [] } = (cluster['status'] ?? {}) as { conditions?: KubeCondition[] };
+  const ready = conditions.find(({ type, status }) => type === 'Ready' && status === 'True');
+  return ready?.lastTransitionTime ? Date.parse(ready.lastTransitionTime) : null;
 }
 
 function upkeepOf(backup: unknown): Upkeep {

@@ -255,7 +255,14 @@ function afterFailure(
     return closing(facts, { ...notes, ended: { at: isoSeconds(nowMs), failed: failure } }, message);
   }
   const leftMs = (pod?.endedAtMs ?? notes.refused?.atMs ?? 0) + pauseMs(notes.attempt) - nowMs;
-  return leftMs > 0 ? waiting('Retrying', message, leftMs, 'Running') : undefined;
+  if (leftMs <= 0) return undefined;
+  const readySinceMs = facts.cluster.ok ? facts.cluster.value?.readySinceMs : null;
+  // The last backoff stays whole, so that a flapping cluster cannot use up the attempts during a storage outage.
+  if (!pod || readySinceMs === undefined || notes.attempt === maxAttempts - 1)
+    return waiting('Retrying', message, leftMs, 'Running');
+  // The attempt may have failed only because members were down. No event reports their return.
+  if (readySinceMs !== null && readySinceMs > pod.createdAtMs) return undefined;
+  return waiting('Retrying', message, Math.min(leftMs, lookAgainMs), 'Running');
 }
 
 export interface AnnotateCluster {

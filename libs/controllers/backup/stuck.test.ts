@@ -63,6 +63,27 @@ test('a pod that a quota rejects is retried for over two hours, and the status h
   assert.ok(Date.now() > 2 * 3_600_000);
 });
 
+test('a backoff ends when the cluster becomes Ready, except the last one', async (t) => {
+  t.mock.timers.enable({ apis: ['Date'], now: 0 });
+  const { kube, pass, pod } = backupTo(pvc);
+  const reasonWhenReadyIs = async (status: string) => {
+    t.mock.timers.tick(1000);
+    const conditions = [{ type: 'Ready', status, lastTransitionTime: new Date().toISOString() }];
+    (kube.kept(resourceTypeOf(resource))[0] ?? assert.fail())['status'] = { conditions };
+    return (await pass()).reason;
+  };
+  await pass();
+  for (const attempt of [1, 2, 3, 4, 5]) {
+    assert.equal(pod().metadata.name, `daily-backup-${attempt}`);
+    const terminated = { exitCode: 1, finishedAt: new Date().toISOString() };
+    pod()['status'] = { phase: 'Failed', containerStatuses: [{ name: 'backup', state: { terminated } }] };
+    const { reason, requeueAfterMs } = await pass();
+    assert.deepEqual([reason, requeueAfterMs], ['Retrying', attempt < 5 ? 10_000 : 6_250_000]);
+    assert.equal(await reasonWhenReadyIs('False'), 'Retrying');
+    assert.equal(await reasonWhenReadyIs('True'), attempt < 5 ? 'Beginning' : 'Retrying');
+  }
+});
+
 test('a missing Secret is named at once', async () => {
   const { pass } = backupTo({ s3: { bucket: 'backups', secret: 'keys' } });
   await pass();

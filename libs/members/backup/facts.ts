@@ -61,6 +61,8 @@ export interface ClusterFact {
   volumes?: MemberVolume[];
   /** The backup takes a member out of service, and members are still joining or leaving. */
   awaitsMembers?: true;
+  /** When its condition `Ready` became true, or `null`. Absent in the records of earlier releases. */
+  readySinceMs?: number | null;
   imagePullSecrets?: object[];
   inherited?: Inherited;
 }
