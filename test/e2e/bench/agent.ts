@@ -42,12 +42,12 @@ export function agentNode(kubectl: Kubectl): Node {
       const commands = `set -- $pids; rm -rf /proc/$1/root${folder}/*`;
       await onNode(nodeNameOf(pod), [pod], commands);
     },
-    async cutOff(pod) {
+    async cutOff(pod, addresses = ['0.0.0.0/0']) {
       const firewall = async (change: '-I' | '-D') => {
         const rules = [
           '*filter',
-          `${change} INPUT ! -i lo -j DROP`,
-          `${change} OUTPUT ! -o lo -j DROP`,
+          `${change} INPUT ! -i lo -s ${addresses.join()} -j DROP`,
+          `${change} OUTPUT ! -o lo -d ${addresses.join()} -j DROP`,
           'COMMIT',
         ];
         const restore = 'nsenter --net=/proc/$pid/ns/net chroot /node iptables-restore --noflush';

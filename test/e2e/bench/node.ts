@@ -13,8 +13,9 @@ export interface Node {
   /**
    * Drops all packets to and from the pod until the returned function is called. Needs `iptables` on the node; not
    * supported in the sandbox.
+   * With `addresses`, only the traffic to and from those.
    */
-  cutOff(pod: KubeObject): Promise<() => Promise<void>>;
+  cutOff(pod: KubeObject, addresses?: string[]): Promise<() => Promise<void>>;
 }
 
 /** The id of the pod's first container, e.g. `containerd://0123`; throws if it has none. */

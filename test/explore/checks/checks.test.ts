@@ -129,3 +129,23 @@ test('6: a password is found however it is escaped, and a private key but not it
   assert.match(search('a log', JSON.stringify(pem))[0]?.evidence ?? '', /"tls.key"/);
   assert.deepEqual(search('a log', String(publicKey.export({ type: 'spki', format: 'pem' }))), []);
 });
+
+test('a cluster is not Ready while a member reaches no peer', () => {
+  const withPeerAt = (podIP: string, type = 'Ready') => ({
+    resource: saying(type),
+    members: [pod('db-1'), { ...pod('db-2'), status: { podIP } }],
+    isolated: { uid: 'db-1', peers: ['10.0.0.2'] },
+  });
+  assert.deepEqual(
+    broken(() => withPeerAt('10.0.0.2')),
+    { 'ready-untrue': 90 },
+  );
+  assert.deepEqual(
+    broken(() => withPeerAt('10.0.0.2', 'Available')),
+    {},
+  );
+  assert.deepEqual(
+    broken(() => withPeerAt('10.0.0.3')),
+    {},
+  );
+});

@@ -5,6 +5,7 @@ export const checkOf = {
   'copy-differs': 1,
   'writes-stopped': 2,
   'available-untrue': 3,
+  'ready-untrue': 3,
   'spec-applied-untrue': 3,
   'disk-unnamed': 3,
   'never-ready': 4,

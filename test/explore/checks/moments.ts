@@ -20,6 +20,8 @@ export interface Moment {
   undisturbed: Seen[] | undefined;
   /** The member whose disk hangs or has failed. */
   badDisk?: string | undefined;
+  /** The pod that cannot reach the IPs of its peers. */
+  isolated?: { uid: string | undefined; peers: string[] } | undefined;
 }
 
 interface Invariant {
@@ -43,6 +45,8 @@ const invariants: Invariant[] = [
       isTrue(moment.resource, 'Available') &&
       `Available says "${conditionOf(moment.resource, 'Available')?.message}", but ${failing(moment)}`,
   },
+  // PostgreSQL and Redis give up a silent replication link after a minute.
+  { rule: 'ready-untrue', graceMs: 90_000, violation: readyThoughIsolated },
   {
     // Drift may take a minute to be noticed, and the members are asked every few seconds.
     rule: 'spec-applied-untrue',
@@ -68,6 +72,18 @@ const invariants: Invariant[] = [
   },
   { rule: 'outside-window', graceMs: 0, violation: (moment) => some(disruptions(moment)) },
 ];
+
+function readyThoughIsolated({ resource, members, mustServe, isolated }: Moment): string | false {
+  const pod = isolated && members.find(({ metadata }) => metadata.uid === isolated.uid);
+  if (!pod || !mustServe || members.length < 2) return false;
+  return (
+    // A new pod has an IP that the firewall lets through.
+    members.every((each) => each === pod || isolated.peers.includes(each.status?.podIP ?? '')) &&
+    isTrue(resource, 'Ready') &&
+    !isTrue(resource, 'Reconciling') &&
+    `${pod.metadata.name} reaches no other member, but the cluster is Ready`
+  );
+}
 
 function unapplied({ resource, members, binding, settings }: Moment): string[] {
   // A stopped cluster has no member that could differ from its spec.

@@ -82,6 +82,14 @@ async function breakDisk(run: Run, verb: string, pod: Seen): Promise<void> {
     run.round.badDisk = pod.metadata.name;
 }
 
+/** Returns whether the firewall is up. */
+async function isolate(run: Run, pod: Seen, addresses?: string[]): Promise<boolean> {
+  const reconnect = await run.attempt(run.cluster.place.node.cutOff(pod as unknown as KubeObject, addresses));
+  // If the container has restarted, the agent cannot find the pod's firewall again.
+  if (reconnect) run.round.remedies.push(() => reconnect().catch(() => deletePod(run, pod)));
+  return reconnect !== undefined;
+}
+
 async function powerOff(run: Run, ...nodes: string[]): Promise<void> {
   dropsUnsynced(run);
   for (const node of nodes) run.round.nodesDown.add(node);
@@ -112,10 +120,16 @@ export const faults: Record<string, Fault> = {
     return signal(run, pod, 'SIGSTOP');
   }),
   /** A firewall around the pod. Its kubelet still reports to Kubernetes. */
-  'isolate-pod': fault(1, 'pod', async (run, pod) => {
-    const reconnect = await run.attempt(run.cluster.place.node.cutOff(pod as unknown as KubeObject));
-    // If the container has restarted, the agent cannot find the pod's firewall again.
-    if (reconnect) run.round.remedies.push(() => reconnect().catch(() => deletePod(run, pod)));
+  'isolate-pod': fault(1, 'pod', isolate),
+  /** Clients and Quorate still reach it. */
+  'isolate-from-peers': fault(2, 'pod', async (run, pod) => {
+    const { members, engine } = run.cluster;
+    const peers = members.flatMap(({ metadata, status }) =>
+      metadata.uid === pod.metadata.uid ? [] : (status?.podIP ?? []),
+    );
+    // An App's members need not know each other.
+    if (peers.length > 0 && (await isolate(run, pod, peers)) && engine.name !== 'app')
+      run.round.isolated = { uid: pod.metadata.uid, peers };
   }),
   'hang-disk': fault(3, 'pod', (run, pod) => {
     run.round.remedies.push(() => disk(run, 'thaw', pod));

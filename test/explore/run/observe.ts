@@ -53,7 +53,7 @@ export function observe(run: Run): Promise<unknown> {
       const isRead = await run.attempt(cluster.refresh().then(() => true));
       await application.refresh();
       record(run);
-      const { faults, mayStopWrites, isStatusStale, undisturbed, badDisk } = run.round;
+      const { faults, mayStopWrites, isStatusStale, undisturbed, badDisk, isolated } = run.round;
       for (const secret of cluster.secrets) secrets.learn(secret);
       run.report(secrets.search('the status', JSON.stringify(cluster.resource?.status ?? {})));
       const moment: Moment = {
@@ -66,6 +66,7 @@ export function observe(run: Run): Promise<unknown> {
         settings: { wanted: wantedSettings(cluster), running },
         undisturbed,
         badDisk,
+        isolated,
       };
       run.report(run.monitor.judge(moment));
     }

@@ -1,3 +1,4 @@
+import type { Moment } from '../checks/moments.ts';
 import type { Seen } from '../checks/objects.ts';
 import type { Acknowledged } from '../checks/writes.ts';
 
@@ -28,6 +29,7 @@ export class Round {
   /** See `Moment.undisturbed`. */
   undisturbed: Seen[] | undefined;
   badDisk: string | undefined;
+  isolated: Moment['isolated'];
   readonly nodesDown = new Set<string>();
   /** Each ends a fault. */
   readonly remedies: (() => unknown)[] = [];
@@ -49,6 +51,7 @@ export class Round {
   /** Runs every remedy, the last one first, even if one of them fails. */
   async heal(): Promise<void> {
     this.badDisk = undefined;
+    this.isolated = undefined;
     const remedy = this.remedies.pop();
     if (!remedy) return this.nodesDown.clear();
     try {
