@@ -86,7 +86,9 @@ export const connectKafka: Connect = (ip, signal, { tls, member } = {}) => {
           ...((await reportsPartitions(...on, member?.name)) && { ofBrokers: await brokersOf(...on) }),
         }));
       if (quorum) {
-        const ofBrokers = await at(here.client, brokersOf).catch(noSuchPart);
+        const ofBrokers = await at(here.controller, (controller) =>
+          at(here.client, (...on) => brokersOf(...on, controller)).catch(noSuchPart),
+        );
         return { role: 'leader', quorum, ...(ofBrokers && { ofBrokers }) };
       }
       await at(here.client, (connection, kafka) =>

@@ -76,8 +76,12 @@ export async function reportsPartitions(
   return brokers.filter(({ nodeId }) => nodeId < number).length < reportingBrokers;
 }
 
-export async function brokersOf(connection: Kafka.Connection, kafka: typeof Kafka): Promise<BrokersFact> {
-  const { partitions, brokers, ...zones } = await partitionsOf(connection, kafka);
+export async function brokersOf(
+  connection: Kafka.Connection,
+  kafka: typeof Kafka,
+  controller = connection,
+): Promise<BrokersFact> {
+  const { partitions, brokers, ...zones } = await partitionsOf(connection, kafka, controller);
   const behind = partitions.filter(({ copies, inSync }) => inSync.length < copies.length);
   const settings = await settingsOf(connection, kafka, [
     { resourceType: brokerResource, resourceName: clusterDefault, configurationKeys: [...rates, minIsrKey] },
@@ -105,9 +109,14 @@ export async function brokersOf(connection: Kafka.Connection, kafka: typeof Kafk
   };
 }
 
-export async function partitionsOf(connection: Kafka.Connection, kafka: typeof Kafka) {
+/** Only the active controller knows the reassignments. A broker forwards that request, and may wait 30 s for a former one. */
+export async function partitionsOf(
+  connection: Kafka.Connection,
+  kafka: typeof Kafka,
+  controller = connection,
+) {
   const { brokers, partitions } = await metadataOf(connection, kafka);
-  const moving = await kafka.listPartitionReassignmentsV0.api.async(connection, timeoutMs, null);
+  const moving = await kafka.listPartitionReassignmentsV0.api.async(controller, timeoutMs, null);
   const leaving = new Map(
     moving.topics.flatMap(({ name, partitions: some }) =>
       some.map(({ partitionIndex, removingReplicas }) => [`${name}-${partitionIndex}`, removingReplicas]),
