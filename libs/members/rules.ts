@@ -71,6 +71,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   listed?(report: MemberStatus): string[] | undefined;
   /** Whether the member is available, in addition to pod readiness. If absent, readiness suffices. */
   serves?(report: MemberStatus): boolean;
+  /** Whether the member has lost its peers, by the answers of all. It then does not serve, whatever it says itself. */
+  isCutOff?(member: { name: string; group?: string | undefined }, all: Record<string, MemberStatus>): boolean;
   /** Whether a running member is out of disk space. Most databases exit instead, with a termination message. */
   lacksRoom?(report: MemberStatus): boolean;
   /** How far a clone or sync is that this member takes part in, such as `has cloned 40%`. */

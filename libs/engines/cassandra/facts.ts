@@ -12,6 +12,8 @@ export interface MemberFact {
   peers: Record<string, string>;
   /** Host IDs in `system.peers_v2` without tokens. */
   tokenless?: string[];
+  /** It takes all its peers for down. */
+  isIsolated?: true;
   /** By host ID. */
   racks: Record<string, string>;
   /** The password version of each user. Absent while the default superuser is enabled. */
@@ -39,6 +41,13 @@ export interface MemberFact {
 /** A leaver's PVC is deleted only once this is false on every peer. A node that changes its address has no tokens for a moment. */
 export const mayBeInRing = (id: string, { peers, tokenless = [] }: MemberFact): boolean =>
   id in peers || tokenless.includes(id);
+
+/** The only member that answers is not cut off: its peers are down, and their replacements stream from it. */
+export function isCutOff({ name }: { name: string }, all: Record<string, CassandraMemberStatus>): boolean {
+  const report = all[name];
+  if (!report?.ok || !report.value.isIsolated) return false;
+  return Object.values(all).filter(({ ok }) => ok).length > 1;
+}
 
 export interface Stream {
   /** The same on all participating members. */

@@ -6,7 +6,7 @@ import { versions } from '../versions.ts';
 import { agent } from './backup/agent.ts';
 import { binding } from './binding.ts';
 import { configText, withSyncedCommitLog } from './config.ts';
-import type { CassandraMemberStatus } from './facts.ts';
+import { type CassandraMemberStatus, isCutOff } from './facts.ts';
 import { metrics } from './metrics.ts';
 import { dataFolder, ports, startScript, tlsFolder } from './pod/start.ts';
 import { app, type CassandraSpec, cassandraResource, maxMembers } from './resource.ts';
@@ -44,6 +44,7 @@ export const cassandraRules: Rules<CassandraSpec, CassandraMemberStatus, Start> 
   template,
   process,
   serves: (report) => report.ok,
+  isCutOff,
   // Each token range stays available while a majority of its replicas is up.
   needed: (members) => Math.max(1, members - 1),
   // A password change is applied through CQL.

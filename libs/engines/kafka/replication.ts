@@ -1,5 +1,12 @@
 import type { ReplicationLink } from '../../reconciler/contract.ts';
-import { isCurrent, type KafkaMemberStatus } from './facts.ts';
+import { isCurrent, type KafkaMemberStatus, type MemberFact } from './facts.ts';
+
+const numberOf = (name: string): number => Number(name.slice(name.lastIndexOf('-') + 1));
+
+const leaderFirst = (all: Record<string, KafkaMemberStatus>): (MemberFact & { member: string })[] =>
+  Object.entries(all)
+    .flatMap(([member, report]) => (report.ok ? [{ member, ...report.value }] : []))
+    .sort((one, other) => (other.quorum?.epoch ?? -1) - (one.quorum?.epoch ?? -1));
 
 /** The active controller reports metadata lag, and a broker reports partition lag. */
 export function tie(
@@ -7,15 +14,27 @@ export function tie(
   name: string,
   all: Record<string, KafkaMemberStatus>,
 ): ReplicationLink {
-  const members = Object.entries(all)
-    .flatMap(([member, report]) => (report.ok ? [{ member, ...report.value }] : []))
-    .sort((one, other) => (other.quorum?.epoch ?? -1) - (one.quorum?.epoch ?? -1));
+  const members = leaderFirst(all);
   const [leader] = members;
   if (!leader?.quorum) return {};
   const { zones, partitions } = members.find(({ ofBrokers }) => ofBrokers)?.ofBrokers ?? {};
-  const number = Number(name.slice(name.lastIndexOf('-') + 1));
+  const number = numberOf(name);
   const group = zones?.[number];
   if (name === leader.member) return { group };
   const isInStep = isCurrent(leader.quorum, number) && partitions?.behind?.[number] === undefined;
   return { group, follows: leader.member, lag: isInStep ? 'in step' : 'behind' };
+}
+
+/** A broker does not know that it is fenced. It goes on answering, and serves stale reads of the partitions that it has led. */
+export function isFenced(
+  { name, group }: { name: string; group?: string | undefined },
+  all: Record<string, KafkaMemberStatus>,
+): boolean {
+  const report = all[name];
+  const isBroker = report?.ok && (group === undefined || report.value.role === 'broker');
+  const members = leaderFirst(all);
+  const quorum = members[0]?.quorum;
+  if (!isBroker || !quorum) return false;
+  const witness = members.find(({ member, ofBrokers }) => ofBrokers && isCurrent(quorum, numberOf(member)));
+  return witness?.ofBrokers?.brokers.includes(numberOf(name)) === false;
 }

@@ -11,7 +11,7 @@ import { configText, settingsOf } from './config.ts';
 import type { KafkaMemberStatus } from './facts.ts';
 import { metrics } from './metrics.ts';
 import { dataFolder, externalPort, ports, startScript, tlsFolder, tlsPorts } from './pod/start.ts';
-import { tie } from './replication.ts';
+import { isFenced, tie } from './replication.ts';
 import { groups, type KafkaSpec, kafkaResource, maxMembers } from './resource.ts';
 import { kafkaState } from './state.ts';
 import { listenerSettings, portsOf } from './tls.ts';
@@ -47,6 +47,7 @@ export const kafkaRules: Rules<KafkaSpec, KafkaMemberStatus, Start> = {
   process,
   takes: (text, before) => withoutVoters(text) === withoutVoters(before),
   serves: (report) => report.ok,
+  isCutOff: isFenced,
   needed: majorityOf,
   tie,
   role: (report) => (report.ok ? report.value.role : undefined),

@@ -197,6 +197,11 @@ export const plan = planBy<KafkaSpec, KafkaMemberStatus, World>({
   status: (world, reason, decided) => statusOf(world, reason, decided, healthOf(world)),
 });
 
+/** Every member answers, and none leads. If they cannot reach each other, nobody is left to fence them. */
+const hasNoActiveController = ({ pods, facts, isOldRecord }: World): boolean =>
+  !isOldRecord &&
+  pods.map(({ name }) => facts.members[name]).every((report) => report?.ok && report.value.role !== 'leader');
+
 /** Available after bootstrap, while a majority of the controllers and of the brokers is, and the partitions take writes. */
 function healthOf(world: World): Partial<Health> {
   const { overview, notes, pods, spec } = world;
@@ -207,7 +212,8 @@ function healthOf(world: World): Partial<Health> {
     ? hasMost(controllers.members, groups.controller) && hasMost(members, groups.broker)
     : hasMost(members, undefined);
   return {
-    serves: serves && !overview?.partitions.unwritable && notes?.formed === true,
+    serves:
+      serves && !hasNoActiveController(world) && !overview?.partitions.unwritable && notes?.formed === true,
     isMoving: (overview?.partitions.moving ?? 0) > 0,
   };
 }

@@ -9,7 +9,7 @@ import type { MongodbMemberStatus } from './facts.ts';
 import { metrics } from './metrics.ts';
 import { dataFolder, mongodbUid, restore, startScript, tlsFolder } from './pod/start.ts';
 import { clientPort, setName } from './ports.ts';
-import { tie } from './replication.ts';
+import { isCutOff, tie } from './replication.ts';
 import { type MongodbSpec, maxMembers, mongodbResource } from './resource.ts';
 import { canSwitchOnline, modeIn } from './tls.ts';
 
@@ -37,6 +37,7 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   listed: (report) =>
     report.ok && report.value.set ? [...report.value.set.voters, ...report.value.set.others] : [],
   serves: (report) => report.ok && report.value.isCurrent,
+  isCutOff,
   whyNotServing: (report) =>
     report.ok && report.value.backupLock ? 'locked for a physical backup' : undefined,
   needed: majorityOf,

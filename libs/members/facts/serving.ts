@@ -6,10 +6,12 @@ import { type Facts, isTerminating, type PodFact } from './facts.ts';
 
 /** Which members serve, and how many must. Pure. */
 
-/** The pod is ready in its intended version, and the member's own answer does not contradict that. */
+/** The pod is ready in its intended version, and neither the member's answer nor its peers' contradict that. */
 export function servesIn(world: { rules: Rules; facts: Facts }, pod: PodFact): boolean {
   const { rules, facts } = world;
   if (diskFaultOf(world, pod.name)) return false;
+  // Records of earlier releases lack `rollout`, and replay as they were decided.
+  if (facts.resource?.rollout !== undefined && rules.isCutOff?.(pod, facts.members)) return false;
   const answer = facts.members[pod.name];
   return pod.ready && !isTerminating(pod) && answer !== undefined && (rules.serves?.(answer) ?? true);
 }

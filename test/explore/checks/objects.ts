@@ -24,6 +24,7 @@ export interface Seen {
   status?: {
     conditions?: Condition[];
     observedGeneration?: number;
+    podIP?: string;
     blocked?: { action: string; loss?: string };
     placement?: { nodes: { name: string; loss: string }[] };
     containerStatuses?: { name: string; containerID?: string; resources?: Fields }[];

@@ -8,6 +8,7 @@ import type { MemberFact } from '../facts.ts';
 import { ports } from '../pod/start.ts';
 import { app, systemKeyspace } from '../resource.ts';
 import { textIn } from './cql.ts';
+import { reachesNoPeer } from './isolation.ts';
 import { peersIn } from './peers.ts';
 import { cleanupIn, repairPercent, streamsIn } from './progress.ts';
 import {
@@ -15,6 +16,7 @@ import {
   type Login,
   mapOf,
   openSession,
+  type PagedSession,
   type Session,
   textOf,
   timeOf,
@@ -51,7 +53,10 @@ export const connectCassandra: Connect = (ip, signal, { tls, passwords } = {}) =
         throw error;
       });
     });
-  async function within<Value>(opened: Promise<Session>, run: (session: Session) => Promise<Value>) {
+  async function within<Value>(
+    opened: Promise<PagedSession>,
+    run: (session: PagedSession) => Promise<Value>,
+  ) {
     try {
       const session = await opened;
       return await run(session).finally(() => session.close());
@@ -106,7 +111,7 @@ export const connectCassandra: Connect = (ip, signal, { tls, passwords } = {}) =
 };
 
 /** The login and all queries share one timeout. One after another, they would make a busy member look down. */
-async function factOf(session: Session): Promise<MemberFact> {
+async function factOf(session: PagedSession): Promise<MemberFact> {
   const { query } = session;
   const [[[id, version] = []], peers, keyspaces, streams, cleanup] = await Promise.all([
     query('SELECT host_id, release_version FROM system.local'),
@@ -129,8 +134,10 @@ async function factOf(session: Session): Promise<MemberFact> {
     .map(([name, , time]) => [textOf(name), time?.toString('hex') ?? ''] as const)
     .filter(([name]) => !systemKeyspace.test(name));
   const access = copied.find(({ keyspace }) => keyspace === 'system_auth');
-  const [users, repairs] = await Promise.all([
-    isGuarded(access?.copies ?? 0) && usersIn(session),
+  const hasRoles = isGuarded(access?.copies ?? 0);
+  const [users, isIsolated, repairs] = await Promise.all([
+    hasRoles && usersIn(session),
+    hasRoles && known.length > 0 && reachesNoPeer(session),
     repairsIn(
       session,
       copied.flatMap(({ keyspace, copies }) => (copies > 1 ? keyspace : [])),
@@ -142,6 +149,7 @@ async function factOf(session: Session): Promise<MemberFact> {
     peers: Object.fromEntries(known.map((each) => [each.id, each.ip])),
     ...(peers.tokenless.length > 0 && { tokenless: peers.tokenless.map(([peer]) => uuidOf(peer)).sort() }),
     racks: Object.fromEntries(known.map((each) => [each.id, each.rack])),
+    ...(isIsolated && { isIsolated }),
     ...(users && { users }),
     ...(created.length > 0 && { keyspaces: Object.fromEntries(created) }),
     ...repairs,

@@ -30,7 +30,7 @@ export interface SessionOptions {
   consistency?: keyof typeof levels;
 }
 
-const levels = { one: 1, quorum: 4, all: 5 };
+const levels = { one: 1, two: 2, quorum: 4, all: 5 };
 
 export interface Login {
   name: string;

@@ -1,0 +1,74 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { simulatedNode } from '../../../members/simulator/node.ts';
+import { scenarioWith } from '../../../members/testing/scenario.ts';
+import type { Engine } from '../../../reconciler/contract.ts';
+import { engine as cassandra } from '../index.ts';
+import { cassandraSpec } from '../resource.ts';
+import { cassandraSimulator } from '../simulator/simulator.ts';
+import type { Connect } from './client.ts';
+import { reachesNoPeer } from './isolation.ts';
+
+/** A healthy cluster, whose members then get into these states. */
+async function clusterWith(...states: ('isolated' | 'down')[]) {
+  const simulator = cassandraSimulator(() => node.disks());
+  const node = simulatedNode('cassandra', simulator);
+  const stateAt = new Map<string, string | undefined>();
+  const connect: Connect = (ip, ...rest) => {
+    const member = simulator.connect(ip, ...rest);
+    return {
+      ...member,
+      async look() {
+        if (stateAt.get(ip) === 'down') throw new Error('connection refused');
+        return { ...(await member.look()), ...(stateAt.get(ip) && { isIsolated: true }) };
+      },
+    };
+  };
+  const scenario = scenarioWith(
+    cassandra.connectedTo(connect) as Engine,
+    node,
+    cassandraSpec.parse({ members: 3 }),
+  );
+  await scenario.settle();
+  for (const [index, pod] of scenario.pods().entries())
+    stateAt.set(Object(pod['status']).podIP, states[index]);
+  return scenario;
+}
+
+test('an isolated member is not ready, and no rolling update takes down a second one', async () => {
+  const { edit, pass, pods } = await clusterWith('isolated');
+  const running = () => pods().map(({ metadata }) => [metadata.uid, metadata.deletionTimestamp]);
+  const before = running();
+  edit({ pod: { priorityClassName: 'high' } });
+  for (let count = 0; count < 10; count++) await pass();
+  assert.deepEqual(running(), before);
+  assert.partialDeepStrictEqual((await pass()).status?.conditions, [
+    { type: 'Available', status: 'True' },
+    { type: 'Recovering', status: 'True', message: 'not ready: example-1' },
+  ]);
+});
+
+test('a cluster whose members are all isolated is not Available', async () => {
+  const { pass } = await clusterWith('isolated', 'isolated', 'isolated');
+  assert.partialDeepStrictEqual((await pass()).status?.conditions, [{ type: 'Available', status: 'False' }]);
+});
+
+test('the last survivor stays ready', async () => {
+  const { pass } = await clusterWith('isolated', 'down', 'down');
+  assert.partialDeepStrictEqual((await pass()).status, { members: { ready: ['example-1'] } });
+});
+
+test('only a refusal shows isolation, and a hung peer does not hold up the poll', async () => {
+  const after = (reply: Promise<never[]>) =>
+    reachesNoPeer({
+      query: assert.fail,
+      close: assert.fail,
+      async *rows() {
+        yield await reply;
+      },
+    });
+  assert.equal(await after(Promise.reject(new Error('Cannot achieve consistency level TWO'))), true);
+  assert.equal(await after(Promise.reject(new Error('Operation timed out'))), false);
+  assert.equal(await after(Promise.resolve([])), false);
+  assert.equal(await after(new Promise(() => undefined)), false);
+});
