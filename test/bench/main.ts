@@ -77,7 +77,7 @@ try {
       FAULTS: 'power,drain',
     });
   else if (process.argv[2] === 'idle')
-    onFourNodes(['--chart-defaults', 'idle'], { LIFE: 'postgres,redis,mysql,zookeeper' });
+    onFourNodes(['--chart-defaults', 'idle'], { LIFE: 'postgres,redis,mysql,zookeeper', IMAGES: 'gate' });
   else await members();
 } finally {
   for (const each of stop.reverse()) await each();
