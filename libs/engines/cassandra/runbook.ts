@@ -25,7 +25,6 @@ import {
   pvcMissing,
   repair,
   repairOrChange,
-  rollingUpdate,
   type Situation,
   specCorrected,
   versionCorrected,
@@ -48,6 +47,7 @@ import {
   returning,
 } from './situations/recovery.ts';
 import { healthyUntilRepair, repaired, repairing } from './situations/repairs.ts';
+import { rollingUpdate } from './situations/rolling-update.ts';
 import { joining, leaving, left, ringNoted, scalingOut } from './situations/scaling.ts';
 import { access, passwordSet, securingSuperuser, usersChanged } from './situations/users.ts';
 import { withTls } from './tls.ts';

@@ -8,7 +8,7 @@ import type { MemberFact } from '../facts.ts';
 import { ports } from '../pod/start.ts';
 import { app, systemKeyspace } from '../resource.ts';
 import { textIn } from './cql.ts';
-import { reachesNoPeer } from './isolation.ts';
+import { reachesNoPeer, readFromPeer } from './isolation.ts';
 import { peersIn } from './peers.ts';
 import { cleanupIn, repairPercent, streamsIn } from './progress.ts';
 import {
@@ -37,6 +37,8 @@ import { volumeOf, writeProgressOf } from './volume.ts';
 export interface CassandraMember extends Connection<MemberFact>, UserAdmin {
   /** Disables the default superuser. */
   guard(): Promise<void>;
+  /** Fails unless a peer answers now. */
+  readFromPeer(): Promise<void>;
 }
 export type Connect = ConnectTo<CassandraMember>;
 
@@ -103,6 +105,7 @@ export const connectCassandra: Connect = (ip, signal, { tls, passwords } = {}) =
       },
     },
     volume: () => within(open(), volumeOf),
+    readFromPeer: () => within(open(), readFromPeer),
     async guard() {
       await within(openFirst(), (session) => makeOwnUser(session, password));
       await within(open(), disableDefaultSuperuser);

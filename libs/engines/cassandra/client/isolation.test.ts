@@ -10,7 +10,7 @@ import type { Connect } from './client.ts';
 import { reachesNoPeer } from './isolation.ts';
 
 /** A healthy cluster, whose members then get into these states. */
-async function clusterWith(...states: ('isolated' | 'down')[]) {
+async function clusterWith(...states: ('isolated' | 'unaware' | 'down')[]) {
   const simulator = cassandraSimulator(() => node.disks());
   const node = simulatedNode('cassandra', simulator);
   const stateAt = new Map<string, string | undefined>();
@@ -18,9 +18,10 @@ async function clusterWith(...states: ('isolated' | 'down')[]) {
     const member = simulator.connect(ip, ...rest);
     return {
       ...member,
+      readFromPeer: () => (stateAt.get(ip) ? Promise.reject(new Error('timed out')) : member.readFromPeer()),
       async look() {
         if (stateAt.get(ip) === 'down') throw new Error('connection refused');
-        return { ...(await member.look()), ...(stateAt.get(ip) && { isIsolated: true }) };
+        return { ...(await member.look()), ...(stateAt.get(ip) === 'isolated' && { isIsolated: true }) };
       },
     };
   };
@@ -32,7 +33,7 @@ async function clusterWith(...states: ('isolated' | 'down')[]) {
   await scenario.settle();
   for (const [index, pod] of scenario.pods().entries())
     stateAt.set(Object(pod['status']).podIP, states[index]);
-  return scenario;
+  return { ...scenario, reconnect: () => stateAt.clear() };
 }
 
 test('an isolated member is not ready, and no rolling update takes down a second one', async () => {
@@ -47,6 +48,20 @@ test('an isolated member is not ready, and no rolling update takes down a second
     { type: 'Recovering', status: 'True', message: 'not ready: example-1' },
   ]);
 });
+
+for (const change of [{ pod: { priorityClassName: 'high' } }, { version: '5.0.10' }])
+  test(`a new spec.${Object.keys(change)} waits for a member that has not yet noticed its isolation`, async () => {
+    const { edit, pass, pods, reconnect, settle } = await clusterWith('unaware');
+    const running = () =>
+      pods().map(({ metadata, spec }) => JSON.stringify([metadata.uid, metadata.deletionTimestamp, spec]));
+    const before = running();
+    edit(change);
+    for (let count = 0; count < 10; count++) await pass();
+    assert.deepEqual(running(), before);
+    reconnect();
+    await settle();
+    assert.equal(new Set([...before, ...running()]).size, 6);
+  });
 
 test('a cluster whose members are all isolated is not Available', async () => {
   const { pass } = await clusterWith('isolated', 'isolated', 'isolated');

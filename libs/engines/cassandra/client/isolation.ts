@@ -8,15 +8,15 @@ import { ownUser } from './users.ts';
 /** The refusal needs no network. A read that takes longer waits for a peer, which must not make this member look down. */
 const refusalMs = 200;
 
-/**
- * Whether the member takes all its peers for down. CQL does not show the failure detector, so this reads at TWO from
- * `system_auth`, which every member must replicate.
- */
-export async function reachesNoPeer({ rows }: PagedSession): Promise<boolean> {
+/** Reads at TWO from `system_auth`, which every member must replicate. */
+export async function readFromPeer({ rows }: PagedSession): Promise<void> {
+  await Array.fromAsync(rows(`SELECT role FROM system_auth.roles WHERE role = '${ownUser}'`, 'two'));
+}
+
+/** Whether the member takes all its peers for down. CQL does not show the failure detector. */
+export async function reachesNoPeer(session: PagedSession): Promise<boolean> {
   const done = new AbortController();
-  const isRefused = Array.fromAsync(
-    rows(`SELECT role FROM system_auth.roles WHERE role = '${ownUser}'`, 'two'),
-  ).then(
+  const isRefused = readFromPeer(session).then(
     () => false,
     (error: unknown) => messageOf(error).includes('Cannot achieve consistency'),
   );

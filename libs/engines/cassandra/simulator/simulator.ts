@@ -305,6 +305,9 @@ export function cassandraSimulator(
             caughtUpAtMs: 0,
           };
         },
+        async readFromPeer() {
+          await at();
+        },
         async guard() {
           await at();
           tellUsers(() => undefined);
