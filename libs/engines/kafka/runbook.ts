@@ -202,7 +202,7 @@ const hasNoActiveController = ({ pods, facts, isOldRecord }: World): boolean =>
   !isOldRecord &&
   pods.map(({ name }) => facts.members[name]).every((report) => report?.ok && report.value.role !== 'leader');
 
-/** Available after bootstrap, while a majority of the controllers and of the brokers is, and the partitions take writes. */
+/** Available after bootstrap, while a majority of the controllers and of the brokers is, one controller is active, and the partitions take writes. */
 function healthOf(world: World): Partial<Health> {
   const { overview, notes, pods, spec } = world;
   const hasMost = (wanted: number, group: string | undefined) =>

@@ -79,18 +79,18 @@ export const connectKafka: Connect = (ip, signal, { tls, member } = {}) => {
 
   return {
     async look() {
-      const quorum = await at(here.controller, quorumOf).catch(noSuchPart);
-      if (quorum === null)
+      const leader = await at(here.controller, async (controller, kafka) => {
+        const quorum = await quorumOf(controller, kafka);
+        if (!quorum) return undefined;
+        const ofBrokers = await at(here.client, (...on) => brokersOf(...on, controller)).catch(noSuchPart);
+        return { role: 'leader' as const, quorum, ...(ofBrokers && { ofBrokers }) };
+      }).catch(noSuchPart);
+      if (leader) return leader;
+      if (leader === null)
         return at(here.client, async (...on) => ({
           role: 'broker' as const,
           ...((await reportsPartitions(...on, member?.name)) && { ofBrokers: await brokersOf(...on) }),
         }));
-      if (quorum) {
-        const ofBrokers = await at(here.controller, (controller) =>
-          at(here.client, (...on) => brokersOf(...on, controller)).catch(noSuchPart),
-        );
-        return { role: 'leader', quorum, ...(ofBrokers && { ofBrokers }) };
-      }
       await at(here.client, (connection, kafka) =>
         kafka.metadataV12.api.async(connection, [], false, false),
       ).catch(noSuchPart);
