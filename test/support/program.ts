@@ -10,6 +10,7 @@ export async function runProgram<Options>(
   readOptions: () => Options,
   main: (options: Options) => Promise<boolean>,
 ): Promise<void> {
+  if (process.argv.includes('--help')) return console.log(usage);
   let options: Options;
   try {
     options = readOptions();

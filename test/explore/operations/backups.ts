@@ -1,4 +1,4 @@
-import { entriesOf, isTrue, type Seen } from '../checks/objects.ts';
+import { conditionOf, entriesOf, isTrue, type Seen } from '../checks/objects.ts';
 import { judgeWrites } from '../checks/writes.ts';
 import type { Run } from '../run/run.ts';
 import { copyName } from '../run/surroundings.ts';
@@ -52,16 +52,18 @@ export const backups: Record<string, Operation> = {
         isTrue(await restored(), 'Complete') &&
         application.readAll(entriesOf(cluster.secret(`${copyName}-app`)));
       const stored = await run.until(read, 360_000);
-      if (!stored)
-        run.giveUp(
-          `the restored copy cannot be read: ${JSON.stringify((await restored())?.status?.conditions)}`,
+      // The copy then stays until its logs are saved.
+      if (!stored) {
+        const { output } = await run.command(
+          `quorate status ${cluster.engine.name}/${cluster.namespace}/${copyName}`,
         );
-      else {
-        const before = application.acknowledged.filter(({ atMs }) => atMs < backup.beganMs);
-        run.timeline.add('result', `the copy must have ${before.length} writes`);
-        run.report(judgeWrites(before, stored));
+        const { message } = conditionOf(await restored(), 'Complete') ?? {};
+        return run.giveUp(`the restored copy cannot be read: ${message}\n${output}`);
       }
-      await cluster.remove(copyName);
+      const before = application.acknowledged.filter(({ atMs }) => atMs < backup.beganMs);
+      run.timeline.add('result', `the copy must have ${before.length} writes`);
+      run.report(judgeWrites(before, stored));
+      return cluster.remove(copyName);
     },
   },
 };

@@ -27,6 +27,8 @@ function allowFor({ round, cluster }: Run, spec: Fields): void {
 
 async function edit(run: Run, { spec = {}, bad }: Step): Promise<void> {
   allowFor(run, spec);
+  // The only member tries a pod spec for up to five minutes before it falls back.
+  if (bad && 'pod' in spec && run.size === 1) run.round.mayStopWrites = true;
   await run.attempt(run.spec.add(spec, bad === true));
 }
 

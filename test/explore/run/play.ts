@@ -15,7 +15,7 @@ import { Round } from './round.ts';
 import { Run } from './run.ts';
 import { becomesReady, outdateStatus } from './settle.ts';
 import type { Site } from './site.ts';
-import { createSurroundings } from './surroundings.ts';
+import { copyName, createSurroundings } from './surroundings.ts';
 import { Timeline } from './timeline.ts';
 
 export interface Playing {
@@ -118,7 +118,7 @@ export async function play(history: History, playing: Playing): Promise<Outcome>
   );
   cleanup.defer(async () => {
     await run.attempt(cluster.patch({ spec: { deletionProtection: null } }));
-    await run.attempt(cluster.remove(cluster.name));
+    for (const name of [cluster.name, copyName]) await run.attempt(cluster.remove(name));
     await run.attempt(
       place.kubectl.run('delete', 'namespace', cluster.teamNamespace, '--ignore-not-found', '--wait=false'),
     );
