@@ -115,7 +115,7 @@ export interface IntegrityCheck {
 export interface BackupAccess {
   /** The cluster's password, if it has one. */
   password?: string | undefined;
-  /** Client TLS credentials, in PEM. */
+  /** Client TLS credentials, in PEM. A renewal changes them, so read them for each new connection. */
   tls?: { authority: string; certificate: string; key: string } | undefined;
   /** Set if the host is that of `spec.source`. The password and the certificates then are from its Secret. */
   foreign?: { port: number; username: string | undefined } | undefined;

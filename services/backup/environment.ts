@@ -1,11 +1,10 @@
 import type { z } from 'zod';
 import { type BackupJob, type BackupSource, folders, jobVariable } from '../../libs/members/backup/job.ts';
-import { certificatesIn } from '../../libs/members/tls/certificates.ts';
 import type { BackupAccess } from '../../libs/reconciler/backup.ts';
 import { openStore } from '../../libs/store/open.ts';
 import type { Store } from '../../libs/store/store.ts';
 import type { Reading } from './read.ts';
-import { entriesIn } from './secrets.ts';
+import { entriesIn, mountedTls } from './secrets.ts';
 
 /** What the pod provides: the job in a variable, and credentials in mounted Secrets. */
 
@@ -14,7 +13,7 @@ export function accessFor({ tls }: Pick<BackupJob, 'tls'>, signal: AbortSignal):
   return {
     // Backups use the members' password, if there is one.
     password: passwords['members'] ?? passwords['password'],
-    tls: tls && certificatesIn(entriesIn(folders.tls), tls),
+    tls: tls && mountedTls(folders.tls, tls),
     signal,
   };
 }
@@ -28,7 +27,7 @@ export function sourceAccess(
   const foreign = { port, username: entries['username'] };
   return {
     password: entries['password'],
-    tls: tls ? certificatesIn(entries, files) : undefined,
+    tls: tls ? mountedTls(folders.source, files) : undefined,
     foreign,
     signal,
   };

@@ -28,15 +28,12 @@ export function openBrokers(kafka: typeof Kafka, hosts: string[], access: Backup
   const open = new Map<string, Kafka.Connection>();
   let known: Metadata | undefined;
   let turn = 0;
+  const trusted = (name: string) =>
+    tls && { authority: tls.authority, name, pair: { cert: tls.certificate, key: tls.key } };
 
   async function once<Value>(host: string, use: Use<Value>): Promise<Value> {
-    const trusted = tls && {
-      authority: tls.authority,
-      name: host,
-      pair: { cert: tls.certificate, key: tls.key },
-    };
     const before = open.get(host);
-    const connection = before ?? connectionFor(kafka, trusted, answerTimeoutMs + 5000);
+    const connection = before ?? connectionFor(kafka, trusted(host), answerTimeoutMs + 5000);
     open.set(host, connection);
     try {
       if (!before) {

@@ -85,7 +85,8 @@ export function openArchive(link: SourceLink, archive: Archive): SourceSession {
         return { problem, isCaughtUp: false };
       }
       await fence(member, own);
-      const { tls } = link.access();
+      // A copy, because a renewal may come while the server starts.
+      const tls = structuredClone(link.access().tls);
       if (!server || server.certificate !== tls?.certificate) {
         server?.close();
         const started = await serveBinlog({ address: member.localAddress, tls, events });
