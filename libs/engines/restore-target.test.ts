@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { invalidSpecOf, servesWith } from '../controllers/restore/target-status.ts';
+import { blockerOf, servesWith } from '../controllers/restore/target-status.ts';
 import { reconciled } from './testing/reconciled.ts';
 
 test('an App does not serve all restored data at any point of a restart', async () => {
@@ -13,7 +13,7 @@ test('an App does not serve all restored data at any point of a restart', async 
 
 test('the evidence against an invalid spec is read from the status', async () => {
   const cluster = await reconciled('postgres', { members: 1 });
-  const invalid = () => invalidSpecOf({ ...cluster.resource(), status: cluster.status }).invalid;
+  const invalid = () => blockerOf({ ...cluster.resource(), status: cluster.status }).invalid;
   assert.equal(invalid(), undefined);
   await cluster.edit({ durability: 'strict' });
   await cluster.until(invalid);

@@ -33,6 +33,7 @@ function kubeWithRestores() {
       spec,
       metadata: { namespace, name: of, uid: of, creationTimestamp: createdAt },
     });
+  const messages: string[] = [];
   /** One reconcile of this Restore. Returns its reason. The worker dies after `steps` steps. Pods end with `failure`, if any. */
   async function pass(of: string, steps = Number.POSITIVE_INFINITY, failure?: object): Promise<string> {
     const terminated = {
@@ -52,6 +53,7 @@ function kubeWithRestores() {
     const { plan } = decide(engine, { spec: found?.['spec'], deleting: false, facts, nowMs: 0 });
     for (const { step, args } of plan.steps.slice(0, steps))
       await engine.steps[step]?.(args, { key, kube, signal });
+    messages.push(plan.message);
     return plan.reason;
   }
   const annotations = (): Record<string, string> => {
@@ -59,7 +61,7 @@ function kubeWithRestores() {
     found.metadata.annotations ??= {};
     return found.metadata.annotations;
   };
-  return { kube, put, pass, annotations };
+  return { kube, put, pass, annotations, messages };
 }
 
 test('two in-place restores of a cluster each run at most once, and the later one wins', async () => {
@@ -265,4 +267,14 @@ test('a Restore that is done replaces nothing again after kubectl replace has wi
   kube.put(type, structuredClone(ofCluster));
   for (let round = 0; round < 3; round++) assert.equal(await pass('back'), 'Beginning');
   assert.deepEqual(annotations(), {});
+});
+
+test('a Restore says what blocks its cluster', async () => {
+  const { kube, put, pass, messages } = kubeWithRestores();
+  const from = { kind: resource.kind, to: { claim: { name: 'backups' } }, location: 'of/it' };
+  put('back', { from, cluster: { name, spec: {} } });
+  assert.equal(await pass('back'), 'Creating');
+  (kube.kept(type)[0] as KubeObject)['status'] = { blocked: { evidence: 'the subject is wrong' } };
+  assert.equal(await pass('back'), 'Beginning');
+  assert.match(messages.at(-1) ?? '', /is blocked: the subject is wrong/);
 });

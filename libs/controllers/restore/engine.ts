@@ -40,7 +40,7 @@ import { planner } from './planner.ts';
 import type { ReplaceData } from './replace.ts';
 import { fromCluster } from './source-cluster.ts';
 import { ownFacts } from './state.ts';
-import { invalidSpecOf, isAvailable, servesWith } from './target-status.ts';
+import { blockerOf, isAvailable, servesWith } from './target-status.ts';
 
 /** A Restore has its own reconciles, like a Backup. They only create the target cluster's resource. */
 export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec, RestoreFacts> {
@@ -237,7 +237,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       ...(phase !== 'Promoted' && { follows: true }),
       mayEnd: claims?.items.length !== 0 || !serves,
       formed,
-      ...(!formed && invalidSpecOf(cluster)),
+      ...(!formed && blockerOf(cluster)),
       ...(spec.drill && begun && { restored: begun }),
       ...(replace &&
         database.copying?.canRestore &&

@@ -92,6 +92,8 @@ export interface Target {
   serves: boolean;
   /** Why its spec is refused. */
   invalid?: string;
+  /** Why else it is `Blocked`. */
+  blockedBy?: string;
   /** It has formed, and is an ordinary cluster from now on. */
   formed: boolean;
   /** A member still mounts the PVC of the backup, and is about to restart without it. */
@@ -179,6 +181,12 @@ function decide(spec: RestoreSpec | undefined, facts: RestoreFacts, nowMs: numbe
   }
   if (found?.isOurs && found.invalid)
     return waiting('Beginning', `${name} waits until you correct its spec: ${found.invalid}`, 'Running');
+  if (found?.isOurs && found.blockedBy)
+    return waiting(
+      'Beginning',
+      `${name} is blocked: ${found.blockedBy}; its status has the remedy`,
+      'Running',
+    );
   if (found?.isOurs)
     return waiting('Beginning', `${name} is restoring the backup: see its status`, 'Running');
   if ('missing' in source.value) {

@@ -16,10 +16,11 @@ export const isAvailable = (cluster: KubeObject): boolean =>
   statusOf(cluster).conditions?.some(({ type, status }) => type === 'Available' && status === 'True') ===
   true;
 
-export function invalidSpecOf(cluster: KubeObject): { invalid?: string } {
+export function blockerOf(cluster: KubeObject): { invalid?: string; blockedBy?: string } {
   const { conditions, blocked } = statusOf(cluster);
+  if (!blocked) return {};
   const isInvalid = conditions?.some(({ type, reason }) => type === 'Blocked' && reason === 'InvalidSpec');
-  return isInvalid && blocked ? { invalid: blocked.evidence } : {};
+  return isInvalid ? { invalid: blocked.evidence } : { blockedBy: blocked.evidence };
 }
 
 /**

@@ -45,7 +45,10 @@ export const backups: Record<string, Operation> = {
       const { cluster, application } = run;
       const backup = await completeBackup(run);
       if (!backup) return;
-      await cluster.restore(backup.name, copyName, run.spec.current());
+      const spec = run.spec.current();
+      // The user's certificate covers the copy's names, but Kafka also needs the copy's subject.
+      const isMisnamed = cluster.engine.name === 'kafka' && Object(spec['tls']).secret;
+      await cluster.restore(backup.name, copyName, { ...spec, ...(isMisnamed && { tls: {} }) });
       const restored = async () =>
         (await cluster.requests('Restore')).find(({ metadata }) => metadata.name === backup.name);
       const read = async () =>

@@ -10,4 +10,3 @@ steps:
   - { do: wait, seconds: 15 }
   - { do: watch }
   - { do: compare }
-  - { do: restore-copy }
