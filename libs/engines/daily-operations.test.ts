@@ -292,3 +292,24 @@ for (const name of ['zookeeper', 'nats'] as const)
       );
     }
   });
+
+for (const name of ['kafka', 'cassandra'] as const)
+  test(`${name}: a rotation sets the password once, and never pauses the drift check`, async () => {
+    const cluster = await running(name, { tls: {}, users: [], password: {} });
+    const { kube } = cluster.node;
+    const [before, password] = [cluster.uids(), btoa('another')];
+    const metadata = { namespace: 'default', name: 'given' };
+    kube.put(resourceTypes.secret, { apiVersion: 'v1', kind: 'Secret', metadata, data: { password } });
+    cluster.edit({ password: { secret: 'given' } });
+    const steps: string[] = [];
+    for (let count = 0; count < 30; count++) {
+      steps.push(...((await cluster.pass()).steps ?? []).map(({ step }) => step));
+      assert.deepEqual(Object.keys(Object(cluster.secret('example-password')).data).sort(), [
+        'members',
+        'password',
+      ]);
+    }
+    assert.equal(steps.filter((step) => step === 'setPassword').length, 1);
+    assert.equal(Object(cluster.secret('example-app')).data.password, password);
+    assert.deepEqual(cluster.uids(), before);
+  });

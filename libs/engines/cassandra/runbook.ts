@@ -3,7 +3,7 @@ import { notBootstrappedWith } from '../../members/situations/bootstrap.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
 import { configCorrected, configReloaded } from '../../members/situations/config.ts';
 import { groupsChanged } from '../../members/situations/groups.ts';
-import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
+import { passwordMissing, singlePasswordChanging } from '../../members/situations/password.ts';
 import { diskGone } from '../../members/situations/pod-repair.ts';
 import { loaderLeft, loadingInto } from '../../members/situations/restore.ts';
 import { awaitingClients } from '../../members/situations/tls.ts';
@@ -90,7 +90,7 @@ const runbook: Situation<World>[] = [
     repair(waiting),
     change(passwordSet),
     change(configReloaded),
-    change(passwordChanging),
+    change(singlePasswordChanging),
     change(usersChanged),
     finish(versionProven),
     repair(removingDeadNode),

@@ -5,7 +5,7 @@ import { notBootstrappedWith } from '../../members/situations/bootstrap.ts';
 import { certificateFirst, certificateOverdue } from '../../members/situations/certificates.ts';
 import { configCorrected, configReloaded } from '../../members/situations/config.ts';
 import { groupsChanged } from '../../members/situations/groups.ts';
-import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
+import { passwordMissing, singlePasswordChanging } from '../../members/situations/password.ts';
 import { diskGone } from '../../members/situations/pod-repair.ts';
 import { bootstrappingWith } from '../../members/situations/quorum.ts';
 import { loaderLeft, loadingInto } from '../../members/situations/restore.ts';
@@ -159,7 +159,7 @@ const runbook: Situation<World>[] = [
     change(voteTaken),
     change(configReloaded),
     change(minInSyncSet),
-    change(passwordChanging),
+    change(singlePasswordChanging),
     change(listenersChanging),
     plannedUpdate(rolling),
     planned(spreading),

@@ -163,3 +163,16 @@ export const passwordReplaced: Situation = {
     return { message: why, steps: [step], requeueAfterMs: 100 };
   },
 };
+
+/**
+ * For a database that stores one password for a user. If a fault holds up the server's change, the drift check makes
+ * it: that check pauses only between stages. A rotation that an earlier release began ends in stages.
+ */
+export const singlePasswordChanging: Situation = {
+  reason: passwordChanging.reason,
+  decide(world) {
+    const fact = factOf(world);
+    const isDirect = fact?.other === null && fact.isOutdated && !world.isOldRecord;
+    return (isDirect ? passwordReplaced : passwordChanging).decide(world);
+  },
+};
