@@ -45,10 +45,7 @@ done
 # The other nodes keep hints for three hours.
 [ -z "$(find . -maxdepth 1 -name served -mmin +170)" ] || missed='repair -full'
 
-# Cassandra does not start with a commit log segment that has no header. The first sync writes that, so such a segment has no synced write.
-for file in commitlog/CommitLog-*.log; do
-  if header=$(od -A n -v -N 16 "$file" 2>/dev/null) && [ -z "${header//[0 ]/}" ]; then rm -- "$file"; fi
-done
+. libs/engines/cassandra/pod/commit-log.sh
 
 rm -rf conf
 cp -r /etc/cassandra conf
@@ -124,6 +121,8 @@ obey() {
   [ ! -e joined ] || begun=yes
   while sleep 1; do
     [ -n "$begun" ] || ! answers || { sync -f . && touch joined && begun=yes && sync joined .; }
+    # Somebody may copy the marked segment back, see commit-log.sh.
+    [ ! -e "replaying-$newest" ] || ! answers || rm "replaying-$newest"
     turns=$(((turns + 1) % 60))
     [ $turns != 0 ] || pair
     [ $turns != 0 ] || [ "$missed" = 'repair -full' ] || ! answers || touch served
