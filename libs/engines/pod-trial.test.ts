@@ -28,12 +28,15 @@ for (const name of allSimulated)
     });
   });
 
-for (const flaw of ['unmounted', 'crashing', 'sidecarsFailing'] as const) {
+for (const flaw of ['ignored', 'unmounted', 'crashing', 'sidecarsFailing'] as const) {
   test(`a pod that is ${flaw} is recreated after the revert, also outside the window`, async () => {
     const cluster = await reconciled('etcd');
     await cluster.edit({ pod: flawedPods[flaw] });
     await cluster.until(() => cluster.having('flaw-').length > 0);
-    await cluster.edit({ pod: { volumes: null, env: null, sidecars: null }, ...onRequest });
+    await cluster.edit({
+      pod: { schedulerName: null, volumes: null, env: null, sidecars: null },
+      ...onRequest,
+    });
     await cluster.rest();
     assert.deepEqual(cluster.having('flaw-'), []);
   });

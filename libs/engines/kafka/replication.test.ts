@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { simulatedNode } from '../../members/simulator/node.ts';
+import { flawedPods, flawsIn } from '../../members/testing/flaws.ts';
 import { scenarioWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import type { Connect } from './client/client.ts';
@@ -9,8 +10,11 @@ import { engine as kafka } from './index.ts';
 import { kafkaSpec } from './resource.ts';
 import { kafkaSimulator } from './simulator/simulator.ts';
 
-/** The status of a healthy cluster once its members' answers change. */
-async function statusAfter(spec: object, change: (fact: MemberFact) => MemberFact) {
+type Change = (fact: MemberFact) => MemberFact;
+
+const deposed: Change = (fact) => (fact.role === 'leader' ? { role: 'follower' } : fact);
+
+async function healthy(spec: object) {
   const simulator = kafkaSimulator(() => node.disks());
   const node = simulatedNode('kafka', simulator);
   let answer = (fact: MemberFact) => fact;
@@ -18,9 +22,18 @@ async function statusAfter(spec: object, change: (fact: MemberFact) => MemberFac
     const member = simulator.connect(...at);
     return { ...member, look: async () => answer(await member.look()) };
   };
-  const { settle, pass } = scenarioWith(kafka.connectedTo(connect) as Engine, node, kafkaSpec.parse(spec));
-  await settle();
-  answer = change;
+  const scenario = scenarioWith(kafka.connectedTo(connect) as Engine, node, kafkaSpec.parse(spec));
+  await scenario.settle();
+  const answerWith = (change: Change) => {
+    answer = change;
+  };
+  return { ...scenario, answerWith };
+}
+
+/** The status of a healthy cluster once its members' answers change. */
+async function statusAfter(spec: object, change: Change) {
+  const { pass, answerWith } = await healthy(spec);
+  answerWith(change);
   return (await pass()).status;
 }
 
@@ -40,7 +53,24 @@ for (const [layout, spec] of Object.entries({
   });
 
   test(`a cluster whose ${layout} controllers answer but have no leader is not Available`, async () => {
-    const status = await statusAfter(spec, (fact) => (fact.role === 'leader' ? { role: 'follower' } : fact));
+    const status = await statusAfter(spec, deposed);
     assert.partialDeepStrictEqual(status?.conditions, [{ type: 'Available', status: 'False' }]);
   });
 }
+
+test('a member that a bad edit keeps down falls back once the others have no leader', async () => {
+  const { node, edit, until, pods, pass, skip, answerWith } = await healthy({ members: 3 });
+  node.disturbances.flawOf = flawsIn(node);
+  edit({ pod: flawedPods.ignored });
+  await until('a pod has the edit', () => pods().some(({ spec }) => Object(spec).schedulerName));
+  skip(90_000);
+  assert.partialDeepStrictEqual(await pass(), {
+    reason: 'MembersNotReady',
+    status: { conditions: [{ type: 'Degraded', reason: 'PodNotStarting' }] },
+  });
+  answerWith(deposed);
+  assert.partialDeepStrictEqual(await pass(), {
+    reason: 'PodSpecRefused',
+    status: { conditions: [{ type: 'Available', status: 'False' }] },
+  });
+});

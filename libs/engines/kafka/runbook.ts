@@ -197,10 +197,13 @@ export const plan = planBy<KafkaSpec, KafkaMemberStatus, World>({
   status: (world, reason, decided) => statusOf(world, reason, decided, healthOf(world)),
 });
 
-/** Every member answers, and none leads. If they cannot reach each other, nobody is left to fence them. */
+/** Every member that is up answers, and none leads. If they cannot reach each other, nobody is left to fence them. */
 const hasNoActiveController = ({ pods, facts, isOldRecord }: World): boolean =>
   !isOldRecord &&
-  pods.map(({ name }) => facts.members[name]).every((report) => report?.ok && report.value.role !== 'leader');
+  pods.every(({ name, ready, deleting }) => {
+    const report = facts.members[name];
+    return report?.ok ? report.value.role !== 'leader' : !ready && !deleting;
+  });
 
 /** Available after bootstrap, while a majority of the controllers and of the brokers is, one controller is active, and the partitions take writes. */
 function healthOf(world: World): Partial<Health> {

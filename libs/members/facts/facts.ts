@@ -360,6 +360,10 @@ export const isFinished = (pod: PodFact): boolean => pod.phase === 'Failed' || p
 export const isDown = ({ phase, hindrance }: PodFact): boolean =>
   phase !== 'Running' || (hindrance?.runsSinceMs === null && hindrance.reason !== 'ResizePending');
 
+/** No scheduler has looked at it. With an unknown `schedulerName`, none ever marks it as Unschedulable. */
+export const isUnscheduled = ({ nodeName, phase, hindrance }: PodFact): boolean =>
+  nodeName === null && phase === 'Pending' && !hindrance;
+
 /** The version was changed, but the status still describes the old container. The pod is about to become unready. */
 export const isBeforeChange = ({
   changedFrom,

@@ -1,6 +1,7 @@
-import { isDown, type PodFact } from '../facts/facts.ts';
+import { isDown, isUnscheduled, type PodFact } from '../facts/facts.ts';
 import { servesIn } from '../facts/serving.ts';
-import { nodeOf } from '../nodes/state.ts';
+import { leads, nodeOf } from '../nodes/state.ts';
+import { enoughServe } from '../nodes/survival.ts';
 import type { World } from '../world.ts';
 
 /** Whether a pod works with its spec. Pure. */
@@ -58,10 +59,19 @@ export function failureOf(world: World, pod: PodFact): Failure | undefined {
       sinceMs: hindrance.sinceMs,
       mayPass: hindrance.reason === 'Unschedulable',
     };
+  if (isUnscheduled(pod) && !world.isOldRecord)
+    return { words: 'no scheduler has taken it', sinceMs: createdAtMs, mayPass: true };
   const warning = world.facts.warnings?.[uid] ?? '';
   return !hasRun && /not found|non-existent/.test(warning)
     ? { words: warning, sinceMs: createdAtMs }
     : undefined;
+}
+
+/** Enough members answer for an election, yet none leads. A partition shows no other sign while a member is down. */
+export function lacksLeader(world: World): boolean {
+  const { rules, pods } = world;
+  if (!rules.needed || !rules.role) return false;
+  return enoughServe(world, []) && !pods.some((pod) => leads(world, pod));
 }
 
 /** Longer than a container needs to restart, or a pod to find its volume. */

@@ -10,7 +10,7 @@ import { isOpen } from '../state.ts';
 import { sharedStep } from '../steps/builder.ts';
 import { podFor } from '../steps/plan.ts';
 import { type Choice, type World, wantedNames } from '../world.ts';
-import { failureOf, graceMs, restartLoopOf, works } from './health.ts';
+import { failureOf, graceMs, lacksLeader, restartLoopOf, works } from './health.ts';
 import { workingImages } from './images.ts';
 import { hasOtherPodSpec, podFieldsIn } from './rollout.ts';
 import type { RolloutState } from './state.ts';
@@ -90,7 +90,7 @@ export function podSpecFailed(world: World): Choice | undefined {
   const { rollout, nowMs } = world;
   if (!rollout) return undefined;
   const { trial, unproven, away, updated } = rollout;
-  const isNeeded = away.some((name) => !updated.includes(name));
+  const isNeeded = away.some((name) => !updated.includes(name)) || lacksLeader(world);
   for (const pod of unproven.filter(
     ({ name }) => trial.refusal === undefined || trial.members.includes(name),
   )) {

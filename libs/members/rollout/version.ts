@@ -2,7 +2,7 @@ import { servesIn } from '../facts/serving.ts';
 import { isSameRelease } from '../spec/versions.ts';
 import { setImage } from '../steps/plan.ts';
 import { type Choice, type World, wantedNames } from '../world.ts';
-import { graceMs } from './health.ts';
+import { graceMs, lacksLeader } from './health.ts';
 
 /**
  * The first member of an upgrade cannot pull its image, and the cluster needs it, because another member is lost. It has
@@ -21,8 +21,8 @@ export function versionFailed(world: World): Choice | undefined {
   );
   if (!pod) return undefined;
   const others = wantedNames(world).filter((name) => name !== pod.name);
-  if (others.every((name) => pods.some((each) => each.name === name && servesIn(world, each))))
-    return undefined;
+  const serves = (name: string): boolean => pods.some((each) => each.name === name && servesIn(world, each));
+  if (others.every(serves) && !lacksLeader(world)) return undefined;
   const why = `the image of ${pod.version} cannot be pulled, and another member is down`;
   return [
     'VersionCorrected',

@@ -198,6 +198,7 @@ export function simulatedNode(
 
   function schedule(pod: Pod): void {
     const claim = pvcOf(pod);
+    if (has(pod, 'ignored')) return;
     const isHeld = pvcName(pod) !== undefined && (!claim || isDeleting(claim));
     const nodeName =
       isHeld || disturbances.unschedulableTicks > 0 || has(pod, 'unschedulable')

@@ -3,8 +3,8 @@ import { type Pod, uidOf } from './pod.ts';
 
 /** What the simulated kubelet reports of a scheduled pod. */
 
-/** `unmounted`: a volume is missing, so no container starts. */
-export type Flaw = 'refused' | 'unschedulable' | 'unmounted' | 'crashing' | 'sidecarsFailing';
+/** `unmounted`: a volume is missing, so no container starts. `ignored`: its scheduler does not exist. */
+export type Flaw = 'refused' | 'unschedulable' | 'ignored' | 'unmounted' | 'crashing' | 'sidecarsFailing';
 
 export function podStatus(
   pod: Pod,

@@ -8,6 +8,7 @@ import type { Flaw } from '../simulator/pod-status.ts';
 export const flawedPods: Record<Flaw, object> = {
   refused: { runtimeClassName: 'flaw-refused' },
   unschedulable: { schedulerName: 'flaw-unschedulable' },
+  ignored: { schedulerName: 'flaw-ignored' },
   unmounted: { volumes: [{ name: 'extra', configMap: { name: 'flaw-unmounted' } }] },
   crashing: { env: [{ name: 'TUNING', value: 'flaw-crashing' }] },
   sidecarsFailing: { sidecars: [{ name: 'sidecar', image: 'flaw-sidecarsFailing' }] },
