@@ -100,7 +100,7 @@ export const sharedReasons = {
     PodFailed: "A member's pod is in the phase Failed.",
     PodFinished:
       'A pod has ended for good, for example by eviction. It is deleted so that it can be recreated.',
-    PodNotStarting: "A scheduled pod's container has not started.",
+    PodNotStarting: "A pod's container has not started, or no scheduler has taken the pod.",
     PodTerminating: 'A pod is still Terminating after its grace period.',
     ReplacementRefused: 'A member is due for replacement, but the others cannot be shown to hold its data.',
     ResizePending: 'The kubelet has not granted an in-place resize of the pod.',
