@@ -12,6 +12,8 @@ const omitted = [
   /password/i,
   // Its value at startup, which a resize outdates.
   /^replication\.oplogSizeMB$/,
+  // In 7.0 it is 0 until the server derives it from its memory, for a time series.
+  /^setParameter\.timeseriesIdleBucketExpiryMemoryUsageThreshold$/,
 ];
 
 function open(binding: Binding, options: MongoClientOptions = {}): Promise<MongoClient> {
