@@ -23,7 +23,7 @@ export function versionFailed(world: World): Choice | undefined {
   const others = wantedNames(world).filter((name) => name !== pod.name);
   const serves = (name: string): boolean => pods.some((each) => each.name === name && servesIn(world, each));
   if (others.every(serves) && !lacksLeader(world)) return undefined;
-  const why = `the image of ${pod.version} cannot be pulled, and another member is down`;
+  const why = `the image of ${pod.version} cannot be pulled, and ${others.every(serves) ? 'the others have no leader' : 'another member is down'}`;
   return [
     'VersionCorrected',
     {
