@@ -38,6 +38,8 @@ const stateSchema = z.object({
   refusedConfig: z.object({ attempt: z.string(), why: z.string(), pod: z.string().optional() }).optional(),
   /** Scheduled time of the last requested backup, in Unix milliseconds. */
   backedUpAtMs: z.number().int().optional(),
+  /** That of the last one that was not an extra backup. The schedule may have changed since. */
+  scheduledAtMs: z.number().int().optional(),
   /** The data is a one-time copy that has yet to be compared with its source. */
   copyCheck: z.literal('due').optional(),
   /** Since then the log does not continue the earlier one, as after a major upgrade. */

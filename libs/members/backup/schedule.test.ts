@@ -76,8 +76,9 @@ test('a timestamp from a clock that was a year ahead does not delay backups', ()
 });
 
 test('a gap in the archive triggers one extra backup until the next scheduled one', () => {
-  const kept = (backedUpAtMs: number, endedAt = '11T11:30:00', more = {}) => {
+  const kept = (backedUpAtMs: number, endedAt = '11T11:30:00', more = {}, notes = {}) => {
     const given = world('11T12:00:00', { backedUpAtMs });
+    Object.assign(given.notes ?? {}, notes);
     const lastBackup = { name: 'b', at: `2026-12-${endedAt}Z`, isComplete: true, message: '' };
     const resource = { ...given.resource, lastBackup, ...more };
     const log = { ok: true, value: { pod: null, said: { sinceMs: at('11T11:00:05') }, image: '' } };
@@ -92,6 +93,13 @@ test('a gap in the archive triggers one extra backup until the next scheduled on
   assert.deepEqual(kept(at('11T11:00:05')), []);
   assert.deepEqual(kept(at('11T02:00:00'), '10T02:10:00'), [], 'one is being made');
   assert.deepEqual(kept(at('11T09:00:00')), [], 'there was one since the last of the schedule');
+  const [, recorded] = withBackup(world('11T09:00:00', { schedule: '0 * * * *' }), nothing).steps ?? [];
+  const { notes } = Object(recorded?.args);
+  assert.deepEqual(
+    kept(at('11T09:00:00'), undefined, {}, notes),
+    extra,
+    'that one was of an earlier schedule',
+  );
   const restored = { origin: { restore: 'r', askedAtMs: at('11T10:00:00') } };
   assert.deepEqual(kept(at('11T09:00:00'), undefined, restored), extra, 'archiving has restarted');
   assert.deepEqual(kept(at('10T02:00:00')), [['orders-20261211-110005', false]]);

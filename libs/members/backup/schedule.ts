@@ -66,7 +66,8 @@ function dueBackup(
   const restoredMs = origin && origin !== 'damaged' ? origin.askedAtMs : 0;
   // An archive that keeps breaking must not cause constant backups, whose load may be what breaks it.
   const isFirst =
-    askedMs === undefined || askedMs <= Math.max(scheduledMs, restoredMs, notes?.newLogAtMs ?? 0);
+    askedMs === undefined ||
+    askedMs <= Math.max(scheduledMs, notes?.scheduledAtMs ?? 0, restoredMs, notes?.newLogAtMs ?? 0);
   const isUnderWay = askedMs !== undefined && !(lastBackup && Date.parse(lastBackup.at) >= askedMs);
   return isFirst && !isUnderWay ? { dueMs, isExtra: true } : undefined;
 }
@@ -79,9 +80,10 @@ function backupSteps(world: World, backup: ClusterBackup): Step[] | undefined {
   const spec = { cluster: clusterIn(world), keep: backup.keep, ...(isExtra && { extra: true }) };
   const object = requestFor(backupResource, cluster, dueMs, spec);
   const why = `a backup has been due since ${isoMinutes(dueMs)}`;
+  const scheduled = !isExtra && !world.isOldRecord && { scheduledAtMs: dueMs };
   return [
     create('backup', object, why),
-    recordState(world, { ...notes, backedUpAtMs: dueMs }, `${why}: recording the request`),
+    recordState(world, { ...notes, ...scheduled, backedUpAtMs: dueMs }, `${why}: recording the request`),
   ];
 }
 
