@@ -65,6 +65,24 @@ for (const flaw of ['ignored', 'unmounted', 'crashing', 'sidecarsFailing'] as co
   });
 }
 
+for (const name of ['mongodb', 'kafka', 'cassandra'] as const)
+  test(`${name}: a member falls back soon if another vanishes with its PVC, and is what it was`, async () => {
+    const cluster = await reconciled(name);
+    const { kube } = cluster.node;
+    const servers = () => cluster.pods().map(({ spec }) => Object(spec).containers[0]);
+    const [{ image, command }] = servers();
+    await cluster.edit({ image, pod: flawedPods.ignored });
+    await cluster.until(() => cluster.having('flaw-').length > 0);
+    const lost = cluster.pods().find(({ metadata }) => !cluster.having('flaw-').includes(metadata.name));
+    for (const type of [resourceTypes.pod, resourceTypes.claim])
+      for (const each of kube.kept(type))
+        if (each.metadata.name === lost?.metadata.name) kube.remove(type, each);
+    const lostMs = cluster.node.nowMs();
+    await cluster.until(() => cluster.pods().length > 1 && cluster.having('flaw-').length === 0);
+    assert.ok(cluster.node.nowMs() - lostMs < 40_000);
+    for (const server of servers()) assert.equal(server.command[2], command[2]);
+  });
+
 test('members that all fail with the spec that worked get the edit, also outside the window', async () => {
   for (const flaw of ['crashing', 'refused', 'unschedulable'] as const) {
     const cluster = await reconciled('zookeeper', onRequest);

@@ -15,6 +15,7 @@ import { versionFailed } from '../rollout/version.ts';
 import { settingsRefused, type Trial } from '../situations/config-rollback.ts';
 import { lastCopyHeld } from '../situations/pod-repair.ts';
 import { replicationBroken, sourceCheck, sourceRequest } from '../source/plan.ts';
+import { statusOf } from '../status/status.ts';
 import { storageMove, storageMoveWithoutRoom } from '../storage/migration.ts';
 import type { Choice, World } from '../world.ts';
 import { mayRun } from './in-force.ts';
@@ -40,16 +41,17 @@ export function arbitrate<Where extends World>({
 }: Turn<Where>): Choice {
   const { choice: found } = ruling;
   const mayRepair = mayRun(world, 'repair');
+  const status = () => (operation.status ?? statusOf)(world, ...found);
   return (
     // Each of these is one write, which records a failed edit or answers a request.
     as('repair', config.decided && ['SettingsChanged', config.decided]) ??
-    as('repair', mayRepair && podSpecFailed(world)) ??
+    as('repair', mayRepair && podSpecFailed(world, status)) ??
     as('request', switchoverRequest(world, found, operation)) ??
     as('request', sourceRequest(world)) ??
     // Repairs that are the same for all engines.
     as('repair', !world.template.paused && passwordRestored(world)) ??
     as('repair', mayRepair && fencing(world, operation.survives ?? enoughServe)) ??
-    as('repair', mayRepair && versionFailed(world)) ??
+    as('repair', mayRepair && versionFailed(world, status)) ??
     as('repair', replacements.decided && ['MemberReplaced', replacements.decided]) ??
     as('repair', awaitingDisks(world, found)) ??
     as('finish', mayRun(world, 'finish') && storageMoveWithoutRoom(world, found)) ??

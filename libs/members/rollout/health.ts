@@ -1,7 +1,7 @@
+import type { ClusterStatus } from '../../reconciler/contract.ts';
 import { isDown, isUnscheduled, type PodFact } from '../facts/facts.ts';
-import { servesIn } from '../facts/serving.ts';
-import { leads, nodeOf } from '../nodes/state.ts';
-import { enoughServe } from '../nodes/survival.ts';
+import { answers, servesIn } from '../facts/serving.ts';
+import { nodeOf } from '../nodes/state.ts';
 import type { World } from '../world.ts';
 
 /** Whether a pod works with its spec. Pure. */
@@ -67,11 +67,15 @@ export function failureOf(world: World, pod: PodFact): Failure | undefined {
     : undefined;
 }
 
-/** Enough members answer for an election, yet none leads. A partition shows no other sign while a member is down. */
-export function lacksLeader(world: World): boolean {
-  const { rules, pods } = world;
-  if (!rules.needed || !rules.role) return false;
-  return enoughServe(world, []) && !pods.some((pod) => leads(world, pod));
+/**
+ * The cluster is large enough to spare a member, and some answer, yet it is unavailable. That is the only sign of a
+ * partition, or of a member that has vanished with its PVC.
+ */
+export function lacksQuorum(world: World, status: () => ClusterStatus): boolean {
+  const { rules, template, notes, pods } = world;
+  if (!rules.needed || template.members < 3 || notes?.stop || !pods.some((pod) => answers(world, pod)))
+    return false;
+  return status().conditions.some((each) => each.type === 'Available' && each.status === 'False');
 }
 
 /** Longer than a container needs to restart, or a pod to find its volume. */

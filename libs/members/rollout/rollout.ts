@@ -86,6 +86,8 @@ const usersOf = ({ template }: World): unknown[] =>
 function fallbackOf({ rules, template, wantedVersion }: World, before: World): Rollout['fallback'] {
   const { imageOf, groups, config } = before.template;
   const isReloaded = rules.takes?.(template.config?.text ?? '', config?.text ?? '');
+  // The edit only spells out the image that has worked, so a pod without the edit needs no version check.
+  const isSameImage = rules.template(before.spec).imageOf(before.template.version) === template.fullImage;
   const parts = [
     'pod',
     'monitoring',
@@ -93,6 +95,7 @@ function fallbackOf({ rules, template, wantedVersion }: World, before: World): R
     'settings',
     'ports',
     'version',
+    ...(isSameImage ? (['fullImage'] as const) : []),
     ...(isReloaded ? [] : (['config'] as const)),
   ] as const;
   const differing = parts.filter((part) => !isDeepStrictEqual(template[part], before.template[part]));
