@@ -1,6 +1,6 @@
-about: A full disk tears the commit log, and the next starts fail. The member returns once there is room.
+about: A member whose disk was full for a while returns soon after.
 engine: cassandra
 steps:
   - { do: fill-disk, member: follower }
-  - { do: watch, seconds: 75 }
-  - { do: settle }
+  - { do: watch, seconds: 30 }
+  - { do: compare }
