@@ -197,7 +197,7 @@ export const plan = planBy<KafkaSpec, KafkaMemberStatus, World>({
   status: (world, reason, decided) => statusOf(world, reason, decided, healthOf(world)),
 });
 
-/** Every member that is up answers, and none leads. If they cannot reach each other, nobody is left to fence them. */
+/** Only the active controller fences brokers. Without one, partitioned brokers still count as ready. */
 const hasNoActiveController = ({ pods, facts, isOldRecord }: World): boolean =>
   !isOldRecord &&
   pods.every(({ name, ready, deleting }) => {

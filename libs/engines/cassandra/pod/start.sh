@@ -121,7 +121,7 @@ obey() {
   [ ! -e joined ] || begun=yes
   while sleep 1; do
     [ -n "$begun" ] || ! answers || { sync -f . && touch joined && begun=yes && sync joined .; }
-    # Somebody may copy the marked segment back, see commit-log.sh.
+    # With a stale marker, a restored segment would make commit-log.sh delete newer ones.
     [ ! -e "replaying-$newest" ] || ! answers || rm "replaying-$newest"
     turns=$(((turns + 1) % 60))
     [ $turns != 0 ] || pair
