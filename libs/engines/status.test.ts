@@ -8,7 +8,7 @@ import { runReconcile } from '../reconciler/reconcile.ts';
 import { everything } from '../reconciler/scope.ts';
 import { backupDriver as etcdCopying } from './etcd/backup/index.ts';
 import { mysqlError } from './mysql/errors.ts';
-import { allSimulated, type SimulatedCluster, simulated } from './testing/simulated.ts';
+import { allSimulated, type Simulated, type SimulatedCluster, simulated } from './testing/simulated.ts';
 
 /** While something is wrong, a condition names the cause. */
 
@@ -215,4 +215,28 @@ for (const name of ['postgres', 'mysql', 'redis', 'mongodb', 'cassandra'] as con
     const degraded = status?.conditions.find(({ type }) => type === 'Degraded');
     assert.deepEqual([degraded?.status, degraded?.reason], ['True', 'PasswordMissing']);
     assert.match(degraded?.message ?? '', /kubectl -n default create secret generic typo/);
+  });
+
+const scaleOuts: [Simulated, from: object, to: object][] = [
+  ['etcd', {}, { size: 7 }],
+  ['redis', {}, { replicas: 4 }],
+  ['nats', {}, { members: 5 }],
+  ['zookeeper', { members: 1 }, { members: 3 }],
+  ['kafka', { members: 1 }, { members: 3 }],
+  ['kafka', { controllers: { members: 3 } }, { members: 7 }],
+  ...(['mysql', 'postgres', 'zookeeper', 'kafka', 'mongodb', 'cassandra', 'app'] as const).map(
+    (name): [Simulated, object, object] => [name, {}, { members: 7 }],
+  ),
+];
+
+for (const [name, from, to] of scaleOuts)
+  test(`${name} stays Available from ${JSON.stringify(from)} to ${JSON.stringify(to)}`, async () => {
+    const cluster = simulated(name, from);
+    await cluster.settle();
+    const before = cluster.pods().length;
+    cluster.edit(to);
+    await cluster.until('it has scaled out', (plan) => {
+      assert.equal(conditionOf(plan, 'Available')?.status, 'True', plan.message);
+      return plan.reason === 'Healthy' && cluster.pods().length > before;
+    });
   });

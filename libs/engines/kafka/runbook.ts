@@ -207,10 +207,13 @@ const hasNoActiveController = ({ pods, facts, isOldRecord }: World): boolean =>
 
 /** Available after bootstrap, while a majority of the controllers and of the brokers is, one controller is active, and the partitions take writes. */
 function healthOf(world: World): Partial<Health> {
-  const { overview, notes, pods, spec } = world;
+  const { overview, notes, pods, spec, resource } = world;
   const hasMost = (wanted: number, group: string | undefined) =>
     pods.filter((pod) => pod.group === group && servesIn(world, pod)).length >= majorityOf(wanted);
-  const { members, controllers } = spec;
+  const { controllers } = spec;
+  // Clients do not need the brokers that a scale-out has yet to add.
+  const proven = (resource.rollout?.members ?? Infinity) - (controllers?.members ?? 0);
+  const members = Math.max(1, Math.min(spec.members, proven));
   const serves = controllers
     ? hasMost(controllers.members, groups.controller) && hasMost(members, groups.broker)
     : hasMost(members, undefined);

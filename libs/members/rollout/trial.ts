@@ -90,13 +90,14 @@ export function podSpecFailed(world: World, status: () => ClusterStatus): Choice
   const { rollout, nowMs } = world;
   if (!rollout) return undefined;
   const { trial, unproven, away, updated } = rollout;
-  const isNeeded = away.some((name) => !updated.includes(name)) || lacksQuorum(world, status);
+  const isNeeded = () => away.some((name) => !updated.includes(name)) || lacksQuorum(world, status);
   for (const pod of unproven.filter(
     ({ name }) => trial.refusal === undefined || trial.members.includes(name),
   )) {
     const failure = restartLoopOf(world, pod) ?? failureOf(world, pod);
-    const patienceMs = isNeeded && !pod.ready ? graceMs : (failure?.mayPass ? 5 : 1) * minuteMs;
-    if (!failure || nowMs - failure.sinceMs < patienceMs) continue;
+    if (!failure) continue;
+    const patienceMs = !pod.ready && isNeeded() ? graceMs : (failure.mayPass ? 5 : 1) * minuteMs;
+    if (nowMs - failure.sinceMs < patienceMs) continue;
     const refusal = `${pod.name} does not work with it: ${failure.words}`;
     const message = `${pathsOf(rollout)} is rolled back: ${refusal}`;
     return [
