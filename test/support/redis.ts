@@ -1,11 +1,11 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { mkdirSync, mkdtempSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Share } from '../../libs/members/backup/job.ts';
 import type { Process, Simulator } from '../../libs/members/simulator/node.ts';
-import { bound, endChild } from './child.ts';
+import { bound, endChild, spawnAsContainer } from './child.ts';
 
 /**
  * Real Redis in place of the simulator. A simulated Kubernetes starts each server with its pod's command on its pod's
@@ -50,10 +50,9 @@ export async function realRedis(
         ...process.command.map(inPlace),
         ...['--cluster-node-timeout', String(nodeTimeoutMs)],
       ];
-      const [program = '', ...rest] = command;
       const begin = () => {
         const env = { ...globalThis.process.env, ...environmentOf(process.name) };
-        children.set(process, spawn(program, rest, { stdio: 'ignore', env }));
+        children.set(process, spawnAsContainer(command, { stdio: 'ignore', env }));
       };
       if (restore && process.share) void restore(data, process.share).then(begin);
       else begin();
@@ -81,7 +80,8 @@ export async function realRedis(
     },
     async stop() {
       await Promise.all([...children.values()].map((child) => endChild(child, 'SIGKILL')));
-      await rm(dir, { recursive: true, force: true });
+      // A killed process still completes the system call that it is in.
+      await rm(dir, { recursive: true, force: true, maxRetries: 3 });
     },
   };
 }

@@ -1,10 +1,10 @@
-import { spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { chmodSync, chownSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
-import { bound, endChild } from './child.ts';
+import { bound, endChild, spawnAsContainer } from './child.ts';
 
 /** Runs members' start scripts on loopback. As root, it runs them as a restricted pod would: see `asPod`. */
 
@@ -36,11 +36,11 @@ export function scriptedMember(t: TestContext, host: string, uid = 54_321): Scri
   const folder = mkdtempSync(join(tmpdir(), 'quorate-member-'));
   if (isRoot) chownSync(folder, 0, fsGroup);
   chmodSync(folder, 0o2775);
-  let child: ReturnType<typeof spawn> | undefined;
+  let child: ChildProcess | undefined;
   let output = '';
   t.after(async () => {
     await endChild(child, 'SIGKILL');
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   });
   return {
     host,
@@ -50,8 +50,8 @@ export function scriptedMember(t: TestContext, host: string, uid = 54_321): Scri
     async start(script, args, variables) {
       await endChild(child, 'SIGTERM');
       const text = script.replaceAll(/\/data\b/g, folder).replaceAll('0.0.0.0', host);
-      const [program = '', ...rest] = [...asPod(uid), ...bound, 'sh', '-c', text, 'member', ...args];
-      child = spawn(program, rest, { env: { PATH: `${process.env['PATH']}:/usr/sbin`, ...variables } });
+      const command = [...asPod(uid), ...bound, 'sh', '-c', text, 'member', ...args];
+      child = spawnAsContainer(command, { env: { PATH: `${process.env['PATH']}:/usr/sbin`, ...variables } });
       for (const stream of [child.stdout, child.stderr])
         stream?.on('data', (text: Buffer) => {
           output += text;
