@@ -4,12 +4,18 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { constants, gzipSync, zstdCompress } from 'node:zlib';
-import { labels } from '../../libs/kube/object.ts';
+import { type KubeObject, labels } from '../../libs/kube/object.ts';
 import { backupNames } from '../e2e/lifecycles/backup.ts';
 import type { RunningCluster } from '../e2e/lifecycles/running-cluster.ts';
 import { checkoutOf } from './releases.ts';
 
 const run = promisify(execFile);
+
+/** Saves the Users, Databases, Topics or StagingCopy of a cluster, unless that fixture exists. */
+export async function saveResources(commit: string, name: string, objects: KubeObject[]): Promise<void> {
+  const path = join(import.meta.dirname, 'fixtures', commit, `${name}.resources.json.gz`);
+  if (!existsSync(path)) await writeFile(path, gzipSync(JSON.stringify(objects)));
+}
 
 /** Saves what a release has stored for a running cluster. It never overwrites a fixture. */
 export async function saveFixtures(

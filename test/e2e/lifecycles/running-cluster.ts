@@ -46,7 +46,8 @@ export function runningCluster(seen: Seen, name: string, lifecycle: Lifecycle, h
   /** Settled means: all pods are ready, the status is healthy, and a later reconcile agrees. */
   const obstacleTo = (members: number): string | undefined => {
     const status = statusOf(resource());
-    const [last] = watched.decisions(name).slice(-1);
+    // A StagingCopy or a Restore may have the same name.
+    const last = watched.decisions(name).findLast((each) => each.engine.name === engine.name);
     const doubts = ['Recovering', 'Scaling', 'Upgrading', 'Degraded', 'Blocked'];
     const odd = doubts.filter((type) => conditionOf(resource(), type)?.status === 'True');
     if (pods().length !== members || !pods().every((each) => isReady(each) && !isDeleting(each)))

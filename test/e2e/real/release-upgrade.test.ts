@@ -3,7 +3,7 @@ import { describe, test } from 'node:test';
 import { mergePatch } from '../../../libs/kube/merge-patch.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { fixtureKey } from '../../compat/fixtures.ts';
-import { saveFixtures } from '../../compat/save-fixtures.ts';
+import { saveFixtures, saveResources } from '../../compat/save-fixtures.ts';
 import { realBenchOf } from '../bench/bench.ts';
 import { helmOf, releaseName } from '../bench/helm.ts';
 import { canaryEnvironment } from '../canary.ts';
@@ -22,7 +22,9 @@ import { type Lifecycle, phases } from '../lifecycles/lifecycle.ts';
 import { type RunningCluster, runningCluster, watchedCluster } from '../lifecycles/running-cluster.ts';
 import { namesOf } from '../look.ts';
 import { secretOf, sideOf } from '../postgres-source.ts';
+import { ensureTenant, refreshStaging, tenantResources } from '../release-resources.ts';
 import { conditionOf, openStage } from '../stage.ts';
+import { teamOf } from '../team.ts';
 import { assertUntouched, fingerprint } from '../untouched.ts';
 
 /** An earlier release, installed by its chart, runs clusters under writers. Then `helm upgrade` brings this version. */
@@ -70,7 +72,12 @@ const guarded = isFirst ? runningCluster(seen, 'guarded', inGate(etcdLifecycle))
 const source = isEarly ? undefined : clusters.find(({ name }) => name === 'postgres');
 const standby = source && watchedCluster(seen, 'standby', source.lifecycle);
 const [east, west] = [sideOf(seen, 'postgres'), sideOf(seen, 'standby')];
-const all = [...clusters, guarded, standby].filter((each) => each !== undefined);
+/** Tenants and staging copies came with 0.3.0. */
+const team = isEarly || fromRelease === '18538203' ? undefined : await teamOf(stage, 'shop');
+const withTenant = clusters.filter(({ name }) => name in tenantResources);
+const staging = team && source && watchedCluster(seen, 'staging', source.lifecycle);
+const resources = new Map<string, KubeObject[]>();
+const all = [...clusters, guarded, standby, staging].filter((each) => each !== undefined);
 const backups = new Map<string, CompletedBackup>();
 const fingerprints = new Map<string, string[]>();
 
@@ -123,6 +130,17 @@ forEach(`${fromRelease} creates a cluster and backs it up`, 3, async (cluster) =
   if (!isEarly && ['etcd', 'postgres'].includes(cluster.name)) await backUpAgain(cluster);
 });
 
+if (team)
+  step(`${fromRelease} serves a tenant`, async () => {
+    for (const cluster of withTenant) resources.set(cluster.name, await ensureTenant(team, cluster));
+  });
+
+if (staging)
+  step(`${fromRelease} makes a staging copy`, async () => {
+    resources.set(staging.name, [await refreshStaging(source, staging, 'before')]);
+    await staging.settles(1);
+  });
+
 if (standby)
   step(`${fromRelease} runs a standby`, async () => {
     await stage.apply(secretOf('standby-password', await east.passwords()));
@@ -152,6 +170,7 @@ if (SAVE_FIXTURES)
   step('its fixtures are saved', async () => {
     for (const cluster of clusters) await cluster.settles(cluster.lifecycle.members);
     for (const cluster of all) await saveFixtures(fromRelease, cluster);
+    for (const [name, objects] of resources) await saveResources(fromRelease, name, objects);
   });
 
 if (SAVE_FIXTURES === 'only') skip = 'only the fixtures are wanted';
@@ -183,6 +202,19 @@ if (standby)
     await standbyReplicates();
     await assertUntouched(stage, standby.name, fingerprints.get(standby.name) ?? []);
     await standby.remove();
+  });
+
+if (team)
+  step("the tenant's resources are still Ready", async () => {
+    for (const cluster of withTenant) await ensureTenant(team, cluster);
+  });
+
+if (staging)
+  step('the staging copy has not restarted, and is refreshed', async () => {
+    await assertUntouched(stage, staging.name, fingerprints.get(staging.name) ?? []);
+    await refreshStaging(source, staging, 'after');
+    await stage.kubectl('delete', 'stagingcopy', staging.name);
+    await staging.remove();
   });
 
 step('the history of the earlier release is read, with nothing but a kubeconfig', async () => {
@@ -250,3 +282,10 @@ if (guarded) {
     );
   });
 }
+
+// Never skipped: once Quorate is uninstalled, their finalizers would hold the namespace.
+if (team)
+  test("the tenant's resources are deleted", async () => {
+    await team.kubectl('delete', 'databases.quorate.io,topics.quorate.io', '--all');
+    assert.equal(await team.kubectl('get', 'databases.quorate.io,topics.quorate.io', '-o', 'name'), '');
+  });
