@@ -18,7 +18,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: default-deny
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 spec:
   podSelector:
     matchLabels:
@@ -36,7 +36,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: services
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 spec:
   podSelector:
     matchLabels:
@@ -82,7 +82,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: standby
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 spec:
   podSelector:
     matchLabels:
@@ -108,7 +108,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: worker
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 spec:
   podSelector:
     matchLabels:
@@ -134,7 +134,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: nats
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 spec:
   podSelector:
     matchLabels:
@@ -162,7 +162,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: standby
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 automountServiceAccountToken: false
 ---
 # Source: quorate/templates/worker.yaml
@@ -175,7 +175,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: worker
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 automountServiceAccountToken: false
 ---
 # Source: quorate/templates/nats.yaml
@@ -188,7 +188,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: nats
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 data:
   nats.conf: |
     port: 4222
@@ -211,7 +211,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: nats
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 spec:
   accessModes: [ReadWriteOnce]
   resources:
@@ -15687,7 +15687,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: observer
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 rules:
   - apiGroups: [etcd.database.coreos.com]
     resources: [etcdclusters, etcdbackups, etcdrestores]
@@ -15720,7 +15720,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: view
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups: [etcd.database.coreos.com]
@@ -15742,7 +15742,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: edit
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
   - apiGroups: [etcd.database.coreos.com]
@@ -15773,7 +15773,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: admin
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups: [quorate.io]
@@ -15790,7 +15790,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: watcher
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 rules:
   - apiGroups: [etcd.database.coreos.com]
     resources: [etcdclusters, etcdbackups, etcdrestores]
@@ -15826,7 +15826,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: worker
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 rules:
   - apiGroups: [etcd.database.coreos.com]
     resources: [etcdclusters, etcdbackups, etcdrestores]
@@ -15939,7 +15939,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: observer
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -15961,7 +15961,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: watcher
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -15983,7 +15983,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: worker
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -16006,7 +16006,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: leader
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
@@ -16027,7 +16027,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: leader
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -16050,7 +16050,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: nats
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 spec:
   # Keeps the server reachable while the operator container in its pod is not ready.
   publishNotReadyAddresses: true
@@ -16074,7 +16074,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: standby
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 spec:
   replicas: 1
   revisionHistoryLimit: 3
@@ -16089,7 +16089,7 @@ spec:
         app.kubernetes.io/name: quorate
         app.kubernetes.io/instance: quorate
         app.kubernetes.io/component: standby
-        app.kubernetes.io/version: "0.3.0"
+        app.kubernetes.io/version: "0.4.0"
         app.kubernetes.io/part-of: quorate-services
       annotations:
         kubectl.kubernetes.io/default-container: operator
@@ -16134,7 +16134,7 @@ spec:
                       values: [operator, nats, redis]
       containers:
         - name: operator
-          image: "quorate:0.3.0"
+          image: "quorate:0.4.0"
           imagePullPolicy: IfNotPresent
           command: [node, --max-semi-space-size=4, /app/services/operator/main.ts]
           env:
@@ -16168,7 +16168,7 @@ spec:
             - name: QUORATE_USAGE_MS
               value: "900000"
             - name: QUORATE_IMAGE
-              value: "quorate:0.3.0"
+              value: "quorate:0.4.0"
             - name: QUORATE_NAMESPACE
               value: "quorate"
             - name: QUORATE_CLUSTER_DOMAIN
@@ -16368,7 +16368,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 spec:
   replicas: 1
   serviceName: quorate-operator
@@ -16385,7 +16385,7 @@ spec:
         app.kubernetes.io/name: quorate
         app.kubernetes.io/instance: quorate
         app.kubernetes.io/component: operator
-        app.kubernetes.io/version: "0.3.0"
+        app.kubernetes.io/version: "0.4.0"
         app.kubernetes.io/part-of: quorate-services
       annotations:
         kubectl.kubernetes.io/default-container: operator
@@ -16446,7 +16446,7 @@ spec:
               readOnly: true
       containers:
         - name: operator
-          image: "quorate:0.3.0"
+          image: "quorate:0.4.0"
           imagePullPolicy: IfNotPresent
           command: [node, --max-semi-space-size=4, /app/services/operator/main.ts]
           env:
@@ -16478,7 +16478,7 @@ spec:
             - name: QUORATE_USAGE_MS
               value: "900000"
             - name: QUORATE_IMAGE
-              value: "quorate:0.3.0"
+              value: "quorate:0.4.0"
             - name: QUORATE_NAMESPACE
               value: "quorate"
             - name: QUORATE_CLUSTER_DOMAIN
