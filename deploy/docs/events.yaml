@@ -21,6 +21,8 @@ steps:
   applyBinding: Writes the Secret `<name>-app`, or the binding Secret of a user.
   applyBudget: Creates or updates a PDB.
   applyCertificate: Creates or updates the cert-manager Certificate.
+  applyEgressPolicy: Creates or updates the NetworkPolicy of an inert copy.
+  deleteEgressPolicy: Deletes the NetworkPolicy of a copy whose egress is turned on.
   applyNetworkPolicy: Creates or updates the NetworkPolicy.
   deleteNetworkPolicy: Deletes the NetworkPolicy.
   correctDrift: Puts back a setting or the password of the binding Secret, which was changed on a server.

@@ -8,6 +8,9 @@ Annotations that you set on a cluster:
   approval: "`required` holds every spec edit until its plan is approved."
   approved-plan: The hash of the approved plan.
   back-to: Confirms the rollback of a major upgrade to this version, without the writes since.
+  inert: "What is off in a copy: `none`, or a list of `server`, `sidecars`, `expiry` and `egress`. Also on a Restore, for the cluster that it restores."
+  inert-copies: The value of `quorate.io/inert` for this cluster's drills and other copies.
+  undo-restore: The name of an unfinished Restore in place. The old data returns. Quorate removes it.
   maintenance-until: A time, until which a maintenance window is open.
   restart-at: A time. From then on, older pods are restarted one at a time. It can stay afterwards.
   promote: "`planned`, `forced` or `after:POSITION`. Promotes a cluster that follows `spec.source`. Quorate removes it afterwards."
@@ -16,6 +19,7 @@ Annotations that you set on a cluster:
   replace: The name of a member to replace. It can stay afterwards.
 Labels that Quorate sets:
   cluster: On every owned object. The cluster's name.
+  downloading: On the member of an inert copy. It has egress until it has downloaded its backup.
   engine: On every owned object. The engine's name.
   group: On pods and PVCs, also as an annotation. The rack, or `controller` or `broker`.
   keep-until: On a retained PVC. When it is deleted, or `forever`. You may change it.
@@ -43,6 +47,7 @@ Internal annotations on resources:
   non-root: The cluster has never run as root. Also on its PVCs.
   notes: Quorate's persisted state, such as the current primary.
   preset: The preset that the cluster has taken, and its limits.
+  replaced-data: The PVCs and the state that the last restore in place has set aside.
   replace-with: The backup of a pending in-place restore.
   restored-from: The backup that the cluster starts from.
   source-result: How the last promotion or demotion ended.

@@ -228,6 +228,11 @@ export const catalogue = {
     'the object is missing from the backup storage',
     'The backup may have been deleted. Use another one.',
   ),
+  RESTORE_REFUSED: entry(
+    false,
+    'the database does not accept the content of the backup',
+    'Change the setting that refuses it, or choose another backup.',
+  ),
   RESTORE_STALLED: entry(
     true,
     'the restore has stalled',

@@ -21,6 +21,7 @@ import { sizeRefused } from './situations/bootstrap.ts';
 import { tryConfig } from './situations/config-rollback.ts';
 import { goneDecision } from './situations/deletion.ts';
 import { sharedFieldsRefused } from './situations/invalid-spec.ts';
+import { withFailedRestore } from './situations/restore-failed.ts';
 import { sourceDueMs } from './source/plan.ts';
 import { inNamespace } from './status/advice.ts';
 import { composeStatus } from './status/compose.ts';
@@ -104,7 +105,7 @@ export const planBy =
 function planOf<Where extends World>(seen: World, turn: Turn<Where>): Plan {
   const { world, operation, ruling, replacements, config } = turn;
   const { status = statusOf, causes, survives = enoughServe } = operation;
-  const choice = arbitrate(turn);
+  const choice = withFailedRestore(world, arbitrate(turn));
   const [reason, decided] = [choice[0], withBackup(world, choice[1])];
   const problems = degraded(world, [
     ...diskCauses(world),

@@ -3,6 +3,8 @@ import type { ReplicationLink, ResourceDefinition } from '../reconciler/contract
 import type { BindingDialect } from './auth/binding.ts';
 import type { Database, User } from './auth/users.ts';
 import type { ClusterBackup } from './backup/spec.ts';
+import type { InertRules } from './inert/parts.ts';
+import type { Inert } from './inert/spec.ts';
 import type { MetricsSource } from './monitoring/source.ts';
 import type { Monitoring } from './monitoring/spec.ts';
 import type { Cluster, ClusterName } from './names.ts';
@@ -113,6 +115,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   copiesSource?: true;
   /** Its runbook gives running members their external addresses, so a new one restarts none. */
   advertisesOnline?: true;
+  /** What a copy of this database must not do by itself. */
+  inert?: InertRules;
   /** Additions to the binding Secrets. */
   binding?: BindingDialect;
   /** The cluster accepts Users and Databases from the namespaces in `spec.tenants`, see tenants/. */
@@ -216,6 +220,8 @@ export interface Template {
   exposed?: ServiceAccess | undefined;
   /** `spec.monitoring`. The shared part sets it. */
   monitoring?: Monitoring | undefined;
+  /** What is off in a copy. The shared part sets it. */
+  inert?: Inert;
   /** Clients connect to particular members, so external access needs a Service for each. */
   hasMemberAddresses?: true | undefined;
   /** The external address, once known, in a template for a single member. */

@@ -30,6 +30,8 @@ const stateSchema = z.object({
   formed: z.boolean(),
   /** A logical restore is pending. Clients cannot reach the cluster until it completes. */
   loading: z.literal(true).optional(),
+  /** How often the pod that loads a backup has failed for an unknown cause. */
+  failedLoads: z.number().int().optional(),
   /** The version that members start with, so that recreating a pod never upgrades it by accident. */
   version: z.string(),
   /** The last `spec.config` with which the cluster was healthy, as JSON. See situations/config-rollback.ts. */

@@ -5,10 +5,11 @@ import { ensurePasswordCopy } from './auth/password-copy.ts';
 import { userBindingSteps } from './auth/user-bindings.ts';
 import { archiverSteps } from './backup/archiving.ts';
 import { finderSteps } from './backup/initial-data.ts';
+import { labelDownloads } from './inert/egress.ts';
 import { ensureMetricsPassword } from './monitoring/login.ts';
 import { annotateZones } from './nodes/zone.ts';
 import { ensureInheritedMetadata } from './objects/inherited-metadata.ts';
-import { ensureNetworkPolicy } from './objects/network-policy.ts';
+import { ensureEgressPolicy, ensureNetworkPolicy } from './objects/network-policy.ts';
 import { recordWorking } from './rollout/trial.ts';
 import { recordWorkingConfig } from './situations/config-rollback.ts';
 import { driftSteps } from './situations/drift.ts';
@@ -30,7 +31,9 @@ export function withUpkeep<Where extends World>(
   const { steps: own = [] } = choice[1];
   // The data that a restore replaced may be the last good copy until the cluster has formed again.
   const expired =
-    isOpen(notes) && !resource.replacement ? deleteExpiredPvcs(facts, nowMs) : { steps: [], dueMs: Infinity };
+    isOpen(notes) && !resource.replacement && !resource.replaced?.isReturning
+      ? deleteExpiredPvcs(facts, nowMs)
+      : { steps: [], dueMs: Infinity };
   if (world.template.paused) return { ...expired, steps: own };
   const has = (...names: string[]): boolean => own.some(({ step }) => names.includes(step));
   // State is written to the PVCs as they were observed, so no earlier step may change them.
@@ -46,7 +49,10 @@ export function withUpkeep<Where extends World>(
     ...annotateZones(seen),
     ...ensureMetricsPassword(seen),
     ...ensurePasswordCopy(seen),
+    // A copy's first start waits for its policy. A repair does not.
+    ...ensureEgressPolicy(seen, !isOpen(notes) && has('createPod')),
     ...own,
+    ...labelDownloads(seen),
     ...(isForming ? certificateSteps(world).filter(({ step }) => !has(step)) : []),
     ...replacements.steps,
     ...driftSteps(world, choice),

@@ -13,6 +13,8 @@ import {
   type ServiceFact,
   type ShapedFact,
 } from './facts/facts.ts';
+import { inertOf } from './inert/parts.ts';
+import { asInert } from './inert/spec.ts';
 import { withMonitoring } from './monitoring/source.ts';
 import { type Cluster, memberName, memberNumber } from './names.ts';
 import { withImages } from './rollout/images.ts';
@@ -147,21 +149,17 @@ export const meanwhile = <Where>(
 
 export function worldOf<Spec, MemberStatus>(
   rules: Rules<Spec, MemberStatus>,
-  spec: Spec,
+  given: Spec,
   facts: Facts<MemberStatus>,
   resource: ResourceFact,
   nowMs: number,
 ): World<Spec, MemberStatus> {
   const notes = resource.notes.state === 'recorded' ? resource.notes.notes : undefined;
+  const { spec, template: own } = asInert(rules, given, inertOf(facts));
   const shared = sharedOf(rules.resource.spec, spec);
   const { externalAccess: exposed, deletionProtection } = shared;
   const hasPassword = facts.password?.ok === true && facts.password.value !== null;
-  const asked = withMonitoring(
-    rules,
-    rules.template(spec),
-    { name: facts.name, hasPassword },
-    shared.monitoring,
-  );
+  const asked = withMonitoring(rules, own, { name: facts.name, hasPassword }, shared.monitoring);
   const template = {
     ...withPassword(withTenants(asked, facts), facts),
     ...(exposed && { exposed }),

@@ -62,6 +62,8 @@ export interface BackupDriver {
    * interrupted load starts over.
    */
   fill?(hosts: string[], parts: StoredFile[], access: BackupAccess): Promise<void>;
+  /** Runs before a restore in place stops any member. Rejects with RESTORE_REFUSED if the database would refuse these files. */
+  preflight?(parts: StoredFile[]): Promise<void>;
   /** For a StagingCopy: the shell script that runs the user's SQL, see libs/members/scripts/mask.sh. */
   maskScript?: string;
   /** Archiving of the write log, for point-in-time recovery. */

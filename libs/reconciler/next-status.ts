@@ -10,8 +10,8 @@ import { readinessOf } from './readiness.ts';
 /** Minimum time before a reworded error replaces the one in the status. */
 const tellAgainMs = 10 * 60_000;
 
-/** These belong to optional spec fields, and are removed with them. Any other condition stays until it is set again. */
-const optional = ['Stopped', 'MaintenancePending', 'Replicating'];
+/** These are removed once they no longer apply. Any other condition stays until it is set again. */
+const optional = ['Stopped', 'MaintenancePending', 'Replicating', 'Inert', 'RestoreFailed'];
 
 /** A condition as it stands in the resource. */
 export interface WrittenCondition extends Condition {

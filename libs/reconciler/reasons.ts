@@ -31,6 +31,9 @@ export const sharedReasons = {
       'WAL, binlog or oplog archiving is current, and PITR is possible. The message has the window.',
     Replicating:
       "Present until a cluster with `spec.source` is promoted. It has the first copy, and streams the source's changes.",
+    Inert: 'Present in a copy that has something turned off. The message says what, and how to turn it on.',
+    RestoreFailed:
+      'Present while the cluster cannot start from its backup without a person. Its Restore has that reason.',
     RestoreProven: 'The latest drill succeeded.',
     Returned: 'The cluster started from the retained PVCs of a deleted cluster.',
     Repaired: 'Anti-entropy repairs are on schedule.',
@@ -283,10 +286,12 @@ export const sharedReasons = {
     Proven: 'The drill succeeded.',
     Reading: 'The drill is reading the restored data.',
     Refuted: 'The drill failed.',
-    Replacing: 'The old members are stopped and their PVCs set aside, for an in-place restore.',
+    Replacing:
+      'The old members are stopped and their PVCs set aside, for an in-place restore. Or that restore is being undone.',
     RestoreLimited: 'The restore has a side effect, such as a revision that goes back.',
     ServesAgain: 'The cluster recovered by itself, so the restore from one survivor is cancelled.',
     Superseded: "A later Restore has replaced this cluster's data.",
+    Undone: 'The cluster has returned to the data that this Restore was to replace.',
     TooLate: 'The Restore did not start within a day.',
     Verifying: 'The backup is being read and verified.',
   },

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { Readable } from 'node:stream';
 import type { z } from 'zod';
 import { backupDriverOf } from '../../libs/engines/backups.ts';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
@@ -28,10 +29,11 @@ import { fetchBackup } from './fetch.ts';
 import { fill } from './fill.ts';
 import { findNewest } from './find.ts';
 import { followArchive } from './follow-archive.ts';
+import { awaitIsolation } from './isolate.ts';
 import { readManifest } from './manifests.ts';
 import { markNeeded } from './needed.ts';
 import { serveProgress } from './progress.ts';
-import { type Reading, verifyBackup } from './read.ts';
+import { partsOf, type Reading, verifyBackup } from './read.ts';
 import { fetchLog, findLog, verifyLog } from './read-log.ts';
 import { checkDiskSpace } from './room.ts';
 import { entriesIn } from './secrets.ts';
@@ -51,7 +53,9 @@ export const commands: Record<string, Command> = {
   reach: (signal) => unlessStalled(verify(false, signal)),
   /** Downloads a member's share of a backup. */
   fetch: (signal) => unlessStalled(fetchShare(signal)),
-  /** Turns that into the member's data directory. */
+  /** Holds the member of an inert copy until it has lost its egress. */
+  isolate: awaitIsolation,
+  /** Turns the download into the member's data directory. */
   settle: () => unlessStalled(settle()),
   /** Reads a restored cluster. */
   read: (signal) => unlessStalled(readRestored(signal), ioBytes, forDatabase),
@@ -89,18 +93,20 @@ async function verify(readsAll: boolean, signal: AbortSignal): Promise<typeof wh
   return { ...whole, at: chosen };
 }
 
-async function assertRestorable({
-  job: { restorer, folder, fileOf },
-  store,
-  signal,
-}: Reading): Promise<void> {
+async function assertRestorable(reading: Reading): Promise<void> {
+  const { job, store, signal } = reading;
+  const { restorer, folder, fileOf } = job;
   if (!restorer || fileOf) return;
   const { version } = await readManifest(store, folder, signal);
-  if ((await backupDriverOf(restorer.engine)).canRestore?.(version, restorer.version) === false)
+  const driver = await backupDriverOf(restorer.engine);
+  if (driver.canRestore?.(version, restorer.version) === false)
     throw new QuorateError(
       'BACKUP_VERSION_UNFIT',
       `it is of version ${version}, and the cluster has ${restorer.version}`,
     );
+  await driver.preflight?.(
+    (await partsOf(reading)).map(({ name, read }) => ({ name, read: (use) => use(Readable.from(read())) })),
+  );
 }
 
 async function fetchShare(signal: AbortSignal): Promise<undefined> {

@@ -8,6 +8,7 @@ import { Admin, Producer } from '@platformatic/kafka';
 import { backupDriver } from '../../libs/engines/kafka/backup/index.ts';
 import { contentsDriver } from '../../libs/engines/kafka/contents.ts';
 import { downloads } from '../../libs/engines/kafka/local-programs.ts';
+import { backupOfTopics } from '../../libs/engines/kafka/testing/backups.ts';
 import { knock } from '../../libs/members/client/socket.ts';
 import { checkKnown } from '../../libs/members/contents/known.ts';
 import { loopbackHosts, scriptedMember } from '../support/start-script.ts';
@@ -151,4 +152,14 @@ test('every kind of record, also with two empty header names, is restored and co
     'partition events-0 has at least 1 more in the copy',
     'the list of consumer offsets of events has at least 1 fewer in the copy',
   ]);
+
+  await t.test('a permanent refusal ends a restore', () =>
+    assert.rejects(
+      async () => backupDriver.fill?.([to], backupOfTopics('shop.a', 'shop_a'), { signal: t.signal }),
+      {
+        code: 'RESTORE_REFUSED',
+        message: /collides/,
+      },
+    ),
+  );
 });

@@ -49,7 +49,7 @@ export async function startStoreForPods(stage: Stage, kind = 's3'): Promise<Stor
 }
 
 /** This machine's address in the network of the nodes; `undefined` in the sandbox, whose pods have the machine's own network. */
-async function hostForPods({ kubectl, bench }: Stage): Promise<string | undefined> {
+export async function hostForPods({ kubectl, bench }: Stage): Promise<string | undefined> {
   if (bench.kubernetes === 'sandbox') return undefined;
   const path = 'jsonpath={.items[*].status.addresses[?(@.type=="InternalIP")].address}';
   const nodes = (await kubectl('get', 'nodes', '--output', path)).trim().split(' ');
@@ -60,4 +60,15 @@ async function hostForPods({ kubectl, bench }: Stage): Promise<string | undefine
     network.addSubnet(address, Number(cidr.split('/')[1]));
     return nodes.some((node) => network.check(node));
   })?.address;
+}
+
+/** A backup destination in the S3 store, with its Secret applied. */
+export async function s3Destination(stage: Stage, { endpoint, credentials }: StoreForPods): Promise<object> {
+  await stage.apply({
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name: 'store' },
+    stringData: credentials,
+  });
+  return { s3: { bucket: 'backups', prefix: 'quorate', endpoint, forcePathStyle: true, secret: 'store' } };
 }

@@ -84,6 +84,7 @@ export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
   const unfit = found ? undefined : pods.value.find(({ failed }) => failed?.retryable === false)?.failed;
   if (unfit) return refuted(`the backup cannot be restored: ${unfit.message}`);
   if (found?.invalid) return refuted(`the spec of the restored cluster is invalid: ${found.invalid}`);
+  if (found?.failure) return refuted(`the backup cannot be restored: ${found.failure}`);
   const reader = pods.value.find(({ name }) => name === readerName(resource));
   const isLate = isOverdue(resource.createdAtMs, drill?.value, found, reader, nowMs);
   if (!found?.formed || !('origin' in source.value))

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { QuorateError } from '../../errors/catalogue.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
 import { type KubeObject, resourceTypes } from '../../kube/object.ts';
@@ -277,4 +278,131 @@ test('a Restore says what blocks its cluster', async () => {
   (kube.kept(type)[0] as KubeObject)['status'] = { blocked: { evidence: 'the subject is wrong' } };
   assert.equal(await pass('back'), 'Beginning');
   assert.match(messages.at(-1) ?? '', /is blocked: the subject is wrong/);
+});
+
+function putBackup(kube: ReturnType<typeof createMemoryKube>) {
+  const to = { claim: { name: 'backups' } };
+  const notes = {
+    to,
+    folder: 'of/it',
+    isEncrypted: false,
+    attempt: 1,
+    ended: { at: '2026-12-17T03:00:00Z' },
+  };
+  kube.put(backupType, {
+    ...{
+      apiVersion: 'quorate.io/v1alpha1',
+      kind: 'Backup',
+      spec: { cluster: { kind: resource.kind, name } },
+    },
+    metadata: { namespace, name: 'b', annotations: { [stateAnnotation]: JSON.stringify(notes) } },
+  });
+}
+
+/** Restores a backup of `name` as `copy`. Without `source`, that cluster does not exist. */
+async function copyOf(
+  source: { spec?: object; annotations?: Record<string, string> } | null,
+  more = {},
+  asked = {},
+) {
+  const { kube, put, pass, messages } = kubeWithRestores();
+  const { spec = {}, annotations = {} } = source ?? {};
+  if (source)
+    kube.put(type, {
+      apiVersion: 'x/v1',
+      kind: resource.kind,
+      metadata: { namespace, name, annotations },
+      spec,
+    });
+  const selector = { app: 'orders', 'quorate.io/role': 'primary' };
+  kube.put(resourceTypes.service, {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { namespace, name: 'own' },
+    spec: { selector },
+  });
+  putBackup(kube);
+  put('r', { backup: 'b', cluster: { name: 'copy', spec: {} }, ...more });
+  await kube.patch(restoreType, namespace, 'r', { metadata: { annotations: asked } });
+  await pass('r');
+  await pass('r');
+  const copy = await kube.get(type, namespace, 'copy');
+  return { inert: copy?.metadata.annotations?.['quorate.io/inert'], spec: copy?.['spec'], messages };
+}
+
+test('what is off in a copy follows from its kind, from its source, and from what the user asks', async () => {
+  const pod = { sidecars: [{ name: 'shipper', image: 'shipper' }] };
+  const source = { spec: { pod } };
+  const location = `${resource.kind.toLowerCase()}/${namespace}/${name}/uid/today`;
+  const from = { kind: resource.kind, to: { claim: { name: 'backups' } }, location };
+  for (const [inert, copy] of [
+    ['server,sidecars,expiry,egress', copyOf(source, { drill: true })],
+    ['server,expiry,egress', copyOf(null, { cluster: { name: 'copy', spec: {}, temporary: true } })],
+    ['server,sidecars', copyOf(source)],
+    ['server', copyOf(source, { cluster: { name: 'copy', spec: { pod } } })],
+    ['server', copyOf(source, { from })],
+    [undefined, copyOf(null, { from })],
+    [undefined, copyOf(null)],
+    ['none', copyOf(source, {}, { 'quorate.io/inert': 'none' })],
+    ['egress', copyOf({ annotations: { 'quorate.io/inert-copies': 'egress' } }, { drill: true })],
+  ] as const)
+    assert.deepEqual([(await copy).inert, (await copy).spec !== undefined], [inert, true]);
+  const mistyped = await copyOf(source, {}, { 'quorate.io/inert': 'nome' });
+  assert.equal(mistyped.spec, undefined);
+  assert.match(mistyped.messages.join(), /must be "none"/);
+});
+
+test("a user's Service that selects the source does not select its copy", async () => {
+  const { spec } = await copyOf({ spec: { pod: { labels: { app: 'orders', team: 'shop' } } } });
+  assert.deepEqual(Object(spec).pod.labels, { team: 'shop' });
+});
+
+function restoreInPlace() {
+  const made = kubeWithRestores();
+  made.kube.put(type, { apiVersion: 'x/v1', kind: resource.kind, metadata: { namespace, name }, spec: {} });
+  putBackup(made.kube);
+  made.put('r', { backup: 'b', cluster: { name, replace: true } });
+  return made;
+}
+
+test('no member stops while the quota has no room for the new PVCs', async () => {
+  const { kube, pass, annotations } = restoreInPlace();
+  const ownerReferences = [{ apiVersion: 'x/v1', kind: resource.kind, name, uid: 'uid', controller: true }];
+  for (const each of ['a', 'b'])
+    kube.put(resourceTypes.claim, {
+      ...{
+        apiVersion: 'v1',
+        kind: 'PersistentVolumeClaim',
+        spec: { resources: { requests: { storage: '1Gi' } } },
+      },
+      metadata: {
+        namespace,
+        name: each,
+        ownerReferences,
+        labels: labelsOf({ engine: rules.name, namespace, name }),
+      },
+    });
+  kube.dryRunCreate = (_, { spec }) =>
+    Promise.reject(new QuorateError('KUBE_QUOTA_EXCEEDED', JSON.stringify(spec)));
+  await pass('r');
+  await assert.rejects(pass('r'), /2Gi/);
+  assert.equal(annotations()[replacementAnnotation], undefined);
+});
+
+test('a Restore reports the failure of its cluster, and does not run again after an undo', async () => {
+  const { kube, pass, annotations } = restoreInPlace();
+  await pass('r');
+  await pass('r');
+  const origin = JSON.parse(annotations()[replacementAnnotation] ?? '');
+  assert.equal(origin.inert, undefined);
+  delete annotations()[replacementAnnotation];
+  annotations()[originAnnotation] = JSON.stringify(origin);
+  const conditions = [{ type: 'RestoreFailed', status: 'True', message: 'refused' }];
+  Object.assign(kube.kept(type)[0] ?? {}, { status: { conditions } });
+  assert.equal(await pass('r'), 'RestoreFailed');
+  annotations()[originAnnotation] = JSON.stringify({ ...origin, isUndone: true });
+  assert.deepEqual(
+    [await pass('r'), await pass('r'), annotations()[replacementAnnotation]],
+    ['Undone', 'Undone', undefined],
+  );
 });

@@ -33,10 +33,12 @@ import { annotateCluster } from '../backup/steps.ts';
 import type { RestoreActions } from './builder.ts';
 import type { DeleteRequest } from './drill.ts';
 import { grownSizeOf, growsByItself, withSize } from './grown.ts';
+import { withInert } from './inert.ts';
 import { lastBackupOf } from './last-backup.ts';
 import { observeDrill } from './observe-drill.ts';
 import { type CreateCluster, type RestoreFacts, type Source, sizeIn, type Target } from './plan.ts';
 import { planner } from './planner.ts';
+import { assertQuotaFor } from './quota.ts';
 import type { ReplaceData } from './replace.ts';
 import { fromCluster } from './source-cluster.ts';
 import { ownFacts } from './state.ts';
@@ -55,6 +57,13 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
   const copyingOf = (kind: string) => databaseOf(kind)?.copying;
 
   async function sourceOf(spec: RestoreSpec, context: ObserveContext): Promise<Source> {
+    const found = await backupOf(spec, context);
+    if (!('origin' in found)) return found;
+    const type = typeOf(found.kind);
+    return type ? withInert(found, spec, type, context) : found;
+  }
+
+  async function backupOf(spec: RestoreSpec, context: ObserveContext): Promise<Source> {
     const { key, kube, resource, signal } = context;
     const at = spec.at && new Date(spec.at).toISOString();
     const asked = { ...askedBy(resource), image: ownImage(), ...(at && { at }) };
@@ -229,6 +238,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       serves,
       isOurs: isOurs(begun),
       isReplaced: isOurs(next),
+      ...(begun?.isUndone && { isUndone: true as const }),
       ...(replace && begun && begun.restore !== asked.restore && { wasBefore: true as const }),
       ...(warning && { warning }),
       ...(later && { laterBackup: later.folder }),
@@ -240,7 +250,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       ...(!formed && blockerOf(cluster)),
       ...(spec.drill && begun && { restored: begun }),
       ...(replace &&
-        database.copying?.canRestore &&
+        (database.copying?.canRestore ?? database.copying?.preflight) &&
         version && { restorer: { engine: database.name, version } }),
       ...((begun?.releasesClaim || spec.drill) &&
         claims?.items.length &&
@@ -302,6 +312,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
   ): Promise<StepOutcome> {
     const type = typeOf(kind);
     if (!type) throw new Error(`there is no kind ${kind}`);
+    await assertQuotaFor({ engine: databaseOf(kind)?.name ?? '', name }, context);
     const metadata = { uid, resourceVersion, annotations: { [replacementAnnotation]: origin } };
     return patchAsRead(type, { metadata }, context, { namespace: context.key.namespace, name });
   }

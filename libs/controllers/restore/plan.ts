@@ -11,6 +11,7 @@ import {
   type RestoreSpec,
   restoreResource,
 } from '../../members/backup/restore-resource.ts';
+import { inertAnnotation } from '../../members/inert/parts.ts';
 import type { Counts } from '../../reconciler/backup.ts';
 import type { Answer, Plan, Step } from '../../reconciler/contract.ts';
 import { restoreStep } from './builder.ts';
@@ -19,7 +20,7 @@ import { type DrillFact, drilled } from './drill.ts';
 import { replaced } from './replace.ts';
 import { recordResult, type StoredRestore } from './state.ts';
 import { blocked, failed, served, waiting } from './status.ts';
-import { type Asked, verified } from './verify.ts';
+import { type Asked, over, verified } from './verify.ts';
 
 export interface RestoreFacts {
   namespace: string;
@@ -94,6 +95,10 @@ export interface Target {
   invalid?: string;
   /** Why else it is `Blocked`. */
   blockedBy?: string;
+  /** Why it cannot start from its backup, and the remedies. */
+  failure?: string;
+  /** It has returned to its old data, or is about to. */
+  isUndone?: true;
   /** It has formed, and is an ordinary cluster from now on. */
   formed: boolean;
   /** A member still mounts the PVC of the backup, and is about to restart without it. */
@@ -168,6 +173,14 @@ function decide(spec: RestoreSpec | undefined, facts: RestoreFacts, nowMs: numbe
       `${name} is stopping its members and retaining their PVCs: see its status`,
       'Running',
     );
+  if (found?.isOurs && found.isUndone)
+    return over({ ...facts, resource }, 'Undone', `the restore was undone: ${name} returns to its old data`);
+  // Not recorded: the cluster goes on if a person removes the cause.
+  if (found?.isOurs && found.failure !== undefined)
+    return {
+      ...failed({ reason: 'RestoreFailed', message: `${name}: ${found.failure}` }),
+      requeueAfterMs: 10_000,
+    };
   if (found?.isOurs && found.formed && (found.mountsBackup || found.isRestarting))
     return waiting(
       'Beginning',
@@ -241,7 +254,10 @@ function created(
       metadata: {
         name,
         namespace,
-        annotations: { [originAnnotation]: formatOrigin(origin) },
+        annotations: {
+          [originAnnotation]: formatOrigin(origin),
+          ...(origin.inert && { [inertAnnotation]: origin.inert }),
+        },
         // A drill's cluster is deleted with the drill.
         ...((spec.drill || spec.cluster.temporary) && { ownerReferences: [ownerOf(resource)] }),
       },

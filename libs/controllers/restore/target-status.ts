@@ -16,8 +16,10 @@ export const isAvailable = (cluster: KubeObject): boolean =>
   statusOf(cluster).conditions?.some(({ type, status }) => type === 'Available' && status === 'True') ===
   true;
 
-export function blockerOf(cluster: KubeObject): { invalid?: string; blockedBy?: string } {
+export function blockerOf(cluster: KubeObject): { invalid?: string; blockedBy?: string; failure?: string } {
   const { conditions, blocked } = statusOf(cluster);
+  const failed = conditions?.find(({ type, status }) => type === 'RestoreFailed' && status === 'True');
+  if (failed) return { failure: failed.message ?? '' };
   if (!blocked) return {};
   const isInvalid = conditions?.some(({ type, reason }) => type === 'Blocked' && reason === 'InvalidSpec');
   return isInvalid ? { invalid: blocked.evidence } : { blockedBy: blocked.evidence };

@@ -96,7 +96,9 @@ function outcomeOf(kind: string, object: KubeObject): { isDone: boolean; failure
   }
   if (kind === restoreType.kind) {
     const state = restoreStateOf(object.metadata);
-    return { isDone: state !== undefined, failure: state?.failed?.message };
+    const { reason, message } = conditionOf(object, 'Complete') ?? {};
+    const failure = !state && reason === 'RestoreFailed' ? message : state?.failed?.message;
+    return { isDone: state !== undefined, failure };
   }
   const { phase, message, containerStatuses } = statusOf(object);
   // An injected sidecar keeps the pod Running after the mask has ended.

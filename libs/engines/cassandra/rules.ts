@@ -23,6 +23,7 @@ export const cassandraRules: Rules<CassandraSpec, CassandraMemberStatus, Start> 
   resource: cassandraResource,
   tenants: { userFields: ['grants'] },
   binding,
+  inert: { settings: /^(audit|full_query)_logging_options\.archive_command$/ },
   state: cassandraState,
   membersInState: ({ places = {} }: State) => Object.keys(places),
   versions: () => versions.cassandra,

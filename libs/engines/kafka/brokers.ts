@@ -23,7 +23,13 @@ type Where = (metadata: Metadata) => string | Promise<string>;
 
 export type Brokers = ReturnType<typeof openBrokers>;
 
-export function openBrokers(kafka: typeof Kafka, hosts: string[], access: BackupAccess) {
+/** `giveUp` may throw, to end the retries. */
+export function openBrokers(
+  kafka: typeof Kafka,
+  hosts: string[],
+  access: BackupAccess,
+  giveUp?: (error: unknown) => void,
+) {
   const { tls, signal } = access;
   const open = new Map<string, Kafka.Connection>();
   let known: Metadata | undefined;
@@ -68,6 +74,7 @@ export function openBrokers(kafka: typeof Kafka, hosts: string[], access: Backup
         return await run(known);
       } catch (error) {
         known = undefined;
+        giveUp?.(error);
         if (performance.now() > untilMs) throw error;
         await sleep(pauseMs, undefined, { signal });
       }

@@ -3,4 +3,4 @@ import { margin } from './fault-tolerance.ts';
 import { kafkaRules } from './rules.ts';
 import { plan } from './runbook.ts';
 
-export const planner = { ...plannerFor(kafkaRules, 13, plan), margin };
+export const planner = { ...plannerFor(kafkaRules, 14, plan), margin };

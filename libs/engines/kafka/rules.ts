@@ -27,6 +27,17 @@ export const kafkaRules: Rules<KafkaSpec, KafkaMemberStatus, Start> = {
   resource: kafkaResource,
   tenants: tenantRules,
   binding,
+  inert: {
+    settings: /^(metric|kafka\.metrics)\.reporters$/,
+    // Neither has a switch. These delays are 24 days.
+    expiry: {
+      name: 'log retention and tiering',
+      config: {
+        'log.initial.task.delay.ms': 2 ** 31 - 1,
+        'remote.log.manager.task.interval.ms': 2 ** 31 - 1,
+      },
+    },
+  },
   state: kafkaState,
   versions: () => versions.kafka,
   versionCheck: { command: "ls /opt/kafka/libs | grep '^kafka-clients-[0-9]'", seriesParts: 2 },

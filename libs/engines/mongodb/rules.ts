@@ -18,6 +18,10 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   resource: mongodbResource,
   tenants: { hasDatabases: true, userFields: ['grants'] },
   binding,
+  inert: {
+    settings: /^setParameter\.(mongotHost|searchIndexManagementHostAndPort)$/,
+    expiry: { name: 'the TTL monitor', config: { setParameter: { ttlMonitorEnabled: false } } },
+  },
   versions: () => versions.mongodb,
   versionCheck: { command: "GLIBC_TUNABLES= mongod --version | grep '^db version'", seriesParts: 2 },
   uid: mongodbUid,

@@ -24,6 +24,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
   tenants: { hasDatabases: true, userFields: ['grants'] },
   versions: () => versions.mysql,
   versionCheck: { command: "mysqld --version | grep -o 'Ver .*'", seriesParts: 2 },
+  inert: { server: 'the event scheduler and FEDERATED tables' },
   uid: 999,
   sizesMemory: true,
   metrics,

@@ -64,6 +64,8 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
   resource: natsResource,
   versions: () => versions.nats,
   versionCheck: { command: 'nats-server --version', seriesParts: 2 },
+  // Mirrors and sources reach other clusters only through these.
+  inert: { settings: /^leaf(nodes)?\.remotes$/i },
   uid: 1000,
   sizesMemory: true,
   metrics,

@@ -18,4 +18,4 @@ function margin(facts: PostgresFacts): FaultTolerance | undefined {
   );
 }
 
-export const planner = { ...plannerFor(postgresRules, 14, plan), margin };
+export const planner = { ...plannerFor(postgresRules, 15, plan), margin };

@@ -39,6 +39,7 @@ export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   resource: postgresResource,
   tenants: { hasDatabases: true, userFields: ['grants'] },
   binding,
+  inert: { server: 'subscriptions, foreign tables, dblink, and the jobs of pg_cron, TimescaleDB and pg_net' },
   state: postgresState,
   versions: () => versions.postgres,
   versionCheck: { command: `${programs} postgres --version`, seriesParts: 1 },

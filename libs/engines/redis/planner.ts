@@ -69,4 +69,4 @@ function margin(facts: RedisFacts): FaultTolerance | undefined {
 const plan: typeof planCluster = (spec, facts, nowMs) =>
   (hasOnePrimary(spec, facts) ? planPrimary : planCluster)(spec, facts, nowMs);
 
-export const planner = { ...plannerFor(redisRules, 12, plan), margin, ties };
+export const planner = { ...plannerFor(redisRules, 13, plan), margin, ties };

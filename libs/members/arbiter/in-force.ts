@@ -6,7 +6,7 @@ import { type InForce, obstacleTo, type Work } from './table.ts';
 export const inForce = (world: World): InForce => ({
   paused: world.template.paused,
   stopped: isStopped(world),
-  restore: world.resource.replacement,
+  restore: world.resource.replacement ?? world.resource.replaced?.isReturning,
   window: world.isHeld,
 });
 

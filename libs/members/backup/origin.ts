@@ -23,6 +23,10 @@ const origin = backupSource.extend({
   image: z.string(),
   /** The backup is on a PVC. Members that fetched it restart once, so that they no longer mount it. Absent in earlier releases. */
   releasesClaim: z.literal(true).optional(),
+  /** The value of `inertAnnotation` that the cluster gets with this data. */
+  inert: z.string().optional(),
+  /** The cluster has returned to the data that this restore was to replace. */
+  isUndone: z.literal(true).optional(),
 });
 
 export type Origin = z.infer<typeof origin>;

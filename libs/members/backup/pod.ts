@@ -3,6 +3,7 @@ import type { Step } from '../../reconciler/contract.ts';
 import { withMetadata } from '../../reconciler/inherited-metadata.ts';
 import { secretOf } from '../../store/destination.ts';
 import { passwordSecretName } from '../auth/password.ts';
+import { isolateContainer, isolateMount } from '../inert/egress.ts';
 import {
   defaultUid,
   type MemberSecurity,
@@ -190,7 +191,7 @@ export const sourceOf = ({ to, folder, isEncrypted, fileOf, at }: BackupSource):
 const endIfStalled = script('libs/members/scripts/end-if-stalled.sh');
 
 /** The first of them, by which they are known. */
-const fetchContainer = 'fetch';
+export const fetchContainer = 'fetch';
 
 /** Whether such things run before the member of this pod. */
 export const restores = ({ spec }: KubeObject): boolean =>
@@ -214,12 +215,14 @@ export function restoringContainers(options: {
   pod: PodSpec;
   sizing: BackupPods | undefined;
   security: MemberSecurity;
+  /** The pod must lose its egress after the download. */
+  isolates?: boolean;
   data: { name: string; mountPath: string };
 }): object[] {
   const { engine, origin, share, image, restore, env, pod, security, data } = options;
   const { resources } = pod;
   const job: FetchJob = { ...sourceOf(origin), engine, share, dataFolder: data.mountPath };
-  const own = (command: 'fetch' | 'settle') => {
+  const own = (command: 'fetch' | 'isolate' | 'settle') => {
     const container = jobContainer({
       name: command,
       image: origin.image,
@@ -239,6 +242,9 @@ export function restoringContainers(options: {
   };
   return [
     own(fetchContainer),
+    ...(options.isolates
+      ? [{ ...own('isolate'), name: isolateContainer, volumeMounts: [isolateMount] }]
+      : []),
     ...(restore
       ? [
           {
@@ -272,7 +278,7 @@ const isMounted = ({ to }: BackupDestination): boolean => to.claim !== undefined
 interface JobContainer {
   name: string;
   image: string;
-  command: JobPod['command'] | 'fetch' | 'settle';
+  command: JobPod['command'] | 'fetch' | 'isolate' | 'settle';
   job: JobPod['job'] | FetchJob;
   place: BackupDestination;
   /** The inherited part of `spec.pod`. */

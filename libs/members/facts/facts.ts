@@ -8,6 +8,7 @@ import type { UsersFact } from '../auth/users.ts';
 import type { ArchiverFact, BackupPodFact, LoaderFact } from '../backup/facts.ts';
 import type { Outcome } from '../backup/last-outcome.ts';
 import type { Origin } from '../backup/origin.ts';
+import type { Replaced } from '../backup/replaced.ts';
 import type { Commands } from '../commands/annotations.ts';
 import type { DiskState } from '../disks/state.ts';
 import type { RolloutState } from '../rollout/state.ts';
@@ -34,6 +35,8 @@ export interface Facts<MemberStatus = unknown> {
   installation?: Installation;
   /** Only if the cluster has or had one. `null` if it does not exist. */
   networkPolicy?: Answer<NetworkPolicyFact | null>;
+  /** Likewise, for the NetworkPolicy of an inert copy. */
+  egressPolicy?: Answer<NetworkPolicyFact | null>;
   /** Only for databases with a password. */
   password?: Answer<PasswordFact | null>;
   /** The Secret that the spec names for the password, if it is missing or has no entry `password`. */
@@ -77,6 +80,7 @@ export interface Facts<MemberStatus = unknown> {
 }
 
 export interface NetworkPolicyFact {
+  uid?: string;
   ownerUid: string | null;
   madeFor: string | null;
   spec: unknown;
@@ -143,6 +147,12 @@ export interface ResourceFact {
   origin?: Origin | 'damaged';
   /** The backup for an in-place restore. */
   replacement?: Origin | 'damaged';
+  /** What the last restore in place has set aside. */
+  replaced?: Replaced;
+  /** The restore that the user asked to undo. */
+  undoRestore?: string;
+  /** The text of `inertAnnotation`. */
+  inert?: string;
   /** The permanent loss that the user accepted, see `acceptLossAnnotation`. */
   acceptedLoss?: string;
   /** The version to whose data the user requested a rollback. */
@@ -227,6 +237,10 @@ export interface PodFact extends OwnedFact {
   restores?: true;
   /** When the database's restore command started, while it runs. */
   restoringSinceMs?: number;
+  /** It restores a backup, and a container has failed five times. */
+  keepsCrashing?: true;
+  /** For the member of an inert copy that needs egress for its backup, see inert/egress.ts. */
+  download?: { isDone: boolean; isExempt: boolean };
   /** Its container has a `preStop` hook. */
   hasPreStop?: true;
   /** The memory limit of the member's container, if it has one. */
@@ -305,7 +319,7 @@ export interface PvcFact extends OwnedFact {
    * What the PVC stores for after the cluster's deletion: the retention and the operator state. Absent on older PVCs,
    * which Kubernetes deletes with the resource.
    */
-  afterDelete?: { keep: string; notes: StateFact };
+  afterDelete?: { keep: string; notes: StateFact; inert?: string };
   /** The other owner references, only while the cluster is an owner. */
   otherOwners?: OwnerReference[];
   /** Retention of an unused PVC. `null` means until a user decides. */

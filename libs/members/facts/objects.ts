@@ -4,9 +4,11 @@ import { acceptLossAnnotation } from '../../reconciler/blocked.ts';
 import { inheritedMetadata } from '../../reconciler/inherited-metadata.ts';
 import { lastAnnotations, parseOutcome } from '../backup/last-outcome.ts';
 import { originAnnotation, parseOrigin, replacementAnnotation } from '../backup/origin.ts';
+import { parseReplaced, replacedAnnotation, undoAnnotation } from '../backup/replaced.ts';
 import { readAs } from '../backup/state.ts';
 import { commandsIn } from '../commands/annotations.ts';
 import { parseDisks } from '../disks/state.ts';
+import { inertAnnotation } from '../inert/parts.ts';
 import { zoneLabel } from '../nodes/spread.ts';
 import { replaceAnnotation } from '../nodes/state.ts';
 import { madeForAnnotation, type PvcSpec } from '../objects/made-with.ts';
@@ -35,6 +37,9 @@ export function resourceFact(rules: Rules, { metadata }: KubeObject): ResourceFa
   const { finalizers } = metadata;
   const origin = parseOrigin(annotations?.[originAnnotation]);
   const replacement = parseOrigin(annotations?.[replacementAnnotation]);
+  const replaced = parseReplaced(rules, annotations?.[replacedAnnotation]);
+  const undoRestore = annotations?.[undoAnnotation]?.slice(0, 253);
+  const inert = annotations?.[inertAnnotation]?.slice(0, 100);
   const acceptedLoss = annotations?.[acceptLossAnnotation];
   const backTo = annotations?.[backToAnnotation];
   const replace = annotations?.[replaceAnnotation];
@@ -61,6 +66,9 @@ export function resourceFact(rules: Rules, { metadata }: KubeObject): ResourceFa
     ...(inherited && { inherited }),
     ...(origin !== undefined && { origin }),
     ...(replacement !== undefined && { replacement }),
+    ...(replaced && { replaced }),
+    ...(undoRestore && { undoRestore }),
+    ...(inert !== undefined && { inert }),
     ...(acceptedLoss !== undefined && { acceptedLoss }),
     ...(backTo !== undefined && { backTo }),
     ...(replace && { replace }),

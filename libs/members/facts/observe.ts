@@ -1,13 +1,14 @@
 import { type KubeObject, labels, type ResourceType, resourceTypes } from '../../kube/object.ts';
 import { type Answer, labelsOf, type ObserveContext } from '../../reconciler/contract.ts';
 import { readBinding } from '../auth/binding.ts';
+import { inertOf } from '../inert/parts.ts';
 import { memberName, memberNumber } from '../names.ts';
 import { observeNodes } from '../nodes/observe.ts';
 import { ownerOf } from '../objects/owned.ts';
 import { pdbShape } from '../objects/pdb.ts';
 import type { Rules } from '../rules.ts';
 import type { StateFact } from '../state.ts';
-import { readNetworkPolicy } from '../steps/network-policy.ts';
+import { readEgressPolicy, readNetworkPolicy } from '../steps/network-policy.ts';
 import { answer } from './answer.ts';
 import { readWarnings } from './events.ts';
 import { type Facts, isFinished, type OwnedFact, type PodFact, type PvcFact } from './facts.ts';
@@ -98,6 +99,7 @@ export async function observe<MemberStatus>(
     members,
     installation: ownInstallation(),
     ...(await readNetworkPolicy(rules, context)),
+    ...(inertOf({ resource: ofResource, claims }) && (await readEgressPolicy(context))),
     ...(formerPods && { formerPods }),
     ...(isNew && (await findRetained(rules, context, left))),
     ...ofNodes,

@@ -1,7 +1,8 @@
 import { type KubeCondition, type KubeObject, labels } from '../../kube/object.ts';
 import { withRedactedMessages } from '../../reconciler/quoted-secrets.ts';
-import { restores } from '../backup/pod.ts';
+import { fetchContainer, restores } from '../backup/pod.ts';
 import { diskErrorIn } from '../disks/reading.ts';
+import { downloadingLabel, isolateContainer } from '../inert/egress.ts';
 import { metricsName } from '../monitoring/source.ts';
 import {
   askedAmong,
@@ -136,6 +137,8 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
     ...(tls && { tls }),
     ...(restores(pod) && { restores: true }),
     ...(restores(pod) && restoringSince(reported)),
+    ...(restores(pod) && keepsCrashing(waitingContainer) && { keepsCrashing: true }),
+    ...downloadOf(pod),
     trouble: podTrouble(status, waitingContainer),
     hindrance: withDiskError(
       problemOf(status, waitingContainer, timeOf(creationTimestamp), changedFrom),
@@ -184,6 +187,18 @@ function restoringSince(status: PodStatus | undefined): Pick<PodFact, 'restoring
   const since = status?.initContainerStatuses?.find(({ name }) => name === 'restore')?.state?.running
     ?.startedAt;
   return since === undefined ? {} : { restoringSinceMs: timeOf(since) };
+}
+
+/** A container that runs again may be past its trouble. */
+const keepsCrashing = ({ restartCount = 0, state, lastState }: Partial<ContainerStatus> = {}): boolean =>
+  restartCount >= 4 && !state?.running && Boolean((state?.terminated ?? lastState?.terminated)?.exitCode);
+
+function downloadOf(pod: KubeObject): Pick<PodFact, 'download'> {
+  const { spec, status } = pod as PodShape;
+  if (!spec?.initContainers?.some(({ name }) => name === isolateContainer)) return {};
+  const fetch = status?.initContainerStatuses?.find(({ name }) => name === fetchContainer);
+  const isDone = fetch?.state?.terminated?.exitCode === 0 || status?.phase === 'Running';
+  return { download: { isDone, isExempt: pod.metadata.labels?.[downloadingLabel] !== undefined } };
 }
 
 function runOf({ state, restartCount = 0 }: Partial<ContainerStatus> = {}): Pick<PodFact, 'run'> {

@@ -1,6 +1,8 @@
 import { type KubeObject, labels } from '../../kube/object.ts';
 import type { Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
+import type { NetworkPolicyFact } from '../facts/facts.ts';
+import { egressPolicy, egressPolicyName, isIsolated } from '../inert/egress.ts';
 import { metricsPortOf } from '../monitoring/source.ts';
 import type { SharedSpec } from '../spec/cluster-fields.ts';
 import { sharedStep } from '../steps/builder.ts';
@@ -10,7 +12,7 @@ import { isAsAsked, madeForAnnotation } from './made-with.ts';
 import { metadata, selector } from './owned.ts';
 import { clientPorts } from './services.ts';
 
-/** A cluster's NetworkPolicy. It restricts ingress only. Pure. */
+/** A cluster's NetworkPolicies: one for `spec.networkPolicy`, and one for the egress of an inert copy. Pure. */
 
 const tcp = (ports: number[]): object[] => [...new Set(ports)].map((port) => ({ port, protocol: 'TCP' }));
 
@@ -49,16 +51,25 @@ function networkPolicy(world: World, asked: NonNullable<SharedSpec['networkPolic
       ...ingress,
     ],
   };
+  return policyOf(world, cluster.name, spec);
+}
+
+function policyOf({ rules, cluster }: World, name: string, spec: object): KubeObject {
   return {
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',
     metadata: {
-      ...metadata(rules, cluster, cluster.name),
+      ...metadata(rules, cluster, name),
       annotations: { [madeForAnnotation]: digest(spec) },
     },
     spec,
   };
 }
+
+const isCurrent = ({ cluster }: World, present: NetworkPolicyFact | null, object: KubeObject): boolean =>
+  present?.ownerUid === cluster.uid &&
+  present.madeFor === object.metadata.annotations?.[madeForAnnotation] &&
+  isAsAsked(present.spec, object['spec']);
 
 /** Applies the policy if it is missing or differs, and deletes it once the spec has none. No other step waits for that. */
 export function ensureNetworkPolicy(world: World): Step[] {
@@ -78,12 +89,27 @@ export function ensureNetworkPolicy(world: World): Step[] {
     ];
   }
   const object = networkPolicy(world, shared.networkPolicy);
-  const isCurrent =
-    present?.ownerUid === uid &&
-    present.madeFor === object.metadata.annotations?.[madeForAnnotation] &&
-    isAsAsked(present.spec, object['spec']);
-  if (isCurrent) return [];
+  if (isCurrent(world, present, object)) return [];
   const args: ApplyNetworkPolicy = { uid, object };
   const why = `NetworkPolicy ${name}: restricts the peer and admin ports to the members and Quorate`;
   return [sharedStep('applyNetworkPolicy', { ...step, why, args })];
+}
+
+/** Put it before a plan's other steps. With `isRequired`, they run only once the policy exists. */
+export function ensureEgressPolicy(world: World, isRequired: boolean): Step[] {
+  const { facts, rules, cluster, template } = world;
+  const name = egressPolicyName(cluster.name);
+  const present = facts.egressPolicy?.ok ? facts.egressPolicy.value : null;
+  const type = 'networkPolicy';
+  if (!isIsolated(template)) {
+    if (!present?.uid || present.ownerUid !== cluster.uid) return [];
+    const why = `NetworkPolicy ${name}: egress is turned on`;
+    const args = { type, name, uid: present.uid } as const;
+    return [sharedStep('deleteEgressPolicy', { subject: name, why, args, independent: true })];
+  }
+  const object = policyOf(world, name, egressPolicy(selector(rules, cluster)));
+  if (isCurrent(world, present, object)) return [];
+  const why = `NetworkPolicy ${name}: the members of this copy reach only each other`;
+  const step = sharedStep('applyEgressPolicy', { subject: name, why, args: { type, object } });
+  return [isRequired ? step : { ...step, independent: true }];
 }

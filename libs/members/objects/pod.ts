@@ -3,6 +3,8 @@ import { sortedJson } from '../../reconciler/digest.ts';
 import type { Share } from '../backup/job.ts';
 import type { Origin } from '../backup/origin.ts';
 import { jobVolumes, restoringContainers } from '../backup/pod.ts';
+import { downloadingLabel, isIsolated, isolateVolume } from '../inert/egress.ts';
+import { inertVariables } from '../inert/spec.ts';
 import { metricsParts, withPrelude } from '../monitoring/pod.ts';
 import { type Cluster, memberName } from '../names.ts';
 import { affinityOf } from '../nodes/spread.ts';
@@ -120,13 +122,15 @@ export function memberPod<Spec, Start>(
     command,
     restore,
     prepare,
-    variables: own = [],
+    variables: ofEngine = [],
     dataFolder,
     beforeEnd,
     endsWithinSeconds,
     ...rest
   } = process;
   const { secrets = {}, firstStart, takesCommands: _, learnsZone, hasHostNetwork, ...probes } = rest;
+  const own = [...ofEngine, ...inertVariables(template)];
+  const needsEgress = isIsolated(template) && beginning !== undefined && !beginning.origin.to.claim;
   const reported = annotationVolume(process);
   const data = { name: 'data', mountPath: dataFolder };
   const folders = Object.entries(secrets).map(([mountPath, secretName], index) => ({
@@ -175,6 +179,7 @@ export function memberPod<Spec, Start>(
           pod,
           sizing: template.backup?.pods,
           security,
+          isolates: needsEgress,
           data,
         })
       : []),
@@ -184,7 +189,7 @@ export function memberPod<Spec, Start>(
     kind: 'Pod',
     metadata: {
       ...meta,
-      labels: { ...pod.labels, ...meta.labels },
+      labels: { ...pod.labels, ...meta.labels, ...(needsEgress && { [downloadingLabel]: 'true' }) },
       annotations: {
         ...(claimName !== undefined && template.members > 1 && { [safeToEvictAnnotation]: 'true' }),
         ...pod.annotations,
@@ -208,7 +213,9 @@ export function memberPod<Spec, Start>(
       enableServiceLinks: false,
       ...(Object.values(probes).some(isCommand) && { shareProcessNamespace: true }),
       // Without this DNS policy, it could not resolve the other members.
-      ...(hasHostNetwork && { hostNetwork: true, dnsPolicy: 'ClusterFirstWithHostNet' }),
+      // No NetworkPolicy applies in the host's network.
+      ...(hasHostNetwork &&
+        !isIsolated(template) && { hostNetwork: true, dnsPolicy: 'ClusterFirstWithHostNet' }),
       ...(endsWithinSeconds !== undefined && { terminationGracePeriodSeconds: endsWithinSeconds }),
       ...passedOn(template),
       ...(security.pod && { securityContext: security.pod }),
@@ -252,6 +259,7 @@ export function memberPod<Spec, Start>(
           ? { name: 'data', emptyDir: {} }
           : { name: 'data', persistentVolumeClaim: { claimName } },
         ...(beginning ? jobVolumes(beginning.origin, cluster.name) : []),
+        ...(needsEgress ? [isolateVolume] : []),
         ...folders.map(({ volume }) => volume),
         ...reported,
         ...metrics.volumes,

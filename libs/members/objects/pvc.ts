@@ -1,5 +1,6 @@
 import { type KubeObject, labels, ownerAnnotation } from '../../kube/object.ts';
 import type { PvcFact } from '../facts/facts.ts';
+import { formatInert, inertAnnotation, parseInert } from '../inert/parts.ts';
 import { type Cluster, memberName } from '../names.ts';
 import type { Rules, Template } from '../rules.ts';
 import { formatState, parseState, type StoredState, stateAnnotation } from '../state.ts';
@@ -70,27 +71,34 @@ export function setStorage(
 export const retentionAnnotations = (
   rules: Rules,
   cluster: Cluster,
-  { keepAfterDelete = defaultKeep }: Template,
+  { keepAfterDelete = defaultKeep, inert }: Template,
   notes: StoredState | undefined,
 ): Record<string, string | null> => ({
   [ownerAnnotation]: JSON.stringify(ownerReference(rules, cluster)),
   [keepAnnotation]: keepAfterDelete,
   [stateAnnotation]: notes ? formatState(notes) : null,
+  ...(inert && { [inertAnnotation]: formatInert(inert.parts) }),
 });
 
 /** The same as a fact. */
 export const afterDelete = (
-  { keepAfterDelete = defaultKeep }: Template,
+  { keepAfterDelete = defaultKeep, inert }: Template,
   notes: StoredState | undefined,
 ): PvcFact['afterDelete'] => ({
   keep: keepAfterDelete,
   notes: notes ? { state: 'recorded', notes } : { state: 'absent' },
+  ...(inert && { inert: formatInert(inert.parts) }),
 });
 
 export function afterDeleteOf(rules: Rules, { metadata: { annotations = {} } }: KubeObject) {
   if (annotations[ownerAnnotation] === undefined) return undefined;
   const notes = parseState(annotations[stateAnnotation], rules.mostMembers, rules.state);
-  return { keep: annotations[keepAnnotation] ?? defaultKeep, notes };
+  const inert = parseInert(annotations[inertAnnotation]);
+  return {
+    keep: annotations[keepAnnotation] ?? defaultKeep,
+    notes,
+    ...(inert && { inert: formatInert(inert) }),
+  };
 }
 
 /** As the value of a label, which has no colons: `2026-12-24T18.00.00Z`. */

@@ -1,14 +1,19 @@
+import type { Step } from '../../reconciler/contract.ts';
 import { archiverOf } from '../backup/archiving.ts';
-import { formatOrigin, originAnnotation, replacementAnnotation } from '../backup/origin.ts';
+import { formatOrigin, type Origin, originAnnotation, replacementAnnotation } from '../backup/origin.ts';
+import { type Replaced, replacedAnnotation } from '../backup/replaced.ts';
 import type { PvcFact } from '../facts/facts.ts';
+import { formatInert, inertAnnotation, inertParts, parseInert } from '../inert/parts.ts';
 import { ensureServices } from '../objects/ensure.ts';
 import { defaultKeep } from '../objects/pvc.ts';
 import { sourceIn } from '../source/pod.ts';
 import { durationMs } from '../spec/duration.ts';
+import { isOpen } from '../state.ts';
 import { deletions } from '../steps/deletions.ts';
 import { deletePod, recordState } from '../steps/plan.ts';
 import { keepPvc } from '../storage/keep-until.ts';
 import { highestNumber, type Situation, type World } from '../world.ts';
+import { undoingRestore } from './undo-restore.ts';
 
 /** Minimum retention of the data that a restore replaces, regardless of `keepAfterDelete`. */
 const minKeepMs = 24 * 3_600_000;
@@ -25,6 +30,8 @@ export const replacing: Situation = {
   decide(world) {
     const { resource, pods, claims, budgets, template, notes } = world;
     const { replacement } = resource;
+    const undoing = undoingRestore(world);
+    if (undoing) return undoing;
     // An altered annotation is ignored. The Restore rewrites it.
     if (!replacement || replacement === 'damaged') return undefined;
     const why = `restoring in place from the backup in ${replacement.folder}`;
@@ -49,7 +56,7 @@ export const replacing: Situation = {
           ...deletions({ type: 'budget', objects: budgets }, why),
           ...pods.filter(({ deleting }) => !deleting).map((pod) => deletePod(pod, `pod ${pod.name}: ${why}`)),
           // A running member still uses its PVC.
-          ...(pods.length === 0 ? claims.map(aside) : []),
+          ...(pods.length === 0 ? [...recordReplaced(world), ...claims.map(aside)] : []),
         ],
         requeueAfterMs: 1000,
       };
@@ -66,9 +73,39 @@ export const replacing: Situation = {
       // Otherwise spec.source would make it a new replica.
       ...(source && { source: { phase: 'Promoted' as const, sinceMs: world.nowMs, spec: source } }),
     };
-    const annotations = { [originAnnotation]: formatOrigin(replacement), [replacementAnnotation]: null };
+    const annotations = {
+      [originAnnotation]: formatOrigin(replacement),
+      [replacementAnnotation]: null,
+      ...inertWith(world, replacement),
+    };
     // An open Service would indicate a formed cluster.
     const steps = [...ensureServices(world, false), recordState(world, reset, why, annotations)];
     return { message: why, class: 'request', steps, requeueAfterMs: 100 };
   },
 };
+
+/** For an undo. The PVCs of a restore that never finished do not displace those from before it. */
+function recordReplaced(world: World): Step[] {
+  const { notes, claims, resource, template } = world;
+  if (!notes || !isOpen(notes) || claims.every(({ uid }) => resource.replaced?.claims.includes(uid)))
+    return [];
+  const inert = template.inert && formatInert(template.inert.parts);
+  const replaced: Replaced = { claims: claims.map(({ uid }) => uid), notes, inert };
+  const annotations = {
+    [replacedAnnotation]: JSON.stringify(replaced),
+    // The PVCs may be all that remembers it.
+    ...(inert && { [inertAnnotation]: inert }),
+  };
+  return [
+    recordState(world, notes, 'recording the old PVCs, so that the restore can be undone', annotations),
+  ];
+}
+
+/** Other data may turn more off, and turns nothing on. The sidecars belong to the cluster, not to its data. */
+function inertWith({ template }: World, origin: Origin): Record<string, string> {
+  const added = parseInert(origin.inert)?.filter((part) => part !== 'sidecars') ?? [];
+  const all = [...added, ...(template.inert?.parts ?? [])];
+  return added.length > 0
+    ? { [inertAnnotation]: formatInert(inertParts.filter((part) => all.includes(part))) }
+    : {};
+}

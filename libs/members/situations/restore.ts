@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
-import { labelsOf, type Step } from '../../reconciler/contract.ts';
+import { type Blocked, labelsOf, type Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
-import { neverStarts } from '../backup/facts.ts';
+import { type BackupPodFact, neverStarts } from '../backup/facts.ts';
 import { inheritedIn } from '../backup/inherited.ts';
 import type { FillJob, FillProgress } from '../backup/job.ts';
 import type { Origin } from '../backup/origin.ts';
@@ -73,15 +73,33 @@ export const loadingInto = <Where extends World>(
       const more = pod.trouble ?? (pod.progress && howFar(pod.progress));
       return { message: more ? `${message}: ${more}` : message, about: [pod.name], ...waits };
     }
-    const evidence = `pod ${pod.name}: ${pod.failed?.message ?? 'exited without a termination message'}`;
-    if (pod.failed?.retryable === false) {
-      const rule = 'a cluster that is being restored never starts without its backup';
-      const action = `fix that, then kubectl delete pod ${pod.name}; or restore another backup`;
-      return { message: evidence, blocked: { rule, evidence, action }, requeueAfterMs: 10_000 };
-    }
-    return { message: evidence, steps: tryAgain(pod, 'retrying the restore', nowMs), ...waits };
+    const evidence = failureOf(pod);
+    if (failedLoad(world)) return { message: evidence, requeueAfterMs: 10_000 };
+    const retry = tryAgain(pod, 'retrying the restore', nowMs);
+    const counted = { ...notes, failedLoads: (notes.failedLoads ?? 0) + 1 };
+    const count = retry.length > 0 && !isOutage(pod) ? [recordState(world, counted, evidence)] : [];
+    return { message: evidence, steps: [...retry, ...count], ...waits };
   },
 });
+
+/** A refusal does not always say that it is permanent. */
+const maxLoads = 5;
+
+/** The backup and the database are not at fault, so it is retried without limit. */
+const isOutage = ({ failed }: BackupPodFact): boolean => /^STORE_|_UNREACHABLE$/.test(failed?.code ?? '');
+
+const failureOf = ({ name, failed }: BackupPodFact): string =>
+  `pod ${name}: ${failed?.message ?? 'exited without a termination message'}`;
+
+/** Set if the load is not tried again. See restore-failed.ts. */
+export function failedLoad(world: World): Pick<Blocked, 'evidence' | 'action'> | undefined {
+  const { facts, notes } = world;
+  const pod = (facts.loaders?.ok ? facts.loaders.value : []).find(({ name }) => name === loaderName(world));
+  if (pod?.phase !== 'Failed' || pod.deleting) return undefined;
+  const isLast = !isOutage(pod) && (notes?.failedLoads ?? 0) + 1 >= maxLoads;
+  const action = `fix that, then kubectl delete pod ${pod.name}; or restore another backup`;
+  return pod.failed?.retryable === false || isLast ? { evidence: failureOf(pod), action } : undefined;
+}
 
 function howFar({ stage, percent, sizeBytes }: FillProgress): string {
   const size = sizeText(sizeBytes);

@@ -1,4 +1,5 @@
 import { labels } from '../../kube/object.ts';
+import type { World } from '../world.ts';
 
 /** Gives each `kubectl` command in a text its namespace, so that it can be pasted. Commands on nodes have none. Pure. */
 export const inNamespace = (text: string, namespace: string): string =>
@@ -12,3 +13,6 @@ export const roleCommands = (candidates: { name: string }[], role: string): stri
   candidates
     .map(({ name }) => `kubectl label pod ${name} ${labels.role}=${role} --overwrite`)
     .join('; or ') || 'none responds yet';
+
+export const annotateCommand = ({ rules, cluster }: World, annotation: string, value: string): string =>
+  `kubectl -n ${cluster.namespace} annotate --overwrite ${rules.resource.plural} ${cluster.name} ${annotation}=${value}`;

@@ -7,6 +7,7 @@ import { backedUp } from '../backup/schedule.ts';
 import { startingStatus } from '../commands/start.ts';
 import { stopped, stoppedStatus } from '../commands/stop.ts';
 import { withDiskFaults } from '../disks/status.ts';
+import { inertCondition } from '../inert/status.ts';
 import { withPending } from '../maintenance/pending.ts';
 import type { Replacing } from '../nodes/replace.ts';
 import { placementOf, type Survives, survivalConditions } from '../nodes/survival.ts';
@@ -14,6 +15,7 @@ import { selectorText } from '../objects/owned.ts';
 import { withTrialOutcome } from '../rollout/trial.ts';
 import { notApplied } from '../situations/config-rollback.ts';
 import { withDrift } from '../situations/drift.ts';
+import { restoreFailedCondition } from '../situations/restore-failed.ts';
 import { sourceStatusOf } from '../source/status.ts';
 import { versionSupported } from '../spec/version-support.ts';
 import { withStorageConditions } from '../storage/conditions.ts';
@@ -82,6 +84,8 @@ export function composeStatus<Where extends World>(
       ...survivalConditions(world, placement, report['phase'] === 'Creating'),
       ...(facts.installation ? openCondition(world) : []),
       ...returned(seen),
+      ...inertCondition(world),
+      ...restoreFailedCondition(world),
       ...backedUp(world),
       ...archivingCondition(seen),
       ...replicating,

@@ -2,7 +2,8 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import { controllerOf, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import type { ActContext, Answer, ObserveContext, StepAction } from '../../reconciler/contract.ts';
 import { answer } from '../facts/answer.ts';
-import type { NetworkPolicyFact } from '../facts/facts.ts';
+import type { Facts, NetworkPolicyFact } from '../facts/facts.ts';
+import { egressPolicyName } from '../inert/egress.ts';
 import { madeForAnnotation } from '../objects/made-with.ts';
 import type { Rules } from '../rules.ts';
 import { sharedOf } from '../spec/cluster-fields.ts';
@@ -15,18 +16,29 @@ const policyAnnotation = 'quorate.io/network-policy';
 
 export async function readNetworkPolicy(
   rules: Rules,
-  { key, kube, resource, signal }: ObserveContext,
+  context: ObserveContext,
 ): Promise<{ networkPolicy?: Answer<NetworkPolicyFact | null> }> {
+  const { resource } = context;
   const isAsked = sharedOf(rules.resource.spec, resource?.['spec']).networkPolicy !== undefined;
   if (!isAsked && resource?.metadata.annotations?.[policyAnnotation] === undefined) return {};
-  const networkPolicy = await answer(async () => {
-    const policy = await kube.get(resourceTypes.networkPolicy, key.namespace, key.name, signal);
-    if (!policy) return null;
-    const madeFor = policy.metadata.annotations?.[madeForAnnotation] ?? null;
-    return { ownerUid: controllerOf(policy)?.uid ?? null, madeFor, spec: policy['spec'] };
-  });
-  return { networkPolicy };
+  return { networkPolicy: await readPolicy(context.key.name, context) };
 }
+
+export const readEgressPolicy = async (context: ObserveContext): Promise<Pick<Facts, 'egressPolicy'>> => ({
+  egressPolicy: await readPolicy(egressPolicyName(context.key.name), context),
+});
+
+const readPolicy = (
+  name: string,
+  { key, kube, signal }: ObserveContext,
+): Promise<Answer<NetworkPolicyFact | null>> =>
+  answer(async () => {
+    const policy = await kube.get(resourceTypes.networkPolicy, key.namespace, name, signal);
+    if (!policy) return null;
+    const { uid = '', annotations } = policy.metadata;
+    const madeFor = annotations?.[madeForAnnotation] ?? null;
+    return { uid, ownerUid: controllerOf(policy)?.uid ?? null, madeFor, spec: policy['spec'] };
+  });
 
 export interface DeleteNetworkPolicy {
   /** Of the cluster. */

@@ -38,6 +38,8 @@ export const sharedSteps = (rules: Rules) =>
     recordNotes: recordState(rules.resource),
     applyService: applyObject,
     applyBudget: applyObject,
+    applyEgressPolicy: applyObject,
+    deleteEgressPolicy: deleteObject,
     applyNetworkPolicy: applyNetworkPolicy(rules),
     deleteNetworkPolicy: deleteNetworkPolicy(rules),
     inheritMetadata: inheritMetadata(rules),

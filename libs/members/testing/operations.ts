@@ -4,6 +4,7 @@ import { approvalAnnotations } from '../../reconciler/approval.ts';
 import type { ActContext } from '../../reconciler/contract.ts';
 import { passwordSecretName } from '../auth/password.ts';
 import { formatOrigin, replacementAnnotation } from '../backup/origin.ts';
+import { replacedAnnotation, undoAnnotation } from '../backup/replaced.ts';
 import { commandAnnotations } from '../commands/annotations.ts';
 import { canReplace } from '../nodes/state.ts';
 import { isAsAsked } from '../objects/made-with.ts';
@@ -35,8 +36,12 @@ export const memberPods = ({ scenario: { node } }: AnyRunner): KubeObject[] =>
 
 /** The user has asked for all members to end, whichever the database needs. */
 export const endsAll = ({ resource }: ActContext): boolean =>
-  Object(resource?.['spec']).stopped === true ||
-  resource?.metadata.annotations?.[replacementAnnotation] !== undefined;
+  Object(resource?.['spec']).stopped === true || replacesData(resource);
+
+/** A restore in place, or its undo. */
+export const replacesData = (resource: KubeObject | undefined): boolean =>
+  resource?.metadata.annotations?.[replacementAnnotation] !== undefined ||
+  resource?.metadata.annotations?.[replacedAnnotation]?.includes('isReturning') === true;
 
 const podEdit = (pod: object): Operation => ({ patches: [{ pod }], isPlanned: true });
 
@@ -77,13 +82,14 @@ export const operations: Record<string, Operation> = {
     ],
     isPlanned: true,
   },
-  // It cannot be taken back.
+  // It can be taken back until it has finished.
   restoredInPlace: {
     begin: (runner) =>
       canReplace(runner.scenario.engine) &&
       runner.annotate({
         [replacementAnnotation]: formatOrigin({ ...origin, to: { s3: { bucket: 'backups' } } }),
       }),
+    revert: (runner) => runner.annotate({ [undoAnnotation]: origin.restore }),
   },
   demoted: {
     patches: [{ source: { host: 'other', standby: true } }],

@@ -1,11 +1,10 @@
 import { controllerOf, type KubeObject, resourceTypes } from '../../../kube/object.ts';
-import { replacementAnnotation } from '../../../members/backup/origin.ts';
 import { memberNumber } from '../../../members/names.ts';
 import { pdbShape } from '../../../members/objects/pdb.ts';
 import { lastNumberOn } from '../../../members/objects/services.ts';
 import type { SimulatedNode } from '../../../members/simulator/node.ts';
 import { parseState, stateAnnotation } from '../../../members/state.ts';
-import { endsAll } from '../../../members/testing/operations.ts';
+import { endsAll, replacesData } from '../../../members/testing/operations.ts';
 import type { StepAction } from '../../../reconciler/contract.ts';
 import type { EtcdMember } from '../client/messages.ts';
 import { nameFromPeerUrls } from '../names.ts';
@@ -50,7 +49,7 @@ export const judged =
     const isUnused = claim?.metadata.annotations?.[stateAnnotation]?.includes('"formed":false');
     if (claim && isUnused && controllerOf(claim)?.uid !== resource.metadata.uid) return action(args, context);
     // A stop ends all members and keeps their data. A restore in place gives that up too.
-    if (resource.metadata.annotations?.[replacementAnnotation]) return action(args, context);
+    if (replacesData(resource)) return action(args, context);
     const before = lookAt(truth);
     const spent = lastNumberGiven(truth.node);
     const ending = truth.node.ending();

@@ -5,7 +5,7 @@ import { loadKafka } from '../client/connection.ts';
 import { formatFrame, groupsFile, savedPositions, savedTopics, topicsFile } from './files.ts';
 import { batchOf, inBatches } from './messages.ts';
 import { askAbout, messagesOf, type Position, positionsOf, type Topic, topicsOf, versionOf } from './read.ts';
-import { fill } from './restore.ts';
+import { fill, preflight } from './restore.ts';
 
 /** Groups are read in parallel. With one for each topic, every small topic would wait for its own upload. */
 const topicGroups = 16;
@@ -61,6 +61,7 @@ export const backupDriver: BackupDriver = {
   },
 
   fill,
+  preflight,
 
   contents: async () => (await import('../contents.ts')).contentsDriver,
 };

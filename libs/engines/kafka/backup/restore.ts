@@ -36,28 +36,50 @@ const restoreConfig = {
 const listOf = (config: Record<string, string>) =>
   Object.entries(config).map(([name, value]) => ({ name, value }));
 
+function partOf(parts: StoredFile[], name: string): StoredFile {
+  const found = parts.find((part) => part.name === name);
+  if (!found) throw new QuorateError('BACKUP_DAMAGED', `the file ${name} is missing`);
+  return found;
+}
+
+async function contentOf(parts: StoredFile[], name: string): Promise<unknown> {
+  let value: unknown;
+  await partOf(parts, name).read(async (content) => {
+    value = await json(content);
+  });
+  return value;
+}
+
+/** Kafka lets topics collide only if one request creates both. */
+export async function preflight(parts: StoredFile[]): Promise<void> {
+  const names = savedTopics.parse(await contentOf(parts, topicsFile)).map(({ name }) => name);
+  for (const same of Map.groupBy(names, (name) => name.replaceAll('.', '_')).values())
+    if (same.length > 1)
+      throw new QuorateError('RESTORE_REFUSED', `the topics ${same.join(' and ')} collide`);
+}
+
+/** The same request would get the same answer. */
+const permanentRefusals = [
+  ...['INVALID_TOPIC_EXCEPTION', 'INVALID_CONFIG', 'INVALID_PARTITIONS', 'POLICY_VIOLATION'],
+  ...['INVALID_RECORD', 'INVALID_TIMESTAMP', 'MESSAGE_TOO_LARGE', 'RECORD_LIST_TOO_LARGE'],
+  'OFFSET_METADATA_TOO_LARGE',
+];
+
+function endIfPermanent(error: unknown): void {
+  if (error instanceof Error && permanentRefusals.some((name) => isRefusal(error.cause, name)))
+    throw new QuorateError('RESTORE_REFUSED', error.message);
+}
+
 export async function fill(hosts: string[], parts: StoredFile[], access: BackupAccess): Promise<void> {
-  const partOf = (name: string): StoredFile => {
-    const found = parts.find((part) => part.name === name);
-    if (!found) throw new QuorateError('BACKUP_DAMAGED', `the file ${name} is missing`);
-    return found;
-  };
-  const contentOf = async (name: string) => {
-    let value: unknown;
-    await partOf(name).read(async (content) => {
-      value = await json(content);
-    });
-    return value;
-  };
-  const topics = savedTopics.parse(await contentOf(topicsFile));
-  const positions = savedPositions.parse(await contentOf(groupsFile));
-  const brokers = openBrokers(await loadKafka(), hosts, access);
+  const topics = savedTopics.parse(await contentOf(parts, topicsFile));
+  const positions = savedPositions.parse(await contentOf(parts, groupsFile));
+  const brokers = openBrokers(await loadKafka(), hosts, access, endIfPermanent);
   try {
     const starts = new Map<string, bigint[]>();
     for (const topic of topics) {
       const firsts = await makeEmpty(brokers, topic, hosts.length);
       starts.set(topic.name, firsts);
-      await partOf(topic.file).read((content) => send(brokers, topic.name, firsts, content));
+      await partOf(parts, topic.file).read((content) => send(brokers, topic.name, firsts, content));
       await configure(brokers, topic.name, topic.config);
     }
     for (const [group, some] of Map.groupBy(positions, (each) => each.group))

@@ -10,6 +10,7 @@ import { mysqlError } from '../errors.ts';
 import { clientPort, membersUser } from '../pod/start.ts';
 import { unlistedOf } from '../unlisted.ts';
 import { awaitOtherBackups } from './lock.ts';
+import { unopenedTablesOf } from './tables.ts';
 
 /** Dumps with mysqldump and loads with the mysql client. */
 
@@ -83,6 +84,7 @@ export function dumpAll(host: string, access: BackupAccess): Readable {
     yield* dump(host, access, [
       ...blockingDdl,
       '--all-databases',
+      ...(await unopenedTablesOf(host, access)).map((name) => `--ignore-table=${name}`),
       '--events',
       '--set-gtid-purged=ON',
       '--source-data=2',

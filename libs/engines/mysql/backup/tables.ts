@@ -26,3 +26,15 @@ export async function tablesOf(host: string, { password }: BackupAccess): Promis
     session.destroy();
   }
 }
+
+/** The FEDERATED tables of a server that has this engine off, as an inert copy does. It cannot even show their definition. */
+export async function unopenedTablesOf(host: string, { password }: BackupAccess): Promise<string[]> {
+  const sql = `SELECT CONCAT(table_schema, '.', table_name) AS name FROM information_schema.tables WHERE engine = 'FEDERATED'
+    AND NOT EXISTS (SELECT * FROM information_schema.engines WHERE engine = 'FEDERATED' AND support = 'YES')`;
+  const session = await createConnection(sessionWith({ host, password }));
+  try {
+    return (await session.query<RowDataPacket[]>(sql))[0].map(({ name }) => name);
+  } finally {
+    session.destroy();
+  }
+}

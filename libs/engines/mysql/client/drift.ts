@@ -27,9 +27,10 @@ export const driftCheck = (host: string, ask: Ask): DriftCheck => ({
   async find({ config, password }) {
     const wanted = variablesIn(config);
     const names = ['', ...Object.keys(wanted)];
+    // An inert copy has its event scheduler disabled, whatever my.cnf says.
     const running = await ask<{ name: string; value: string | null }>(
       `SELECT variable_name AS name, variable_value AS value FROM performance_schema.global_variables
-        WHERE variable_name IN (${names.map(() => '?')})`,
+        WHERE variable_name IN (${names.map(() => '?')}) AND (variable_name, variable_value) <> ('event_scheduler', 'DISABLED')`,
       names,
     );
     const [row] = await ask<{ isClosed: number; isMeant: number; hash: string | null }>(

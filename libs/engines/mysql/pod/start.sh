@@ -112,4 +112,5 @@ $([ -z "$other" ] || printf %s "ALTER USER IF EXISTS root@'%' IDENTIFIED BY '$(q
 $account_sql
 SQL
 owned passwords.sql
-exec mysqld --defaults-file=/data/my.cnf --init-file=/data/passwords.sql
+# A copy must not act for its source. Unlike OFF, DISABLED cannot be changed while the server runs.
+exec mysqld --defaults-file=/data/my.cnf --init-file=/data/passwords.sql ${INERT:+--event-scheduler=DISABLED --loose-federated=OFF}

@@ -23,6 +23,7 @@ import {
   hbaRules,
   isUpgradeTarget,
   onlyTlsOptions,
+  ownConnection,
   passwordFile,
   restartFile,
   resyncFile,
@@ -255,6 +256,7 @@ export const connectPostgres: Connect = (ip, options) => {
     async follow(host, name, isSecured) {
       const conninfo = [
         `host=${host} port=${clientPort} user=${ownRole} passfile=${passwordFile} application_name=${name} connect_timeout=5`,
+        ownConnection,
         ...(isSecured ? [onlyTlsOptions] : []),
       ].join(' ');
       const present = await queryValue<string>(`current_setting('primary_conninfo')`);

@@ -2,7 +2,7 @@ import { messageOf } from '../../../errors/catalogue.ts';
 import { expiring } from '../../../sdk/engine.ts';
 import { isPostgresError } from '../errors.ts';
 import type { UpgradeBlockers } from '../facts.ts';
-import { dataFolder, settingsFile } from '../pod/files.ts';
+import { dataFolder, settingsFile, withConnections } from '../pod/files.ts';
 import { upgradeLine, upgradeName } from '../pod/major-upgrade.ts';
 import {
   byKind,
@@ -163,6 +163,8 @@ export const upgradeAdmin = (
       }
     }
     // The query planner has no statistics until this has run.
-    await ask(`COPY (SELECT WHERE false) TO PROGRAM 'vacuumdb --all --analyze-only >/dev/null 2>&1 &'`);
+    await ask(
+      `COPY (SELECT WHERE false) TO PROGRAM '${withConnections('vacuumdb --all --analyze-only >/dev/null 2>&1 &')}'`,
+    );
   },
 });

@@ -97,3 +97,9 @@ export const targetRules =
 
 export const closedHbaRules = (settings: string, rule = closedRule): string =>
   hbaRules(settings).replace(/^host\w* replication .*\n/m, `$&${rule}\n`);
+
+/** A conninfo needs this option to work in an inert copy. See inert.sh. */
+export const ownConnection = 'ssl_max_protocol_version=TLSv1.3';
+
+/** The same for a command that the server runs. */
+export const withConnections = (command: string): string => `unset PGSSLMAXPROTOCOLVERSION; ${command}`;

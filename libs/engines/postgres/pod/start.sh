@@ -220,7 +220,7 @@ as_replica() {
   if [ -e resync-source ]; then
     printf '%s\n' "primary_conninfo = '$primary'" "restore_command = 'false'"
   else
-    echo "primary_conninfo = 'host=$PRIMARY user=quorate-admin passfile=/data/passwords application_name=anew $secured'"
+    echo "primary_conninfo = 'host=$PRIMARY user=quorate-admin passfile=/data/passwords application_name=anew $own_connection $secured'"
   fi >"$1/postgresql.auto.conf"
   touch "$1/standby.signal"
   sync -f .
@@ -299,6 +299,7 @@ resync() {
 . libs/engines/postgres/pod/upgrade-target.sh
 . libs/engines/postgres/pod/note-errors.sh
 . libs/engines/postgres/pod/json-log.sh
+. libs/engines/postgres/pod/inert.sh
 
 # Planned restarts happen in this loop, to avoid CrashLoopBackOff.
 while :; do
@@ -309,6 +310,6 @@ while :; do
   chmod 700 db
   case "$(control 'Database cluster state')" in 'in archive recovery' | 'shut down in recovery') as_before_promotion ;; esac
   # shellcheck disable=SC2046 # a list of flags
-  run postgres -D db -c config_file=/data/postgresql.conf -c hba_file=/data/pg_hba.conf $(log_flags) || exit $?
+  run env ${INERT:+"$no_connections"} postgres -D db -c config_file=/data/postgresql.conf -c hba_file=/data/pg_hba.conf $(log_flags) $(inert_flags) || exit $?
   [ -z "$ending" ] && { [ -e /data/anew ] || [ -e /data/again ]; } || exit 0
 done

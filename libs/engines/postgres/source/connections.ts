@@ -8,7 +8,7 @@ import { ownRole } from '../account.ts';
 import { tlsOptions } from '../client/connection.ts';
 import { createClient, escapeLiteral } from '../client/driver.ts';
 import { clientSessions } from '../client/query.ts';
-import { clientPort } from '../pod/files.ts';
+import { clientPort, withConnections } from '../pod/files.ts';
 
 /** The source pod's connections to both sides. They are reused, because it asks up to ten times a second. */
 
@@ -205,7 +205,7 @@ export async function ensureFile(member: Database, path: string, content: string
 }
 
 export const runProgram = (member: Database, command: string): Promise<unknown> =>
-  member.run(`COPY (SELECT WHERE false) TO PROGRAM ${escapeLiteral(command)}`);
+  member.run(`COPY (SELECT WHERE false) TO PROGRAM ${escapeLiteral(withConnections(command))}`);
 
 /** ALTER SYSTEM cannot run in a transaction. `undefined` resets the setting. */
 export async function alterSystem(member: Database, name: string, value: string | undefined): Promise<void> {

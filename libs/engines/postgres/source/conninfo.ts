@@ -1,6 +1,6 @@
 import type { SourceServer } from '../../../reconciler/source.ts';
 import { ownRole } from '../account.ts';
-import { databaseFolder, passwordFile, sourceAuthorityFile } from '../pod/files.ts';
+import { databaseFolder, ownConnection, passwordFile, sourceAuthorityFile } from '../pod/files.ts';
 
 /** How members connect to the source. A connection string never holds a password. Pure. */
 
@@ -12,6 +12,7 @@ export const standbyConninfo = (host: string, port: number, isSecured: boolean):
   [
     `host=${host} port=${port} user=${ownRole} dbname=postgres passfile=${passwordFile}`,
     'application_name=quorate-standby connect_timeout=5',
+    ownConnection,
     ...(isSecured ? [`sslmode=verify-ca sslrootcert=${sourceAuthorityFile}`] : []),
   ].join(' ');
 
@@ -25,6 +26,7 @@ export const migrationPasswordFile = temporaryFile('source');
 export const conninfoOf = (fields: Record<string, string | number>): string =>
   Object.entries(fields)
     .map(([name, value]) => `${name}='${String(value).replace(/['\\]/g, '\\$&')}'`)
+    .concat(ownConnection)
     .join(' ');
 
 export const migrationConninfo = (

@@ -1,0 +1,83 @@
+import { formatOrigin, type Origin, originAnnotation } from '../backup/origin.ts';
+import { deletePods } from '../backup/pod.ts';
+import { type Replaced, replacedAnnotation, restoreId, undoAnnotation } from '../backup/replaced.ts';
+import { isKept, type PvcFact } from '../facts/facts.ts';
+import { inertAnnotation } from '../inert/parts.ts';
+import { isOpen } from '../state.ts';
+import { annotateCommand } from '../status/advice.ts';
+import { deletions } from '../steps/deletions.ts';
+import { deletePod, recordState } from '../steps/plan.ts';
+import { keepPvc } from '../storage/keep-until.ts';
+import { takePvc } from '../storage/pvc-retention.ts';
+import { byName, type Decided, highestNumber, type World } from '../world.ts';
+
+/**
+ * Takes back a restore in place that no client has used yet. The old members return with their PVCs, as after the loss of
+ * all pods. Pure.
+ */
+
+const oldPvcs = ({ facts: { claims }, resource }: World): PvcFact[] =>
+  (claims.ok ? claims.value : [])
+    .filter((claim) => isKept(claim) && resource.replaced?.claims.includes(claim.uid))
+    .sort(byName);
+
+/** The restore that can be undone now. */
+function undoable(world: World): Origin | undefined {
+  const { origin, replacement } = world.resource;
+  const isUnfinished = world.notes !== undefined && !isOpen(world.notes) && !replacement;
+  return isUnfinished && origin !== 'damaged' && oldPvcs(world).length > 0 ? origin : undefined;
+}
+
+export function undoCommand(world: World): string | undefined {
+  const origin = undoable(world);
+  return origin && annotateCommand(world, undoAnnotation, restoreId(origin));
+}
+
+const why = 'undoing the restore in place';
+
+export function undoingRestore(world: World): Decided | undefined {
+  const { replaced, undoRestore } = world.resource;
+  if (!replaced) return undefined;
+  if (replaced.isReturning) return returning(world, replaced);
+  const origin = undoable(world);
+  if (!origin || undoRestore !== restoreId(origin)) return undefined;
+  // The intent comes first: from here on, the half-restored members are given up.
+  const annotations = {
+    [replacedAnnotation]: JSON.stringify({ ...replaced, isReturning: true }),
+    [originAnnotation]: formatOrigin({ ...origin, isUndone: true }),
+    [undoAnnotation]: null,
+  };
+  const steps = [recordState(world, world.notes ?? replaced.notes, why, annotations)];
+  return { message: why, class: 'request', steps, requeueAfterMs: 100 };
+}
+
+function returning(world: World, replaced: Replaced): Decided {
+  const { pods, budgets, facts, nowMs } = world;
+  const loaders = facts.loaders?.ok ? facts.loaders.value : [];
+  const unused = world.claims.filter(({ uid }) => !replaced.claims.includes(uid));
+  const left = [...pods, ...loaders, ...unused, ...budgets];
+  // A loader would write to the old members.
+  if (left.length > 0 || facts.loaders?.ok === false)
+    return {
+      message: `${why}: removing the new members`,
+      class: 'request',
+      about: left.map(({ name }) => name),
+      steps: [
+        ...deletions({ type: 'budget', objects: budgets }, why),
+        ...deletePods(loaders, why),
+        ...pods.filter(({ deleting }) => !deleting).map((pod) => deletePod(pod, `pod ${pod.name}: ${why}`)),
+        ...(pods.length === 0 ? unused.map((claim) => keepPvc(claim, nowMs, why, true)) : []),
+      ],
+      requeueAfterMs: 1000,
+    };
+  const notes = { ...replaced.notes, lastNumber: highestNumber(world) };
+  const aside = oldPvcs(world).filter(({ ownerUid }) => ownerUid === null);
+  const inert = world.template.inert && { [inertAnnotation]: replaced.inert ?? 'none' };
+  // The state first, because a PVC with the state of an unformed cluster counts as empty.
+  const steps = !isOpen(world.notes)
+    ? [recordState(world, notes, why, inert)]
+    : aside.length > 0
+      ? aside.map((claim) => takePvc(world, claim, notes, why))
+      : [recordState(world, notes, why, { [replacedAnnotation]: null })];
+  return { message: `${why}: returning to the old PVCs`, class: 'request', steps, requeueAfterMs: 100 };
+}
