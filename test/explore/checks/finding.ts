@@ -13,6 +13,7 @@ export const checkOf = {
   'revert-differs': 5,
   'outside-window': 6,
   'secret-shown': 6,
+  'copy-acts': 6,
 } as const;
 
 export type Rule = keyof typeof checkOf;

@@ -162,7 +162,9 @@ function drawOperation(drawing: Drawing): Step[] {
       2,
       () => [
         { do: 'backup' },
-        ...sometimes(random, 2, { do: 'restore' }).filter(() => engine.name !== 'app'),
+        ...sometimes(random, 2, { do: random.pick(['restore', 'undo-restore']) }).filter(
+          () => engine.name !== 'app',
+        ),
       ],
     ],
     [engine.name in maskedTables && 2, () => [{ do: 'backup' }, { do: 'stage' }, soon]],

@@ -39,6 +39,32 @@ export const backups: Record<string, Operation> = {
       await run.command(`quorate restore ${cluster.key} ${flags}`);
     },
   },
+  /** In place, and undone once its first member exists. If that was in time, no write may be lost. */
+  'undo-restore': {
+    async run(run) {
+      const { cluster, round } = run;
+      const backup = await completeBackup(run);
+      if (!backup) return;
+      round.mayStopWrites = true;
+      round.undisturbed = undefined;
+      const name = `undone-${backup.name}`;
+      const flags = `--in-place --name ${name} --backup ${backup.name} --confirm ${cluster.name} --no-wait`;
+      await run.command(`quorate restore ${cluster.key} ${flags}`);
+      const hasBegun = async () =>
+        cluster.resource?.metadata.annotations?.['quorate.io/restored-from']?.includes(name) &&
+        cluster.members.length > 0;
+      await run.until(hasBegun, 120_000);
+      await run.attempt(cluster.annotate('quorate.io/undo-restore', name));
+      const isUndone = async () =>
+        (await cluster.requests('Restore')).some(
+          (each) => each.metadata.name === name && conditionOf(each, 'Complete')?.reason === 'Undone',
+        );
+      if (await run.until(isUndone, 60_000)) run.timeline.add('result', 'the restore is undone');
+      else round.mayLoseSince(backup.beganMs);
+      // A cache has nothing on its PVCs.
+      if (run.spec.current()['persistence'] === false) round.mayLoseSince(0);
+    },
+  },
   /** Into a new cluster, which must have every write from before the backup. */
   'restore-copy': {
     async run(run) {

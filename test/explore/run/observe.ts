@@ -1,8 +1,11 @@
 import { resourceTypes } from '../../../libs/kube/object.ts';
+import { judgeCopies } from '../checks/copies.ts';
 import type { Moment } from '../checks/moments.ts';
 import { conditionOf, flatten, isPrimary, isTrue, nodeOf, type Seen } from '../checks/objects.ts';
+import { sidecar } from '../draw/values.ts';
 import type { Cluster } from './cluster.ts';
 import type { Run } from './run.ts';
+import { copyName } from './surroundings.ts';
 
 /** The conditions in the timeline, each with its status on a healthy cluster. */
 const shown = { Available: 'True', Ready: 'True', SpecApplied: 'True', Degraded: 'False', Blocked: 'False' };
@@ -56,6 +59,7 @@ export function observe(run: Run): Promise<unknown> {
       const { faults, mayStopWrites, isStatusStale, undisturbed, badDisk, isolated } = run.round;
       for (const secret of cluster.secrets) secrets.learn(secret);
       run.report(secrets.search('the status', JSON.stringify(cluster.resource?.status ?? {})));
+      run.report(judgeCopies(cluster.pods, sidecar.name, [cluster.name, copyName]));
       const moment: Moment = {
         atMs: Date.now(),
         resource: isRead && !isStatusStale ? cluster.resource : undefined,
