@@ -8,8 +8,6 @@ import { engines } from '../../libs/engines/index.ts';
 import { crdOf } from '../../libs/kube/crd.ts';
 import { decisionSchema } from '../../libs/reconciler/decision.ts';
 import { sourceOf } from '../../libs/sdk/moved.ts';
-import * as unstablePlan from '../../libs/sdk/unstable/plan.ts';
-import * as unstableRuntime from '../../libs/sdk/unstable/runtime.ts';
 import { createMetrics } from '../../libs/service/metrics.ts';
 import { createProgram } from '../../services/cli/program.ts';
 import { apiOf, type Sources } from '../../services/console/server/api.ts';
@@ -147,14 +145,13 @@ function spelledOut(): string[] {
   });
 }
 
-/** The stable exports of the two entries, and what surface.txt promises of other modules, as far as it is still exported. */
+/** The exports of the two entries, and what surface.txt promises of other modules, as far as it is still exported. */
 async function documentedImports(): Promise<string[]> {
   const entries = ['quorate', 'quorate/sdk'];
   const listed = new Set(promised().filter((line) => line.startsWith('import ')));
   const specifiers = new Set([...entries, ...[...listed].map((line) => line.split(' ')[1] ?? '')]);
   const exported = [...specifiers].map(async (specifier) =>
     Object.keys(await import(`../../${sourceOf(specifier)}`))
-      .filter((name) => specifier !== 'quorate/sdk' || !(name in unstablePlan || name in unstableRuntime))
       .map((name) => `import ${specifier} ${name}`)
       .filter((line) => entries.includes(specifier) || listed.has(line)),
   );

@@ -1,4 +1,4 @@
-/** Unstable: these pure exports may change in any release. See docs/reference/compatibility.md. */
+/** Unstable: these pure exports may be deprecated in any release. See docs/reference/compatibility.md. */
 
 export { versions } from '../../engines/versions.ts';
 export { entry, errorsOf, messageOf, QuorateError } from '../../errors/catalogue.ts';
