@@ -1,4 +1,5 @@
 import type { Step } from '../../reconciler/contract.ts';
+import { sortedJson } from '../../reconciler/digest.ts';
 import { archiverOf } from '../backup/archiving.ts';
 import { formatOrigin, type Origin, originAnnotation, replacementAnnotation } from '../backup/origin.ts';
 import { type Replaced, replacedAnnotation } from '../backup/replaced.ts';
@@ -92,7 +93,7 @@ function recordReplaced(world: World): Step[] {
   const inert = template.inert && formatInert(template.inert.parts);
   const replaced: Replaced = { claims: claims.map(({ uid }) => uid), notes, inert };
   const annotations = {
-    [replacedAnnotation]: JSON.stringify(replaced),
+    [replacedAnnotation]: sortedJson(replaced),
     // The PVCs may be all that remembers it.
     ...(inert && { [inertAnnotation]: inert }),
   };

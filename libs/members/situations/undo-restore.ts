@@ -1,4 +1,5 @@
-import { formatOrigin, type Origin, originAnnotation } from '../backup/origin.ts';
+import { sortedJson } from '../../reconciler/digest.ts';
+import { type Origin, originAnnotation } from '../backup/origin.ts';
 import { deletePods } from '../backup/pod.ts';
 import { type Replaced, replacedAnnotation, restoreId, undoAnnotation } from '../backup/replaced.ts';
 import { isKept, type PvcFact } from '../facts/facts.ts';
@@ -43,8 +44,8 @@ export function undoingRestore(world: World): Decided | undefined {
   if (!origin || undoRestore !== restoreId(origin)) return undefined;
   // The intent comes first: from here on, the half-restored members are given up.
   const annotations = {
-    [replacedAnnotation]: JSON.stringify({ ...replaced, isReturning: true }),
-    [originAnnotation]: formatOrigin({ ...origin, isUndone: true }),
+    [replacedAnnotation]: sortedJson({ ...replaced, isReturning: true }),
+    [originAnnotation]: sortedJson({ ...origin, isUndone: true }),
     [undoAnnotation]: null,
   };
   const steps = [recordState(world, world.notes ?? replaced.notes, why, annotations)];
