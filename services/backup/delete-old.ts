@@ -12,7 +12,7 @@ import { readCatalog } from './catalog.ts';
 import { concurrency, inOrder, inParallel } from './concurrency.ts';
 import { deleteFolder } from './manifests.ts';
 import { isNeeded } from './needed.ts';
-import { retained } from './retention.ts';
+import { retained, subjectTo } from './retention.ts';
 
 interface Old {
   job: BackupJob;
@@ -49,9 +49,10 @@ export async function deleteOld({ job, store, signal }: Old, earlier: string[] =
     const backups = all.filter(({ folder }) => folder <= job.folder);
     // The time in the folder's name, because this node's clock may be wrong.
     const nowMs = timeInName(job.folder);
-    const complete = backups.flatMap(({ manifest, ...rest }) =>
+    const ofCluster = backups.flatMap(({ manifest, ...rest }) =>
       manifest?.cluster.uid === job.cluster.uid ? { ...rest, manifest } : [],
     );
+    const complete = subjectTo(job, ofCluster);
     const { window, kept } = retained(complete, { ...job, keep, nowMs, hasArchive: stretches.length > 0 });
     const leaving = [
       ...complete.filter(({ folder }) => !kept.has(folder) && !job.spared?.includes(folder)),
@@ -69,6 +70,8 @@ export async function deleteOld({ job, store, signal }: Old, earlier: string[] =
     // An unreadable backup may still need the archive.
     const unread = backups.find(({ error }) => error)?.error;
     if (unread) return { deleted, trouble: unread.slice(0, 500) };
+    // Only a cluster with a schedule has an archive.
+    if (job.owner === 'manual') return { deleted };
     const bases = complete.filter(
       ({ folder, manifest }) => manifest.logFile !== undefined && !deleted.includes(folder),
     );

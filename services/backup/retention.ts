@@ -6,7 +6,7 @@ import { timeInName } from '../../libs/members/backup/time-name.ts';
 
 export interface Complete {
   folder: string;
-  manifest: Pick<Manifest, 'keep' | 'ownKeep' | 'extra' | 'endedAt' | 'logFile'>;
+  manifest: Pick<Manifest, 'keep' | 'owner' | 'ownKeep' | 'extra' | 'endedAt' | 'logFile'>;
 }
 
 type Keep = NonNullable<BackupJob['keep']>;
@@ -36,6 +36,23 @@ function periodic(backups: Complete[], { alsoKeep = {}, timeZone = 'UTC' }: Poli
       .slice(0, alsoKeep[kind] ?? 0)
       .flatMap((group) => group.slice(0, 1)),
   );
+}
+
+/**
+ * The backups that this job's retention may judge. One without an owner counts as the schedule's. The schedule holds a
+ * manual backup to the `keep` that it was taken with. Beside a schedule's backups, so does another manual one.
+ */
+export function subjectTo<Each extends Complete>(
+  job: Pick<BackupJob, 'keep' | 'owner'>,
+  backups: Each[],
+): Each[] {
+  const isManual = ({ manifest }: Each): boolean => manifest.owner === 'manual';
+  if (job.owner !== 'manual')
+    return backups.map((each) =>
+      isManual(each) ? { ...each, manifest: { ...each.manifest, ownKeep: each.manifest.keep } } : each,
+    );
+  const isShared = backups.some((each) => !isManual(each) && each.manifest.keep !== undefined);
+  return backups.filter((each) => isManual(each) && (!isShared || each.manifest.keep === job.keep));
 }
 
 /** `backups` are newest first. Those in `window` keep their part of the archive too. */

@@ -25,6 +25,11 @@ export async function writeFile(
       progress(sizeBytes);
       done(null, block);
     },
+    // Before the write ends, because it may replace a good backup.
+    flush: (done) =>
+      done(
+        sizeBytes === 0 ? new QuorateError('BACKUP_DAMAGED', `the member sent nothing for ${name}`) : null,
+      ),
   });
   const outgoing = new PassThrough();
   // A broken stream fails both.
@@ -36,7 +41,6 @@ export async function writeFile(
   if (written.status === 'rejected') throw written.reason;
   if (copied.status === 'rejected') throw copied.reason;
   try {
-    if (sizeBytes === 0) throw new QuorateError('BACKUP_DAMAGED', `the member sent nothing for ${name}`);
     await drain(readObject({ ...place, name: folder, check: checkSha256({ sha256: hash.digest('hex') }) }));
   } catch (error) {
     // It needs no manifest, so it is kept unless it is corrupt.

@@ -8,7 +8,7 @@ import { leaseForBackup } from './chunks/lease.ts';
 import { pruneChunks } from './chunks/prune.ts';
 import { chunkFolder } from './chunks/read.ts';
 import { similarChunks, writeParts } from './chunks/write.ts';
-import { datedName, deleteOldFiles } from './dated.ts';
+import { datedName, deleteOldFiles, recordWriter } from './dated.ts';
 import { deleteOld, type Tidied } from './delete-old.ts';
 import { contentsAt, noteContents } from './known-contents.ts';
 import { deleteFolder, writeManifest } from './manifests.ts';
@@ -117,7 +117,7 @@ async function takeChunks(
   taking: Taking,
 ): Promise<{ manifest: ChunkedManifest; copy: OpenBackup; hasMetDamage: boolean }> {
   const { job, store, cipher, now, signal } = taking;
-  const { folder, cluster, isEncrypted, keep, ownKeep, keySecret, extra, isFull, isIncremental } = job;
+  const { folder, cluster, isEncrypted, keep, owner, ownKeep, keySecret, extra, isFull, isIncremental } = job;
   let hasMetDamage = false;
   const onDamage = (): void => {
     hasMetDamage = true;
@@ -148,6 +148,7 @@ async function takeChunks(
       ...(counts && { counts }),
       ...(logFile !== undefined && { logFile }),
       ...(keep !== undefined && { keep }),
+      ...(owner && { owner }),
       ...(ownKeep !== undefined && { ownKeep }),
       ...(keySecret && { keySecret }),
       ...(extra && { extra }),
@@ -169,6 +170,7 @@ async function takeFile(taking: Taking): Promise<Taken> {
   const begun = now();
   const copy = await copyFor(taking);
   const folder = job.isDated ? datedName(job, copy, begun) : job.folder;
+  await recordWriter(job, folder, store, signal);
   let sizeBytes = 0;
   for (const part of copy.parts)
     sizeBytes = await writeFile({ store, cipher, folder, signal }, part, progressOf(taking, copy));

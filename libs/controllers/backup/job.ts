@@ -5,6 +5,7 @@ import type { BackupJob } from '../../members/backup/job.ts';
 
 /** The job of a backup pod, from the specs of its Backup and its cluster. Pure. */
 
+/** `false` proves nothing: another spelling, Secret or endpoint can lead to the same directory. */
 export const isOwnDestination = ({ place }: ClusterFact, to: BackupJob['to']): boolean =>
   isDeepStrictEqual(place?.to, to);
 
@@ -16,6 +17,7 @@ function upkeepOf(spec: BackupSpec, cluster: ClusterFact, to: BackupJob['to']): 
   const { keep: scheduled, ...rest } = isOwnDestination(cluster, to) ? upkeep : {};
   return {
     ...rest,
+    ...(keep !== undefined && { owner: scheduled === undefined ? 'manual' : 'schedule' }),
     // Without the cluster's key it could not read the others.
     ...(encryption?.secret !== place?.encryption?.secret && { scrub: undefined }),
     ...(keep !== undefined &&

@@ -73,6 +73,12 @@ export const upkeep = z.object({
 
 export type Upkeep = z.infer<typeof upkeep>;
 
+/**
+ * Whose retention a backup applies, and is subject to. Two destinations that differ in the spec can be the same
+ * directory, so the manifest records it.
+ */
+export const retentionOwner = z.enum(['schedule', 'manual']);
+
 /** The location of one backup. */
 export const backupSource = z.object({
   to: storeDestination,
@@ -97,6 +103,7 @@ export const backupJob = backupSource.extend({
   /** File names of the client TLS credentials. */
   tls: certificateFiles.optional(),
   ...upkeep.shape,
+  owner: retentionOwner.optional(),
   /** For this backup alone, which then does not count towards `keep`. */
   ownKeep: keepSchema.optional(),
   /** The name of the Secret with the encryption key. */
@@ -117,6 +124,8 @@ export const backupJob = backupSource.extend({
   spared: z.array(z.string()).optional(),
   /** Appends revision and time to the file name, so that no file overwrites another. */
   isDated: z.literal(true).optional(),
+  /** The resource that such files belong to. */
+  writer: z.object({ uid: z.string(), createdAtMs: z.number() }).optional(),
   timeoutSeconds: z.number().optional(),
   /** Backs up only these databases, see `Copying.databases`. */
   databases: z.array(z.string()).optional(),

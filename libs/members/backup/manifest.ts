@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { counts, keepSchema } from './job.ts';
+import { counts, keepSchema, retentionOwner } from './job.ts';
 
 /** Lists a backup's files. It is written last, so a directory without it is not a backup. */
 export const manifestName = 'manifest.json';
@@ -16,6 +16,8 @@ const shared = z.object({
   /** See `OpenBackup`. */
   logFile: z.string().optional(),
   keep: keepSchema.optional(),
+  /** Absent without `keep`, and in the backups of 0.3.0 and earlier. */
+  owner: retentionOwner.optional(),
   /** For these three, see `backupJob`. */
   ownKeep: keepSchema.optional(),
   keySecret: z.string().optional(),

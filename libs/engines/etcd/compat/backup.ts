@@ -100,7 +100,7 @@ export interface RemoveFinalizer {
 const asking = { engine: 'etcdbackup', resource: etcdBackupResource };
 
 /** The equivalent `Backup`. */
-function asked(spec: EtcdBackupSpec, { namespace }: BackupFacts) {
+function asked(spec: EtcdBackupSpec, { namespace, resource, createdAtMs }: EtcdBackupFacts) {
   const { etcdEndpoints, storageType, clientTLSSecret: secret, backupPolicy: policy } = spec;
   const { to, name: folder } = destinationOf(storageType, spec);
   const cluster = { kind: 'etcd', name: etcdEndpoints.join(', ') };
@@ -108,7 +108,7 @@ function asked(spec: EtcdBackupSpec, { namespace }: BackupFacts) {
   const job: Partial<BackupJob> = {
     folder,
     fileOf: 'etcd',
-    ...(isDated && { isDated }),
+    ...(isDated && resource && { isDated, writer: { uid: resource.uid, createdAtMs } }),
     ...(isDated && policy?.maxBackups && { keep: policy.maxBackups }),
     ...(policy?.timeoutInSecond && { timeoutSeconds: policy.timeoutInSecond }),
   };
