@@ -34,7 +34,8 @@ export function deleteExpiredPvcs(
   nowMs: number,
 ): { steps: Step[]; dueMs: number } {
   const left = aside(facts)
-    .filter(({ deleting }) => !deleting)
+    // A clone or a restore of such a PVC has its label too.
+    .filter(({ deleting, isRestored }) => !deleting && !isRestored)
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .map((claim) => ({ claim, leftMs: (claim.keepUntilMs ?? 0) - nowMs }));
   return {

@@ -4,7 +4,7 @@ import { createMemoryKube } from '../../kube/memory-kube.ts';
 import { labels, resourceTypes } from '../../kube/object.ts';
 import type { StepAction } from '../../reconciler/contract.ts';
 import { pvcFact, resourceFact } from '../facts/objects.ts';
-import { memberPvc } from '../objects/pvc.ts';
+import { memberPvc, seenAnnotation } from '../objects/pvc.ts';
 import { sharedSteps } from '../steps/table.ts';
 import { cluster, rules } from '../testing/rules.ts';
 import { worldOf } from '../world.ts';
@@ -59,4 +59,14 @@ test('a retained PVC has no owner, and is deleted when it expires', async () => 
   assert.equal(kept?.metadata.labels?.[labels.keepUntil], '2026-12-24T18.00.00Z');
   await act(deleteExpiredPvcs(facts(), untilMs).steps);
   assert.deepEqual(seen(), []);
+});
+
+test('a clone of a retained PVC does not expire with it', async () => {
+  const { kube, seen, facts, act } = claimed();
+  const [pvc = assert.fail()] = seen();
+  await act([keepPvc(pvc, 0, 'replaced', true)]);
+  assert.equal(deleteExpiredPvcs(facts(), 1000).steps.length, 1);
+  const metadata = { annotations: { [seenAnnotation]: 'of-the-original' } };
+  await kube.patch(resourceTypes.claim, key.namespace, pvc.name, { metadata });
+  assert.deepEqual(deleteExpiredPvcs(facts(), 1000).steps, []);
 });
