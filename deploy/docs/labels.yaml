@@ -37,6 +37,7 @@ Internal annotations on resources:
   rotation: On a User's password Secret, the `spec.rotation` that it was generated for.
   tenants: The other namespaces that have Users, Databases or Topics in the cluster.
   user: On a Secret, the User that it belongs to.
+  owns: "On a Database or Topic with `deletionPolicy: Delete`, the data that its deletion drops."
   delete-data: A finalizer. It holds a Database or Topic until its data is deleted.
   rollout: The pod spec and the images that last worked, and the trial of a later one.
   inherited-metadata: The `spec.inheritedMetadata` that the objects have.

@@ -263,11 +263,14 @@ export const sharedReasons = {
     UnknownKind: '`spec.cluster.kind` is not a kind that can be backed up.',
   },
   'Users, Databases and Topics': {
+    AdoptionRefused:
+      'The user or database exists, and would give the tenant more than its own names. It is checked again after 30 s.',
     ChangeFailed: 'The database or Kubernetes has refused the change. It is tried again after 30 s.',
     DatabaseMissing: 'A grant names a database that does not exist. The other rights apply.',
     NameConflict: "The name belongs to another resource or namespace, or is in the cluster's spec.",
     NotAllowed: "The cluster's `spec.tenants` does not allow the resource, or one of its rights.",
     OwnerMissing: "No User in the Database's namespace has the name of its owner.",
+    UserLocked: 'The user was locked on the server, or has expired there.',
     Pending: 'The resource waits for its cluster, or is being applied.',
     TenantsUnreadable: 'RBAC keeps Quorate from listing the Users, Databases or Topics of a cluster.',
   },

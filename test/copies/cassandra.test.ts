@@ -6,13 +6,14 @@ import { type TestContext, test } from 'node:test';
 import { agent } from '../../libs/engines/cassandra/backup/agent.ts';
 import { backupDriver } from '../../libs/engines/cassandra/backup/index.ts';
 import { openSession } from '../../libs/engines/cassandra/client/session.ts';
-import { defaultSuperuser, makeOwnUser } from '../../libs/engines/cassandra/client/users.ts';
+import { accessKeeper, defaultSuperuser, makeOwnUser } from '../../libs/engines/cassandra/client/users.ts';
 import { configText } from '../../libs/engines/cassandra/config.ts';
 import { contentsDriver } from '../../libs/engines/cassandra/contents.ts';
 import { downloads } from '../../libs/engines/cassandra/local-programs.ts';
 import { ports } from '../../libs/engines/cassandra/pod/start.ts';
 import { loopbackHosts, scriptedMember } from '../support/start-script.ts';
 import { until } from '../support/wait.ts';
+import { adopted, assertAdoptions, refusalOf } from './adoption.ts';
 import { assertEqual, assertNoticed, differences, inMemory, numbers, routedTo } from './copying.ts';
 import { installIn } from './programs.ts';
 
@@ -140,4 +141,35 @@ test('every type is restored and compared', async (t) => {
     'table shop.counted has at least 1 fewer in the copy',
     'table shop.every has at least 1 fewer in the copy',
   ]);
+});
+
+test('tenancy: only a role within the prefix is adopted, and a revocation reaches its sessions', async (t) => {
+  const host = loopbackHosts(1).join();
+  const session = await serve(t, host, 'known');
+  const [{ query }, admin] = [session, accessKeeper((run) => run(session))];
+  await query(
+    "CREATE KEYSPACE shop_old WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}",
+  );
+  await query('CREATE TABLE shop_old.t (n int PRIMARY KEY)');
+  await assertAdoptions(admin, (name, cql) => query(`CREATE ROLE ${name}`).then(() => query(cql)), {
+    'GRANT SELECT ON shop_old.t TO NAME': adopted,
+    'ALTER ROLE NAME WITH SUPERUSER = true': /SUPERUSER/,
+    'GRANT SELECT ON ALL KEYSPACES TO NAME': /SELECT on data/,
+    'GRANT ALTER ON ROLE quorate TO NAME': /roles.quorate/,
+    'GRANT quorate TO NAME': /the role quorate/,
+  });
+  await query('CREATE ROLE shop_api');
+  await admin.keepUser('shop_api', 'known', '0'.repeat(12));
+  await admin.keepGrants('shop_api', [{ database: 'shop_old', access: 'read' }], '1'.repeat(12));
+  assert.equal(await refusalOf(admin, 'shop_api'), '');
+  const user = { name: 'shop_api', password: 'known' };
+  const own = await until(
+    'it logs in',
+    () => openSession(host, ports.client, { signal: t.signal, user }).catch(() => undefined),
+    60_000,
+  );
+  const read = (): Promise<string> => own.query('SELECT * FROM shop_old.t').then(() => 'read', String);
+  assert.equal(await read(), 'read');
+  await admin.endUser('shop_api');
+  await until('it is refused', async () => /permission|Unauthorized|exist/i.test(await read()), 60_000);
 });

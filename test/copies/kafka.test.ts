@@ -6,6 +6,7 @@ import { type TestContext, test } from 'node:test';
 import { promisify } from 'node:util';
 import { Admin, Producer } from '@platformatic/kafka';
 import { backupDriver } from '../../libs/engines/kafka/backup/index.ts';
+import { connectKafka } from '../../libs/engines/kafka/client/client.ts';
 import { contentsDriver } from '../../libs/engines/kafka/contents.ts';
 import { downloads } from '../../libs/engines/kafka/local-programs.ts';
 import { backupOfTopics } from '../../libs/engines/kafka/testing/backups.ts';
@@ -13,6 +14,7 @@ import { knock } from '../../libs/members/client/socket.ts';
 import { checkKnown } from '../../libs/members/contents/known.ts';
 import { loopbackHosts, scriptedMember } from '../support/start-script.ts';
 import { until } from '../support/wait.ts';
+import { adopted, assertAdoptions, refusalOf } from './adoption.ts';
 import {
   assertEqual,
   assertNoticed,
@@ -27,7 +29,7 @@ import { installIn } from './programs.ts';
 
 const timestamp = BigInt(Date.now());
 
-async function serve(t: TestContext, host: string, port: number) {
+async function serve(t: TestContext, host: string, port: number, more: string[] = []) {
   const { folder, start, output } = scriptedMember(t, host);
   await installIn(folder, 'kafka', downloads, '4.4.0');
   const address = `${host}:${port}`;
@@ -47,6 +49,7 @@ async function serve(t: TestContext, host: string, port: number) {
       `${log}.num.partitions=1`,
     ]),
     'transaction.state.log.min.isr=1',
+    ...more,
   ];
   writeFileSync(join(folder, 'settings'), settings.join('\n'));
   const java = ['-XX:TieredStopAtLevel=1', '-Xmx512m', '-cp', `${folder}/opt/kafka/libs/*`];
@@ -162,4 +165,31 @@ test('every kind of record, also with two empty header names, is restored and co
       },
     ),
   );
+});
+
+test('tenancy: ACLs beyond the prefix refuse an adoption, and colliding topics a backup', async (t) => {
+  const host = loopbackHosts(1).join();
+  const authorizer = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
+  const { admin } = await serve(t, host, 9092, [authorizer, 'super.users=User:ANONYMOUS']);
+  await admin.createTopics({ topics: ['shop.a', 'shop_a', 'shop.b'] });
+  const { users, checkTopics } = connectKafka(host, t.signal);
+  await users.keepUser('shop_api', 'known', '1');
+  await users.setQuotas('shop_api', { producer_byte_rate: 1 });
+  await assertAdoptions(
+    users,
+    async (name, acl) => {
+      await users.changeRights({ given: [`${name} ALLOW ${acl}`], taken: [] });
+      await until('the broker has it', async () => (await users.rightsOf?.(name))?.length === 1);
+    },
+    {
+      'READ TOPIC PREFIXED shop.': adopted,
+      'READ TOPIC PREFIXED shop': /PREFIXED shop /,
+      'READ GROUP LITERAL *': /GROUP/,
+      'ALTER CLUSTER LITERAL kafka-cluster': /CLUSTER/,
+    },
+  );
+  assert.equal(await refusalOf(users, 'shop_api'), '');
+  const created = ['shop_b', 'shop-b', 'shop.B'].map((name) => ({ name, partitions: 1 }));
+  assert.deepEqual([...(await checkTopics({ created, grown: {}, configs: {} })).keys()], ['shop_b']);
+  await assert.rejects(backupDriver.copy([host], { signal: t.signal }), { code: 'KAFKA_TOPICS_COLLIDE' });
 });

@@ -1,5 +1,10 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
+import { Redis } from 'ioredis';
+import { MongoClient } from 'mongodb';
+import { createConnection } from 'mysql2/promise';
+import { Client } from 'pg';
+import { entriesOf } from '../../libs/members/auth/password.ts';
 import { type Action, type Binding, ipOf, subjects } from './lifecycles/rights.ts';
 import { watchedCluster } from './lifecycles/running-cluster.ts';
 import { openStage } from './stage.ts';
@@ -11,6 +16,29 @@ const seen = await openStage();
 const { stage } = seen;
 const [mine, other] = [await teamOf(stage, 'my'), await teamOf(stage, 'other')];
 const chosen = process.env['LIFE']?.split(',');
+
+/** Creates a superuser by hand, with the entries of the cluster's password Secret. */
+const createAdmin: Record<string, (host: string, name: string, secret: Binding) => Promise<unknown>> = {
+  async postgres(host, name, { members: password }) {
+    const client = new Client({ host, user: 'quorate-admin', password, database: 'postgres' });
+    await client.connect();
+    return client.query(`CREATE ROLE ${name} SUPERUSER`).finally(() => client.end());
+  },
+  async mysql(host, name, { password = '' }) {
+    const client = await createConnection({
+      host,
+      user: 'root',
+      password,
+      ssl: { rejectUnauthorized: false },
+    });
+    await client.query(`CREATE USER ${name}`);
+    return client.query(`GRANT SELECT ON *.* TO ${name}`).finally(() => client.end());
+  },
+  redis(host, name, { password = '' }) {
+    const client = new Redis({ host, password });
+    return client.call('ACL', 'SETUSER', name, 'allkeys', 'allcommands').finally(() => client.disconnect());
+  },
+};
 
 describe('Users and Databases', { concurrency: 2 }, () => {
   for (const [name, subject] of Object.entries(subjects)) {
@@ -78,6 +106,20 @@ describe('Users and Databases', { concurrency: 2 }, () => {
       await other.asks(cluster, 'User', name, { name: 'other_api', ...claimed }, 'NotAllowed');
       await assert.rejects(act({ ...(await other.binding(name)), database: 'my_shop' }, 'read'), denied);
 
+      const create = createAdmin[lifecycle.engine];
+      if (create) {
+        const secret = entriesOf(await stage.get('secret', `${name}-password`));
+        await create(ipOf(cluster, cluster.leader()), `${prefix}_admin`, secret);
+        await mine.asks(
+          cluster,
+          'User',
+          `${name}-admin`,
+          { ...user, name: `${prefix}_admin` },
+          'AdoptionRefused',
+        );
+        await mine.kubectl('delete', 'user.quorate.io', `${name}-admin`);
+      }
+
       const hasTwo = isRedis || lifecycle.engine === 'mysql';
       await mine.asks(cluster, 'User', name, { ...user, rotation: '1' });
       const second = await mine.binding(name);
@@ -94,13 +136,60 @@ describe('Users and Databases', { concurrency: 2 }, () => {
             () => false,
           );
         await mine.kubectl('delete', 'database', name);
+        await mine.asks(
+          cluster,
+          'Database',
+          name,
+          { ...database, owner: 'my_apy', deletionPolicy: 'Delete' },
+          'OwnerMissing',
+        );
+        await mine.kubectl('delete', 'database', name);
         await mine.asks(cluster, 'Database', name, { ...database, deletionPolicy: 'Delete' });
         assert.equal(await hasRows(), true);
         await mine.kubectl('delete', 'database', name);
         await mine.asks(cluster, 'Database', name, database);
         assert.equal(await hasRows(), false);
       }
-      await mine.kubectl('delete', 'user.quorate.io', name);
+      if (lifecycle.engine === 'mongodb') {
+        const url = Object.assign(new URL(second['uri'] ?? ''), {
+          hostname: ipOf(cluster, cluster.leader()),
+        });
+        const client = new MongoClient(String(url), { directConnection: true });
+        await client
+          .db('my_shop')
+          .command({ createUser: 'own', pwd: 'own', roles: ['dbOwner'] })
+          .finally(() => client.close());
+        const own = {
+          uri: `mongodb://own@${url.host}/my_shop`,
+          username: 'own',
+          password: 'own',
+          database: 'my_shop',
+        };
+        await act(own, 'write');
+        const patch = JSON.stringify({ spec: { tenants: tenants.slice(1) } });
+        await stage.kubectl('patch', 'mongodb', name, '--type=merge', '-p', patch);
+        await isRefused(own, denied);
+      }
+      if (lifecycle.engine === 'postgres') {
+        await stage.kubectl('patch', 'postgres', name, '--type=merge', '-p', '{"spec":{"members":2}}');
+        await cluster.settles(2);
+        const host = ipOf(cluster, `${name}-2`);
+        const reader = new Client({
+          host,
+          user: user.name,
+          password: second['password'],
+          database: 'my_shop',
+        });
+        await reader.on('error', () => undefined).connect();
+        await mine.kubectl('delete', 'user.quorate.io', name);
+        await cluster.until("the replica's session ends", () =>
+          reader.query('SELECT 1').then(
+            () => false,
+            () => true,
+          ),
+        );
+        await stage.kubectl('patch', 'postgres', name, '--type=merge', '-p', '{"spec":{"members":1}}');
+      } else await mine.kubectl('delete', 'user.quorate.io', name);
       await isRefused(second, RegExp(`${wrongPassword.source}|not permitted to log in|is locked`));
       await cluster.settles(members);
     });

@@ -6,5 +6,10 @@ export const { make: kafkaError, is: isKafkaError } = errorsOf({
     'the Kafka server is unreachable',
     'Check that the member is running and its ports are reachable. Quorate retries.',
   ),
+  KAFKA_TOPICS_COLLIDE: entry(
+    false,
+    'a backup could not be restored, because two topics differ only in "." and "_"',
+    'Move the messages of one to a topic with another name, and delete it.',
+  ),
   KAFKA_REFUSED: entry(true, 'the Kafka server refused the request', "See Kafka's message. Quorate retries."),
 });

@@ -13,7 +13,7 @@ import type { KafkaFacts } from './facts.ts';
 import { kafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
 import { type Asked, nextBatch, reportsOf, topicOf } from './topic-resources.ts';
-import { topicOfResource, topicsAmong, topicsChange } from './topics.ts';
+import { topicKey, topicOfResource, topicsAmong, topicsChange } from './topics.ts';
 
 /** Reads the Topics of a cluster, and their state together with that of `spec.topics`. `open` is absent if no broker can be asked. */
 export async function observeTopics(
@@ -30,7 +30,12 @@ export async function observeTopics(
           const objects = await listResources(kafkaRules, context, host, 'Topic');
           const whyInvalid = (name: string) =>
             topicOfResource.shape.name.safeParse(name).error?.issues[0]?.message;
-          return admit({ ...host, listed: listed.map(({ name }) => name) }, 'Topic', objects, whyInvalid);
+          return admit(
+            { ...host, keyOf: topicKey, listed: listed.map(({ name }) => name) },
+            'Topic',
+            objects,
+            whyInvalid,
+          );
         });
   const { holders = [], deletions = [], reports = [] } = claims.ok ? claims.value : {};
   const asked = holders.flatMap((holder): Asked[] => {

@@ -112,6 +112,21 @@ export const entryOf = <Value>(byTopic: Record<string, Value>, name: string): Va
 const textsOf = ({ config = {} }: Topic): [string, string][] =>
   Object.entries(config).map(([name, value]) => [name, String(value)]);
 
+/** Kafka refuses a topic that has the key of an existing one, but not two such topics in one request. */
+export const topicKey = (name: string): string => name.replaceAll('.', '_');
+
+/** For each name that has the key of an earlier one, that one. */
+export function collisionsAmong(names: string[]): Map<string, string> {
+  const groups = [...Map.groupBy(new Set(names), topicKey).values()];
+  return new Map(groups.flatMap(([first = '', ...later]) => later.map((name) => [name, first] as const)));
+}
+
+/** A topic that exists comes first. */
+function collisionsIn(asked: Topic[], present: TopicsFact): Map<string, string> {
+  const names = asked.map(({ name }) => name);
+  return collisionsAmong([...names.filter((name) => entryOf(present, name)), ...names]);
+}
+
 /** Returns `undefined` if no change is needed or possible. */
 export function topicsChange(
   asked: Topic[],
@@ -121,7 +136,8 @@ export function topicsChange(
     const found = entryOf(present, wanted.name);
     return found ? [{ wanted, found }] : [];
   });
-  const created = asked.filter(({ name }) => !entryOf(present, name));
+  const collisions = collisionsIn(asked, present);
+  const created = asked.filter(({ name }) => !entryOf(present, name) && !collisions.has(name));
   const grown = there.filter(({ wanted, found }) => wanted.partitions > found.partitions);
   const configs = there.flatMap(({ wanted, found }): [string, Record<string, string | null>][] => {
     const other = [
@@ -172,9 +188,22 @@ export function topicsAfter(present: TopicsFact, { created, grown, configs }: To
   return Object.fromEntries([...before, ...made]);
 }
 
-/** Kafka never removes partitions, because their messages would be lost. */
+/** A collision is no invalid spec, because a running cluster may have one. Kafka never removes partitions. */
 export function topicCauses(asked: Topic[], present: Answer<TopicsFact> | undefined): Cause[] {
+  const collisions = collisionsIn(asked, present?.ok ? present.value : {});
   return asked.flatMap(({ name, partitions }): Cause[] => {
+    if (collisions.has(name)) {
+      const problem = `it collides with ${collisions.get(name)}, because Kafka does not tell "." from "_"`;
+      return [
+        {
+          reason: 'NameConflict',
+          object: `topic ${name}`,
+          problem,
+          action: 'rename it in spec.topics',
+          sinceMs: 0,
+        },
+      ];
+    }
     const has = present?.ok ? (present.value[name]?.partitions ?? 0) : 0;
     if (has <= partitions) return [];
     const problem = `it has ${has} partitions and the spec has ${partitions}, but Kafka cannot remove partitions`;

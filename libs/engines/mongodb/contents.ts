@@ -18,7 +18,7 @@ import {
 import { connectTo, databasesOf, primaryOf } from './backup/dump.ts';
 import { tlsOptions } from './client/client.ts';
 import { driver } from './client/driver.ts';
-import { app, grantedByHand, isManaged, type KnownUser } from './client/users.ts';
+import { app, grantedByHand, isManaged, type KnownUser, tenantsUser } from './client/users.ts';
 import { clientPort } from './ports.ts';
 
 /** Hashes the bytes of each document. `dbHash` would block writes, and the role `backup` may not run it. */
@@ -69,7 +69,7 @@ async function accountsAt(client: MongoClient): Promise<Inventory['objects']> {
     const isApp = user['db'] === app && user.user === app;
     if (isApp)
       for (const { db, role } of grantedByHand(user)) objects[`role ${db}.${role} of user ${user._id}`] = '';
-    else if (!isManaged(user)) objects[`user ${user._id}`] = setOf(user.roles);
+    else if (!isManaged(user) && user.user !== tenantsUser) objects[`user ${user._id}`] = setOf(user.roles);
   }
   for await (const { _id, roles, privileges } of admin.collection('system.roles').find()) {
     const rights = (privileges as { resource: Document; actions: string[] }[]).flatMap(

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { accessLevel, type User, usersNamed } from '../../members/auth/users.ts';
-import type { TenantRules } from '../../sdk/plan.ts';
+import type { Right, TenantRules } from '../../sdk/plan.ts';
 
 /** `spec.users`: ACL users. Pure. */
 
@@ -55,6 +55,23 @@ export const withAclRules = ({ name, secret, access, keys, channels }: z.infer<t
     ...`${commands[access]} ${forAll}`.split(' '),
   ],
 });
+
+/** From ACL LIST. Taking a user over replaces its rules, which would break the application or the admin that has it. */
+export function rightsIn(list: string[], name: string): Right[] {
+  const rules =
+    list
+      .find((line) => line.startsWith(`user ${name} `))
+      ?.split(' ')
+      .slice(2) ?? [];
+  const isAdmin = rules.at(-1) === '+@all' || rules.includes('+@admin');
+  return [
+    ...(isAdmin ? [{ text: 'administrative commands' }] : []),
+    ...rules.flatMap((rule) => {
+      const [, on] = /^\(?(?:%[RW]+)?~(.*)/.exec(rule) ?? [];
+      return on === undefined ? [] : { text: `the keys ${on}`, on };
+    }),
+  ];
+}
 
 /** A disabled user `NAME:VERSION` records what was last applied. pod/start.sh knows the format too. */
 export const markerOf = (name: string, version: string): string => `${name}:${version}`;

@@ -4,7 +4,17 @@ import { resourceTypes } from '../../kube/object.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
 import type { Cause } from '../status/degraded.ts';
-import { type Deletion, deletionsDue, mayRevoke, type Origin, restingIn } from '../tenants/facts.ts';
+import {
+  type Deletion,
+  deletionsDue,
+  mayRevoke,
+  type Origin,
+  refusedIn,
+  restingIn,
+  tenantsIn,
+} from '../tenants/facts.ts';
+import { tenancyChange } from '../tenants/revocation.ts';
+import { hasPrefix } from '../tenants/spec.ts';
 import type { World } from '../world.ts';
 import { entriesOf } from './password.ts';
 import { userBindingCauses } from './user-bindings.ts';
@@ -76,8 +86,13 @@ export type User = z.infer<ReturnType<typeof usersWithGrants>>[number] & {
   isOwn?: true;
   /** The resource that asks for this user. `secret` is in its namespace. */
   origin?: Origin;
+  /** Set for a tenant's resource. A change has it only if it may take over what exists. */
+  tenantPrefix?: string;
+  /** That resource has had this login before. */
+  isBound?: true;
 };
-export type Database = z.infer<ReturnType<typeof databasesOf>>[number] & { origin?: Origin };
+export type Database = z.infer<ReturnType<typeof databasesOf>>[number] &
+  Pick<User, 'origin' | 'tenantPrefix'>;
 
 interface Asked {
   users?: User[] | undefined;
@@ -127,6 +142,8 @@ export type UsersFact = Record<string, string | null>;
 export interface AccessFact {
   users: Record<string, string>;
   databases: Record<string, string>;
+  /** The namespace that has owned each database. Only with `UserAdmin.assignDatabase`. */
+  tenantDatabases?: Record<string, string>;
 }
 
 export const noAccess: AccessFact = { users: {}, databases: {} };
@@ -169,6 +186,9 @@ export interface AccessChange {
   databases: Database[];
   /** These users can no longer log in. Their data is kept. */
   ended: string[];
+  /** For these two, see tenants/revocation.ts. */
+  assigned?: { name: string; namespace: string; prefix: string }[];
+  withdrawn?: string[];
   dropped?: Deletion[];
   /** Set if a change is for a resource, whose status tells of a failure. */
   nowMs?: number;
@@ -188,7 +208,7 @@ export function outdatedUsers(
     ...Object.entries(present.databases),
     ...created.map(({ name, owner }) => [name, owner] as const),
   ]);
-  return (template.users ?? []).flatMap(({ grants: asked = [], ...user }): AccessChange['users'] => {
+  return (template.users ?? []).flatMap(({ grants: asked = [], isBound, ...user }): AccessChange['users'] => {
     const version = versions[user.name];
     if (typeof version !== 'string') return [];
     // A grant waits for its database. It is renewed for a new owner, whose future tables it must cover.
@@ -197,6 +217,8 @@ export function outdatedUsers(
     const withRights = rights.length > 0 ? digest([version, rights]).slice(0, 12) : undefined;
     if ((withRights ?? version) === present.users[user.name] && !facts.refusedUsers?.includes(user.name))
       return [];
+    // Rights that were granted by hand since then were meant for the tenant.
+    if (isBound && Object.hasOwn(present.users, user.name)) delete user.tenantPrefix;
     return [{ ...user, version, ...(grants.length > 0 && { grants }), ...(withRights && { withRights }) }];
   });
 }
@@ -211,12 +233,21 @@ export function accessChange(
   const [versions, resting] = [versionsIn(world), restingIn(facts, nowMs)];
   const isDue = ({ origin }: User | Database) => !origin || !resting.has(origin.uid);
   const asked = new Map(some.map((user) => [user.name, user]));
+  // A resource that is refused, or has no password yet, must not keep alive the sessions of whoever had its name before.
+  for (const { name, origin } of refusedIn(facts)) if (resting.has(origin.uid)) asked.delete(name);
+  for (const { user, secrets } of tenantsIn(facts).users)
+    if (user.tenantPrefix && !user.isBound && secrets && !versions[user.name]) asked.delete(user.name);
   const isComing = (user: User | undefined) => user && typeof versions[user.name] === 'string' && isDue(user);
   const isThere = (owner: string) =>
     owner === template.user || Object.hasOwn(present.users, owner) || isComing(asked.get(owner));
   const databases = others
     .filter((each) => present.databases[each.name] !== each.owner && isThere(each.owner) && isDue(each))
-    .map(({ name, owner, origin }) => ({ name, owner, ...(origin && { origin }) }));
+    .map(({ name, owner, origin, tenantPrefix }) => ({
+      name,
+      owner,
+      ...(origin && { origin }),
+      ...(tenantPrefix && !hasPrefix(tenantPrefix, present.databases[name] ?? '') && { tenantPrefix }),
+    }));
   const users = outdatedUsers(world, present, databases).filter(isDue);
   const dropped = deletionsDue(facts, 'Database', nowMs);
   const change: AccessChange = {
@@ -225,6 +256,7 @@ export function accessChange(
     ended: Object.keys(present.users)
       .filter((name) => !asked.has(name) && mayRevoke(facts, name))
       .sort(),
+    ...tenancyChange(world, present, databases),
     ...(dropped.length > 0 && { dropped }),
     ...([...users, ...databases, ...dropped].some(({ origin }) => origin) && { nowMs }),
   };
@@ -234,6 +266,12 @@ export function accessChange(
     ),
     ...change.databases.map(({ name, owner }) => `database ${name} is owned by ${owner}`),
     ...change.ended.map((name) => `revoking the login of user ${name}`),
+    ...(change.assigned ?? []).map(
+      ({ name, namespace }) => `recording ${name} as a database of namespace ${namespace}`,
+    ),
+    ...(change.withdrawn ?? []).map(
+      (name) => `revoking the access that its former tenant has set up in ${name}`,
+    ),
     ...dropped.map(({ name }) => `dropping database ${name}`),
   ];
   return report.length === 0 ? undefined : { ...change, why: report.join('; ') };

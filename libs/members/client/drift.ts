@@ -97,7 +97,12 @@ export function driftWatch(open: Open, credentials: ReadonlyMap<string, Credenti
       await check.correct(drift, expected);
       const { settings } = await check.find({ ...expected, password: undefined });
       if (check.respells) spellings.set(ip, settings, performance.now());
-      return drift.password || !check.respells || digest(settings ?? {}) !== digest(before.settings ?? {});
+      return (
+        drift.password ||
+        drift.revokedUsers ||
+        !check.respells ||
+        digest(settings ?? {}) !== digest(before.settings ?? {})
+      );
     });
     return hasChanged
       ? { outcome: 'done' }

@@ -20,6 +20,10 @@ export interface DriftFact {
   manual?: string;
   /** Why it refuses writes, and the way to end that. An operator may have meant it, so it is not undone. */
   readOnly?: string;
+  /** Managed users that cannot log in, whatever their password. */
+  lockedUsers?: string[];
+  /** Revoked users that still have a session. A revocation replicates, but the end of the sessions does not. */
+  revokedUsers?: string[];
 }
 
 /** A standby is read-only on purpose, and has the passwords of its source. */
@@ -40,9 +44,14 @@ const isPutBack = (world: World, pod: PodFact): boolean => mayRun(world, 'repair
 export function driftSteps(world: World, [, decided]: Choice): Step[] {
   if (hasOwnSteps(decided) || decided.class === 'guard') return [];
   const [pod, drift] =
-    drifted(world).find(([member, each]) => isPutBack(world, member) && namesIn(each) !== '') ?? [];
+    drifted(world).find(
+      ([member, each]) => isPutBack(world, member) && (namesIn(each) !== '' || each.revokedUsers),
+    ) ?? [];
   if (!pod?.ip || !drift) return [];
-  const why = `${pod.name}: putting back ${namesIn(drift)}, changed on the server`;
+  const why =
+    namesIn(drift) === ''
+      ? `${pod.name}: ending the sessions of the revoked user ${drift.revokedUsers?.join(', ')}`
+      : `${pod.name}: putting back ${namesIn(drift)}, changed on the server`;
   return [
     sharedStep('correctDrift', { subject: pod.name, why, args: { ip: pod.ip, drift }, independent: true }),
   ];

@@ -5,11 +5,13 @@ import { entriesOf } from '../auth/password.ts';
 
 import { userBindingName } from '../auth/user-bindings.ts';
 import { type AccessChange, type Grant, passwordVersion, type User } from '../auth/users.ts';
+import { checkAdoption, type RightsReader } from '../tenants/adoption.ts';
 import { type Login, readLogin, textOf } from '../tenants/secrets.ts';
+import { hasPrefix } from '../tenants/spec.ts';
 import { deleteData, onBehalfOf, unlessReported } from '../tenants/status.ts';
 
 /** Manages a database's users. Every method must be idempotent. */
-export interface UserAdmin {
+export interface UserAdmin extends RightsReader {
   /**
    * Creates the user or changes its password, and stores `version` with it. If the database can have two passwords,
    * `previous` works too, without a gap. `null` removes such a second one.
@@ -28,6 +30,10 @@ export interface UserAdmin {
   /** Replaces the rights that an earlier call gave, leaves all others, and then stores `version`. */
   keepGrants?(name: string, grants: Grant[], version: string): Promise<void>;
   endUser(name: string): Promise<void>;
+  /** Undoes `withdrawDatabases` for the same namespace, within its own names, and then records the database as its. */
+  assignDatabase?(name: string, namespace: string, isOwn: (name: string) => boolean): Promise<void>;
+  /** Disables the users and jobs that an owner can set up in these, and then removes their records. It deletes nothing. */
+  withdrawDatabases?(names: string[]): Promise<void>;
 }
 
 /** Stored until the user's grants are complete, so that an interrupted change is repeated. */
@@ -49,7 +55,7 @@ export const changeAccess: typeof applyAccess = (...given) => unlessReported(app
 
 async function applyAccess(
   keeper: UserAdmin,
-  { users, databases, ended, dropped = [], nowMs }: AccessChange,
+  { users, databases, ended, assigned = [], withdrawn, dropped = [], nowMs }: AccessChange,
   secret: string,
   context: ActContext,
 ): Promise<StepOutcome> {
@@ -60,6 +66,7 @@ async function applyAccess(
     const login = await loginOf(user, context);
     if (!login || passwordVersion(textOf(login), secret) !== version)
       return { outcome: 'moved', detail: `Secret ${user.secret} has changed meanwhile` };
+    await onBehalfOf(user, acting, () => checkAdoption(keeper, user));
     const stored = keeper.keepGrants ? unfinished : withRights;
     const previous = user.origin && (login.previous ?? null);
     await onBehalfOf(user, { ...acting, secrets: Object.values(login) }, () =>
@@ -67,9 +74,12 @@ async function applyAccess(
     );
   }
   for (const each of databases)
-    await onBehalfOf(each, acting, () =>
-      keeper.keepDatabase(each.name, each.owner, each.origin !== undefined),
-    );
+    await onBehalfOf(each, acting, async () => {
+      await checkAdoption(keeper, each);
+      await keeper.keepDatabase(each.name, each.owner, each.origin !== undefined);
+    });
+  for (const { name, namespace, prefix } of assigned)
+    await keeper.assignDatabase?.(name, namespace, (each) => hasPrefix(prefix, each));
   for (const user of users) {
     const { name, grants = [], version, withRights = version } = user;
     await onBehalfOf(user, acting, () => keeper.keepGrants?.(name, grants, withRights));
@@ -95,6 +105,8 @@ async function applyAccess(
     }
     await keeper.endUser(name);
   }
+  // After the logins, which could set up more.
+  if (withdrawn) await keeper.withdrawDatabases?.(withdrawn);
   for (const each of dropped) await deleteData(each, acting, (name) => keeper.dropDatabase?.(name));
   return { outcome: 'done' };
 }

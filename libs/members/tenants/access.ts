@@ -1,9 +1,10 @@
 import { z } from 'zod';
 import type { KubeObject } from '../../kube/object.ts';
 import type { User } from '../auth/users.ts';
+import { metricsUser } from '../monitoring/source.ts';
 import type { Rules } from '../rules.ts';
 import { durationMs } from '../spec/duration.ts';
-import { admit, type Holder, type Host } from './claims.ts';
+import { admit, type Holder, type Host, isBound } from './claims.ts';
 import { noTenants, reportFor, type TenantsFact, type UserClaim, type Verdict } from './facts.ts';
 import { passwordFields } from './resources.ts';
 import { owns, prefixOf, reaches, type WithTenants } from './spec.ts';
@@ -77,7 +78,13 @@ function userOf(rules: Rules, host: Host, base: object, holder: Holder): UserCla
   const user = rules.template(read.data).users?.[0] as User;
   return {
     claim,
-    user: { ...user, origin, ...(tenant && user.rules && { rules: [...user.rules, ...extraRules] }) },
+    user: {
+      ...user,
+      origin,
+      ...(tenant && { tenantPrefix: prefixOf(tenant) }),
+      ...(tenant && isBound(holder) && { isBound: true }),
+      ...(tenant && user.rules && { rules: [...user.rules, ...extraRules] }),
+    },
     ...(denied.length > 0 && { denied }),
     rotation: timing.data.rotation ?? '',
     keepPreviousMs: durationMs(String(timing.data.keepPreviousPassword)) ?? 0,
@@ -94,7 +101,8 @@ export function admitAccess(
   const template = spec && rules.template(spec);
   const namesOf = (some: { name: string }[] = []): string[] => some.map(({ name }) => name);
   const host = { ...cluster, listed: namesOf(spec?.users) };
-  const users = admit(host, 'User', objects.users);
+  const added = Object(spec).monitoring && rules.metrics?.exporter?.login ? [metricsUser] : [];
+  const users = admit({ ...host, listed: [...host.listed, ...added] }, 'User', objects.users);
   const base = { ...spec, tenants: undefined, users: [], databases: [], topics: undefined };
   const databases = admit(
     { ...cluster, listed: namesOf(spec?.databases) },
@@ -137,7 +145,10 @@ export function admitAccess(
     const isOfCluster = !tenant && (owner === template?.user || host.listed.includes(owner));
     if (problem) refuse(holder, 'InvalidSpec', problem);
     else if (isOfCluster || namespaceOf.get(owner) === origin.namespace)
-      found.databases.push({ claim, database: { name, owner, origin } });
+      found.databases.push({
+        claim,
+        database: { name, owner, origin, ...(tenant && { tenantPrefix: prefixOf(tenant) }) },
+      });
     else
       refuse(
         holder,

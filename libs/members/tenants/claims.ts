@@ -9,16 +9,22 @@ import { maxResources, owns, prefixOf, type Tenant, type TenantKind } from './sp
 /** On a resource whose deletion deletes its data. */
 export const deleteDataFinalizer = 'quorate.io/delete-data';
 
+/** On such a resource, once it has been Ready: the data that it holds. Nothing else is ever deleted. */
+export const ownsAnnotation = 'quorate.io/owns';
+
 const maxSpecBytes = 2048;
 
 export interface Host {
   /** The cluster, as `KIND NAMESPACE/NAME`. */
   title: string;
   namespace: string;
+  uid?: string | undefined;
   /** `undefined` if the cluster does not exist, or is being deleted. */
   tenants: Tenant[] | undefined;
   /** The names in the cluster's own spec. */
   listed: string[];
+  /** Equal for names that the server cannot have side by side. */
+  keyOf?(name: string): string;
 }
 
 /** A resource that holds its name. Its fields are not validated yet. */
@@ -56,8 +62,9 @@ function claimOf(kind: TenantKind, object: KubeObject, wantsFinalizer: boolean):
   const others = finalizers.filter((each) => each !== deleteDataFinalizer);
   const wanted = wantsFinalizer ? [...others, deleteDataFinalizer] : others;
   const { reason, message = '', lastUpdateTime = '', lastTransitionTime: time = '' } = ready ?? {};
+  const isRenamed = hasBinding(object) && !showsName(object, nameOf(kind, object));
   return {
-    origin: { kind, namespace, name, uid, generation },
+    origin: { kind, namespace, name, uid, generation, ...(isRenamed && { isRenamed }) },
     name: nameOf(kind, object),
     ...(ready?.observedGeneration === generation && {
       shown: { reason: reason as Reason, message, atMs: Date.parse(lastUpdateTime) || 0 },
@@ -84,13 +91,38 @@ function whyNotAllowed(host: Host, kind: TenantKind, namespace: string, name: st
     return ['NotAllowed', `the names of namespace ${namespace} must start with ${prefixOf(tenant)}_`];
   const owner = tenants.find((each) => each !== tenant && owns(each, name));
   if (owner) return ['NameConflict', `${name} belongs to namespace ${owner.namespace}`];
-  return host.listed.includes(name) ? ['NameConflict', `${name} is in the spec of ${title}`] : undefined;
+  return undefined;
 }
+
+const conflict = (name: string, other: string, rest: string): Refusal => [
+  'NameConflict',
+  name === other ? `${name} ${rest}` : `${name} collides with ${other}, which ${rest}`,
+];
 
 const ageOf = ({ metadata }: KubeObject): string => `${metadata.creationTimestamp} ${metadata.name}`;
 
 /** Only a resource that holds a name shows it. */
 const showsName = (object: KubeObject, name: string): boolean => Object(object['status']).name === name;
+
+const hasBinding = (object: KubeObject): boolean => Boolean(Object(object['status']).binding);
+
+/** Whether the User has been Ready under this name. A team cannot write the status. */
+export const isBound = ({ object, claim }: Holder): boolean =>
+  hasBinding(object) && showsName(object, claim.name);
+
+/** It holds for no copy of the resource, and for no other cluster or name. */
+const recordOf = (host: Host, { metadata }: KubeObject, name: string): string =>
+  `${metadata.uid}/${host.uid ?? host.title}/${name}`;
+
+/** 0.3.0 wrote no record. Its resource must have been Ready with its last spec: the deletion adds one generation. */
+function holdsData(host: Host, object: KubeObject, name: string): boolean {
+  const { annotations: { [ownsAnnotation]: record } = {}, generation = 0 } = object.metadata;
+  if (record !== undefined) return record === recordOf(host, object, name);
+  const ready: TenantCondition | undefined = Object(object['status']).conditions?.[0];
+  return (
+    showsName(object, name) && ready?.status === 'True' && (ready.observedGeneration ?? -2) >= generation - 1
+  );
+}
 
 export const asksForDeletion = (object: KubeObject): boolean =>
   object.metadata.deletionTimestamp !== undefined &&
@@ -115,14 +147,18 @@ export function admit(
     })
     .sort((a, b) => (a.order < b.order ? -1 : 1));
   const found: Claims = { holders: [], deletions: [], reports: [] };
-  const held = new Map<string, string>();
+  const { keyOf = String } = host;
+  const listed = new Map(host.listed.map((name) => [keyOf(name), name]));
+  const held = new Map<string, { name: string; by: string }>();
   const counts = new Map<string, number>();
   function whyRefused(namespace: string, name: string, isDeleting: boolean): Refusal | undefined {
     const refusal = whyNotAllowed(host, kind, namespace, name);
     if (refusal) return refusal;
+    const [inSpec, other] = [listed.get(keyOf(name)), held.get(keyOf(name))];
+    if (inSpec) return conflict(name, inSpec, `is in the spec of ${host.title}`);
     const problem = whyInvalid?.(name);
     if (problem) return ['InvalidSpec', problem];
-    if (held.has(name)) return ['NameConflict', `${name} belongs to the ${kind} ${held.get(name)}`];
+    if (other) return conflict(name, other.name, `belongs to the ${kind} ${other.by}`);
     if (isDeleting) return undefined;
     const max = tenantOf(host, namespace)?.[`max${kind}s`] ?? maxResources[kind];
     if ((counts.get(namespace) ?? 0) >= max)
@@ -133,22 +169,24 @@ export function admit(
   for (const { object, name } of ordered) {
     const { namespace = '', deletionTimestamp } = object.metadata;
     const refusal = whyRefused(namespace, name, deletionTimestamp !== undefined);
-    if (!refusal && asksForDeletion(object)) {
+    if (!refusal && asksForDeletion(object) && holdsData(host, object, name)) {
       const { origin, shown } = claimOf(kind, object, true);
-      found.deletions.push({ origin, name, ...(shown && { shown }) });
+      found.deletions.push({ origin, name, record: recordOf(host, object, name), ...(shown && { shown }) });
     } else if (refusal || deletionTimestamp) {
       const [reason, message] = refusal ?? ['Deleted', 'the data is kept'];
       const claim = claimOf(kind, object, false);
       const report = (!deletionTimestamp || claim.finalizers) && reportFor(claim, { reason, message });
       if (report) found.reports.push({ ...report, isRefused: true });
     } else {
-      held.set(name, object.metadata.name);
+      held.set(keyOf(name), { name, by: object.metadata.name });
       counts.set(namespace, (counts.get(namespace) ?? 0) + 1);
       const spec = specOf(object);
       const isTooLong = JSON.stringify(spec).length > maxSpecBytes;
+      const [deletes, record] = [spec['deletionPolicy'] === 'Delete', recordOf(host, object, name)];
+      const isUnrecorded = deletes && object.metadata.annotations?.[ownsAnnotation] !== record;
       found.holders.push({
         ...{ object, spec, tenant: tenantOf(host, namespace) },
-        claim: claimOf(kind, object, spec['deletionPolicy'] === 'Delete'),
+        claim: { ...claimOf(kind, object, deletes), ...(isUnrecorded && { record }) },
         ...(isTooLong && { problem: `the spec is longer than ${maxSpecBytes} bytes` }),
       });
     }

@@ -13,6 +13,8 @@ export interface Origin {
   name: string;
   uid: string;
   generation: number;
+  /** A User whose `status.binding` dates from when it had another name, or none. */
+  isRenamed?: true;
 }
 
 /** A resource, and what it says now. */
@@ -26,6 +28,8 @@ export interface Claim {
   transition?: { isReady: boolean; time: string };
   /** Set if its finalizers must become these. */
   finalizers?: { resourceVersion: string; wanted: string[] };
+  /** Its record of ownership, if that is to be written once it is Ready. */
+  record?: string;
 }
 
 export interface Verdict {
@@ -42,7 +46,7 @@ export interface Report extends Claim {
 }
 
 /** A resource that is being deleted, and asks for its data to go too. */
-export type Deletion = Pick<Claim, 'origin' | 'name' | 'shown'>;
+export type Deletion = Pick<Claim, 'origin' | 'name' | 'shown' | 'record'>;
 
 export interface UserClaim {
   claim: Claim;
@@ -105,14 +109,25 @@ export const mayRevoke = (facts: Pick<Facts, 'tenants'>, name: string): boolean 
 /** `undefined` if the resource says so already. */
 export function reportFor(claim: Claim, verdict: Verdict): Report | undefined {
   const isShown = claim.shown?.reason === verdict.reason && claim.shown.message === verdict.message;
-  return isShown && !claim.finalizers ? undefined : { ...claim, verdict };
+  const isRecordDue = claim.record !== undefined && verdict.reason === 'Reconciled';
+  return isShown && !claim.finalizers && !isRecordDue ? undefined : { ...claim, verdict };
 }
 
 /** A change that the database has refused rests this long, so that one team cannot hold up the cluster's other work. */
 export const retryAfterMs = 30_000;
 
-export const isResting = ({ shown }: Pick<Claim, 'shown'>, nowMs: number): boolean =>
-  shown?.reason === 'ChangeFailed' && nowMs < shown.atMs + retryAfterMs;
+/** What a step has written on the resource, if its last change was not made. */
+export const failureOf = ({ shown }: Pick<Claim, 'shown'>): Claim['shown'] =>
+  shown?.reason === 'ChangeFailed' || shown?.reason === 'AdoptionRefused' ? shown : undefined;
+
+export const isResting = (claim: Pick<Claim, 'shown'>, nowMs: number): boolean =>
+  nowMs < (failureOf(claim)?.atMs ?? Number.NEGATIVE_INFINITY) + retryAfterMs;
+
+/** The users that a resource has asked for, and may not have. */
+export const refusedIn = (facts: Pick<Facts, 'tenants'>): Claim[] =>
+  tenantsIn(facts)
+    .users.map(({ claim }) => claim)
+    .filter(({ shown }) => shown?.reason === 'AdoptionRefused');
 
 /** The uids of the resources whose last change has just failed. */
 export function restingIn(facts: Pick<Facts, 'tenants'>, nowMs: number): Set<string> {

@@ -34,7 +34,15 @@ export function hostOf(
     ? rules.resource.spec.parse(resource['spec'] ?? {})
     : undefined;
   const title = `${rules.resource.kind} ${key.namespace}/${key.name}`;
-  return { spec, host: { title, namespace: key.namespace, tenants: spec && (spec.tenants ?? []) } };
+  return {
+    spec,
+    host: {
+      title,
+      namespace: key.namespace,
+      uid: resource?.metadata.uid,
+      tenants: spec && (spec.tenants ?? []),
+    },
+  };
 }
 
 export async function listResources(

@@ -10,8 +10,10 @@ import type { World } from '../world.ts';
 import { bindingSecretOf, passwordSecretOf } from './access.ts';
 import {
   type Claim,
+  failureOf,
   isResting,
   type Report,
+  refusedIn,
   reportFor,
   retryAfterMs,
   tenantsIn,
@@ -52,8 +54,7 @@ function progressOf(
     const message = `Secret ${taken(origin.name)} exists and does not belong to this User: delete it, or rename the User`;
     return { verdict: { reason: 'BindingNameTaken', message } };
   }
-  const applying =
-    claim.shown?.reason === 'ChangeFailed' ? claim.shown : pending('applying it to the database');
+  const applying = failureOf(claim) ?? pending('applying it to the database');
   if (secrets.password === 'stale') {
     const why = `User ${subject}: generating a password`;
     return {
@@ -73,6 +74,11 @@ function progressOf(
     const authority = publishedFiles(pods, template.tls?.clients?.own, template) ?? null;
     const step = sharedStep('bindUser', { ...common, why, args: { ...target, address, authority } });
     return { verdict: applying, steps: [step] };
+  }
+  // The cluster's owner may have meant it, so it is not undone.
+  if (Object.values(world.facts.members).some((member) => member?.drift?.lockedUsers?.includes(user.name))) {
+    const message = `${user.name} is locked or has expired on the server: ask the cluster's owner`;
+    return { verdict: { reason: 'UserLocked', message } };
   }
   const missing = user.grants?.find((grant) => !database.has(grant.database))?.database;
   const verdict: Verdict = denied
@@ -111,12 +117,11 @@ export function tenantSteps(world: World, present: AccessFact[]): { steps: Step[
     has: (name: string) => name === template.database || Object.hasOwn(first.databases, name),
   };
   const ofUsers = users.map((each) => ({ claim: each.claim, ...progressOf(world, each, database) }));
+  const refused = new Set(refusedIn(facts).map(({ name }) => name));
   const ofDatabases = databases.map(({ claim, database: { name, owner } }) => {
-    const waiting =
-      claim.shown?.reason === 'ChangeFailed'
-        ? claim.shown
-        : pending(`waiting for its owner ${owner}, or for the cluster`);
-    return { claim, verdict: !first ? unknown(claim) : first.databases[name] === owner ? ready : waiting };
+    const waiting = failureOf(claim) ?? pending(`waiting for its owner ${owner}, or for the cluster`);
+    const isUsable = first?.databases[name] === owner && !refused.has(owner);
+    return { claim, verdict: !first ? unknown(claim) : isUsable ? ready : waiting };
   });
   const all = [...ofUsers, ...ofDatabases];
   const due = all.flatMap(

@@ -63,7 +63,9 @@ export const prefixOf = ({ namespace, prefix }: Tenant): string => prefix ?? nam
 /** A database may take `a.b` and `a_b` for the same name. */
 const plain = (name: string): string => name.replace(/[-.:]/g, '_');
 
-export const owns = (owner: Tenant, name: string): boolean => plain(name).startsWith(`${prefixOf(owner)}_`);
+export const hasPrefix = (prefix: string, name: string): boolean => plain(name).startsWith(`${prefix}_`);
+
+export const owns = (owner: Tenant, name: string): boolean => hasPrefix(prefixOf(owner), name);
 
 /** Whether the name, or the pattern with `*` or `?`, can match a name of the tenant. */
 export function reaches(pattern: string, owner: Tenant): boolean {

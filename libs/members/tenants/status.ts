@@ -3,7 +3,8 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
 import type { Rules } from '../rules.ts';
 import { bindingSecretOf } from './access.ts';
-import { asksForDeletion, deleteDataFinalizer } from './claims.ts';
+import { AdoptionRefusal } from './adoption.ts';
+import { asksForDeletion, deleteDataFinalizer, ownsAnnotation } from './claims.ts';
 import type { Deletion, Origin, Report } from './facts.ts';
 import { tenantsAnnotation } from './observe.ts';
 import { type TenantCondition, typeOf } from './resources.ts';
@@ -19,8 +20,11 @@ function unlessOutdated(error: unknown): void {
 }
 
 async function write(report: Report, nowMs: number, { kube, signal }: ActContext): Promise<void> {
-  const { origin, verdict, finalizers, annotations, transition, isRefused } = report;
+  const { origin, verdict, finalizers, record, transition, isRefused } = report;
   const { kind, namespace, name, uid, generation: observedGeneration } = origin;
+  const isReady = verdict.reason === 'Reconciled';
+  const annotations =
+    isReady && record ? { ...report.annotations, [ownsAnnotation]: record } : report.annotations;
   if (finalizers || annotations) {
     const ofFinalizers = finalizers && {
       resourceVersion: finalizers.resourceVersion,
@@ -34,7 +38,6 @@ async function write(report: Report, nowMs: number, { kube, signal }: ActContext
       signal,
     );
   }
-  const isReady = verdict.reason === 'Reconciled';
   const now = `${new Date(nowMs).toISOString().slice(0, 19)}Z`;
   const ready: TenantCondition = {
     ...{ type: 'Ready', status: isReady ? 'True' : 'False', ...verdict, observedGeneration },
@@ -43,6 +46,7 @@ async function write(report: Report, nowMs: number, { kube, signal }: ActContext
   };
   const status = {
     ...{ conditions: [ready], observedGeneration, name: isRefused ? null : report.name },
+    ...((origin.isRenamed || verdict.reason === 'AdoptionRefused') && { binding: null }),
     ...(kind === 'User' && isReady && { binding: { name: bindingSecretOf(name) } }),
   };
   await kube.patchStatus(typeOf(kind), namespace, name, { metadata: { uid }, status }, signal);
@@ -90,7 +94,8 @@ export async function onBehalfOf<Result>(
   } catch (error) {
     if (!origin || context.signal.aborted) throw error;
     const text = secrets.reduce((rest, secret) => rest.replaceAll(secret, '(secret)'), messageOf(error));
-    const verdict = { reason: 'ChangeFailed', message: text.slice(0, 500) } as const;
+    const reason = error instanceof AdoptionRefusal ? 'AdoptionRefused' : 'ChangeFailed';
+    const verdict = { reason, message: text.slice(0, 500) } as const;
     await write({ origin, name, verdict }, nowMs, context).catch(() => Promise.reject(error));
     throw new ReportedFailure(`${origin.kind} ${origin.namespace}/${origin.name}: ${verdict.message}`);
   }
@@ -122,6 +127,13 @@ export async function deleteData(
   const object = await kube.get(typeOf(kind), namespace, name, signal);
   const { uid: foundUid, generation: found = 0, finalizers = [], resourceVersion } = object?.metadata ?? {};
   if (!object || foundUid !== uid || found !== generation || !asksForDeletion(object)) return;
+  const { record } = deletion;
+  if (record && object.metadata.annotations?.[ownsAnnotation] === undefined) {
+    // Its only evidence is that it is Ready, which a failure would end.
+    const annotations = { [ownsAnnotation]: record };
+    await kube.patch(typeOf(kind), namespace, name, { metadata: { uid, annotations } }, signal);
+    return;
+  }
   await onBehalfOf(deletion, acting, () => drop(deletion.name));
   const metadata = {
     uid,

@@ -72,6 +72,7 @@ export { deletions } from '../../members/steps/deletions.ts';
 export { createMember, deletePod, deletePvc, recordNumber } from '../../members/steps/plan.ts';
 export { capacityOf, isFilling, type VolumeReading, volumeUseOf } from '../../members/storage/use.ts';
 export { problemsIn, type TenantRules } from '../../members/tenants/access.ts';
+export type { Right } from '../../members/tenants/adoption.ts';
 export { admit, type Claims, type Holder } from '../../members/tenants/claims.ts';
 export {
   type Deletion,

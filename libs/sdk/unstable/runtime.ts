@@ -17,6 +17,7 @@ export { expiryHorizonMs } from '../../members/contents/expiry.ts';
 export { oneReplicaSet, primaryAmong, routeTo } from '../../members/contents/hosts.ts';
 export type { SeededSimulator } from '../../members/simulator/forecast.ts';
 export type { Disk } from '../../members/simulator/node.ts';
+export { simulatedTenancy } from '../../members/simulator/tenants.ts';
 export { serverVersion } from '../../members/simulator/version.ts';
 export { type ClaimToken, whyNotCurrent } from '../../members/source/handover.ts';
 export { observeSourcePod } from '../../members/source/observe.ts';

@@ -1,5 +1,6 @@
 import type { Grant } from '../../../members/auth/users.ts';
 import type { UserAdmin } from '../../../members/steps/users.ts';
+import type { Right } from '../../../sdk/plan.ts';
 import { app } from '../resource.ts';
 import { quoted, textIn } from './cql.ts';
 import { type Login, type Session, textOf, textsOf } from './session.ts';
@@ -81,6 +82,26 @@ async function replaceGrants({ query }: Session, user: string, grants: Grant[]):
   if (!textsOf(memberOf).includes(grantsRole(user))) await query(`GRANT ${role} TO ${quoted(user)}`);
 }
 
+async function rightsOf({ query }: Session, name: string): Promise<Right[]> {
+  const [role] = await query(
+    'SELECT CAST(is_superuser AS text), member_of FROM system_auth.roles WHERE role = ?',
+    [name],
+  );
+  if (!role) return [];
+  const resources = await query(
+    'SELECT resource, permissions FROM system_auth.role_permissions WHERE role = ?',
+    [name],
+  );
+  return [
+    ...(textOf(role[0]) === 'true' ? [{ text: 'SUPERUSER' }] : []),
+    ...textsOf(role[1]).map((on) => ({ text: `the role ${on}`, on, isRole: true })),
+    ...resources.map(([resource, held]) => ({
+      text: `${textsOf(held).join(', ')} on ${textOf(resource)}`,
+      on: /^(?:data|functions)\/(\w+)/.exec(textOf(resource))?.[1],
+    })),
+  ];
+}
+
 export function accessKeeper(inSession: (run: (session: Session) => Promise<void>) => Promise<void>) {
   const drop = async (session: Session, isMeant: (role: string) => boolean) => {
     for (const role of (await rolesIn(session)).filter(isMeant))
@@ -92,11 +113,18 @@ export function accessKeeper(inSession: (run: (session: Session) => Promise<void
     await drop(session, (role) => markerIn(role)?.[0] === name && role !== text);
   };
   return {
+    async rightsOf(name) {
+      let rights: Right[] = [];
+      await inSession(async (session) => {
+        rights = await rightsOf(session, name);
+      });
+      return rights;
+    },
     keepUser: (name, password, version) =>
       inSession(async (session) => {
         const { query } = session;
         await query(`CREATE ROLE IF NOT EXISTS ${quoted(name)} WITH LOGIN = true`);
-        await query(`ALTER ROLE ${quoted(name)} WITH PASSWORD = ${textIn(password)}`);
+        await query(`ALTER ROLE ${quoted(name)} WITH PASSWORD = ${textIn(password)} AND LOGIN = true`);
         if (name === app) await query(`GRANT CREATE ON ALL KEYSPACES TO ${quoted(name)}`);
         await mark(session, name, version);
       }),

@@ -2,6 +2,8 @@ import { Readable } from 'node:stream';
 import type { BackupDriver, BackupFile } from '../../../reconciler/backup.ts';
 import { type Brokers, ends, offsetAt, openBrokers } from '../brokers.ts';
 import { loadKafka } from '../client/connection.ts';
+import { kafkaError } from '../errors.ts';
+import { collisionsAmong } from '../topics.ts';
 import { formatFrame, groupsFile, savedPositions, savedTopics, topicsFile } from './files.ts';
 import { batchOf, inBatches } from './messages.ts';
 import { askAbout, messagesOf, type Position, positionsOf, type Topic, topicsOf, versionOf } from './read.ts';
@@ -24,6 +26,8 @@ export const backupDriver: BackupDriver = {
       // Read before the end offsets, so that a restored group may see a message twice but never skips one.
       const positions = await positionsOf(brokers);
       const topics = await topicsOf(brokers);
+      const [pair] = collisionsAmong(topics.map(({ name }) => name));
+      if (pair) throw kafkaError('KAFKA_TOPICS_COLLIDE', pair.sort().join(' and '));
       const version = await versionOf(brokers);
       const files: BackupFile[] = [];
       for (const topic of topics) {

@@ -65,8 +65,12 @@ export function userKeeper(at: At): UserKeeper {
     operation: kafka.AclOperations.ANY,
     permissionType: kafka.AclPermissionTypes.ANY,
   });
-  const present = async (connection: Kafka.Connection, kafka: typeof Kafka): Promise<Kafka.Acl[]> => {
-    const { resources } = await kafka.describeAclsV3.api.async(connection, all(kafka));
+  const present = async (
+    connection: Kafka.Connection,
+    kafka: typeof Kafka,
+    principal?: string,
+  ): Promise<Kafka.Acl[]> => {
+    const { resources } = await kafka.describeAclsV3.api.async(connection, all(kafka, principal));
     return resources.flatMap(({ acls, ...target }) => acls.map((each) => ({ ...target, ...each })));
   };
   async function setQuotas(
@@ -91,6 +95,18 @@ export function userKeeper(at: At): UserKeeper {
 
   return {
     setQuotas: (name, values) => at((connection, kafka) => setQuotas(connection, kafka, name, values)),
+    rightsOf: (name) =>
+      at(async (connection, kafka) => {
+        const { TOPIC, GROUP, TRANSACTIONAL_ID } = kafka.ResourceTypes;
+        const named: number[] = [TOPIC, GROUP, TRANSACTIONAL_ID];
+        return (await present(connection, kafka, principalOf(name)))
+          .filter((each) => !isMark(each) && each.host !== quotaHost)
+          .map((each) => ({
+            text: `the ACL ${formatAcl(kafka, each)} for the host ${each.host}`,
+            // An ACL for one host is never replaced by those of the spec.
+            on: each.host === anyHost && named.includes(each.resourceType) ? each.resourceName : null,
+          }));
+      }),
     read: () =>
       at(async (connection, kafka) => {
         const found = await present(connection, kafka);

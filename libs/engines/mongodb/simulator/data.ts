@@ -33,7 +33,7 @@ export const emptyData = (): Data => ({
   votedIn: 0,
   features: '',
   password: null,
-  access: structuredClone(noAccess),
+  access: { ...structuredClone(noAccess), tenantDatabases: {} },
 });
 
 /** Reconstructs the volume of an observed member. */

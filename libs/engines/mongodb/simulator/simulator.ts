@@ -3,7 +3,7 @@ import { memberNumber } from '../../../members/index.ts';
 import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
 import type { Disk, Process } from '../../../members/simulator/node.ts';
 import { minorOf } from '../../../members/spec/versions.ts';
-import { serverVersion } from '../../../sdk/engine.ts';
+import { serverVersion, simulatedTenancy } from '../../../sdk/engine.ts';
 import type { Connect, MongodbMember } from '../client/client.ts';
 import { mongoError } from '../errors.ts';
 import { canRun, isNewer, type MemberFact, type MongodbMemberStatus, nameOf } from '../facts.ts';
@@ -277,6 +277,7 @@ export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map(
         if (name === 'app') data.password = version;
         else data.access.users[name] = version;
       },
+      ...simulatedTenancy(async () => (await atPrimary()).data.access),
       async keepDatabase(name, owner) {
         (await atPrimary()).data.access.databases[name] = owner;
       },

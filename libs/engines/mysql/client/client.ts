@@ -22,7 +22,7 @@ import { createConnection } from './driver.ts';
 import { allowWrites, keepReadOnly, staysReadOnly } from './read-only.ts';
 import { codeOf, openSession, safeMessageOf, sessionWith } from './session.ts';
 import { setVariables } from './set-variables.ts';
-import { managedDatabases, managedUsers, userAdmin } from './users.ts';
+import { managedDatabases, managedUsers, tenantDatabases, userAdmin } from './users.ts';
 import { volumeOf } from './volume.ts';
 
 export interface MysqlServer extends Connection<ServerFact>, UserAdmin {
@@ -99,6 +99,7 @@ const statusQuery = (isDiskWaiting: boolean): string => `SELECT JSON_OBJECT(
     'role', member_role)) FROM performance_schema.replication_group_members),
   'users', ${managedUsers},
   'databases', ${managedDatabases},
+  'tenantDatabases', ${tenantDatabases},
   'areEventsLate', ${areEventsLate},
   'staysReadOnly', ${staysReadOnly},
   'fullSecondsAgo', ${fullSecondsAgo},
@@ -130,6 +131,7 @@ interface MemberStatus
   group: { id: string; host: string; state: string; role: string }[] | null;
   users: Record<string, string> | null;
   databases: Record<string, string> | null;
+  tenantDatabases?: Record<string, string> | null;
   areEventsLate: number | boolean;
   staysReadOnly: number | boolean;
   fullSecondsAgo: number | null;
@@ -165,7 +167,9 @@ function factOf(answer: MemberStatus): ServerFact {
     group: state === 'offline' ? [] : peers.sort((a, b) => (a.name < b.name ? -1 : 1)),
     has: state === 'offline' ? has : null,
     ...(behind && { behind }),
-    access: isPrimary ? { users: users ?? {}, databases: databases ?? {} } : noAccess,
+    access: isPrimary
+      ? { users: users ?? {}, databases: databases ?? {}, tenantDatabases: answer.tenantDatabases ?? {} }
+      : noAccess,
     areEventsLate: isPrimary && Boolean(late),
     ...(isPrimary && Boolean(answer.staysReadOnly) && { isReadOnly: true }),
     ...(fullAgo !== null && { lacksRoom: true }),

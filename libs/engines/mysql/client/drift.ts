@@ -5,6 +5,7 @@ import { createConnection } from './driver.ts';
 import { staysReadOnly } from './read-only.ts';
 import { sessionWith } from './session.ts';
 import { literalOf, setVariables } from './set-variables.ts';
+import { endSessions, userDrift } from './users.ts';
 
 type Ask = <Row extends object>(sql: string, values?: string[]) => Promise<Row[]>;
 
@@ -46,6 +47,7 @@ export const driftCheck = (host: string, ask: Ask): DriftCheck => ({
           readOnly:
             'super_read_only is on. A new primary applies its backlog first. Otherwise run SET GLOBAL read_only = OFF',
         }),
+      ...(await userDrift(ask)),
       ...(await refusesPassword(host, [row?.hash ?? undefined, password], (given) =>
         logsIn(host, 'root', given),
       )),
@@ -59,7 +61,8 @@ export const driftCheck = (host: string, ask: Ask): DriftCheck => ({
     );
     return refusesPassword(`${host} ${name}`, [row?.hash, password], (given) => logsIn(host, name, given));
   },
-  async correct({ settings = [], password: isRefused }, { config, password }) {
+  async correct({ settings = [], password: isRefused, revokedUsers = [] }, { config, password }) {
+    for (const name of revokedUsers) await endSessions(ask, name);
     for (const [name, value] of Object.entries(variablesIn(config)).filter(([each]) =>
       settings.includes(each),
     )) {

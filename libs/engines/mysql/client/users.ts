@@ -1,6 +1,7 @@
 import type { Grant } from '../../../members/auth/users.ts';
 import type { UserAdmin } from '../../../members/steps/users.ts';
 import { membersUser } from '../pod/start.ts';
+import { type Ask, rightsOf, rightsThrough } from './rights.ts';
 
 /**
  * The last applied state is stored in user attributes, which MySQL ignores: the version and the grants on each user, and the
@@ -15,9 +16,14 @@ export const managedUsers = `(SELECT JSON_OBJECTAGG(user, JSON_VALUE(attribute, 
 export const managedDatabases = `(SELECT JSON_OBJECTAGG(schema_name, JSON_UNQUOTE(JSON_EXTRACT(attribute, ${jsonPathOf('schema_name')})))
   FROM information_schema.user_attributes JOIN information_schema.schemata
   ON JSON_CONTAINS_PATH(attribute, 'one', ${jsonPathOf('schema_name')}) WHERE user = '${membersUser}')`;
+export const tenantDatabases = `(SELECT JSON_EXTRACT(attribute, '$.tenantDatabases')
+  FROM information_schema.user_attributes WHERE user = '${membersUser}' AND host = '%')`;
 
-/** `_` and `%` are wildcards in GRANT. */
-const allOf = (database: string): string => `\`${database.replace(/[_%]/g, '\\$&')}\`.*`;
+/** `_` and `%` are wildcards in GRANT. With partial_revokes they are not, and a backslash is part of the name. */
+async function allOf(ask: Ask, database: string): Promise<string> {
+  const [row] = await ask<{ isLiteral: number }>('SELECT @@partial_revokes AS isLiteral');
+  return `\`${Number(row?.isLiteral) ? database : database.replace(/[_%]/g, '\\$&')}\`.*`;
+}
 
 const privileges: Record<Grant['access'], string[]> = {
   read: ['SELECT', 'SHOW VIEW'],
@@ -33,12 +39,15 @@ const privileges: Record<Grant['access'], string[]> = {
   ],
 };
 
-type Ask = <Row extends object>(sql: string, values?: string[]) => Promise<Row[]>;
-
 async function attributesOf(
   ask: Ask,
   user: string,
-): Promise<{ grants?: Grant[]; databases?: Record<string, string> }> {
+): Promise<{
+  quorate?: string;
+  quorateRevoked?: true;
+  grants?: Grant[];
+  databases?: Record<string, string>;
+}> {
   const [row] = await ask<{ text: string | null }>(
     "SELECT CAST(attribute AS CHAR) AS text FROM information_schema.user_attributes WHERE user = ? AND host = '%'",
     [user],
@@ -46,13 +55,36 @@ async function attributesOf(
   return JSON.parse(row?.text ?? '{}');
 }
 
-async function endSessions(ask: Ask, user: string): Promise<void> {
-  const sessions = await ask<{ id: number }>(
+/** While an event or another user's session runs a stored program, it is listed under the definer's user and host. */
+const sessions = "information_schema.processlist WHERE command <> 'Connect' AND LEFT(host, 1) <> '%'";
+
+/** `DriftFact`'s lists of users. A secondary may lag behind an unlock. */
+export async function userDrift(ask: Ask): Promise<{ lockedUsers?: string[]; revokedUsers?: string[] }> {
+  const having = async (attribute: string, condition: string): Promise<string[]> =>
+    (
+      await ask<{ name: string }>(`SELECT user AS name FROM mysql.user WHERE host = '%'
+      AND JSON_VALUE(user_attributes, '$.metadata.${attribute}') IS NOT NULL AND ${condition} ORDER BY user`)
+    ).map(({ name }) => name);
+  const lockedUsers = await having(
+    'quorate',
+    "'Y' IN (account_locked, password_expired) AND NOT @@super_read_only",
+  );
+  // The list of sessions does not tell the accounts of one name apart.
+  const revokedUsers = await having(
+    'quorateRevoked',
+    `user IN (SELECT user FROM ${sessions})
+    AND user NOT IN (SELECT user FROM mysql.user WHERE account_locked = 'N')`,
+  );
+  return { ...(lockedUsers.length > 0 && { lockedUsers }), ...(revokedUsers.length > 0 && { revokedUsers }) };
+}
+
+export async function endSessions(ask: Ask, user: string): Promise<void> {
+  const found = await ask<{ id: number }>(
     'SELECT id AS id FROM information_schema.processlist WHERE user = ?',
     [user],
   );
   // The session may already have ended.
-  for (const { id } of sessions) await ask(`KILL ${Number(id)}`).catch(() => undefined);
+  for (const { id } of found) await ask(`KILL ${Number(id)}`).catch(() => undefined);
 }
 
 /** Replaces the privileges that the user's attribute `grants` lists. */
@@ -65,22 +97,49 @@ async function replaceGrants(ask: Ask, name: string, grants: Grant[]): Promise<v
     const lost = privileges[access].filter((each) => !kept || !privileges[kept.access].includes(each));
     // The user may have become the owner. The name is read from the server, where it can be edited.
     const isRevoked = lost.length > 0 && owners[database] !== name && /^\w+$/.test(database);
-    return isRevoked ? `REVOKE IF EXISTS ${lost.join(', ')} ON ${allOf(database)} FROM ?` : [];
+    return isRevoked ? { lost, database } : [];
   });
-  for (const statement of revocations) await ask(statement, [name]);
+  for (const { lost, database } of revocations)
+    await ask(`REVOKE IF EXISTS ${lost.join(', ')} ON ${await allOf(ask, database)} FROM ?`, [name]);
   // A session keeps its privileges on its current database.
   if (revocations.length > 0) await endSessions(ask, name);
   // Recorded first, so that no privilege is ever given without a record.
   await ask('ALTER USER ? ATTRIBUTE ?', [name, JSON.stringify({ grants })]);
   for (const { database, access } of grants)
-    await ask(`GRANT ${privileges[access].join(', ')} ON ${allOf(database)} TO ?`, [name]);
+    await ask(`GRANT ${privileges[access].join(', ')} ON ${await allOf(ask, database)} TO ?`, [name]);
+}
+
+/** An event runs although its definer is locked, but not without the privilege EVENT. */
+async function setTenant(ask: Ask, name: string, namespace: string | null): Promise<void> {
+  const { databases: { [name]: owner = 'root' } = {} } = await attributesOf(ask, membersUser);
+  // The name is read from the server, where it can be edited.
+  if (owner !== 'root' && /^\w+$/.test(name)) {
+    const { quorate, quorateRevoked } = await attributesOf(ask, owner);
+    if (namespace !== null && (quorate || quorateRevoked))
+      await ask(`GRANT EVENT ON ${await allOf(ask, name)} TO ?`, [owner]);
+    // An owner that still logs in has moved to the cluster's own list.
+    if (namespace === null && !quorate)
+      await ask(`REVOKE IF EXISTS EVENT ON ${await allOf(ask, name)} FROM ? IGNORE UNKNOWN USER`, [owner]);
+  }
+  await ask('ALTER USER ? ATTRIBUTE ?', [
+    membersUser,
+    JSON.stringify({ tenantDatabases: { [name]: namespace } }),
+  ]);
 }
 
 export const userAdmin = (ask: Ask): UserAdmin => ({
+  rightsOf: (name) => rightsOf(ask, name),
+  rightsThrough: (name, owner) => rightsThrough(ask, name, owner),
+  assignDatabase: (name, namespace) => setTenant(ask, name, namespace),
+
+  async withdrawDatabases(names) {
+    for (const name of names) await setTenant(ask, name, null);
+  },
+
   async keepUser(name, password, version, rights = [], previous = undefined) {
     await ask('CREATE USER IF NOT EXISTS ? IDENTIFIED BY ?', [name, password]);
     for (const each of rights) await ask(`GRANT ${each} TO ?`, [name]);
-    const kept = JSON.stringify({ quorate: version });
+    const kept = JSON.stringify({ quorate: version, quorateRevoked: null });
     const retain = previous ? 'RETAIN CURRENT PASSWORD' : '';
     // Only the current password can be retained. After an interruption that is the new one already.
     if (previous) await ask(`ALTER USER ? IDENTIFIED BY ? ${retain}`, [name, previous]);
@@ -96,8 +155,10 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
       [name, membersUser],
     );
     if (before?.owner && before.owner !== owner && before.owner !== 'root')
-      await ask(`REVOKE IF EXISTS ALL ON ${allOf(name)} FROM ? IGNORE UNKNOWN USER`, [before.owner]);
-    if (owner !== 'root') await ask(`GRANT ALL ON ${allOf(name)} TO ?`, [owner]);
+      await ask(`REVOKE IF EXISTS ALL ON ${await allOf(ask, name)} FROM ? IGNORE UNKNOWN USER`, [
+        before.owner,
+      ]);
+    if (owner !== 'root') await ask(`GRANT ALL ON ${await allOf(ask, name)} TO ?`, [owner]);
     await ask('ALTER USER ? ATTRIBUTE ?', [membersUser, JSON.stringify({ databases: { [name]: owner } })]);
   },
 
@@ -106,8 +167,11 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
     // A privilege outlasts its database, and would let the owner create it again.
     const { databases: { [name]: owner = 'root' } = {} } = await attributesOf(ask, membersUser);
     if (owner !== 'root')
-      await ask(`REVOKE IF EXISTS ALL ON ${allOf(name)} FROM ? IGNORE UNKNOWN USER`, [owner]);
-    await ask('ALTER USER ? ATTRIBUTE ?', [membersUser, JSON.stringify({ databases: { [name]: null } })]);
+      await ask(`REVOKE IF EXISTS ALL ON ${await allOf(ask, name)} FROM ? IGNORE UNKNOWN USER`, [owner]);
+    await ask('ALTER USER ? ATTRIBUTE ?', [
+      membersUser,
+      JSON.stringify({ databases: { [name]: null }, tenantDatabases: { [name]: null } }),
+    ]);
   },
 
   async keepGrants(name, grants, version) {
@@ -119,6 +183,6 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
     await ask('ALTER USER ? ACCOUNT LOCK', [name]);
     await replaceGrants(ask, name, []);
     await endSessions(ask, name);
-    await ask('ALTER USER ? ATTRIBUTE ?', [name, JSON.stringify({ quorate: null })]);
+    await ask('ALTER USER ? ATTRIBUTE ?', [name, JSON.stringify({ quorate: null, quorateRevoked: true })]);
   },
 });

@@ -2,6 +2,7 @@ import { type AccessFact, noAccess } from '../../../members/auth/users.ts';
 import type { SeededSimulator } from '../../../members/simulator/forecast.ts';
 import type { Disk } from '../../../members/simulator/node.ts';
 import { compareVersions } from '../../../members/spec/versions.ts';
+import { simulatedTenancy } from '../../../sdk/engine.ts';
 import type { Connect, MysqlServer } from '../client/client.ts';
 import { mysqlError } from '../errors.ts';
 import { isServing, type MysqlStatus, type Peer, type ServerFact } from '../facts.ts';
@@ -237,6 +238,7 @@ export function mysqlSimulator({
       async keepUser(name, _password, version) {
         (await access()).users[name] = version;
       },
+      ...simulatedTenancy(access),
       async keepDatabase(name, owner) {
         (await access()).databases[name] = owner;
       },
@@ -266,7 +268,7 @@ export function mysqlSimulator({
         id: `server-${++given}`,
         writes: [],
         version,
-        access: structuredClone(noAccess),
+        access: { ...structuredClone(noAccess), tenantDatabases: {} },
       } satisfies Data;
       const data = disk['data'] as Data;
       if (compareVersions(data.version, version) > 0) return `${neededVersion}${data.version}`;

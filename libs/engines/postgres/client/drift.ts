@@ -2,16 +2,18 @@ import { type DriftCheck, refusesPassword } from '../../../sdk/engine.ts';
 import { raisedMark } from '../slots.ts';
 import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
-import { verifierFor } from './users.ts';
+import { endRevokedSessions, userDrift, verifierFor } from './users.ts';
 
 /** ALTER SYSTEM overrides spec.config. Its file is read as text, because this session overrides some settings itself. */
-const query = `SELECT
+const query = `SELECT ${userDrift},
   (SELECT rolpassword FROM pg_authid WHERE rolname = 'app' AND NOT pg_is_in_recovery()) AS stored,
   (SELECT json_agg(json_build_object('name', lower(line[1]), 'value', line[2], 'context', context))
     FROM regexp_matches(pg_read_file('postgresql.auto.conf'), '^([[:alnum:]_.]+) = (.*)$', 'gn') AS line
     LEFT JOIN pg_settings ON lower(name) = lower(line[1]) WHERE line[1] <> 'primary_conninfo') AS altered`;
 
 interface Row {
+  lockedUsers?: string[] | null;
+  revokedUsers?: string[] | null;
   stored: string | null;
   altered: { name: string; value: string; context: string | null }[] | null;
 }
@@ -24,7 +26,8 @@ const reset = (name: string): string => `run ALTER SYSTEM RESET ${name}, then SE
 
 export const driftCheck = (ip: string, ask: RunSql): DriftCheck => ({
   async find({ config, password }) {
-    const [{ stored, altered } = { stored: null, altered: null }] = await ask<Row>(query);
+    const [{ stored, altered, lockedUsers, revokedUsers } = { stored: null, altered: null }] =
+      await ask<Row>(query);
     const differing = (altered ?? []).filter(({ name, value }) => {
       if (name === 'wal_keep_size' && value.startsWith(`'${raisedMark}`)) return false;
       const line = config.split('\n').findLast((each) => each.startsWith(`${name} = `));
@@ -39,6 +42,8 @@ export const driftCheck = (ip: string, ask: RunSql): DriftCheck => ({
       ...(atStart[0] && {
         manual: `ALTER SYSTEM overrides spec.config: ${reset(atStart[0].name)}, which leads to a restart`,
       }),
+      ...(lockedUsers && { lockedUsers }),
+      ...(revokedUsers && { revokedUsers }),
       ...(isReadOnly && { readOnly: `${readOnly} is on: ${reset(readOnly)}` }),
       ...(await refusesPassword(
         ip,
@@ -57,7 +62,8 @@ export const driftCheck = (ip: string, ask: RunSql): DriftCheck => ({
       async (given) => row?.stored === (await verifierFor(ask, name, given)),
     );
   },
-  async correct({ settings = [], password: isRefused }, { password }) {
+  async correct({ settings = [], password: isRefused, revokedUsers }, { password }) {
+    if (revokedUsers) await ask(endRevokedSessions);
     for (const name of settings) await ask(`ALTER SYSTEM RESET ${escapeIdentifier(name)}`);
     if (settings.length > 0) await ask('SELECT pg_reload_conf()');
     if (isRefused && password)

@@ -42,6 +42,32 @@ function privilegesFor(grant: Grant): string {
   return `SET search_path = pg_catalog, pg_temp; DO ${escapeLiteral(block)}`;
 }
 
+/**
+ * A database's new owner has no right to the tables that are in it. They keep their owners, whose applications may still
+ * run. From version 14 on, these privileges pass to the next owner.
+ */
+export async function grantContents(run: RunSql, database: string, owner: string): Promise<void> {
+  const { tables, sequences } = privileges.readWrite;
+  const block = `DECLARE found_name name;
+    grantee name := coalesce(to_regrole('pg_database_owner')::text, ${escapeLiteral(owner)}); BEGIN
+    FOR found_name IN SELECT nspname FROM pg_namespace WHERE ${isUserSchema} LOOP
+      EXECUTE format('GRANT USAGE, CREATE ON SCHEMA %1$I TO %2$I; GRANT ${tables}, TRUNCATE ON ALL TABLES IN SCHEMA %1$I TO %2$I;
+        GRANT ${sequences} ON ALL SEQUENCES IN SCHEMA %1$I TO %2$I', found_name, grantee);
+    END LOOP;
+  END`;
+  await run(`SET search_path = pg_catalog, pg_temp; DO ${escapeLiteral(block)}`, database);
+}
+
+/** A group role outlasts its database, and has no privileges in the next one of that name. */
+export async function renewGrants(run: RunSql, database: string): Promise<void> {
+  const groups = await run<{ name: string }>(
+    "SELECT rolname AS name FROM pg_roles WHERE rolname LIKE 'quorate-%'",
+  );
+  for (const access of ['read', 'readWrite'] as const)
+    if (groups.some(({ name }) => name === groupOf({ database, access })))
+      await run(privilegesFor({ database, access }), database);
+}
+
 export async function replaceGrants(run: RunSql, name: string, grants: Grant[]): Promise<void> {
   const role = escapeIdentifier(name);
   const present = await run<{ name: string }>(

@@ -3,7 +3,8 @@ import type { UserAdmin } from '../../../members/steps/users.ts';
 import { progressSetting } from '../source/copy.ts';
 import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
-import { replaceGrants } from './grants.ts';
+import { grantContents, renewGrants, replaceGrants } from './grants.ts';
+import { hasOtherOwner, rightsOf, rightsThrough } from './rights.ts';
 
 /** A custom setting that marks the roles and databases managed by Quorate. */
 export const managedSetting = 'quorate.kept';
@@ -14,6 +15,22 @@ export const managedUsers = `(SELECT json_object_agg(rolname, split_part(line, '
   JOIN pg_roles ON oid = setrole, unnest(setconfig) AS line WHERE setdatabase = 0 AND ${isKept})`;
 export const managedDatabases = `(SELECT json_object_agg(datname, CASE line WHEN '${managedSetting}=migrated' THEN 'app' ELSE pg_get_userbyid(datdba) END) FROM pg_db_role_setting
   JOIN pg_database ON pg_database.oid = setdatabase, unnest(setconfig) AS line WHERE setrole = 0 AND ${isKept})`;
+
+/** Tells a role that Quorate has revoked from one that was locked by hand. */
+const revokedSetting = 'quorate.revoked';
+
+const rolesWith = (setting: string): string =>
+  `SELECT rolname FROM pg_db_role_setting JOIN pg_roles ON oid = setrole, unnest(setconfig) AS line
+    WHERE setdatabase = 0 AND line LIKE '${setting}=%'`;
+
+const revokedSessions = `pg_stat_activity WHERE usename IN (${rolesWith(revokedSetting)} AND NOT rolcanlogin)`;
+
+/** The columns of `DriftFact`'s lists of users. A replica may lag behind an unlock. */
+export const userDrift = `(SELECT json_agg(DISTINCT usename) FROM ${revokedSessions}) AS "revokedUsers",
+  (SELECT json_agg(DISTINCT rolname) FROM (${rolesWith(managedSetting)} AND NOT pg_is_in_recovery()
+    AND (NOT rolcanlogin OR rolconnlimit = 0 OR rolvaliduntil < now())) AS locked) AS "lockedUsers"`;
+
+export const endRevokedSessions = `SELECT pg_terminate_backend(pid) FROM ${revokedSessions}`;
 
 /**
  * The verifier for the role's password. It keeps the salt, so it changes only with the password: PgBouncer logs in with keys
@@ -29,11 +46,16 @@ export async function verifierFor(run: RunSql, name: string, password: string): 
 }
 
 export const userAdmin = (run: RunSql, isTrue: (expression: string) => Promise<boolean>): UserAdmin => ({
+  rightsOf: (name) => rightsOf(run, name),
+  rightsThrough: (name, owner) => rightsThrough(run, name, owner),
+
   async keepUser(name, password, version, roles = []) {
     const role = escapeIdentifier(name);
     const isThere = await isTrue(`EXISTS (SELECT FROM pg_roles WHERE rolname = ${escapeLiteral(name)})`);
     const verifier = escapeLiteral(await verifierFor(run, name, password));
-    await run(`${isThere ? 'ALTER' : 'CREATE'} ROLE ${role} LOGIN PASSWORD ${verifier}`);
+    await run(
+      `${isThere ? 'ALTER' : 'CREATE'} ROLE ${role} LOGIN PASSWORD ${verifier}; ALTER ROLE ${role} RESET ${revokedSetting}`,
+    );
     for (const each of roles) await run(`GRANT ${escapeIdentifier(each)} TO ${role}`);
     await run(`ALTER ROLE ${role} SET ${managedSetting} = ${escapeLiteral(version)}`);
   },
@@ -51,23 +73,26 @@ export const userAdmin = (run: RunSql, isTrue: (expression: string) => Promise<b
       WHERE datname = ${escapeLiteral(name)} AND setconfig::text LIKE '%${progressSetting}=%' AND '${managedSetting}=yes' <> ALL (setconfig))`;
     if (owner === 'app' && (await isTrue(isMigrated)))
       return void (await run(`ALTER DATABASE ${database} SET ${managedSetting} = 'migrated'`));
+    if (isPrivate && isThere && (await hasOtherOwner(run, name, owner)))
+      await grantContents(run, name, owner);
     await run(
       isThere ? `ALTER DATABASE ${database} OWNER TO ${role}` : `CREATE DATABASE ${database} OWNER ${role}`,
     );
     if (isPrivate) await run(`REVOKE ALL ON DATABASE ${database} FROM PUBLIC`);
+    await renewGrants(run, name);
     await run(`ALTER DATABASE ${database} SET ${managedSetting} = 'yes'`);
   },
 
   async dropDatabase(name) {
-    await run(`DROP DATABASE IF EXISTS ${escapeIdentifier(name)} WITH (FORCE)`);
+    // One that was dropped and created again by hand has lost the mark.
+    if (await isTrue(`${managedDatabases} -> ${escapeLiteral(name)} IS NOT NULL`))
+      await run(`DROP DATABASE IF EXISTS ${escapeIdentifier(name)} WITH (FORCE)`);
   },
 
   async endUser(name) {
     const role = escapeIdentifier(name);
-    await run(`ALTER ROLE ${role} NOLOGIN`);
-    await run(
-      `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = ${escapeLiteral(name)}`,
-    );
+    await run(`ALTER ROLE ${role} NOLOGIN; ALTER ROLE ${role} SET ${revokedSetting} = 'yes'`);
+    await run(endRevokedSessions);
     await replaceGrants(run, name, []);
     await run(`ALTER ROLE ${role} RESET ${managedSetting}`);
   },

@@ -47,6 +47,7 @@ export interface RedisNode extends ClusterCommands, ReplicationCommands {
   configure(settings: Map<string, string>): Promise<void>;
   /** Replaces the accepted passwords. The first is also used as `masterauth`. */
   authorize(passwords: Passwords): Promise<void>;
+  aclList?(): Promise<string[]>;
   /** Replaces an ACL user, and records its version. Open connections stay. */
   setUser(
     name: string,
@@ -180,6 +181,7 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
       const user = ['acl', 'SETUSER', name, 'reset', 'resetchannels', 'on', ...hashes, ...rules];
       return changeUser(name, [user, ['acl', 'SETUSER', marker]], marker);
     },
+    aclList: () => call('ACL LIST', () => redis.call('ACL', 'LIST')) as Promise<string[]>,
     deleteUser: (name) => changeUser(name, [['acl', 'DELUSER', name]]),
     async look() {
       // Pipelined for a consistent view. The first two fail outside cluster mode.

@@ -16,6 +16,7 @@ import { isRedisError, redisError } from '../errors.ts';
 import { countOf, hasSlot, type NodeFact, type Range, shortId, slotsAtOnce } from '../facts.ts';
 import { primarySteps } from '../primary/steps/index.ts';
 import { redisRules } from '../rules.ts';
+import { rightsIn } from '../users.ts';
 import { tlsSteps } from './tls.ts';
 
 /** Steps that act on Redis nodes. Each rechecks its preconditions before acting. */
@@ -182,9 +183,15 @@ export function redisSteps(
 
     async changeAccess(args: { ip: string } & AccessChange, context): Promise<StepOutcome> {
       const passwords = passwordsOf(args.ip);
-      return at(args.ip, context, ({ setUser, deleteUser }) => {
+      return at(args.ip, context, ({ setUser, deleteUser, aclList }) => {
+        const rightsOf = async (name: string) => rightsIn((await aclList?.()) ?? [], name);
         // Redis has no databases to create.
-        const admin = { keepUser: setUser, endUser: deleteUser, keepDatabase: async () => undefined };
+        const admin = {
+          rightsOf,
+          keepUser: setUser,
+          endUser: deleteUser,
+          keepDatabase: async () => undefined,
+        };
         return changeAccess(admin, args, passwords ? versionKeyOf(passwords) : '', context);
       });
     },
