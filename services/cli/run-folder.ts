@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
 
 /** The parts of a run's folder. Only these are ever removed: the folder may be the user's own. */
@@ -35,6 +35,22 @@ export interface RunRecord {
 
 const recordPath = (dir: string) => join(dir, 'up.json');
 
+const markPath = (dir: string): string => join(dir, '.quorate-run');
+
+const partsOf = ({ logs, nats, redis, sandbox, kubectlCache }: RunFolder): string[] => [
+  logs,
+  nats,
+  redis,
+  sandbox,
+  kubectlCache,
+];
+
+/** Runs of 0.3.0 left no mark. They are known by the default name, or by their logs. */
+function isOfRun({ dir, logs, redis }: RunFolder): boolean {
+  const hasLogs = ['watcher.log', 'operator.log', 'sandbox.log'].some((name) => existsSync(join(logs, name)));
+  return existsSync(markPath(dir)) || basename(dir) === '.quorate' || (hasLogs && existsSync(redis));
+}
+
 /**
  * Locks the folder and clears the previous run. Throws ALREADY_RUNNING if a live process holds it. Returns the unlock
  * function.
@@ -48,6 +64,14 @@ export async function takeFolder(folder: RunFolder): Promise<() => Promise<void>
       pid: holder.pid,
     });
   }
+  const foreign =
+    !isOfRun(folder) && partsOf(folder).find((part) => existsSync(part) && readdirSync(part).length > 0);
+  if (foreign)
+    throw new QuorateError(
+      'CONFIG_INVALID',
+      `${foreign} is not from an earlier run, and would be deleted: choose another --dir`,
+    );
+  await writeFile(markPath(folder.dir), '');
   // The holder is dead. If two processes get here at once, `wx` admits one.
   await rm(path, { force: true });
   try {
@@ -57,7 +81,7 @@ export async function takeFolder(folder: RunFolder): Promise<() => Promise<void>
   } catch (error) {
     throw new QuorateError('ALREADY_RUNNING', `another process just took ${folder.dir}`, {}, error);
   }
-  for (const part of [folder.logs, folder.nats, folder.redis, folder.sandbox, folder.kubectlCache]) {
+  for (const part of partsOf(folder)) {
     await rm(part, { recursive: true, force: true });
   }
   await mkdir(folder.logs, { recursive: true });
