@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, test } from 'node:test';
+import { isFromRefresh, stagingState } from '../../libs/controllers/staging/state.ts';
 import { engineOf } from '../../libs/engines/index.ts';
 import { engineNames } from '../../libs/engines/names.ts';
 import { plannerOf } from '../../libs/engines/planners.ts';
@@ -10,6 +11,7 @@ import { parseKey } from '../../libs/kube/key.ts';
 import { createMemoryKube } from '../../libs/kube/memory-kube.ts';
 import { type KubeObject, labels, resourceTypes } from '../../libs/kube/object.ts';
 import { segmentsIn } from '../../libs/members/backup/archive-segments.ts';
+import { admit } from '../../libs/members/tenants/claims.ts';
 import { blockedStateOf } from '../../libs/reconciler/blocked-status.ts';
 import { type Engine, labelsOf } from '../../libs/reconciler/contract.ts';
 import { type Decision, readDecision } from '../../libs/reconciler/decision.ts';
@@ -227,6 +229,37 @@ describe('running clusters', () => {
       assert.match(JSON.stringify(blockedStateOf(await pass())), /has format 2; this version reads up to 1/);
       assert.deepEqual(kube.writes, []);
     }
+  });
+});
+
+describe('the resources of 0.3.0', () => {
+  const resourcesOf = (name: string) => objectsOf(named('7cd2b132', name, 'resources.json.gz'));
+
+  for (const name of ['postgres', 'mysql', 'mongodb', 'kafka'])
+    test(`${name}: a tenant's resources are admitted, and still delete their data`, () => {
+      const [{ metadata, spec } = assert.fail()] = objectsOf(named('7cd2b132', name));
+      const host = {
+        title: name,
+        namespace: metadata.namespace ?? '',
+        tenants: Object(spec).tenants,
+        listed: [],
+      };
+      for (const object of resourcesOf(name)) {
+        const kind = object.kind as 'User' | 'Database' | 'Topic';
+        assert.equal(admit(host, kind, [object]).holders.length, 1);
+        Object.assign(object.metadata, { deletionTimestamp: '2027-01-03T00:00:00Z', generation: 2 });
+        assert.equal(admit(host, kind, [object]).deletions.length, kind === 'User' ? 0 : 1);
+      }
+    });
+
+  test('a StagingCopy knows its last refresh, and its copy', () => {
+    const stored = ([object]: KubeObject[], key: string) =>
+      JSON.parse(object?.metadata.annotations?.[key] ?? '');
+    const state = stored(resourcesOf('staging'), 'quorate.io/notes');
+    assert.deepEqual(stagingState.parse(state), state);
+    assert.ok(
+      isFromRefresh(stored(objectsOf(named('7cd2b132', 'staging')), 'quorate.io/restored-from'), 'staging'),
+    );
   });
 });
 

@@ -11,6 +11,7 @@ import { stateAnnotation } from '../../members/state.ts';
 import { type Engine, labelsOf } from '../../reconciler/contract.ts';
 import { decide } from '../../reconciler/decide.ts';
 import { stagingEngine } from './engine.ts';
+import { isFromRefresh } from './state.ts';
 
 /** The real observe, plan and steps, against a model of Restores, Backups and the script that knows which data is masked. */
 
@@ -57,7 +58,18 @@ function world(name = 'staging') {
   function runRestores(): void {
     for (const restore of open(restoreType)) {
       const { backup, cluster } = Object(restore['spec']);
-      const origin = { ...place, restore: 'a', restoreName: restore.metadata.name, askedAtMs: 0, image: 'a' };
+      const from = {
+        to: { claim: { name: backup } },
+        folder: `postgres/default/${backup.replace('-masked', '')}/a`,
+      };
+      const origin = {
+        ...place,
+        ...from,
+        restore: 'a',
+        restoreName: restore.metadata.name,
+        askedAtMs: 0,
+        image: 'a',
+      };
       const annotations = { [originAnnotation]: JSON.stringify(origin) };
       put(
         clusterType,
@@ -212,4 +224,9 @@ test('a cluster that no refresh has restored is never overwritten', async () => 
   other.put(clusterType, {}, { spec: {} });
   for (const { rest, published } of [other, world('orders')])
     assert.deepEqual([(await rest()).reason, published], ['ClusterExists', []]);
+});
+
+test("a Restore that only has the name of a refresh's does not give its cluster away", () => {
+  const origin = { ...place, restore: 'a', restoreName: 'orders-261224-masked', askedAtMs: 0, image: 'a' };
+  assert.equal(isFromRefresh(origin, 'orders'), false);
 });

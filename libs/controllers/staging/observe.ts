@@ -18,7 +18,7 @@ import { digest } from '../../reconciler/digest.ts';
 import { completeBackupsOf } from '../restore/last-backup.ts';
 import { restoreStateOf } from '../restore/state.ts';
 import { type StagingSpec, stagingSpec } from './resource.ts';
-import { isPublishing, namesOf, type StagingState, stagingState } from './state.ts';
+import { isFromRefresh, namesOf, type StagingState, stagingState } from './state.ts';
 
 export interface StagingFacts {
   namespace: string;
@@ -204,7 +204,7 @@ async function find(
     ...lists,
   ]);
   const origin = parseOrigin(target?.metadata.annotations?.[originAnnotation]);
-  const isOurs = origin !== 'damaged' && isPublishing(origin?.restoreName, name);
+  const isOurs = typeof origin === 'object' && isFromRefresh(origin, name);
   const { run } = own.state;
   return {
     source: source ? (source['spec'] ?? {}) : null,

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Origin } from '../../members/backup/origin.ts';
 import type { Reason } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
 
@@ -31,6 +32,11 @@ export function namesOf({ name, uid }: { name: string; uid: string }, { startedA
   return { scratch: id, unmasked: `${id}-unmasked`, mask: `${id}-mask`, masked: `${id}-masked` };
 }
 
-/** Whether a Restore of this name was the last stage of a refresh. */
-export const isPublishing = (restoreName: string | undefined, name: string): boolean =>
-  restoreName?.replace(/-[0-9a-f]{6}-masked$/, '') === name && restoreName !== name;
+/**
+ * Whether a cluster has its data from a refresh: from the backup of a scratch cluster, on that refresh's own PVC. Any Restore
+ * can have such a name. The uid does not count, so that a recreated StagingCopy goes on with its copy.
+ */
+export function isFromRefresh({ restoreName = '', to, folder }: Origin, name: string): boolean {
+  const [, scratch, of] = /^((.*)-[0-9a-f]{6})-masked$/.exec(restoreName) ?? [];
+  return of === name && to.claim?.name === restoreName && folder.includes(`/${scratch}/`);
+}

@@ -7,6 +7,7 @@ import { isRefusal } from '../client/refusals.ts';
 import { requestsOf } from '../client/requests.ts';
 import { settingsOf, topicResource } from '../client/topics.ts';
 import { kafkaError } from '../errors.ts';
+import { collisionsAmong } from '../topics.ts';
 import {
   framesIn,
   groupsFile,
@@ -50,12 +51,11 @@ async function contentOf(parts: StoredFile[], name: string): Promise<unknown> {
   return value;
 }
 
-/** Kafka lets topics collide only if one request creates both. */
+/** Earlier releases have backed up topics that collide. */
 export async function preflight(parts: StoredFile[]): Promise<void> {
   const names = savedTopics.parse(await contentOf(parts, topicsFile)).map(({ name }) => name);
-  for (const same of Map.groupBy(names, (name) => name.replaceAll('.', '_')).values())
-    if (same.length > 1)
-      throw new QuorateError('RESTORE_REFUSED', `the topics ${same.join(' and ')} collide`);
+  const [pair] = collisionsAmong(names);
+  if (pair) throw new QuorateError('RESTORE_REFUSED', `the topics ${pair.sort().join(' and ')} collide`);
 }
 
 /** The same request would get the same answer. */
