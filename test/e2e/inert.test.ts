@@ -9,7 +9,7 @@ import { chosenLifecycles, inGate } from './lifecycles/all.ts';
 import { untilComplete } from './lifecycles/backup.ts';
 import { addressesOf, type RunningCluster, watchedCluster } from './lifecycles/running-cluster.ts';
 import { sideOf } from './postgres-source.ts';
-import { conditionOf, openStage } from './stage.ts';
+import { conditionOf, openStage, statusOf } from './stage.ts';
 import { hostForPods, s3Destination, startStoreForPods } from './store-for-pods.ts';
 
 /**
@@ -282,3 +282,31 @@ describe('a copy does not act for its source', { concurrency: 2, timeout: 3_600_
       );
   }
 });
+
+const upgraded = chosenLifecycles().find(([name]) => name === 'postgres')?.[1];
+
+// Quorate's own subscription and programs must get past what stops the user's.
+if (upgraded)
+  for (const majorUpgrade of ['logical', 'pg_upgrade'])
+    test(`an inert PostgreSQL stays so through a major upgrade: ${majorUpgrade}`, async (t) => {
+      const [copy, canary] = [sideOf(seen, majorUpgrade.replace('_', '-')), await startCanary(t)];
+      t.after(() => stage.kubectl('delete', 'postgres', copy.name, '--wait=false'));
+      await stage.apply({
+        ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Postgres' },
+        metadata: { name: copy.name, annotations: { 'quorate.io/inert': 'server,egress' } },
+        spec: { ...upgraded.upgrade.spec, members: 1, storage: { size: '1Gi' }, majorUpgrade },
+      });
+      await copy.isHealthy();
+      await copy.sql(`CREATE TABLE kept (id int PRIMARY KEY); INSERT INTO kept VALUES (1);
+        CREATE SUBSCRIPTION feed CONNECTION 'host=${host} port=${canary.port}' PUBLICATION feed WITH (connect = false);
+        ALTER SUBSCRIPTION feed ENABLE`);
+      await copy.patch(upgraded.inGate ?? {});
+      const { version } = Object(upgraded.inGate);
+      await copy.until('it is upgraded', () => statusOf(copy.resource())['currentVersion'] === version);
+      await copy.isHealthy();
+      await copy.until('the subscription is enabled', () =>
+        copy.sql('SELECT 1 FROM pg_subscription WHERE subenabled'),
+      );
+      await assert.rejects(copy.sql('DROP SUBSCRIPTION feed'), /condition Inert/);
+      assert.deepEqual([await copy.sql('TABLE kept'), canary.count], ['1', 0]);
+    });

@@ -1,6 +1,4 @@
 import assert from 'node:assert/strict';
-import { rm } from 'node:fs/promises';
-import { join } from 'node:path';
 import { describe, test } from 'node:test';
 import { chosenLifecycles, inGate } from './lifecycles/all.ts';
 import { untilComplete } from './lifecycles/backup.ts';
@@ -13,8 +11,8 @@ import { s3Destination, startStoreForPods } from './store-for-pods.ts';
 
 const seen = await openStage();
 const { stage } = seen;
-const store = await startStoreForPods(stage);
-const to = await s3Destination(stage, store);
+const s3 = await startStoreForPods(stage);
+const [{ store }, to] = [s3, await s3Destination(stage, s3)];
 
 describe('a failed restore in place says so, and its command brings every write back', {
   concurrency: 3,
@@ -42,7 +40,8 @@ describe('a failed restore in place says so, and its command brings every write 
       await cluster.patch({ paused: true });
       await request('Restore', { backup: name, cluster: { name, replace: true } });
       await restoreHas('Replacing');
-      await rm(join(store.files, kind.toLowerCase(), stage.namespace, name), { recursive: true });
+      for (const object of await store.list(`${kind.toLowerCase()}/${stage.namespace}/${name}`, t.signal))
+        await store.delete(object.name, t.signal);
       await cluster.patch({ paused: false });
       const failed = await restoreHas('RestoreFailed');
       assert.equal(statusOf(failed)['state'], 'Failed');

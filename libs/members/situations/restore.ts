@@ -86,7 +86,7 @@ export const loadingInto = <Where extends World>(
 const maxLoads = 5;
 
 /** The backup and the database are not at fault, so it is retried without limit. */
-const isOutage = ({ failed }: BackupPodFact): boolean => /^STORE_|_UNREACHABLE$/.test(failed?.code ?? '');
+const isOutage = ({ failed }: BackupPodFact): boolean => failed?.code.endsWith('_UNREACHABLE') === true;
 
 const failureOf = ({ name, failed }: BackupPodFact): string =>
   `pod ${name}: ${failed?.message ?? 'exited without a termination message'}`;
