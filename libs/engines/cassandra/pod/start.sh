@@ -121,7 +121,7 @@ obey() {
   [ ! -e joined ] || begun=yes
   while sleep 1; do
     [ -n "$begun" ] || ! answers || { sync -f . && touch joined && begun=yes && sync joined .; }
-    # With a stale marker, a restored segment would make commit-log.sh delete newer ones.
+    # With a stale marker, a restored segment would make commit-log.sh move newer ones aside.
     [ ! -e "replaying-$newest" ] || ! answers || rm "replaying-$newest"
     turns=$(((turns + 1) % 60))
     [ $turns != 0 ] || pair
