@@ -5,6 +5,7 @@ import * as kafka from '@platformatic/kafka';
 import { generateX25519Identity } from 'age-encryption';
 import { tlsOptions } from '../../libs/engines/kafka/client/connection.ts';
 import { isRefusal } from '../../libs/engines/kafka/client/refusals.ts';
+import type { InternalTopicFact } from '../../libs/engines/kafka/facts.ts';
 import { ports, tlsPorts } from '../../libs/engines/kafka/pod/start.ts';
 import { usersPort } from '../../libs/engines/kafka/users-listener.ts';
 import { labels } from '../../libs/kube/object.ts';
@@ -359,5 +360,51 @@ describe('a backup of a cluster with TLS and users', () => {
     await cluster.settles(2);
     const { messages } = await ask((connection) => fetchFrom(connection, topic, 0, 1n));
     assert.equal(String(messages[0]?.key), 'a');
+  });
+});
+
+describe('internal topics', () => {
+  const name = 'grown';
+  const cluster = watchedCluster(seen, name, kafkaLifecycle);
+  const tell = sequentialPhases();
+  async function have(copies: number, minIsr: number): Promise<void> {
+    const isThere = (each: InternalTopicFact): boolean =>
+      each.fewestInSync === copies && each.mostCopies === copies && each.minIsr === minIsr;
+    await cluster.until(
+      `all have ${copies} replicas`,
+      () => brokersFactOf(cluster)?.internal?.topics.filter(isThere).length === 3,
+    );
+    await cluster.settles(copies);
+    assert.equal(brokersFactOf(cluster)?.partitions.leaderless, 0);
+  }
+
+  tell('grow from one member to three', async () => {
+    const logs = ['offsets.topic', 'transaction.state.log', 'share.coordinator.state.topic'];
+    const config = {
+      ...small.config,
+      ...Object.fromEntries(logs.map((log) => [`${log}.num.partitions`, 5])),
+    };
+    await cluster.apply({ ...small, version: '4.4.0', members: 1, config });
+    await cluster.settles(1);
+    const connection = await openConnection(membersOf(cluster.pods()).get(1) ?? '', ports.client);
+    // Kafka creates each when its coordinator is first asked for.
+    for (const [type, key] of ['group', 'transaction', `share:${'B'.repeat(21)}A:0`].entries())
+      await once('it has a coordinator', () => kafka.findCoordinatorV6.api.async(connection, type, [key]));
+    await connection.close();
+    await have(1, 1);
+    await cluster.patch({ members: 3 });
+    await have(3, 2);
+  });
+
+  tell("survive the loss of the first member's PVC", async () => {
+    await cluster.loses(`pvc/${name}-1`, `pod/${name}-1`);
+    await cluster.until('it is replaced', () => brokersFactOf(cluster)?.partitions.copies[4] === 15);
+    await have(3, 2);
+  });
+
+  tell('shrink again', async () => {
+    await cluster.patch({ members: 1 });
+    await have(1, 1);
+    await stage.kubectl('delete', 'kafka', name, '--wait=false');
   });
 });

@@ -43,6 +43,8 @@ export interface BrokersFact {
   /** The rack of each broker that has one. */
   zones?: Zones;
   partitions: PartitionsFact;
+  /** Absent until Kafka has created an internal topic. */
+  internal?: InternalFact;
   /** How many partitions the next rebalancing round would move. */
   uneven: number;
   /** The reassignment throttle per broker, in bytes per second. `null` if unset. */
@@ -54,6 +56,21 @@ export interface BrokersFact {
   leastInSync: number | null;
   /** Upgradable features, with their finalized and highest supported levels. */
   held: Record<string, [used: number, known: number]>;
+}
+
+/** Of the partitions that have a leader. See internal-topics.ts. */
+export interface InternalFact {
+  topics: InternalTopicFact[];
+  /** The highest replication factor of all other topics. */
+  mostOfOthers: number;
+}
+
+export interface InternalTopicFact {
+  name: string;
+  fewestCopies: number;
+  mostCopies: number;
+  fewestInSync: number;
+  minIsr: number;
 }
 
 export interface ControllerFact {

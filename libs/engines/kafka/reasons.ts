@@ -29,7 +29,8 @@ export const kafkaReasons = {
     ListenersChanging: "The controllers' listeners are being switched to or from TLS.",
     MemberStrange: "The members' certificate has the wrong subject for `spec.users`.",
     QuotasChanged: "The quotas of Kafka's users are being updated.",
-    ReplicationFactorChanged: "Partitions are being reassigned to a topic's new `replicationFactor`.",
+    ReplicationFactorChanged:
+      "Partitions are being reassigned to a topic's new `replicationFactor`, or an internal topic grows with the cluster.",
     RightsChanged: 'ACLs are being updated to match `spec.users`.',
     UsersUnread: 'The list of users could not be read, so none is changed.',
   },

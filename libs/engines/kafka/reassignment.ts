@@ -1,4 +1,5 @@
 import { hasLeader, isMoving, type Partition, type Zones } from './facts.ts';
+import { isInternal } from './internal-topics.ts';
 
 /** Plans partition reassignments. */
 
@@ -121,17 +122,16 @@ export function resizingMoves(
   factors: Map<string, number>,
   members: number[],
   zones: Zones = {},
+  only?: 'up' | 'down',
 ): Move[] {
   const copies = new Map<number, number>();
   const count = (member: number) => copies.get(member) ?? 0;
   const add = (member: number, change: number) => copies.set(member, count(member) + change);
   for (const { wanted } of partitions) for (const number of wanted) add(number, 1);
-  const due = partitions.filter(
-    (each) =>
-      hasLeader(each) &&
-      !isMoving(each) &&
-      (factors.get(each.topic) ?? each.copies.length) !== each.copies.length,
-  );
+  const due = partitions.filter((each) => {
+    const added = (factors.get(each.topic) ?? each.copies.length) - each.copies.length;
+    return hasLeader(each) && !isMoving(each) && added !== 0 && only !== (added > 0 ? 'down' : 'up');
+  });
   return due.slice(0, maxMovesPerBatch).map(({ topic, index, copies: before, leader, inSync }) => {
     const worth = (number: number) =>
       number === leader ? 3 : inSync.includes(number) ? 2 : Number(before.includes(number));
@@ -145,6 +145,11 @@ export function resizingMoves(
       if (best === undefined) break;
       after.push(best);
       add(best, 1);
+    }
+    // Otherwise the cluster's first broker would stay the coordinator of every group.
+    if (only === 'up' && isInternal({ topic })) {
+      const first = after.sort((a, b) => a - b).splice(index % after.length);
+      return { topic, index, before, after: [...first, ...after] };
     }
     // The preferred leader stays first.
     const place = (number: number) => (before.includes(number) ? before.indexOf(number) : before.length);

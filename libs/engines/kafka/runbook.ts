@@ -40,6 +40,7 @@ import { survives, whyIrreplaceable } from './nodes.ts';
 import { groups, type KafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
 import {
+  internalTopicsGrowing,
   movesCancelled,
   movesPaused,
   rateChanged,
@@ -157,6 +158,7 @@ const runbook: Situation<World>[] = [
     repair(partitionsLost),
     planned(unlessPaused(leaving)),
     change(voteTaken),
+    repair(unlessPaused(internalTopicsGrowing)),
     change(configReloaded),
     change(minInSyncSet),
     change(singlePasswordChanging),
@@ -175,6 +177,7 @@ const runbook: Situation<World>[] = [
     planned(leaving),
     planned(replicationFactorChanged),
     planned(movesPaused),
+    planned(internalTopicsGrowing),
     idle(settingsNoted),
     idle(healthy),
   ]),

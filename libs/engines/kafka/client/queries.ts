@@ -7,6 +7,7 @@ import {
   type QuorumFact,
   zonesFact,
 } from '../facts.ts';
+import { internalFact, isInternal } from '../internal-topics.ts';
 import { nextMoves } from '../reassignment.ts';
 import { metadataOf } from './metadata.ts';
 import { isRefusal } from './refusals.ts';
@@ -82,10 +83,10 @@ export async function brokersOf(
   controller = connection,
 ): Promise<BrokersFact> {
   const { partitions, brokers, ...zones } = await partitionsOf(connection, kafka, controller);
-  const behind = partitions.filter(({ copies, inSync }) => inSync.length < copies.length);
+  const asked = partitions.filter((each) => each.inSync.length < each.copies.length || isInternal(each));
   const settings = await settingsOf(connection, kafka, [
     { resourceType: brokerResource, resourceName: clusterDefault, configurationKeys: [...rates, minIsrKey] },
-    ...[...new Set(behind.map(({ topic }) => topic))].map((topic) => ({
+    ...[...new Set(asked.map(({ topic }) => topic))].map((topic) => ({
       resourceType: topicResource,
       resourceName: topic,
       configurationKeys: [minIsrKey],
@@ -96,12 +97,12 @@ export async function brokersOf(
     const value = settings.get(`${clusterDefault} ${name}`);
     return value == null ? null : Number(value);
   };
+  const minOf = (topic: string): number => Number(settings.get(`${topic} ${minIsrKey}`) ?? 1);
   return {
     brokers,
     ...zones,
-    partitions: partitionsFact(partitions, brokers, (topic) =>
-      Number(settings.get(`${topic} ${minIsrKey}`) ?? 1),
-    ),
+    partitions: partitionsFact(partitions, brokers, minOf),
+    ...internalFact(partitions, minOf),
     uneven: nextMoves(partitions, brokers, zones.zones).length,
     rate: forAll(rates[0]),
     leastInSync: forAll(minIsrKey),

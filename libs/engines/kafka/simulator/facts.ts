@@ -6,6 +6,7 @@ import {
   partitionsFact,
   type QuorumFact,
 } from '../facts.ts';
+import { internalFact } from '../internal-topics.ts';
 import { nextMoves } from '../reassignment.ts';
 import { levelOf, type Server } from './data.ts';
 import { isBroker, isController } from './listeners.ts';
@@ -22,6 +23,7 @@ export function memberStatusOf(server: Server, leads: boolean, up: Server[]): Me
     rate: metadata.rate ?? null,
     leastInSync: null,
     partitions: partitionsFact(metadata.partitions, brokers, () => metadata.least),
+    ...internalFact(metadata.partitions, () => metadata.least),
     uneven: nextMoves(metadata.partitions, brokers).length,
     held: metadata.features < known ? { [metadataVersion]: [metadata.features, known] } : {},
   };

@@ -3,6 +3,7 @@ import type { Disk } from '../../../members/simulator/node.ts';
 import type { Connect, Voter } from '../client/client.ts';
 import { kafkaError } from '../errors.ts';
 import { isMoving, type KafkaMemberStatus, nameOf, type Partition } from '../facts.ts';
+import { isInternal } from '../internal-topics.ts';
 import type { Listener } from '../tls.ts';
 import { type TopicsFact, topicsAfter, topicsAmong } from '../topics.ts';
 import type { UsersStatus } from '../users.ts';
@@ -30,7 +31,7 @@ export interface KafkaSimulator extends SeededSimulator<KafkaMemberStatus> {
   connect: Connect;
   /** Includes acknowledged messages that a partition has lost. */
   violations: string[];
-  /** There are this many voters, and all replicas are on these members and in sync. */
+  /** There are this many voters, and all replicas are on these members and in sync. Internal topics have grown with the cluster. */
   isWhole(members: string[], voters: number): boolean;
   /**
    * A controller majority and an in-sync replica of each partition survive on volumes, and this many members can hold
@@ -46,7 +47,7 @@ export interface KafkaSimulator extends SeededSimulator<KafkaMemberStatus> {
   isNeeded(member: string): boolean;
 }
 
-const topics = ['a', 'b', 'c', 'd'];
+const topics = ['a', 'b', 'c', '__consumer_offsets'];
 
 const namesOf = (listeners: Listener[]): string[] => listeners.map(({ name }) => name);
 
@@ -201,6 +202,9 @@ export function kafkaSimulator(
       return (
         metadata?.voters.length === voters &&
         metadata.voters.every(({ number }) => isThere(number)) &&
+        metadata.partitions
+          .filter(isInternal)
+          .every(({ wanted }) => wanted.length >= Math.min(3, up().filter(isBroker).length)) &&
         metadata.partitions.every(
           ({ copies, wanted, inSync }) => wanted.every(isThere) && inSync.length === copies.length,
         )
@@ -212,8 +216,9 @@ export function kafkaSimulator(
       const isKept = ({ directory }: Voter) => kept.some((data) => data.directory === directory);
       if (!newest || newest.voters.filter(isKept).length * 2 <= newest.voters.length) return false;
       return newest.partitions.every(
-        ({ inSync, wanted }) =>
-          wanted.length <= members && inSync.some((number) => kept.some((data) => data.number === number)),
+        ({ topic, inSync, wanted }) =>
+          (wanted.length <= members || isInternal({ topic })) &&
+          inSync.some((number) => kept.some((data) => data.number === number)),
       );
     },
     listeners: () => clientListeners(servers),

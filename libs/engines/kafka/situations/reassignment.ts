@@ -6,6 +6,7 @@ import { kafkaStep } from '../steps/builder.ts';
 import type { Limit, MovePartitions, SetReplicationFactor } from '../steps/index.ts';
 import { replicasDiffer } from '../topics.ts';
 import { type AdminEndpoints, brokersIn, type Overview, type World } from '../topology.ts';
+import { internalTopicsIn, settingMinIsr } from './internal-topics.ts';
 
 /** Partition reassignment, in batches. Kafka completes a batch even if Quorate is down. */
 
@@ -30,6 +31,34 @@ function movePartitions(world: World, { place }: Overview, members: number[], wh
   return kafkaStep('movePartitions', { why, args });
 }
 
+function resizing(
+  world: World,
+  { place }: Overview,
+  change: Pick<SetReplicationFactor, 'factors' | 'members' | 'only'>,
+): Decided {
+  const why = `changing the replication factor of ${change.factors
+    .slice(0, 3)
+    .map(([name, factor]) => `${name} to ${factor}`)
+    .join(', ')}`;
+  if (rateIn(world) === 0) return paused(why);
+  const args: SetReplicationFactor = { ...place, ...change, bytesPerSecond: rateIn(world) };
+  return { message: why, steps: [kafkaStep('setReplicationFactor', { why, args })], requeueAfterMs: 1000 };
+}
+
+/** Only for a scale-in that no other topic and no setting would block. */
+function shrinkingInternal(world: World, overview: Overview, members: number[]): Decided | undefined {
+  const topics = internalTopicsIn(world).filter(({ mostCopies }) => mostCopies > members.length);
+  const needed = Math.max(
+    overview.internal?.mostOfOthers ?? 0,
+    ...topics.map(({ wantedCopies }) => wantedCopies),
+  );
+  if (topics.length === 0 || needed > world.spec.members || members.length < world.spec.members)
+    return undefined;
+  const factors = topics.map(({ name }): [string, number] => [name, members.length]);
+  const tooStrict = topics.filter(({ minIsr, wantedMinIsr = minIsr }) => minIsr > wantedMinIsr);
+  return settingMinIsr(overview, tooStrict) ?? resizing(world, overview, { factors, members, only: 'down' });
+}
+
 /** Moves all replicas to these members. Returns `undefined` when done. */
 export function draining(
   world: World,
@@ -46,6 +75,8 @@ export function draining(
     };
   if (left === 0) return undefined;
   if (mostCopies > members.length) {
+    const shrinking = shrinkingInternal(world, overview, members);
+    if (shrinking) return shrinking;
     const evidence = `some partitions have replication factor ${mostCopies}, but only ${members.length} brokers can host them`;
     return {
       message: `${why}: ${evidence}`,
@@ -104,13 +135,34 @@ export const replicationFactorChanged: Situation<World> = {
       .map(({ name, replicationFactor = 1 }): [string, number] => [name, replicationFactor])
       .filter(([, factor]) => factor <= members.length);
     if (!overview || factors.length === 0) return undefined;
-    const why = `changing the replication factor of ${factors
-      .slice(0, 3)
-      .map(([name, factor]) => `${name} to ${factor}`)
-      .join(', ')}`;
-    if (rateIn(world) === 0) return paused(why);
-    const args: SetReplicationFactor = { ...overview.place, factors, members, bytesPerSecond: rateIn(world) };
-    return { message: why, steps: [kafkaStep('setReplicationFactor', { why, args })], requeueAfterMs: 1000 };
+    return resizing(world, overview, { factors, members });
+  },
+};
+
+/** The minimum ISR follows once the new replicas are in sync, because it would refuse writes until then. */
+export const internalTopicsGrowing: Situation<World> = {
+  reason: 'ReplicationFactorChanged',
+  decide(world) {
+    const { overview, spec } = world;
+    const members = brokersIn(world);
+    if (
+      !overview ||
+      overview.partitions.moving > 0 ||
+      !members.every((each) => overview.brokers.includes(each))
+    )
+      return undefined;
+    const topics = internalTopicsIn(world);
+    const factors = topics.flatMap(({ name, fewestCopies, wantedCopies }): [string, number][] => {
+      const factor = Math.min(wantedCopies, spec.members, members.length);
+      return fewestCopies < factor ? [[name, factor]] : [];
+    });
+    if (factors.length > 0) return resizing(world, overview, { factors, members, only: 'up' });
+    return settingMinIsr(
+      overview,
+      topics.filter(
+        ({ minIsr, fewestInSync, wantedMinIsr = 0 }) => minIsr < wantedMinIsr && wantedMinIsr <= fewestInSync,
+      ),
+    );
   },
 };
 

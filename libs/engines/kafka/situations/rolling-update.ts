@@ -97,6 +97,11 @@ export const minInSyncSet: Situation<World> = {
   decide({ overview, spec }) {
     const copies = minIsrOf(settingsOf(spec), spec.members);
     if (!overview || overview.leastInSync === null || overview.leastInSync === copies) return undefined;
+    // Consumers could not commit until the new replicas of their offsets have caught up.
+    const isEarly = overview.internal?.topics.some(
+      ({ fewestInSync, fewestCopies }) => fewestInSync < Math.min(copies, fewestCopies),
+    );
+    if (isEarly && copies > overview.leastInSync) return undefined;
     const why = `changing min.insync.replicas from ${overview.leastInSync} to ${copies}`;
     const args: SetLeastInSync = { ...overview.place, copies };
     return { message: why, steps: [kafkaStep('setLeastInSync', { why, args })], requeueAfterMs: 200 };

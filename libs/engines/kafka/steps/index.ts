@@ -31,6 +31,8 @@ export interface MovePartitions extends AdminEndpoints {
 
 export interface SetReplicationFactor extends MovePartitions {
   factors: [topic: string, factor: number][];
+  /** Partitions that would change in the other direction stay as they are. */
+  only?: 'up' | 'down';
 }
 
 export type DeleteTopics = AdminEndpoints & { deletions: Deletion[]; nowMs: number };
@@ -137,9 +139,12 @@ export function kafkaSteps(connect: Connect, passwordsOf: (ip: string) => Passwo
         return { outcome: 'done', detail: `${moves.length} partitions` };
       }),
 
-    setReplicationFactor: ({ factors, members, bytesPerSecond, ...place }: SetReplicationFactor, context) =>
+    setReplicationFactor: (
+      { factors, only, members, bytesPerSecond, ...place }: SetReplicationFactor,
+      context,
+    ) =>
       asLeader(place, context, async ({ broker }, { zones }) => {
-        const moves = resizingMoves(await broker.partitions(), new Map(factors), members, zones);
+        const moves = resizingMoves(await broker.partitions(), new Map(factors), members, zones, only);
         if (moves.length === 0) return nothing('no partition can be reassigned now');
         await broker.move(moves, bytesPerSecond);
         return { outcome: 'done', detail: `${moves.length} partitions` };
