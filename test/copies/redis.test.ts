@@ -5,6 +5,7 @@ import { Cluster, Redis } from 'ioredis';
 import { backupDriver } from '../../libs/engines/redis/backup/index.ts';
 import { contentsDriver } from '../../libs/engines/redis/contents/index.ts';
 import { pairOf } from '../../libs/engines/redis/source/compare.ts';
+import { resourceTypes } from '../../libs/kube/object.ts';
 import { type Compared, compare } from '../../libs/members/contents/compare.ts';
 import { isHealthy, openRedisStand } from '../support/redis-stand.ts';
 import { type ServerOptions, startRedis } from '../support/servers.ts';
@@ -134,4 +135,40 @@ test('a source is compared while it takes writes, and little is left for the pau
   assert.ok((await rangesRead(false).finally(() => clearInterval(writing))) > 10);
   await old.redis.call('CLIENT', 'PAUSE', 600_000, 'WRITE');
   assert.ok((await rangesRead(true)) <= 1);
+});
+
+test('a new shard has the functions, and so has one that replaces a lost shard', async (t) => {
+  const stand = await openRedisStand();
+  t.after(() => stand.servers.stop());
+  const cache = { replicas: 0, persistence: false };
+  const onOwners = async (...words: [string, ...(string | Buffer)[]]): Promise<unknown[]> =>
+    Promise.all(
+      (await stand.look())
+        .filter(({ slots }) => slots.length > 0)
+        .map(({ ip }) => {
+          const redis = new Redis({ host: ip });
+          return redis.callBuffer(...words).finally(() => redis.disconnect());
+        }),
+    );
+  async function assertCallable(): Promise<void> {
+    await stand.passUntil(isHealthy, 600_000);
+    assert.deepEqual(await onOwners('FCALL', 'one', '0'), Array(4).fill(Buffer.from([255])));
+  }
+  stand.specify({ ...cache, shards: 3 });
+  await stand.passUntil(isHealthy);
+  await onOwners(
+    'FUNCTION',
+    'LOAD',
+    Buffer.from(
+      "#!lua name=library_code\nredis.register_function('one', function() return '\xff' end)",
+      'latin1',
+    ),
+  );
+  stand.specify({ ...cache, shards: 4 });
+  await assertCallable();
+  Object.assign(stand.kube.kept(resourceTypes.pod)[0]?.metadata ?? {}, {
+    deletionTimestamp: new Date().toISOString(),
+  });
+  await stand.passUntil((plan) => !isHealthy(plan));
+  await assertCallable();
 });

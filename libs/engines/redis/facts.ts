@@ -24,6 +24,8 @@ export interface NodeFact {
   isWhole: boolean;
   /** Login as `default` failed, so this status was read as Quorate's own user. */
   refusesDefault?: true;
+  /** In cluster mode: the names of its Search indexes. */
+  indexes?: string[];
   /** The version of each managed ACL user. */
   users?: Record<string, string>;
   /** It connects to its peers over TLS. */

@@ -30,6 +30,7 @@ export const redisReasons = {
     LossSettled: 'No slots are lost any more, so the annotation `quorate.io/accept-loss` is removed.',
   },
   Scaling: {
+    IndexesMissing: 'A shard gets no slots, because it lacks Search indexes that their owner has.',
     NodeLeaving: 'A Redis node without slots, or a surplus replica, is removed.',
     ReplicaLeaving: 'A surplus replica is removed.',
     SlotsMoving: 'Hash slots are migrating between shards.',

@@ -47,6 +47,7 @@ import {
   versionProven,
 } from './situations/rolling-update.ts';
 import {
+  indexesMissing,
   joining,
   leaving,
   migrationInterrupted,
@@ -122,6 +123,7 @@ const runbook: RedisSituation[] = [
     planned(awaitingClients),
     change(pairsRepaired),
     change(primariesSpread),
+    change(indexesMissing),
     idle(healthy),
   ]),
 ];

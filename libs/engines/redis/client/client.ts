@@ -31,6 +31,7 @@ import {
   positionOf,
   serverFact,
 } from '../primary/facts.ts';
+import { modulesIn } from '../source/info.ts';
 import { markerOf, userOfMarker, usersIn } from '../users.ts';
 import { driftCheck } from './drift.ts';
 
@@ -94,6 +95,10 @@ export interface ClusterCommands {
   takeOver(isForced?: boolean): Promise<void>;
   /** All nodes, as far as this one has heard. */
   peers(): Promise<Peer[]>;
+  /** The code of each function library, by name. */
+  libraries(): Promise<Map<string, Buffer>>;
+  /** Replaces a library of the same name. */
+  loadLibrary(code: Buffer): Promise<void>;
   /** Marks a slot as MIGRATING or IMPORTING. */
   openSlot(slot: number, move: { to: string } | { from: string }): Promise<void>;
   /** Its config epoch, and the highest epoch that it knows. The simulator has none. */
@@ -217,7 +222,15 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
         return { ...serverFact(info), ...common };
       }
       const [nodes, clusterInfo, [, nodeTimeout]] = await ofCluster;
-      return { ...nodeFact(nodes, clusterInfo, info, Number(nodeTimeout)), ...common };
+      // A refusal must not make the node look lost.
+      const indexes = modulesIn(info).includes('search')
+        ? ((await redis.call('FT._LIST').catch(() => [])) as string[])
+        : [];
+      return {
+        ...nodeFact(nodes, clusterInfo, info, Number(nodeTimeout)),
+        ...common,
+        ...(indexes.length > 0 && { indexes: indexes.sort() }),
+      };
     },
     // Redis writes its AOF in the thread that answers.
     disk: (_, hasTimedOut) => readingOfSilence(addressOf(ip, port), hasTimedOut),
@@ -285,6 +298,19 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
       await cluster('FAILOVER', ...(isForced ? ['TAKEOVER'] : []));
     },
     peers: async () => peersIn(String(await cluster('NODES'))),
+    async libraries() {
+      const all = (await call('FUNCTION LIST', () =>
+        redis.callBuffer('FUNCTION', 'LIST', 'WITHCODE'),
+      )) as Buffer[][];
+      const entryIn = (fields: Buffer[], name: string): Buffer =>
+        fields[fields.findIndex((each, index) => index % 2 === 0 && String(each) === name) + 1] as Buffer;
+      return new Map(
+        all.map((each) => [String(entryIn(each, 'library_name')), entryIn(each, 'library_code')]),
+      );
+    },
+    async loadLibrary(code) {
+      await call('FUNCTION LOAD', () => redis.call('FUNCTION', 'LOAD', 'REPLACE', code));
+    },
     async openSlot(slot, move) {
       if ('to' in move) await cluster('SETSLOT', slot, 'MIGRATING', move.to);
       else await cluster('SETSLOT', slot, 'IMPORTING', move.from);

@@ -202,7 +202,15 @@ export function groupSimulator({
           'seizeSlots',
           'replicate',
         ] as const),
-        ...(['takeOver', 'openSlot', 'giveSlot', 'countKeys', 'moveKeys'] as const),
+        ...([
+          'takeOver',
+          'openSlot',
+          'giveSlot',
+          'countKeys',
+          'libraries',
+          'loadLibrary',
+          'moveKeys',
+        ] as const),
       ),
       ...aclCommands(found, factOf),
       async lead() {

@@ -7,6 +7,8 @@ import type { slotTable } from './slots.ts';
 
 /** The state on a node's volume. */
 export interface State {
+  /** The code of its one function library. */
+  library?: string | undefined;
   id: string;
   name: string;
   of: string | null;

@@ -24,7 +24,7 @@ const electableTicks = 120;
 
 export interface RedisSimulator extends SeededSimulator<RedisMemberStatus> {
   connect: Connect;
-  /** Reports lost writes, and slots assigned to a node that never claimed them. */
+  /** Reports lost writes, and slots assigned to a node that never claimed them or lacks their functions. */
   violations(): string[];
   /** The IDs of the primaries that own slots. */
   owners(): string[];
@@ -176,6 +176,7 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
         (node.isLinked || mayCopy(node, primary));
       if (!node.isLinked || !primary) continue;
       node.state.keys = { ...primary.state.keys };
+      node.state.library = primary.state.library;
       node.linkedTick = ticks;
     }
   }

@@ -21,13 +21,22 @@ interface CommandContext {
 
 type SlotCommands = Pick<
   RedisNode,
-  'addSlots' | 'seizeSlots' | 'openSlot' | 'giveSlot' | 'countKeys' | 'moveKeys'
+  'addSlots' | 'seizeSlots' | 'openSlot' | 'giveSlot' | 'countKeys' | 'moveKeys' | 'libraries' | 'loadLibrary'
 >;
 
 export function slotCommands({ slots, found, known, up, violations }: CommandContext): SlotCommands {
   return {
+    async libraries() {
+      const { library } = (await found()).state;
+      return new Map(library ? [['own', Buffer.from(library)]] : []);
+    },
+    async loadLibrary(code) {
+      (await found()).state.library = String(code);
+    },
     async addSlots(ranges) {
       const { state } = await found();
+      // The application loads it on the first primaries.
+      state.library = 'code';
       for (const [first, last] of ranges) {
         const owner = slots.ownerOf(first);
         if (owner !== undefined && (owner === state.id || owner in state.peers))
@@ -43,6 +52,8 @@ export function slotCommands({ slots, found, known, up, violations }: CommandCon
       const { state } = await found();
       const isOwner = slots.ownerOf(slot) === state.id;
       if ('to' in move !== isOwner) throw refuse(`I'm ${isOwner ? 'already' : 'not'} the owner of hash slot`);
+      if ('from' in move && known.get(move.from)?.library && !state.library)
+        violations.push(`${state.name} imports slot ${slot} without its functions`);
       state.moving[slot] = move;
     },
     async giveSlot(slot, id) {

@@ -48,7 +48,12 @@ export const lossAccepted: RedisSituation = {
     const [candidate] = living
       .filter(isInformed)
       .filter(({ of, pod }) => of === null && !pod.deleting)
-      .sort((a, b) => countOf(a.slots) - countOf(b.slots));
+      // A new node has no Search indexes.
+      .sort(
+        (a, b) =>
+          (b.report.indexes?.length ?? 0) - (a.report.indexes?.length ?? 0) ||
+          countOf(a.slots) - countOf(b.slots),
+      );
     if (!notes?.formed || !lost || !candidate) return undefined;
     const why = `${candidate.name}: taking the ${countOf(lost.slots)} slots of ${lost.name}; ${isCache(world.spec) ? 'their keys are lost' : 'the loss of their keys was accepted'}`;
     return { message: why, about: [lost.name], steps: [inherit(candidate, lost, why)], requeueAfterMs: 200 };

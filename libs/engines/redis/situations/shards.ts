@@ -3,6 +3,7 @@ import { configReloaded } from '../../../members/situations/config.ts';
 import { compareMinors } from '../../../members/spec/versions.ts';
 import { createMember, deletePod, deletePvc, recordNumber } from '../../../members/steps/plan.ts';
 import { highestNumber } from '../../../members/world.ts';
+import { type Blocked, listed } from '../../../sdk/plan.ts';
 import { countOf, hasSlot, shortId, slotCount } from '../facts.ts';
 import type { RedisActions } from '../steps/builder.ts';
 import { follow, forget, lastOf, moveSlots, spared } from '../steps/plan.ts';
@@ -145,7 +146,7 @@ export const moving: RedisSituation = {
     const move = nextMove(world);
     if (!move) return undefined;
     const { from, to, slots } = move;
-    if (!reads(to, from)) return undefined;
+    if (!reads(to, from) || missingIndexes(to, from).length > 0) return undefined;
     // Clients redirected to the target would get errors.
     if (!to.report.isWhole) {
       const message = `waiting for ${to.name} to report cluster_state:ok before migrating slots to it`;
@@ -164,6 +165,27 @@ export const moving: RedisSituation = {
       steps: [moveSlots(ring, from, [to], slots, why)],
       requeueAfterMs: 0,
     };
+  },
+};
+
+const missingIndexes = (taker: ReachableNode, { report }: ReachableNode): string[] => [
+  ...new Set(report.indexes).difference(new Set(taker.report.indexes)),
+];
+
+/** Quorate cannot create them: FT.INFO leaves out parts of a definition, such as PHONETIC and aliases. Other work goes first. */
+export const indexesMissing: RedisSituation = {
+  reason: 'IndexesMissing',
+  decide(world) {
+    const move = nextMove(world);
+    const names = move ? missingIndexes(move.to, move.from) : [];
+    if (!move || names.length === 0) return undefined;
+    const blocked: Blocked = {
+      rule: 'no slot moves to a shard where searches would miss its keys',
+      evidence: `${move.to.name} lacks the Search indexes ${listed(names, 300)} of ${move.from.name}`,
+      action:
+        'run FT.DROPINDEX for each, without DD, so that the keys stay. Once the slots have moved, run your FT.CREATE again. Or revert spec.shards',
+    };
+    return { message: blocked.evidence, about: [move.to.name], blocked, requeueAfterMs: 5000 };
   },
 };
 

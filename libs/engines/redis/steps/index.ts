@@ -161,6 +161,14 @@ export function redisSteps(
     return ends[counts.findIndex((count) => count > 0)] ?? one;
   }
 
+  /** For a primary that gets slots without a migration. No failure here may keep those slots down. */
+  async function takeLibraries(node: RedisNode, context: ActContext): Promise<void> {
+    const { slots, reaches } = await node.look();
+    if (slots.length > 0) return;
+    const donor = (await node.peers()).find(({ id, isVoter }) => isVoter && reaches.includes(shortId(id)));
+    if (donor) await at(donor.ip, context, (from) => copyLibraries(from, node, true)).catch(() => undefined);
+  }
+
   const shared = sharedSteps(redisRules);
   return {
     ...shared,
@@ -243,6 +251,7 @@ export function redisSteps(
           };
         const { slots = [] } = report.lost.find((lost) => lost.id === of) ?? {};
         if (slots.length === 0) return { outcome: 'nothing', detail: 'the slots are already reassigned' };
+        await takeLibraries(node, context);
         await node.seizeSlots(slots);
         return { outcome: 'done' };
       }),
@@ -268,7 +277,11 @@ export function redisSteps(
             `several primaries have keys of slot ${slot}: run redis-cli --cluster fix`,
           );
         const [owner = primaries[0]] = holders;
-        if (owner) await at(owner.ip, context, (node) => node.seizeSlots([[slot, slot]]));
+        if (owner)
+          await at(owner.ip, context, async (node) => {
+            await takeLibraries(node, context);
+            await node.seizeSlots([[slot, slot]]);
+          });
       }
       return { outcome: 'done' };
     },
@@ -338,6 +351,10 @@ export function redisSteps(
           await sleep(200, undefined, { signal });
           return { outcome: 'moved', detail: 'the primaries are still resolving their config epochs' };
         }
+        await copyLibraries(source, target, takes.slots.length === 0).catch((error: unknown) => {
+          // An interrupted migration is finished in any case.
+          if (has.moving.length + takes.moving.length === 0) throw error;
+        });
         const untilMs = now() + moveForMs;
         let moved = 0;
         while (left.length > 0 && (moved === 0 || now() < untilMs)) {
@@ -374,8 +391,16 @@ async function areEpochsSettled(primaries: RedisNode[]): Promise<boolean> {
   return areDistinct && new Set(known.map(({ current }) => current)).size <= 1;
 }
 
-/** The target is out of memory or has a different password. The user needs to see this error. */
-const isNotTaken = (error: unknown): boolean => /target instance replied with error/i.test(messageOf(error));
+/** Redis replicates functions only within a shard. A shard that serves keeps its own version of a library. */
+async function copyLibraries(source: RedisNode, target: RedisNode, isNew: boolean): Promise<void> {
+  const present = await target.libraries();
+  for (const [name, code] of await source.libraries())
+    if (isNew ? !present.get(name)?.equals(code) : !present.has(name)) await target.loadLibrary(code);
+}
+
+/** The target is out of memory, has a different password or refuses a library. The user needs to see this error. */
+const isNotTaken = (error: unknown): boolean =>
+  /target instance replied with error|FUNCTION (LIST|LOAD) on/i.test(messageOf(error));
 
 /**
  * Follows the Redis Cluster specification, "Live resharding": the target learns first that it owns the slot. Resumes
