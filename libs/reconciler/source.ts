@@ -104,7 +104,20 @@ export interface SourceCheck {
   skipped: string[];
 }
 
+/** A replication link by which the source itself gets writes. */
+export interface Upstream {
+  name: string;
+  /** Why writes do not arrive by it, with the remedy. */
+  problem?: string | undefined;
+  /** Changes whenever the other end signals that it has sent all it has. Empty before the first. */
+  heartbeat: string;
+  /** The source has applied all that it has received. */
+  isApplied: boolean;
+}
+
 export interface Following {
+  /** A source that is a replica also looks quiet when it is cut off. */
+  upstreams?: Upstream[] | undefined;
   /** Set during the initial copy: how far it is. */
   copying?: string | undefined;
   /** Why replication cannot continue without a person, with the remedy. */

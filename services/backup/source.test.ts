@@ -74,6 +74,31 @@ describe('the source pod', { concurrency: true }, () => {
     assert.ok(reports.every(({ isDone, activity }) => !isDone && activity?.includes('demote it')));
   });
 
+  test('a source whose own replication is broken is reported, and refused', async (t) => {
+    const upstreams = [{ name: 'channel', problem: 'has stopped', heartbeat: '', isApplied: true }];
+    const { order, reported } = start(t, 'Following', false, {
+      follow: async () => ({ isCaughtUp: true, position: '1', upstreams }),
+    });
+    await reported('it has trouble', ({ trouble }) => trouble?.endsWith('its channel has stopped'));
+    Object.assign(order, { phase: 'Draining', sinceMs: 2 });
+    await reported('it is refused', ({ problems }) => problems?.[0]?.endsWith('its channel has stopped'));
+  });
+
+  test('a source that is a replica needs a new heartbeat, and must have applied all', async (t) => {
+    const upstream = { name: 'channel', heartbeat: '1', isApplied: true };
+    const { reports, reported } = start(t, 'Draining', true, {
+      follow: async () => ({ isCaughtUp: true, position: '1', upstreams: [{ ...upstream }] }),
+      compare: async () => [],
+    });
+    await reported('it waits', ({ activity }) => activity?.includes('heartbeat'));
+    Object.assign(upstream, { heartbeat: '2', isApplied: false });
+    const { length } = reports;
+    await until('it has looked again', () => reports.length > length);
+    assert.ok(reports.every(({ isDone }) => !isDone));
+    upstream.isApplied = true;
+    await reported('it is done', ({ isDone }) => isDone);
+  });
+
   test('trouble keeps what is known of the source', async (t) => {
     const { reported } = start(t, 'Following', true, {
       follow: async () => ({ isCaughtUp: false, trouble: 'no primary', isSourceWritable: true }),

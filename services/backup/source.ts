@@ -12,6 +12,9 @@ const quietMs = 2000;
 
 const handoverMs = 30_000;
 
+/** By default, MySQL and PostgreSQL send a heartbeat every 30 s. */
+const heartbeatMs = 70_000;
+
 /** Reports end up in the status. */
 const [maxItems, maxCharacters] = [20, 500];
 
@@ -130,7 +133,8 @@ function tending(working: Working, show: (activity: string) => void): Tending {
 }
 
 async function follow(working: Working): Promise<Findings> {
-  const found = findingsOf(await look(working));
+  const following = await look(working);
+  const found = findingsOf({ ...following, trouble: following.trouble ?? brokenUpstreams(following)[0] });
   const { comparison } = working;
   if (!isStreaming(found) || comparison.differences.length === 0) return found;
   const withDifferences = (): Findings =>
@@ -146,6 +150,8 @@ async function drain(working: Working): Promise<Findings> {
   const before = await look(working);
   const { comparison } = working;
   const found = { ...findingsOf(before), comparedMs: comparison.comparedMs };
+  const broken = brokenUpstreams(before);
+  if (broken.length > 0) return { ...found, problems: shortened(broken) };
   if (!isStreaming(found)) return found;
   const problems = (): Findings =>
     comparison.differences.length > 0 ? { problems: shortened(comparison.differences) } : {};
@@ -168,12 +174,21 @@ async function drain(working: Working): Promise<Findings> {
   const takeBack = await comparison.atRest(tended);
   const skipped = session.skipped && shortened([...(await session.skipped()), ...comparison.skipped]);
   // A write during the comparison makes it worthless.
-  const after = await look(working);
+  const { after, silent } = await awaitUpstreams(working, before, (names) =>
+    show({ ...found, activity: `waiting for a heartbeat on the source's ${names}` }),
+  );
   if (after.position !== before.position || !after.isCaughtUp || (isStandby && after.isSourceWritable)) {
     takeBack();
     return { ...found, activity: 'the source was written to during the comparison' };
   }
   if (comparison.differences.length > 0) return { ...found, ...problems() };
+  if (silent)
+    return {
+      ...found,
+      problems: [
+        `the source cannot prove that it is current: it lags, or gets no heartbeat, on its ${silent}. Mend that, or migrate from the server that takes the writes`,
+      ],
+    };
   const refusal = await claim(working, () =>
     show({ ...found, activity: 'waiting for the source to hand over' }),
   );
@@ -182,6 +197,34 @@ async function drain(working: Working): Promise<Findings> {
   if (session.claim && (await look(working)).position !== after.position)
     return { ...found, activity: 'waiting for zero lag' };
   return { ...found, isDone: true, position: after.position, lastWriteMs: writes.lastMs(), skipped };
+}
+
+const brokenUpstreams = ({ upstreams = [] }: Following): string[] =>
+  upstreams.flatMap(({ name, problem }) =>
+    problem ? `the source cannot prove that it is current: its ${name} ${problem}` : [],
+  );
+
+/** Only a heartbeat from after the last write shows that no other is on its way. `silent` names the links without one. */
+async function awaitUpstreams(
+  working: Working,
+  before: Following,
+  onWait: (names: string) => void,
+): Promise<{ after: Following; silent: string }> {
+  const { isReplaced, signal, comparison } = working;
+  const earlier = new Map(before.upstreams?.map(({ name, heartbeat }) => [name, heartbeat]));
+  for (const endMs = Date.now() + heartbeatMs; ; await sleep(200, undefined, { signal })) {
+    const after = await look(working);
+    const silent = (after.upstreams ?? [])
+      .filter(
+        ({ name, problem, heartbeat, isApplied }) =>
+          problem || !isApplied || heartbeat === '' || heartbeat === (earlier.get(name) ?? heartbeat),
+      )
+      .map(({ name }) => name)
+      .join(', ');
+    const isVoid = after.position !== before.position || comparison.differences.length > 0 || isReplaced();
+    if (!silent || isVoid || Date.now() > endMs) return { after, silent };
+    onWait(silent);
+  }
 }
 
 /** A source is read-only a moment before its own pod, which may have yet to start, leaves the token. */

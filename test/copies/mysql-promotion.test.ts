@@ -1,8 +1,12 @@
 import './mysql/programs.ts';
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { contentsDriver } from '../../libs/engines/mysql/contents/index.ts';
+import { atHost } from '../../libs/engines/mysql/source/sessions.ts';
+import { upstreamsAt } from '../../libs/engines/mysql/source/upstreams.ts';
 import { piecesOf } from '../../libs/members/contents/compare.ts';
 import { until } from '../support/wait.ts';
 import { type Follower, followerOf } from './mysql/follower.ts';
@@ -201,5 +205,86 @@ test('two standbys', async (t) => {
     await ofSource.order('Demoting');
     assert.match(await refusalOf(refusals[0] ? ofB : ofC), /already handed over/);
     assert.match(await refusalOf(ofSource), /cannot prove/);
+  });
+});
+
+test('a migration from a read replica', async (t) => {
+  const [origin, replica, member] = [
+    await primaryFor(t),
+    await serverFor(t, undefined, 'federated\n'),
+    await serverFor(t, undefined, 'federated\n'),
+  ];
+  let connections = 0;
+  await using canary = createServer((socket) => {
+    connections++;
+    socket.destroy();
+  });
+  await once(canary.listen(0, '127.0.0.1'), 'listening');
+  const { port } = canary.address() as AddressInfo;
+  // It leaves a trace on a read-only server too.
+  const event = (name: string): string =>
+    `CREATE EVENT shop.${name} ON SCHEDULE EVERY 1 SECOND DO SET GLOBAL max_error_count = 4711`;
+  const hasFired = async (): Promise<boolean> =>
+    (await member.sql('SELECT @@GLOBAL.max_error_count')) === '4711';
+  await origin.sql(...shop(1), event('copied'));
+  await Promise.all([replica.start(), member.start()]);
+  const start = `START REPLICA USER = 'root' PASSWORD = '${password}'`;
+  const beatingEvery = (seconds: number) =>
+    replica.sql(
+      'STOP REPLICA',
+      `CHANGE REPLICATION SOURCE TO SOURCE_HOST = '${origin.host}', SOURCE_AUTO_POSITION = 1, SOURCE_SSL = 1, SOURCE_HEARTBEAT_PERIOD = ${seconds}`,
+      start,
+      'DO SLEEP(2)',
+    );
+  await beatingEvery(1);
+  await replica.sql(`DO WAIT_FOR_EXECUTED_GTID_SET('${await origin.sql('SELECT @@gtid_executed')}')`);
+  await tamper(replica, 'ALTER EVENT shop.copied ENABLE');
+  const follower = followerOf(t, member, replica, false);
+  await follower.firstCopy();
+  await origin.sql(event('replicated'));
+
+  for (const [index, thread] of ['SQL', 'I/O'].entries())
+    await t.test(`is refused while its ${thread} thread has stopped`, async () => {
+      await replica.sql(`STOP REPLICA ${thread.replace('/', '')}_THREAD`);
+      await origin.sql(`INSERT INTO shop.big VALUES (${index + 2}, 0)`);
+      const refusal = await refusalOf(follower);
+      follower.follow();
+      await beatingEvery(1);
+      assert.match(refusal, RegExp(`cannot prove that it is current.*no running ${thread} thread`));
+    });
+
+  await t.test('reads no FEDERATED table', async () => {
+    const table = `CREATE TABLE shop.far (id INT PRIMARY KEY) ENGINE = FEDERATED CONNECTION = 'mysql://a@127.0.0.1:${port}/shop/far'`;
+    for (const server of [replica, member]) await tamper(server, table);
+    const { problems, skipped } = await follower.order('Draining');
+    const checked = await follower.order('Checking');
+    for (const server of [replica, member]) await tamper(server, 'DROP TABLE shop.far');
+    assert.deepEqual([problems, connections], [undefined, 0]);
+    assert.match(String(skipped), /not compared: table shop.far/);
+    assert.match(String(checked.problems), /needs InnoDB/);
+  });
+
+  await t.test('waits for a heartbeat, and runs its events only afterwards', async () => {
+    await beatingEvery(0);
+    const drained = follower.order('Draining');
+    await follower.reports('it waits', ({ activity }) => activity?.includes('heartbeat'));
+    assert.equal(await Promise.race([drained, sleep(3000)]), undefined);
+    await beatingEvery(1);
+    assert.equal((await drained).problems, undefined);
+    assert.match(
+      String((await drained).skipped),
+      /ALTER EVENT … ENABLE after the promotion: shop.replicated,/,
+    );
+    assert.deepEqual([await member.sql('SELECT COUNT(*) FROM shop.big'), await hasFired()], ['3', false]);
+    await follower.order('Detaching');
+    await until('the events run', hasFired);
+  });
+
+  await t.test('a member that has left its group is not current either', async ({ signal }) => {
+    const problems = async () =>
+      (await atHost(origin.host, { password, signal }, upstreamsAt)).map(({ problem }) => problem);
+    assert.deepEqual(await problems(), [undefined]);
+    await origin.sql('STOP GROUP_REPLICATION');
+    assert.match(String(await problems()), /not ONLINE/);
   });
 });

@@ -35,13 +35,13 @@ export interface Server {
 
 let count = 0;
 
-export async function serverFor(t: TestContext, version?: string): Promise<Server> {
+export async function serverFor(t: TestContext, version?: string, options = ''): Promise<Server> {
   const { host, folder, start, stop, output } = scriptedMember(t, loopbackHosts(1).join());
   const env = {
     PATH: await pathWith(version),
     PASSWORD: password,
     MEMBERS_PASSWORD: password,
-    MY_CNF: settings,
+    MY_CNF: settings + options,
     SETTINGS: '',
     POD_IP: host,
   };

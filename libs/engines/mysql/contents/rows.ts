@@ -1,6 +1,6 @@
 import type { Bounds, Checksum, Range } from '../../../sdk/engine.ts';
 import { quoted, type Session } from '../source/sessions.ts';
-import { isUsers } from './schema.ts';
+import { isRemote, isUsers } from './schema.ts';
 
 /** The server computes the checksums. No statement reads more than one range, so no lock or snapshot is held for long. */
 
@@ -53,8 +53,9 @@ export async function tablesAt({ ask }: Session): Promise<Rows[]> {
   const tables = await byTable<{ bytes: number; created: string; counter: unknown }>(
     'data_length AS bytes, CAST(create_time AS CHAR) AS created, auto_increment AS counter',
     'tables',
-    "table_type = 'BASE TABLE'",
+    `table_type = 'BASE TABLE' AND NOT ${isRemote}`,
   );
+  const remote = await byTable('engine', 'tables', isRemote);
   const stored = await byTable<Column>(
     'column_name AS name, data_type AS type, collation_name AS collation',
     'columns',
@@ -86,6 +87,8 @@ export async function tablesAt({ ask }: Session): Promise<Rows[]> {
       }));
     return [{ name: `table ${db}.${tab}`, bytes: Number(bytes), table, created, columns, key }, ...rests];
   });
+  for (const { db, tab } of [...remote.values()].flat())
+    ranges.push({ ...counters, name: `table ${db}.${tab}`, skipped: 'its rows are on another server' });
   return all.some(({ counter }) => counter !== null) ? [...ranges, counters] : ranges;
 }
 

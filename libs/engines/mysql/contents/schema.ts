@@ -29,6 +29,9 @@ const definer = "IF(definer LIKE 'root@%', 'root', definer)";
 /** InnoDB treats both alike, and a dump may turn one into the other. */
 const rule = (name: string): string => `REPLACE(${name}, 'NO ACTION', 'RESTRICT')`;
 
+/** Its rows are on another server. Even its size or comment is read from there. */
+export const isRemote = "engine = 'FEDERATED'";
+
 const kinds: Kind[] = [
   { kind: 'database', from: 'schemata', name: ['schema_name'], facts: 'default_collation_name' },
   {
@@ -37,7 +40,7 @@ const kinds: Kind[] = [
     name: [...table],
     where: "table_type = 'BASE TABLE'",
     facts: 'engine, table_collation',
-    texts: 'table_comment',
+    texts: `IF(${isRemote}, '', table_comment)`,
   },
   {
     kind: 'partition',

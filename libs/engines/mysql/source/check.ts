@@ -1,6 +1,7 @@
 import { sizeText } from '../../../members/backup/size.ts';
 import { compareMinors, compareVersions, minorOf } from '../../../members/spec/versions.ts';
 import type { SourceCheck, SourceLink } from '../../../reconciler/source.ts';
+import { parked } from '../events.ts';
 import { skippedLts } from '../upgrade-path.ts';
 import { accountRows, isCopied, isSystemUser } from './accounts.ts';
 import { atSource, errnoOf, type Session, sourceServer, systemDatabases } from './sessions.ts';
@@ -156,7 +157,7 @@ async function tableProblems(source: Session, { roomBytes }: SourceLink): Promis
       `mysqldump fails on a quote, backslash or line break in a database's name: rename ${listed(odd)}`,
     );
   const { bytes } = await source.one<{ bytes: string | null }>(
-    `SELECT SUM(data_length + index_length) AS bytes FROM ${userTables}`,
+    `SELECT SUM(data_length + index_length) AS bytes FROM ${userTables} AND engine = 'InnoDB'`,
   );
   // The rest is for the redo log, the binlog and the system tables.
   const needed = Number(bytes) * 1.1 + 2 ** 28;
@@ -176,7 +177,16 @@ export async function skippedOf(source: Session, link: SourceLink): Promise<stri
   const own = rows.filter((row) => !isCopied(row, link.isStandby));
   const locked = rows.filter((row) => !own.includes(row) && !plugins.includes(row.plugin));
   const rounded = await tablesWhere(source, withColumn("data_type = 'float' AND numeric_scale IS NULL"));
+  const events = link.isStandby
+    ? []
+    : await source.ask<{ name: string }>(
+        `SELECT CONCAT(event_schema, '.', event_name) AS name FROM information_schema.events WHERE ${parked} ORDER BY 1`,
+      );
   const found: [string, string[]][] = [
+    [
+      'whether these events are enabled, which a replica does not know; they are off until you run ALTER EVENT … ENABLE after the promotion',
+      events.map(({ name }) => name),
+    ],
     ['accounts that Quorate or the provider owns', own.map(({ user, host }) => `${user}@${host}`)],
     [
       'passwords for a plugin that the members lack; the accounts are locked',

@@ -9,6 +9,8 @@ import { ignoring, type Session } from './sessions.ts';
 
 const name = 'quorate_handover';
 
+export { name as handoverChannel };
+
 /** The demotion has begun, and its position is not known yet. */
 const pending = 'pending';
 

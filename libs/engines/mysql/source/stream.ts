@@ -28,6 +28,7 @@ import {
 import { removeToken, tokenAt } from './handover.ts';
 import { atSource, errnoOf, type Session, sourceServer } from './sessions.ts';
 import { unknownTimeZone, updateTimeZones } from './time-zones.ts';
+import { upstreamsAt } from './upstreams.ts';
 
 /** A migration, or a streaming standby: a first copy, and then a channel to the source. */
 
@@ -88,7 +89,10 @@ export function openStream(link: SourceLink): SourceSession {
   const readSource = () =>
     atSource(link, async (source) => {
       const { isEncrypted } = source;
-      if (!isStandby) return { isEncrypted, gtids: await executedAt(source), isWritable: undefined };
+      if (!isStandby) {
+        const upstreams = await upstreamsAt(source);
+        return { isEncrypted, upstreams, gtids: await executedAt(source), isWritable: undefined };
+      }
       const { gtids, isFenced, isPrimary } = await serverAt(source);
       return { isEncrypted, gtids, isPrimary, isWritable: !isFenced };
     });
@@ -101,7 +105,7 @@ export function openStream(link: SourceLink): SourceSession {
     });
     // A source that refuses this login may still take writes from its clients.
     if (typeof source === 'string') return { problem: source, isCaughtUp: false, isSourceWritable: true };
-    const { gtids: position, isWritable: isSourceWritable, isEncrypted } = source;
+    const { gtids: position, isWritable: isSourceWritable, isEncrypted, upstreams } = source;
     if (isSourceWritable && source.isPrimary) await removeToken(member);
     // In a migration the group writes accounts itself.
     const local = isStandby ? '' : `${own.groupName}:1-${Number.MAX_SAFE_INTEGER}`;
@@ -119,7 +123,7 @@ export function openStream(link: SourceLink): SourceSession {
     const applied = await executedAt(member);
     const amount = countOf(await subtract(member, position, applied));
     const isCaughtUp = amount === 0 && includes(applied, link.order().position ?? '');
-    return { lag: { amount, unit: 'transactions' }, position, isCaughtUp, isSourceWritable };
+    return { lag: { amount, unit: 'transactions' }, position, isCaughtUp, isSourceWritable, upstreams };
   }
 
   /** Fences a standby's former source, and returns its transactions. */
