@@ -39,6 +39,7 @@ steps:
   beginGroup: Bootstraps the replication group.
   bringRest: Checks that the old primary of a major upgrade is still fenced.
   cancelMoves: Cancels running partition reassignments.
+  catchUp: Before a promotion, lets the replica that has the logical slots fetch the last WAL from another.
   changeAccess: Creates or updates users and databases.
   closeToClients: Fences the primary for the cutover of a major upgrade, and ends its clients' sessions.
   changeIssuer: Switches the certificate to another issuer.
@@ -136,6 +137,7 @@ steps:
   setAuthentication: Sets the database's passwords and enables authentication, or disables it.
   routePooler: Points a PgBouncer pod at the primary, and resumes it.
   setFeatures: Sets `featureCompatibilityVersion`.
+  resumeSubscriptions: Enables the subscriptions that the cutover of a major upgrade has disabled.
   setImage: Changes a pod's image.
   setLabels: Updates an object's labels, such as a pod's role.
   setLeastInSync: Sets `min.insync.replicas`.

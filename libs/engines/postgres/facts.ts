@@ -11,11 +11,22 @@ import type { SlotSync } from './slots.ts';
 export type PostgresStatus = Answer<ServerFact>;
 export type PostgresFacts = Facts<PostgresStatus> & {
   poolers?: Answer<PoolerFact[]>;
+  /** By member. Absent if there are none. */
+  staleCollations?: Record<string, StaleDatabase[]>;
   /** For `quorate plan`, which runs before the primary reports them. */
   upgradeBlockers?: UpgradeBlockers;
 };
 
 export type UpgradeBlockers = Required<Pick<ServerFact, 'obstacles' | 'physicalObstacles'>>;
+
+/** Its indexes were sorted by another version of libc or ICU than the member's image has. */
+export interface StaleDatabase {
+  name: string;
+  /** One of its collations, with both versions. */
+  example: string;
+  /** They rebuild the indexes, and record the new versions. */
+  statements: string[];
+}
 
 export interface Position {
   timeline: number;
@@ -73,6 +84,8 @@ export interface ServerFact {
   sentPercent?: number;
   /** Absent if it has no part in slot synchronization. */
   slotSync?: SlotSync;
+  /** Primary: a cutover has disabled subscriptions of the users. */
+  hasPausedSubscriptions?: true;
   /** Settings that are pending a restart. */
   restartFor: string[];
   /** Source of a major upgrade: what blocks logical replication, and what blocks pg_upgrade. */

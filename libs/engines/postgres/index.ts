@@ -5,6 +5,7 @@ import { backupDriver } from './backup/index.ts';
 import { connectPostgres } from './client/client.ts';
 import { example } from './example.ts';
 import type { PostgresFacts } from './facts.ts';
+import { observeCollations } from './observe-collations.ts';
 import { observeUpgrade } from './observe-upgrade.ts';
 import { planner } from './planner.ts';
 import { observePoolers } from './pooler/observe.ts';
@@ -26,6 +27,7 @@ export const engine = defineEngine({
       ...facts,
       ...(await observePoolers(context, facts, isSimulated)),
       ...(await observeUpgrade(context, facts, connect, isSimulated)),
+      ...(await observeCollations(facts, connect, context.signal)),
       log: await log,
     };
   },

@@ -5,7 +5,7 @@ import type { Survives } from '../../members/nodes/survival.ts';
 import { switchoverTargets } from '../../sdk/plan.ts';
 import { preStopSeconds } from './pod/probes.ts';
 import { startSwitchover } from './steps/plan.ts';
-import { isRunningPrimary, streamingReplicas, type World } from './topology.ts';
+import { isRunningPrimary, streamingReplicas, type World, withMostSlots } from './topology.ts';
 
 /** What PostgreSQL needs when a node is lost or drained. Pure. */
 
@@ -31,7 +31,7 @@ export const switchover: Situation<World> = {
   decide(world) {
     const { primary, notes } = world;
     const because = primary?.pod && whySwitchOver(world, primary.pod, preStopSeconds);
-    const [candidate] = switchoverTargets(world, primary?.pod, streamingReplicas(world));
+    const [candidate] = withMostSlots(switchoverTargets(world, primary?.pod, streamingReplicas(world)));
     // A new primary makes a major upgrade copy everything again, so only one that cannot stay is switched over.
     const isForUpgrade =
       notes?.successor && !(primary?.pod && (primary.pod.deleting || isCordoned(world, primary.pod)));

@@ -5,6 +5,8 @@ export const postgresReasons = {
     SlotsSurviveFailover: 'Every logical replication slot is synchronized to the replicas.',
   },
   'Pods, volumes and nodes': {
+    CollationChanged:
+      'The image has another libc or ICU than the indexes were built with. The message has the statements that rebuild them.',
     LocaleRefused: '`spec.locale` differs from the locale that the cluster was created with.',
     PoolerNotReady: 'A PgBouncer pod is not ready a minute after its creation.',
   },

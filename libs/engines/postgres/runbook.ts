@@ -47,10 +47,15 @@ import {
   scalingOut,
   settingsReloaded,
 } from './situations/bootstrap.ts';
-import { formerLeaving, unsubscribing, upgradeSwitchover } from './situations/cutover.ts';
+import {
+  formerLeaving,
+  resumingSubscriptions,
+  unsubscribing,
+  upgradeSwitchover,
+} from './situations/cutover.ts';
 import { rollingBack, versionRefused } from './situations/downgrade.ts';
 import { failingOver, leaderOutdated, switchingOver } from './situations/failover.ts';
-import { localeCorrected, localeRefused } from './situations/locale.ts';
+import { collationCauses, localeCorrected, localeRefused } from './situations/locale.ts';
 import { accountMissing, deposed, joining, syncStandbysChanged, unready } from './situations/replication.ts';
 import { limitsKept, rolling, scalingIn } from './situations/rolling-update.ts';
 import { settingUp, setupCauses } from './situations/setup.ts';
@@ -92,7 +97,7 @@ const minAvailable = (world: World): number =>
   Math.max(world.servers.length, world.template.members) -
   (isRunningPrimary(world.primary) && streamingReplicas(world).length > 0 ? 1 : 0);
 
-/** Keeps the role labels current in each of these situations. */
+/** Keeps the role labels current, and subscriptions running, in each of these situations. */
 const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
   amending(situations, (world, decided) => {
     const { primary, replicas, pods, former } = world;
@@ -108,6 +113,7 @@ const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
             ...replicas.flatMap(({ pod, report }) =>
               pod && report?.isLinked ? giveRole(roles.replica, pod) : [],
             ),
+            ...resumingSubscriptions(world),
           ]
         : [];
     const found = steps.length > 0 ? { ...decided, steps: [...steps, ...(decided.steps ?? [])] } : decided;
@@ -246,6 +252,7 @@ export const plan = planBy<PostgresSpec, PostgresStatus, World>({
     ...supersededCauses(world),
     ...setupCauses(world),
     ...poolerCauses(world),
+    ...collationCauses(world),
   ],
   survives,
   whyIrreplaceable,

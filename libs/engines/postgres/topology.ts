@@ -91,6 +91,13 @@ export const streamingReplicas = (world: World): Responding[] =>
         !isBeforeChange(pod),
     );
 
+/** How many logical slots would survive its promotion. A replica gets no copy of one whose consumer is behind. */
+export const syncedSlots = ({ report }: Server): number => report?.slotSync?.synced.length ?? 0;
+
+/** Those with the most, in their order. */
+export const withMostSlots = <Replica extends Server>(replicas: Replica[]): Replica[] =>
+  replicas.filter((one) => replicas.every((other) => syncedSlots(one) >= syncedSlots(other)));
+
 export const partition = partitionBy<World>(
   (world) =>
     isRunningPrimary(world.primary) &&

@@ -13,6 +13,7 @@ import {
   locationOf,
   type Position,
   type ServerFact,
+  type StaleDatabase,
   type SyncStandbys,
 } from '../facts.ts';
 import {
@@ -31,6 +32,7 @@ import {
   targetRules,
 } from '../pod/files.ts';
 import type { Setup } from '../setup.ts';
+import { recentStaleDatabases } from './collations.ts';
 import { sqlSessions } from './connection.ts';
 import { diskOf } from './disk-probe.ts';
 import { hasFreeSpace, volumeOf } from './disk-space.ts';
@@ -51,6 +53,7 @@ import {
 import { setUpDatabase } from './setup.ts';
 import { type SlotAdmin, slotAdmin, withDatabase } from './slots.ts';
 import { type StandbyAdmin, standbyAdmin } from './standby.ts';
+import { pauseSubscriptions } from './subscriptions.ts';
 import { lacksFor, skipTimelines } from './timelines.ts';
 import { userAdmin, verifierFor, verifierOf } from './users.ts';
 
@@ -62,6 +65,10 @@ export interface PostgresServer
     StandbyAdmin {
   /** Detaches a replica, so that it acknowledges no more writes. Returns whether it has replayed all its WAL. */
   turnAway(): Promise<boolean>;
+  /** Waits a few seconds for a replica to replay up to this LSN. */
+  awaitReplay(position: Position): Promise<boolean>;
+  /** The databases whose collations this image has in another version. `id` is the process. The simulator has none. */
+  staleCollations?(id: string, mayAsk: boolean): Promise<StaleDatabase[]>;
   /** The LSN that a replica has received. */
   reached(): Promise<Position>;
   /** The LSN visible to clients. On a primary it covers every acknowledged write. */
@@ -200,8 +207,8 @@ export const connectPostgres: Connect = (ip, options) => {
       awaitTrue(`(SELECT count(pg_terminate_backend(pid)) = 0 FROM (${clientSessions}) AS each)`);
     await endSessions();
     // This outlasts a restart. A login that was under way has arrived by then, and the commit flushes the asynchronous ones.
-    if (!((await setSyncStandbys(fencingStandbys)) && (await endSessions()) && (await isCommitHeld())))
-      return false;
+    if (!((await setSyncStandbys(fencingStandbys)) && (await endSessions()))) return false;
+    if (!((await pauseSubscriptions(ask, awaitTrue)) && (await isCommitHeld()))) return false;
     await ask(write(hbaFile, rules + fencedLine));
     return true;
   }
@@ -234,6 +241,11 @@ export const connectPostgres: Connect = (ip, options) => {
       await query('SELECT pg_wal_replay_resume()');
       return hasPaused && (await awaitTrue(isDetached, terminateBlockingQueries));
     },
+
+    awaitReplay: ({ bytes }) =>
+      awaitTrue(`pg_last_wal_replay_lsn() >= '${locationOf(bytes)}'`, terminateBlockingQueries),
+
+    staleCollations: (id, mayAsk) => recentStaleDatabases(`${ip} ${id}`, mayAsk ? ask : undefined),
 
     reached: () => positionAt('greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())'),
 
@@ -329,7 +341,13 @@ export const connectPostgres: Connect = (ip, options) => {
       hasReplayed: () => awaitTrue(isDetached, terminateBlockingQueries),
       restart: () => server.restart(),
     }),
-    ...upgradeAdmin(ask, awaitTrue, closeToClients, async () => reloadAccess(await settingsText(), true)),
+    ...upgradeAdmin(
+      ask,
+      awaitTrue,
+      closeToClients,
+      async () => reloadAccess(await settingsText(), true),
+      () => server.restart(),
+    ),
   };
   return server;
 };

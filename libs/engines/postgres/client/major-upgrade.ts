@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../errors/catalogue.ts';
 import { expiring } from '../../../sdk/engine.ts';
 import { isPostgresError } from '../errors.ts';
@@ -17,6 +18,7 @@ import { reservedWorkers, workerLimits } from '../source/settings.ts';
 import type { RunSql } from './connection.ts';
 import { hasFreeSpace } from './disk-space.ts';
 import { escapeLiteral } from './driver.ts';
+import { resumeSubscriptions } from './subscriptions.ts';
 
 /** Operations on the source and the target of a major upgrade. */
 
@@ -28,6 +30,8 @@ export interface UpgradeAdmin {
   hasPassedOn(location: string): Promise<boolean>;
   /** Lets clients log in to the target, and drops its subscriptions. */
   release(): Promise<void>;
+  /** Enables the users' subscriptions that `closeToClients` has disabled. */
+  resumeSubscriptions(): Promise<void>;
   /** Drops the publications and slots of an abandoned upgrade. They would prevent a start with the old settings. */
   forgetSuccessor(): Promise<void>;
 }
@@ -117,13 +121,28 @@ export async function recentBlockersOf(ip: string, ask: RunSql): Promise<Upgrade
   return found;
 }
 
+/** See pod/upgrade-target.sh. */
+async function startWorkers(ask: RunSql, restart: () => Promise<void>): Promise<void> {
+  const areOff = async (): Promise<boolean> =>
+    (await ask(`SELECT FROM pg_settings WHERE name = 'max_worker_processes' AND source = 'command line'`))
+      .length > 0;
+  if (!(await areOff())) return;
+  await ask(`COPY (SELECT WHERE false) TO PROGRAM 'cd ${dataFolder} && rm -f no-workers && sync .'`);
+  await restart();
+  // Otherwise the next reconcile would take the primary for lost.
+  for (const endMs = performance.now() + 10_000; performance.now() < endMs; await sleep(50))
+    if (!(await areOff().catch(() => true))) return;
+}
+
 export const upgradeAdmin = (
   ask: RunSql,
   isTrue: (expression: string) => Promise<boolean>,
   closeToClients: UpgradeAdmin['closeToClients'],
   openToClients: () => Promise<void>,
+  restart: () => Promise<void>,
 ): UpgradeAdmin => ({
   closeToClients,
+  resumeSubscriptions: () => resumeSubscriptions(ask),
   upgradeBlockers: () => upgradeBlockersOf(ask),
 
   hasPassedOn: (location) =>
@@ -141,6 +160,7 @@ export const upgradeAdmin = (
 
   async release() {
     // First, because an interrupted release is repeated only while the marker or a subscription is left.
+    await startWorkers(ask, restart);
     await openToClients();
     // From here on, a source pod with an outdated order changes nothing.
     await ask(
@@ -156,10 +176,13 @@ export const upgradeAdmin = (
       );
       await ask(forgetting(database));
       for (const { name } of found) {
-        // The publisher may be gone.
-        await ask(`ALTER SUBSCRIPTION ${name} DISABLE`, database);
-        await ask(`ALTER SUBSCRIPTION ${name} SET (slot_name = NONE)`, database);
-        await ask(`DROP SUBSCRIPTION ${name}`, database);
+        // The publisher may be gone. The users' event triggers must not fire.
+        for (const statement of [
+          `ALTER SUBSCRIPTION ${name} DISABLE`,
+          `ALTER SUBSCRIPTION ${name} SET (slot_name = NONE)`,
+          `DROP SUBSCRIPTION ${name}`,
+        ])
+          await ask(`SET session_replication_role = replica; ${statement}`, database);
       }
     }
     // The query planner has no statistics until this has run.

@@ -22,6 +22,7 @@ import {
 import { upgradeLine, upgradeName } from '../pod/major-upgrade.ts';
 import { raisedMark, type SlotSync, slotSyncQuery } from '../slots.ts';
 import { setups } from './setup.ts';
+import { hasPausedSubscriptions } from './subscriptions.ts';
 import { managedDatabases, managedUsers } from './users.ts';
 
 /** The single status query of each reconcile, and its parsing. Pure. */
@@ -99,6 +100,7 @@ export const statusQuery = `SELECT json_build_object(
   'databases', ${managedDatabases},
   'setups', ${setups},
   'isGiving', position('${upgradeLine}' IN pg_read_file('${settingsFile}')) > 0,
+  'isPausing', ${hasPausedSubscriptions},
   'isClosed', ${isClosed},
   'isGetting', ${isUpgradeTarget}
     OR EXISTS (SELECT FROM pg_subscription WHERE starts_with(subname, '${upgradeName}')),
@@ -144,6 +146,7 @@ export interface MemberStatus
   sentPercent: number | null;
   setups: Record<string, string> | null;
   isGiving: boolean;
+  isPausing: boolean;
   isGetting: boolean;
   isClosed: boolean;
   conninfo: string;
@@ -160,6 +163,7 @@ export function factOf(answer: MemberStatus): ServerFact {
   const { conninfo, position, confirming, copies, users, databases, restartFor, ...rest } = answer;
   const {
     isGiving,
+    isPausing,
     isGetting,
     isClosed: refusesClients,
     lagSeconds,
@@ -189,6 +193,7 @@ export function factOf(answer: MemberStatus): ServerFact {
     ...(standby && { standby: { timeline: Number.parseInt(standby, 16) } }),
     ...(isPrimary && !standby && isSuperseded && { isSuperseded }),
     ...(locale && locale !== defaultLocale && { locale }),
+    ...(isPrimary && !standby && isPausing && { hasPausedSubscriptions: true }),
     ...(kept && { walKeep: kept }),
     ...(sentPercent && { sentPercent }),
     ...(lacksAccount && { lacksAccount }),

@@ -8,7 +8,7 @@ trap 'rm -f "$RESULT.sql" "$RESULT.log"' EXIT
 mkdir -p "$(dirname "$RESULT")"
 
 load() {
-  PGOPTIONS='-c default_transaction_read_only=off -c synchronous_commit=local -c client_min_messages=error' \
+  PGOPTIONS='-c default_transaction_read_only=off -c synchronous_commit=local -c session_replication_role=replica -c client_min_messages=error' \
     psql --dbname="$INTO" --no-psqlrc --quiet --set=ON_ERROR_STOP=1 --file="$RESULT.sql" >/dev/null
 }
 

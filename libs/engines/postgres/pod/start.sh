@@ -310,6 +310,7 @@ while :; do
   chmod 700 db
   case "$(control 'Database cluster state')" in 'in archive recovery' | 'shut down in recovery') as_before_promotion ;; esac
   # shellcheck disable=SC2046 # a list of flags
-  run env ${INERT:+"$no_connections"} postgres -D db -c config_file=/data/postgresql.conf -c hba_file=/data/pg_hba.conf $(log_flags) $(inert_flags) || exit $?
+  run env ${INERT:+"$no_connections"} postgres -D db -c config_file=/data/postgresql.conf -c hba_file=/data/pg_hba.conf \
+    $(log_flags) $(worker_flags) $(inert_flags) || exit $?
   [ -z "$ending" ] && { [ -e /data/anew ] || [ -e /data/again ]; } || exit 0
 done

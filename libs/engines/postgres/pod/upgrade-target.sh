@@ -31,6 +31,8 @@ clone_old() {
 }
 
 convert() {
+  # Preloaded libraries, such as pg_cron, would run their jobs here as well as on the old primary. No setting stops them all.
+  ! grep -q "^shared_preload_libraries = '[^']" settings.conf || touch no-workers
   touch converting
   sync -f .
   rm db/standby.signal
@@ -41,6 +43,8 @@ convert() {
   mv new db
   rm converting
 }
+
+worker_flags() { [ ! -e no-workers ] || echo '-c max_worker_processes=0'; }
 
 # An empty server starts at once, and can tell why.
 give_up() {

@@ -24,6 +24,10 @@ export interface Data {
   confirming: SyncStandbys;
   access: AccessFact;
   setups?: Record<string, string> | undefined;
+  /** Logical slots that it has synced. Only tests set them. */
+  slots?: string[];
+  /** A user's subscription. */
+  subscription?: 'enabled' | 'paused' | undefined;
   locale?: string | undefined;
   /** Resyncs from the primary at the next start. */
   isRecloning: boolean;

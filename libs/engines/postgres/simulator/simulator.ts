@@ -17,6 +17,7 @@ import {
 import { localeIn } from '../locale.ts';
 import { standbyLine } from '../pod/files.ts';
 import { upgradeLine } from '../pod/major-upgrade.ts';
+import { noSlotSync } from '../slots.ts';
 import { acceptedConnectionsOf, type Data, dataOf, isOnlyTls, type Server } from './server.ts';
 
 /**
@@ -32,7 +33,7 @@ export interface PostgresSimulator extends SeededSimulator<PostgresStatus> {
   violations(): string[];
   /** Whether this member would acknowledge a write that no replica has. */
   acknowledgesAlone(name: string): boolean;
-  /** Whether there is a primary with this many streaming replicas. */
+  /** Whether there is a primary with this many streaming replicas, and no paused subscription. */
   isWhole(replicas: number): boolean;
   /** Whether this member runs, and is out of recovery. */
   isPromoted(name: string | undefined): boolean;
@@ -73,7 +74,7 @@ export function postgresSimulator({
     one.length <= other.length && one.every((write, index) => write === other[index]);
 
   function copyAll({ data }: Server, { data: from }: Server, behind = 0): void {
-    const { writes, timeline, left, access, setups, locale } = structuredClone(from);
+    const { writes, timeline, left, access, setups, locale, subscription } = structuredClone(from);
     Object.assign(data, {
       writes: writes.slice(0, writes.length - behind),
       timeline,
@@ -81,6 +82,7 @@ export function postgresSimulator({
       access,
       setups,
       locale,
+      subscription,
     });
   }
 
@@ -94,6 +96,7 @@ export function postgresSimulator({
           data.access = structuredClone(primary.data.access);
           data.setups = primary.data.setups;
           data.locale = primary.data.locale;
+          data.subscription = primary.data.subscription;
         }
         continue;
       }
@@ -170,6 +173,8 @@ export function postgresSimulator({
     return {
       ...(isPrimary && isGiving && { obstacles: [...obstacles], physicalObstacles }),
       ...(data.isGetting && { uncopied: 0 }),
+      ...(data.slots && !isPrimary && { slotSync: { ...noSlotSync, synced: data.slots } }),
+      ...(isPrimary && data.subscription === 'paused' && { hasPausedSubscriptions: true }),
       ...(data.locale && { locale: data.locale }),
       ...(data.isDesignated && { standby: { timeline: data.timeline } }),
       id,
@@ -202,7 +207,7 @@ export function postgresSimulator({
     }
     return {
       look: async () => factOf(await at()),
-      // The simulator has no logical slots.
+      // The simulator does not sync logical slots.
       keepMemberSlots: async () => undefined,
       streamFrom: async () => undefined,
       dropSlots: async () => undefined,
@@ -211,6 +216,19 @@ export function postgresSimulator({
         const server = await at();
         Object.assign(server, { isLinked: false });
         Object.assign(server.data, { follows: null, isSecured: false });
+        return true;
+      },
+      async awaitReplay() {
+        const server = await at();
+        const from = namedAs(server.data.follows);
+        if (
+          !from ||
+          from.process.isCutOff ||
+          server.process.isCutOff ||
+          !isPrefix(server.data.writes, from.data.writes)
+        )
+          return false;
+        copyAll(server, from);
         return true;
       },
       reached: async () => positionOf((await at()).data),
@@ -305,7 +323,9 @@ export function postgresSimulator({
       upgradeBlockers: async () => ({ obstacles: [...obstacles], physicalObstacles }),
 
       async closeToClients() {
-        (await at()).data.confirming = fencingStandbys;
+        const { data } = await at();
+        data.confirming = fencingStandbys;
+        data.subscription &&= 'paused';
         link();
         return true;
       },
@@ -313,6 +333,12 @@ export function postgresSimulator({
       hasPassedOn: async () => all().some((each) => isUp(each) && each.data.isGetting),
       async forgetSuccessor() {
         await at();
+      },
+      async resumeSubscriptions() {
+        const { data, process } = await at();
+        if (data.isGetting || isDeepStrictEqual(data.confirming, fencingStandbys))
+          violations.push(`${process.name} takes a publisher's rows during a cutover`);
+        data.subscription &&= 'enabled';
       },
       async release() {
         (await at()).data.isGetting = false;
@@ -329,7 +355,11 @@ export function postgresSimulator({
     violations: () => violations,
     acknowledgesAlone: (name) =>
       all().some((each) => each === namedAs(name) && isLeading(each) && each.data.confirming.count === 0),
-    isWhole: (replicas) => all().some((each) => isLeading(each) && replicasOf(each).length === replicas),
+    isWhole: (replicas) =>
+      all().some(
+        (each) =>
+          isLeading(each) && replicasOf(each).length === replicas && each.data.subscription !== 'paused',
+      ),
     start(process) {
       const { name, disk, command } = process;
       const pod = podOf(name);
@@ -351,6 +381,7 @@ export function postgresSimulator({
         access: structuredClone(noAccess),
         isGetting: isUpgradeTarget,
         locale: localeIn(process.settings),
+        subscription: 'enabled',
         major,
       } satisfies Data;
       const data = disk['data'] as Data;

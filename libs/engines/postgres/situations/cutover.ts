@@ -7,8 +7,10 @@ import {
   recordState,
   reportOf,
   type Situation,
+  type Step,
   takeRole,
 } from '../../../sdk/plan.ts';
+import { hasAllData } from '../facts.ts';
 import { roles } from '../rules.ts';
 import { postgresStep } from '../steps/builder.ts';
 import type { FinalSync } from '../steps/index.ts';
@@ -32,6 +34,22 @@ export const unsubscribing: Situation<World> = {
     return { message: why, steps: [step], requeueAfterMs: 50 };
   },
 };
+
+/** On whichever side serves after a cutover. A failure holds up nothing else. */
+export function resumingSubscriptions({ primary, notes }: World): Step[] {
+  if (!isRunningPrimary(primary) || !primary.report.hasPausedSubscriptions || !hasAllData(primary.report))
+    return [];
+  if (notes?.successor?.takingAtMs !== undefined || notes?.leader?.heir !== undefined) return [];
+  const why = `${primary.name}: enabling the subscriptions that the cutover has disabled`;
+  return [
+    postgresStep('resumeSubscriptions', {
+      subject: primary.name,
+      why,
+      args: processOf(primary),
+      independent: true,
+    }),
+  ];
+}
 
 /** A stalled reconcile that still tries to promote the target fails on the changed state. */
 function givingUp(world: World, notes: Upgrading, backsOff: boolean, timedOut = false): Decided {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type KubeObject, labels } from '../../../kube/object.ts';
+import { dataOf } from '../simulator/server.ts';
 import { scenarioOf } from '../testing/scenario.ts';
 
 const isPrimary = ({ metadata }: KubeObject) => metadata.labels?.[labels.role] === 'primary';
@@ -20,4 +21,36 @@ test('failover does not wait for a terminating primary to finish its shutdown', 
   assert.notEqual(candidate?.metadata.name, pod.metadata.name);
   assert.deepEqual(scenario.simulator.violations(), []);
   assert.ok(scenario.node.running().includes(process), 'the old primary is still running');
+});
+
+for (const [title, behind, isCutOff, expected] of [
+  ['is promoted among equals', 0, false, 'example-3'],
+  ['first fetches the writes that it lacks', 3, false, 'example-3'],
+  ['is passed over if it cannot fetch them', 3, true, 'example-2'],
+] as const)
+  test(`the replica with the failover slots ${title}`, async () => {
+    const { node, pods, pass, simulator } = await scenarioOf({ members: 3 });
+    const [primary, other, holder] = node.running().toSorted((a, b) => a.name.localeCompare(b.name));
+    assert.ok(primary && other && holder);
+    primary.frozenTicks = Number.POSITIVE_INFINITY;
+    node.tick();
+    const { writes } = dataOf(primary.disk) ?? assert.fail();
+    Object.assign(dataOf(other.disk) ?? {}, { writes: [...writes] });
+    Object.assign(dataOf(holder.disk) ?? {}, {
+      writes: writes.slice(0, writes.length - behind),
+      slots: ['cdc'],
+    });
+    holder.isCutOff = isCutOff;
+    for (let count = 0; count < 3; count++) await pass();
+    assert.equal(pods().find(isPrimary)?.metadata.name, expected);
+    assert.ok(simulator.isPromoted(expected));
+    assert.deepEqual(dataOf((isCutOff ? other : holder).disk)?.writes, writes);
+  });
+
+test('a scale-in keeps the replica with the failover slots', async () => {
+  const { node, pass, edit } = await scenarioOf({ members: 3 });
+  const holder = node.running().find(({ name }) => name === 'example-3') ?? assert.fail();
+  Object.assign(dataOf(holder.disk) ?? {}, { slots: ['cdc'] });
+  edit({ members: 2 });
+  assert.match((await pass()).message, /^example-2: 3 members/);
 });

@@ -8,7 +8,7 @@ import { isFrozen, isStrict, whyUnfit, withDoubtfulDisks } from '../../../sdk/pl
 import { awaitedStandby, isAhead, type Position } from '../facts.ts';
 import { roles } from '../rules.ts';
 import { isStandby } from '../source/mode.ts';
-import { designate, detach, leaderAt, promote, recordPrimary, requiredAcks } from '../steps/plan.ts';
+import { catchUp, designate, detach, leaderAt, promote, recordPrimary, requiredAcks } from '../steps/plan.ts';
 import {
   hasReturned,
   isResponding,
@@ -18,7 +18,9 @@ import {
   partition,
   type Responding,
   type Server,
+  syncedSlots,
   type World,
+  withMostSlots,
 } from '../topology.ts';
 
 /**
@@ -123,18 +125,27 @@ export const switchingOver: Situation<World> = {
   decide: (world) => (isPlanned(world) ? failingOver.decide(world) : undefined),
 };
 
-/** The replica with the highest LSN has every acknowledged write. */
+/** The replica with the highest LSN has every acknowledged write. Among equals, the one with the logical slots wins. */
 function promoted(world: World, candidates: Detached[], cause: string): Decided {
   const isLeaving = ({ pod }: Detached) => Number(whyLeaving(world, pod) !== undefined);
   const leadOf = (a: Detached, b: Detached) => Number(isAhead(a.report.position, b.report.position));
   const [best, ...others] = candidates.toSorted(
-    (a, b) => leadOf(b, a) - leadOf(a, b) || isLeaving(a) - isLeaving(b),
+    (a, b) => leadOf(b, a) - leadOf(a, b) || isLeaving(a) - isLeaving(b) || syncedSlots(b) - syncedSlots(a),
   );
   if (!best) throw new Error('no promotion candidate');
+  const [holder = best] = withMostSlots([
+    best,
+    ...others.filter(
+      (each) =>
+        isLeaving(each) <= isLeaving(best) && each.report.position.timeline === best.report.position.timeline,
+    ),
+  ]);
   const why = `${cause}: promoting ${best.name}, which has every acknowledged write`;
   return {
     message: why,
     steps: [
+      // If it succeeds, the plan ends here, and the next one finds equal LSNs. Otherwise the slots are given up.
+      ...(holder === best ? [] : [catchUp(world, holder, best, best.report.position)]),
       // A replica may have been reattaching just as it was observed.
       ...others.map((server) => detach(server, `${server.name}: ensuring that it is still detached`)),
       ...promotionSteps(world, best, others, why),

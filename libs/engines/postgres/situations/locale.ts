@@ -1,4 +1,5 @@
-import { type Blocked, configReloaded, hasExited, type Situation } from '../../../sdk/plan.ts';
+import { type Blocked, type Cause, configReloaded, hasExited, type Situation } from '../../../sdk/plan.ts';
+import type { PostgresFacts } from '../facts.ts';
 import { defaultLocale, isSameLocale, localeIn, localeText } from '../locale.ts';
 import type { World } from '../topology.ts';
 
@@ -36,3 +37,20 @@ export const localeRefused: Situation<World> = {
     return blocked && { message: blocked.evidence, blocked, requeueAfterMs: 10_000 };
   },
 };
+
+/** Only reported: a rebuild blocks writes for as long as it takes, and may fail on duplicates. */
+export function collationCauses({ facts, servers, primary }: World): Cause[] {
+  const { staleCollations = {} } = facts as PostgresFacts;
+  const ofPrimary = staleCollations[primary?.name ?? ''];
+  const action = primary?.report?.standby
+    ? "set spec.image and spec.version to the source's; or rebuild the indexes after the promotion, as this message will then say"
+    : ofPrimary
+      ? `return to the image that built them; or run as a superuser on ${primary?.name}, one statement at a time, ${ofPrimary.map(({ name, statements }) => `in database ${name}: ${statements.join('; ')}`).join('; ')}`
+      : "return to the primary's image; or rebuild the indexes once the primary has the new one, as this message will then say";
+  return servers.flatMap(({ name }) => {
+    const [first] = staleCollations[name] ?? [];
+    if (!first) return [];
+    const problem = `the image has another libc or ICU than the indexes were built with, so queries can miss rows (in database ${first.name}, ${first.example})`;
+    return { reason: 'CollationChanged', object: name, sinceMs: 0, problem, action };
+  });
+}

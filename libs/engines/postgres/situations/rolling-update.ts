@@ -11,7 +11,15 @@ import {
 import { deletePod, deletePvc } from '../../../members/steps/plan.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import { restart, startSwitchover, without } from '../steps/plan.ts';
-import { isResponding, isRunningPrimary, type Server, streamingReplicas, type World } from '../topology.ts';
+import {
+  isResponding,
+  isRunningPrimary,
+  type Server,
+  streamingReplicas,
+  syncedSlots,
+  type World,
+  withMostSlots,
+} from '../topology.ts';
 
 /** Rolling updates and scale-in. */
 
@@ -37,7 +45,9 @@ export const rolling: Situation<World> = {
     if (!server || !isResponding(server) || !notes?.leader) return undefined;
     const update = updateIn(world, server);
     const because = update?.because ?? `${settingsFor(server).join(', ')} changed`;
-    const candidate = staying(world, streamingReplicas(world)).at(-1) ?? streamingReplicas(world).at(-1);
+    const candidate =
+      withMostSlots(staying(world, streamingReplicas(world))).at(-1) ??
+      withMostSlots(streamingReplicas(world)).at(-1);
     if (server === primary && candidate) return startSwitchover(world, server, candidate, because);
     const blocked = server === primary && update && lossBy(world, server.pod, update);
     if (blocked) return heldBack(world, server, blocked);
@@ -67,7 +77,8 @@ export const scalingIn: Situation<World> = {
     const { servers, replicas, template, pods, primary } = world;
     const isLinked = ({ report }: Server) => report?.isLinked === true;
     const server = replicas.toSorted(
-      (a, b) => Number(isLinked(a)) - Number(isLinked(b)) || b.number - a.number,
+      (a, b) =>
+        Number(isLinked(a)) - Number(isLinked(b)) || syncedSlots(a) - syncedSlots(b) || b.number - a.number,
     )[0];
     if (!server || servers.length <= template.members || !isRunningPrimary(primary)) return undefined;
     // One at a time.

@@ -78,6 +78,8 @@ const hasGeneratedIdentity = `current_setting('server_version_num')::int >= 1800
 /** While such a table is published, its UPDATEs and DELETEs fail on the source. */
 export const isUnpublishable = `(${lacksIdentity} OR ${hasGeneratedIdentity})`;
 
+const reachesOut = `EXISTS (SELECT FROM pg_foreign_server UNION ALL SELECT FROM pg_extension WHERE extname IN ('dblink', 'http', 'pg_net'))`;
+
 /** What prevents the logical copy of a database, each with its remedy. */
 export const obstaclesIn = (database: Pick<Database, 'run'>): Promise<string[]> =>
   textsOf(
@@ -91,6 +93,9 @@ export const obstaclesIn = (database: Pick<Database, 'run'>): Promise<string[]> 
         '%s has a generated column in its replica identity: use a key without one',
         `${isReplicated} AND ${hasGeneratedIdentity}`,
       ),
+      `SELECT format('trigger %I would fire in the copy too, and could reach another server: ALTER TABLE %s %s TRIGGER %1$I',
+          tgname, ${relationName}, CASE tgenabled WHEN 'A' THEN 'ENABLE' ELSE 'DISABLE' END)
+        FROM ${relations} JOIN pg_trigger ON tgrelid = pg_class.oid WHERE tgenabled IN ('A', 'R') AND NOT tgisinternal AND ${isReplicated} AND ${reachesOut}`,
       `SELECT DISTINCT format('only the owner of a table can publish it: GRANT %I TO %I', pg_get_userbyid(relowner), current_user)
         FROM ${relations} WHERE ${isReplicated} AND NOT pg_has_role(relowner, 'USAGE')`,
       about(

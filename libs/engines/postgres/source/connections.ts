@@ -58,6 +58,8 @@ const shared = {
 
 /** Statements and their parameters may hold passwords, and must reach neither a log nor a statistics view. */
 const own = {
+  // The users' event triggers could write through a foreign table.
+  session_replication_role: 'replica',
   ...{
     synchronous_commit: 'on',
     log_statement: 'none',

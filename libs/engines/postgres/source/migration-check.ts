@@ -6,6 +6,7 @@ import { byKind, databasesOf, hasTables, obstaclesIn, type Skipped, unreplicated
 import { codeOf, rowOf, type Server, serverOf } from './connections.ts';
 import { skippedOfRoles } from './roles.ts';
 import { settingsSchema } from './settings.ts';
+import { byteOrdersIn } from './sort-orders.ts';
 import { roomProblems } from './standby-check.ts';
 
 /** What blocks a migration, and what it leaves out. It changes nothing. */
@@ -106,7 +107,7 @@ async function check(link: SourceLink, source: Server): Promise<SourceCheck> {
 }
 
 const unmigrated = `SELECT 'publications' AS what, current_database() || '.' || pubname AS name FROM pg_publication WHERE pubname !~ '^quorate_'
-  UNION ALL SELECT 'subscriptions', current_database() || '.' || subname FROM pg_subscription
+  UNION ALL SELECT 'subscriptions (after the promotion, disable each on the source, and create it here with create_slot = false, copy_data = false)', current_database() || '.' || subname FROM pg_subscription
     WHERE subdbid = (SELECT oid FROM pg_database WHERE datname = current_database())`;
 
 export async function skippedOf(link: SourceLink, source: Server): Promise<string[]> {
@@ -126,6 +127,7 @@ export async function skippedOf(link: SourceLink, source: Server): Promise<strin
       skipped = skipped.concat(
         await unreplicatedIn(source(name)),
         await source(name).run<Skipped>(unmigrated),
+        await byteOrdersIn(source(name)),
       );
     if (name === 'postgres' && !sortsAlike(collate) && (await hasTables(source())))
       skipped.push({

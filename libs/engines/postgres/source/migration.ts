@@ -4,6 +4,9 @@ import { copyOf } from './copy.ts';
 import { logicalCopy } from './logical.ts';
 import { checkMigration, skippedOf } from './migration-check.ts';
 import { cleanUpSource, detachTarget } from './migration-end.ts';
+import { settingsSchema } from './settings.ts';
+import { otherSortOrders } from './sort-orders.ts';
+import { upstreamsOf } from './users-subscriptions.ts';
 
 /** An online migration from `spec.source`. */
 export function migrationSession(link: SourceLink): SourceSession {
@@ -11,6 +14,7 @@ export function migrationSession(link: SourceLink): SourceSession {
   const { source, primary } = connections;
   const { locked, ...copy } = logicalCopy(link, connections);
   const cleanUp = cleanUpSource(link, source, primary);
+  const { databases: excluded = [] } = settingsSchema.parse(link.settings).exclude ?? {};
   const warnings = (): string[] =>
     locked.size > 0
       ? [
@@ -22,9 +26,13 @@ export function migrationSession(link: SourceLink): SourceSession {
     check: () => checkMigration(link, source),
     follow: async () =>
       link.order().position === undefined
-        ? copy.follow()
+        ? { upstreams: await upstreamsOf(source(), excluded), ...(await copy.follow()) }
         : { isCaughtUp: false, problem: 'only a standby can be promoted after a position' },
-    skipped: async () => [...warnings(), ...(await skippedOf(link, source))],
+    skipped: async () => [
+      ...warnings(),
+      ...(await skippedOf(link, source)),
+      ...(await otherSortOrders(copyOf(link, connections))),
+    ],
     detach: () => detachTarget(copyOf(link, connections)),
     cleanUp: async () => [(await cleanUp()) ?? [], warnings()].flat().join('; ') || undefined,
   };

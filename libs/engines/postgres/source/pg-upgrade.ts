@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Following, SourceLink, SourceSession } from '../../../sdk/plan.ts';
+import { type Collation, collationsIn, isStale, majorAt, refreshing } from '../client/collations.ts';
 import { contentsOf } from '../contents/index.ts';
 import { databaseFolder, dataFolder, restartFile } from '../pod/files.ts';
 import { pgUpgradeCheck, upgradeName } from '../pod/major-upgrade.ts';
@@ -8,6 +9,7 @@ import {
   type Connections,
   codeOf,
   connect,
+  type Database,
   restartCodes,
   rowOf,
   runProgram,
@@ -135,19 +137,26 @@ const collatedIndexes = `SELECT indexrelid::regclass::text AS name, string_agg(C
   FROM pg_index JOIN pg_class ON pg_class.oid = indexrelid, unnest(indcollation) AS used
   WHERE indexrelid >= 16384 AND indisvalid AND relkind = 'i' AND used <> 0 GROUP BY 1`;
 
+const staleIn = async ({ run }: Database): Promise<Collation[]> =>
+  (await collationsIn(run, await majorAt(run))).filter(isStale);
+
 /** The new image may sort text otherwise. An index in the old order would then miss rows. */
 async function reindex({ source, target }: Copy): Promise<void> {
   type Index = { name: string; versions: string | null };
-  for (const { name: database } of await databasesOf(source())) {
+  // CREATE DATABASE refuses a template whose version is stale.
+  for (const { name: database } of [{ name: 'template1' }, ...(await databasesOf(source()))]) {
     const before = new Map(
       (await source(database).run<Index>(collatedIndexes)).map(({ name, versions }) => [name, versions]),
     );
+    // An earlier change of the image may have left indexes in yet another order.
+    const wasStale = (await staleIn(source(database))).length > 0;
     for (const { name, versions } of await target(database).run<Index>(collatedIndexes))
-      if (versions !== before.get(name)) await target(database).run(`REINDEX INDEX ${name}`);
+      if (wasStale || versions !== before.get(name)) await target(database).run(`REINDEX INDEX ${name}`);
+    for (const each of await staleIn(target(database)))
+      await target(database).run(refreshing(database, each));
+    // Those that nothing uses yet.
     await target(database).run(`DO $$ DECLARE each text; BEGIN
-      FOR each IN SELECT format('ALTER DATABASE %I REFRESH COLLATION VERSION', datname) FROM pg_database AS own
-          WHERE datname = current_database() AND to_jsonb(own) ->> 'datcollversion' IS NOT NULL
-        UNION ALL SELECT format('ALTER COLLATION %s REFRESH VERSION', oid::regcollation) FROM pg_collation WHERE oid >= 16384 AND collversion IS NOT NULL
+      FOR each IN SELECT format('ALTER COLLATION %s REFRESH VERSION', oid::regcollation) FROM pg_collation WHERE oid >= 16384 AND collversion IS NOT NULL
       LOOP EXECUTE each; END LOOP; END $$`);
   }
 }

@@ -26,14 +26,16 @@ export async function copySequences(source: Database, target: Database): Promise
   }
 }
 
-/** Without the source: moves each ascending sequence past the values in the column that owns it. */
+/** Without the source: moves each ascending sequence past the values in the column that owns it. It reads no foreign table. */
 export async function advanceSequences(target: Database): Promise<void> {
   const statements = await textsOf(
     target,
-    `SELECT format('SELECT setval(%L, top) FROM (SELECT max(%I) AS top FROM %s) AS used, %1$s WHERE top >= last_value AND top <= %4$s',
-        seqrelid::regclass, attname, attrelid::regclass, seqmax)
+    `SELECT format('SELECT setval(%L, top) FROM (SELECT max(%I) AS top FROM ONLY %s) AS used, %1$s WHERE top >= last_value AND top <= %4$s',
+        seqrelid::regclass, attname, part::regclass, seqmax)
       FROM pg_sequence JOIN pg_depend ON classid = 'pg_class'::regclass AND objid = seqrelid AND deptype IN ('a', 'i')
-      JOIN pg_attribute ON refclassid = 'pg_class'::regclass AND attrelid = refobjid AND attnum = refobjsubid
+      JOIN pg_attribute ON refclassid = 'pg_class'::regclass AND attrelid = refobjid AND attnum = refobjsubid,
+      LATERAL (WITH RECURSIVE tree (part) AS (SELECT attrelid UNION SELECT inhrelid FROM pg_inherits JOIN tree ON inhparent = part)
+        SELECT part FROM tree JOIN pg_class ON pg_class.oid = part WHERE relkind = 'r') AS stored
       WHERE seqincrement > 0 AND atttypid IN ('int2'::regtype, 'int4'::regtype, 'int8'::regtype)`,
   );
   for (const statement of statements) await target.run(statement);

@@ -1,10 +1,11 @@
 import type { SourceLink, SourceSession } from '../../../sdk/plan.ts';
 import { clientSessions } from '../client/query.ts';
 import { fencedLine, hbaFile } from '../pod/files.ts';
-import { byKind, databasesOf, type Skipped, unloggedRows, unreplicatedIn } from './catalog.ts';
+import { byKind, databasesOf, type Skipped, textsOf, unloggedRows, unreplicatedIn } from './catalog.ts';
 import { connect } from './connections.ts';
 import { logicalCopy } from './logical.ts';
 import { physicalCopy } from './pg-upgrade.ts';
+import { copySubscriptionStates, unsettledIn } from './users-subscriptions.ts';
 
 /** Copies the primary to the target of a major upgrade. situations/cutover.ts fences the one and promotes the other. */
 export function upgradeSession(link: SourceLink): SourceSession {
@@ -26,7 +27,17 @@ export function upgradeSession(link: SourceLink): SourceSession {
             : [{ what: 'databases that allow no connections', name }],
         );
       const found = byKind(lost.flat()).map((text) => `the copy lacks ${text}`);
-      return found.length > 0 ? found : copy.compare(isAtRest);
+      const { source, primary } = connections;
+      const subscribers = await textsOf(
+        source(),
+        'SELECT DISTINCT datname FROM pg_subscription JOIN pg_database ON pg_database.oid = subdbid',
+      );
+      for (const name of subscribers)
+        found.push(...(await unsettledIn(source(name), isAtRest)).map((text) => `database ${name}: ${text}`));
+      if (found.length === 0) found.push(...(await copy.compare(isAtRest)));
+      if (found.length === 0 && isAtRest)
+        for (const name of subscribers) await copySubscriptionStates(source(name), primary()(name));
+      return found;
     },
     async follow() {
       const isSourceWritable =

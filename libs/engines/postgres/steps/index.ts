@@ -5,9 +5,17 @@ import { takeConfig } from '../../../members/steps/config.ts';
 import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
 import type { ActionTable } from '../../../reconciler/step.ts';
+import { messageOf } from '../../../sdk/engine.ts';
 import type { Connect, PostgresServer } from '../client/client.ts';
 import { setupLimitMs } from '../client/setup.ts';
-import { fencingStandbys, locationOf, type Position, type ServerFact, type SyncStandbys } from '../facts.ts';
+import {
+  fencingStandbys,
+  hasAllData,
+  locationOf,
+  type Position,
+  type ServerFact,
+  type SyncStandbys,
+} from '../facts.ts';
 import { poolerSteps } from '../pooler/console.ts';
 import type { Setup } from '../setup.ts';
 import { standbySteps } from './standby.ts';
@@ -24,6 +32,13 @@ export interface Process {
 export interface Follow extends Process {
   primary: Process & { host: string };
   /** Replication requires TLS. */
+  isSecured: boolean;
+}
+
+export interface CatchUp extends Process {
+  /** A detached replica, and its LSN. */
+  from: Process & { host: string };
+  position: Position;
   isSecured: boolean;
 }
 
@@ -89,6 +104,23 @@ export function postgresSteps(connect: Connect, passwordsOf: (ip: string) => Pas
         return (await server.turnAway()) ? done : moved('WAL replay has not finished');
       }),
 
+    catchUp: ({ from, position, isSecured, ...args }: CatchUp, context) =>
+      atSeen(from, context, (_ahead, ahead) =>
+        atSeen(args, context, async (server, report) => {
+          if (!report.position || !isDeepStrictEqual(ahead.position, position))
+            return moved('a replica has reattached');
+          await server.follow(from.host, args.name, isSecured);
+          await server.awaitReplay(position);
+          await server.turnAway();
+          return isDeepStrictEqual((await server.look()).position, position)
+            ? moved(`${args.name} has caught up, and is promoted instead`)
+            : { outcome: 'nothing', detail: 'it has not caught up in time' };
+        }),
+      ).catch((error: unknown): StepOutcome => {
+        context.signal.throwIfAborted();
+        return { outcome: 'nothing', detail: messageOf(error) };
+      }),
+
     lead: ({ position, timeline, confirming, ...args }: Promote, context) =>
       atSeen(args, context, async (server, { isPrimary }) => {
         if (isPrimary) return { outcome: 'nothing', detail: 'already primary' };
@@ -147,6 +179,13 @@ export function postgresSteps(connect: Connect, passwordsOf: (ip: string) => Pas
     release: (args: Process, context) =>
       atSeen(args, context, async (server) => {
         await server.release();
+        return done;
+      }),
+
+    resumeSubscriptions: (args: Process, context) =>
+      atSeen(args, context, async (server, report) => {
+        if (!hasAllData(report)) return moved('the server is fenced, or is not the primary');
+        await server.resumeSubscriptions();
         return done;
       }),
 

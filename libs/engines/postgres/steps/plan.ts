@@ -14,7 +14,7 @@ import {
   type World,
 } from '../topology.ts';
 import { postgresStep } from './builder.ts';
-import type { Follow, Process, Promote, Resync, SetSyncStandbys } from './index.ts';
+import type { CatchUp, Follow, Process, Promote, Resync, SetSyncStandbys } from './index.ts';
 import type { Designate } from './standby.ts';
 
 /** Builds the plan steps for a primary and its replicas. Pure. */
@@ -85,6 +85,17 @@ export function follow(world: World, server: Responding, primary: Responding): S
     isSecured: replicationRequiresTls(world),
   };
   return postgresStep('follow', { subject: server.name, why, args });
+}
+
+export function catchUp(world: World, server: Responding, ahead: Responding, position: Position): Step {
+  const why = `${server.name} has logical slots that ${ahead.name} lacks: fetching the last WAL from it`;
+  const args: CatchUp = {
+    ...processOf(server),
+    from: { ...processOf(ahead), host: memberHost(world.cluster, ahead.number) },
+    position,
+    isSecured: replicationRequiresTls(world),
+  };
+  return postgresStep('catchUp', { subject: server.name, why, args });
 }
 
 export function resync(server: Responding, primary: Responding, isRestarted: boolean, why: string): Step {
