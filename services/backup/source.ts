@@ -12,7 +12,7 @@ const quietMs = 2000;
 
 const handoverMs = 30_000;
 
-/** By default, MySQL and PostgreSQL send a heartbeat every 30 s. */
+/** Two heartbeats, at the usual period of 30 s. */
 const heartbeatMs = 70_000;
 
 /** Reports end up in the status. */
