@@ -14,10 +14,7 @@ import { deletions } from '../steps/deletions.ts';
 import { deletePod, recordState } from '../steps/plan.ts';
 import { keepPvc } from '../storage/keep-until.ts';
 import { highestNumber, type Situation, type World } from '../world.ts';
-import { undoingRestore } from './undo-restore.ts';
-
-/** Minimum retention of the data that a restore replaces, regardless of `keepAfterDelete`. */
-const minKeepMs = 24 * 3_600_000;
+import { minKeepMs, undoingRestore } from './undo-restore.ts';
 
 const keptUntilMs = ({ template, nowMs }: World): number =>
   nowMs + Math.max(minKeepMs, durationMs(template.keepAfterDelete ?? defaultKeep) ?? 0);

@@ -34,6 +34,9 @@ export function undoCommand(world: World): string | undefined {
   return origin && annotateCommand(world, undoAnnotation, restoreId(origin));
 }
 
+/** The least retention of the PVCs that a restore or its undo sets aside. A client that dials pods may have written to the new ones. */
+export const minKeepMs = 24 * 3_600_000;
+
 const why = 'undoing the restore in place';
 
 export function undoingRestore(world: World): Decided | undefined {
@@ -67,7 +70,7 @@ function returning(world: World, replaced: Replaced): Decided {
         ...deletions({ type: 'budget', objects: budgets }, why),
         ...deletePods(loaders, why),
         ...pods.filter(({ deleting }) => !deleting).map((pod) => deletePod(pod, `pod ${pod.name}: ${why}`)),
-        ...(pods.length === 0 ? unused.map((claim) => keepPvc(claim, nowMs, why, true)) : []),
+        ...(pods.length === 0 ? unused.map((claim) => keepPvc(claim, nowMs + minKeepMs, why, true)) : []),
       ],
       requeueAfterMs: 1000,
     };
