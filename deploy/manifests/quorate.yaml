@@ -1501,7 +1501,7 @@ spec:
                   description: "Retention of the cluster's backups at this destination: a count (7) or an age (30d). Older
                     backups are deleted once this one is complete. Only backups that set this field are ever
                     deleted. At the destination of a schedule, another value than the schedule has applies to
-                    this backup alone."
+                    this backup alone, however that destination is spelt."
                   x-kubernetes-int-or-string: true
                 extra:
                   description: Excludes this backup from the count in "keep". It is deleted once that many newer backups exist.
