@@ -59,7 +59,7 @@ export function observe(run: Run): Promise<unknown> {
       const { faults, mayStopWrites, isStatusStale, undisturbed, badDisk, isolated } = run.round;
       for (const secret of cluster.secrets) secrets.learn(secret);
       run.report(secrets.search('the status', JSON.stringify(cluster.resource?.status ?? {})));
-      run.report(judgeCopies(cluster.pods, sidecar.name, [cluster.name, copyName]));
+      run.report(judgeCopies(cluster.pods, String(sidecar['name']), [cluster.name, copyName]));
       const moment: Moment = {
         atMs: Date.now(),
         resource: isRead && !isStatusStale ? cluster.resource : undefined,
