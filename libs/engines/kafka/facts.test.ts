@@ -37,3 +37,8 @@ test('min.insync.replicas defaults to the replication factor minus one', () => {
   );
   assert.equal(minIsrOf({ 'min.insync.replicas': 1 }, 3), 1);
 });
+
+test('a reassignment that only adds replicas counts as running, so it keeps its throttle', () => {
+  const growing = { topic: 'a', index: 0, leader: 1, copies: [1, 2], wanted: [1, 2], inSync: [1] };
+  assert.equal(partitionsFact([{ ...growing, isReassigned: true }, growing], [1, 2], () => 1).moving, 1);
+});

@@ -132,6 +132,8 @@ export interface Partition {
   copies: number[];
   /** The replicas after reassignment. */
   wanted: number[];
+  /** Kafka lists a reassignment for it. One that only adds replicas shows in nothing else. */
+  isReassigned?: boolean;
   inSync: number[];
 }
 
@@ -140,8 +142,8 @@ export const hasLeader = ({ leader }: Partition): boolean => leader !== undefine
 
 export const nameOf = ({ topic, index }: Partition): string => `${topic}-${index}`;
 
-export const isMoving = ({ copies, wanted }: Partition): boolean =>
-  copies.length !== wanted.length || copies.some((number, place) => number !== wanted[place]);
+export const isMoving = ({ copies, wanted, isReassigned = false }: Partition): boolean =>
+  isReassigned || copies.length !== wanted.length || copies.some((number, place) => number !== wanted[place]);
 
 /**
  * `leastOf` returns a topic's min.insync.replicas, and is called only for under-replicated topics. It is capped below

@@ -130,7 +130,9 @@ export function resizingMoves(
   for (const { wanted } of partitions) for (const number of wanted) add(number, 1);
   const due = partitions.filter((each) => {
     const added = (factors.get(each.topic) ?? each.copies.length) - each.copies.length;
-    return hasLeader(each) && !isMoving(each) && added !== 0 && only !== (added > 0 ? 'down' : 'up');
+    // A reassignment that only adds replicas can be overridden. Its new broker may be lost.
+    const isFree = each.wanted.length === each.copies.length;
+    return hasLeader(each) && isFree && added !== 0 && only !== (added > 0 ? 'down' : 'up');
   });
   return due.slice(0, maxMovesPerBatch).map(({ topic, index, copies: before, leader, inSync }) => {
     const worth = (number: number) =>

@@ -125,7 +125,9 @@ export async function partitionsOf(
   );
   for (const each of leaving.size > 0 ? partitions : []) {
     const removed = leaving.get(nameOf(each));
-    if (removed) each.wanted = each.copies.filter((number) => !removed.includes(number));
+    if (!removed) continue;
+    each.isReassigned = true;
+    each.wanted = each.copies.filter((number) => !removed.includes(number));
   }
   const numbers = brokers.map(({ nodeId }) => nodeId).sort((a, b) => a - b);
   return { partitions, brokers: numbers, ...zonesFact(brokers) };

@@ -31,7 +31,8 @@ export function cancelMoves({ partitions }: Metadata): void {
   for (const partition of partitions.filter(isMoving)) {
     const { before = [] } = partition;
     const inSync = partition.inSync.filter((number) => before.includes(number));
-    if (inSync.length > 0) Object.assign(partition, { copies: before, wanted: before, inSync });
+    if (inSync.length > 0)
+      Object.assign(partition, { copies: before, wanted: before, inSync, isReassigned: false });
   }
 }
 

@@ -155,6 +155,7 @@ export function kafkaSimulator(
     for (const number of partition.copies)
       if (!partition.wanted.includes(number)) delete byNumber(number)?.data.logs[name];
     partition.copies = partition.wanted;
+    partition.isReassigned = false;
     partition.inSync = partition.wanted;
     lead(partition);
   }
@@ -308,6 +309,7 @@ export function kafkaSimulator(
             if (!isMoving(partition)) partition.before = before;
             partition.copies = [...after, ...partition.copies.filter((number) => !after.includes(number))];
             partition.wanted = after;
+            partition.isReassigned = after.length > (partition.before ?? before).length;
           }
         });
       },
