@@ -77,8 +77,11 @@ export async function upgradeBlockersOf(ask: RunSql): Promise<UpgradeBlockers> {
     );
     unreplicated = unreplicated.concat(await unreplicatedIn(database));
   }
+  // The target lacks the last line by which an inert copy has no workers. See pod/inert.sh.
+  const ofTarget = `CASE WHEN setting = '0' AND current_setting('quorate.inert', true) = 'on' THEN
+    (SELECT setting FROM pg_file_settings WHERE name = pg_settings.name ORDER BY seqno DESC OFFSET 1 LIMIT 1) ELSE setting END`;
   const limits = await ask<{ name: string }>(
-    `SELECT name FROM pg_settings WHERE name IN ('${Object.keys(workerLimits).join("', '")}') AND setting::int < ${filled + reservedWorkers}`,
+    `SELECT name FROM pg_settings WHERE name IN ('${Object.keys(workerLimits).join("', '")}') AND (${ofTarget})::int < ${filled + reservedWorkers}`,
   );
   if (filled > 0 && limits.length > 0)
     logical.push(

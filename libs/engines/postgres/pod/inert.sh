@@ -10,7 +10,7 @@ own_connection=ssl_max_protocol_version=TLSv1.3
 if [ -n "${INERT:-}" ]; then
   printf '%s\n' 'cron.launch_active_jobs = off' 'timescaledb.max_background_workers = 0' 'pg_net.batch_size = 0'
   # The target of a major upgrade subscribes to its own cluster.
-  [ "$1" = successor ] || echo 'max_logical_replication_workers = 0'
+  [ "$1" = successor ] || printf '%s\n' 'quorate.inert = on' 'max_logical_replication_workers = 0'
 fi >>postgresql.conf
 
 # For foreign data wrappers that do not use libpq. Releases before August 2024 lack the setting.
