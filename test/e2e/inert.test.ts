@@ -5,6 +5,7 @@ import { describe, type TestContext, test } from 'node:test';
 import { MongoClient } from 'mongodb';
 import { mergePatch } from '../../libs/kube/merge-patch.ts';
 import { entriesOf } from '../../libs/members/auth/password.ts';
+import { quorate } from './command-line.ts';
 import { chosenLifecycles, inGate } from './lifecycles/all.ts';
 import { untilComplete } from './lifecycles/backup.ts';
 import { addressesOf, type RunningCluster, watchedCluster } from './lifecycles/running-cluster.ts';
@@ -96,7 +97,9 @@ function copiesOf(t: TestContext, production: RunningCluster) {
       return `${ended?.reason}: ${ended?.message}`;
     },
     /** With the command in its status. */
-    turnOn() {
+    async turnOn() {
+      const shown = await quorate(stage, 'status', `${lifecycle.engine}/${stage.namespace}/${beside.name}`);
+      assert.match(shown, /Warning: Off in this copy/);
       const [, command] =
         conditionOf(watched.resource(beside.name), 'Inert')?.message.split('kubectl ') ?? [];
       return stage.kubectl(...(command ?? assert.fail('it is not Inert')).split(' '));

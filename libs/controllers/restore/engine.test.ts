@@ -361,7 +361,7 @@ function restoreInPlace() {
   const made = kubeWithRestores();
   made.kube.put(type, { apiVersion: 'x/v1', kind: resource.kind, metadata: { namespace, name }, spec: {} });
   putBackup(made.kube);
-  made.put('r', { backup: 'b', cluster: { name, replace: true } });
+  made.put('r', { backup: 'b', cluster: { name, replace: true, temporary: true } });
   return made;
 }
 

@@ -33,7 +33,8 @@ export async function withInert(
   // A staging copy is restored from its scratch cluster.
   const isScratch = source && controllerOf(source)?.kind === restoreType.kind;
   const asked = own ?? annotations[isScratch ? inertAnnotation : inertCopiesAnnotation];
-  const isDisposable = spec.drill || spec.cluster.temporary;
+  // With `replace`, the cluster may be production itself.
+  const isDisposable = (spec.drill || spec.cluster.temporary) && !spec.cluster.replace;
   if (asked === undefined && !source && !isDisposable) return found;
   const usual: readonly InertPart[] = isDisposable ? inertParts : ['server', 'sidecars'];
   const parts = asked === undefined ? usual : parseInert(asked);

@@ -111,7 +111,9 @@ export function viewCluster(
   const warned = ['VersionSupported', isNodeFatal ? 'SurvivesNodeLoss' : 'SurvivesZoneLoss'];
   const warnings = (status.conditions ?? [])
     .filter(({ type, status: held }) =>
-      type === 'MaintenancePending' ? held === 'True' : warned.includes(type) && held === 'False',
+      ['MaintenancePending', 'Inert'].includes(type)
+        ? held === 'True'
+        : warned.includes(type) && held === 'False',
     )
     .map(({ message = '' }) => message);
   // A Backup or Restore has no phase. Its progress is the reason of `Complete`.

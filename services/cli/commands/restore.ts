@@ -1,10 +1,12 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { exampleCluster } from '../../../libs/engines/names.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
+import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { formatKey } from '../../../libs/kube/key.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { type BackupSpec, backupType } from '../../../libs/members/backup/backup-resource.ts';
 import { restoreSpec, restoreType } from '../../../libs/members/backup/restore-resource.ts';
+import { holding } from '../daily/operations.ts';
 import {
   type ClusterOptions,
   clusterCommand,
@@ -14,6 +16,7 @@ import {
 } from '../remote/cluster.ts';
 import { type RequestOptions, requestExitCodes, requestFor, submit } from '../remote/request.ts';
 import { ask } from '../show/confirm.ts';
+import { printable } from '../show/screen.ts';
 
 interface RestoreOptions extends ClusterOptions, RequestOptions {
   to?: string;
@@ -80,6 +83,10 @@ async function restore(text: string, options: RestoreOptions, command: Command):
     }
     const request = requestFor(restoreType, { ...key, name: spec.cluster.name }, spec, options.name);
     await submit(kube, restoreType, request, options);
+    if (options.dryRun || !options.wait || process.exitCode) return;
+    const restored = await kube.get(resourceTypeOf(engine.resource), key.namespace, spec.cluster.name);
+    const inert = restored && holding(restored, 'Inert');
+    if (inert) console.error(printable(`Warning: ${inert.message}`));
   });
 }
 
