@@ -1,4 +1,5 @@
 import { randomInt } from 'node:crypto';
+import { createSocket } from 'node:dgram';
 import { connect, createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { machine } from '../toolchain/find.ts';
@@ -88,8 +89,26 @@ function greets(port: number, send: string, expect: string): Promise<boolean> {
  */
 export async function freePort(): Promise<number> {
   const port = randomInt(10_000, 30_000);
-  return (await isFree(port)) ? port : freePort();
+  return (await isFree(port)) && (await reserve(port)) ? port : freePort();
 }
+
+/**
+ * A port looks free until its server has started, and while that restarts. So this process holds the UDP port of the same
+ * number until it exits, and no other call of `freePort` on this machine returns it.
+ */
+const reserve = (port: number): Promise<boolean> =>
+  new Promise((resolve, reject) => {
+    const socket = createSocket('udp4');
+    socket.once('error', (error: NodeJS.ErrnoException) => {
+      socket.close();
+      if (error.code === 'EADDRINUSE') resolve(false);
+      else reject(error);
+    });
+    socket.bind(port, '127.0.0.1', () => {
+      socket.unref();
+      resolve(true);
+    });
+  });
 
 const isFree = (port: number): Promise<boolean> =>
   new Promise((resolve, reject) => {
