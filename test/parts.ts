@@ -27,6 +27,10 @@ export const nodeTest = (concurrency: number, files: string[], timeoutMs = 300_0
   '--import=./test/support/ends.ts',
   `--test-timeout=${timeoutMs}`,
   '--test',
+  ...['spec', './test/support/exit-reporter.ts'].flatMap((reporter) => [
+    `--test-reporter=${reporter}`,
+    '--test-reporter-destination=stdout',
+  ]),
   `--test-concurrency=${concurrency}`,
   ...files,
 ];
