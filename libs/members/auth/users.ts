@@ -233,7 +233,7 @@ export function accessChange(
   const [versions, resting] = [versionsIn(world), restingIn(facts, nowMs)];
   const isDue = ({ origin }: User | Database) => !origin || !resting.has(origin.uid);
   const asked = new Map(some.map((user) => [user.name, user]));
-  // A resource that is refused, or has no password yet, must not keep alive the sessions of whoever had its name before.
+  // A resource that is refused, or has no password yet, must not keep alive the sessions of an earlier user of that name.
   for (const { name, origin } of refusedIn(facts)) if (resting.has(origin.uid)) asked.delete(name);
   for (const { user, secrets } of tenantsIn(facts).users)
     if (user.tenantPrefix && !user.isBound && secrets && !versions[user.name]) asked.delete(user.name);

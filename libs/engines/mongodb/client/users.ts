@@ -12,7 +12,7 @@ import type { Right } from '../../../sdk/plan.ts';
 /** The name of the application database and user. */
 export const app = 'app';
 
-/** Has no roles, and nobody knows its password. Its `customData` lists the tenants' databases. */
+/** Has no roles, and a random password that is not stored. Its `customData` lists the tenants' databases. */
 export const tenantsUser = 'quorate-tenants';
 
 const ownerRole = 'dbOwner';
