@@ -13,6 +13,7 @@ import { dataFolder, restore } from '../../libs/engines/mongodb/pod/start.ts';
 import type { BackupAccess } from '../../libs/reconciler/backup.ts';
 import { download, foldersOf, isDownloaded } from '../../services/cli/toolchain/downloads.ts';
 import { bound, endChild } from '../support/child.ts';
+import { stopMongodOnExit } from '../support/mongod.ts';
 import { loopbackHosts } from '../support/start-script.ts';
 import { until } from '../support/wait.ts';
 
@@ -71,7 +72,7 @@ export async function startSet(t: TestContext, folders: string[]): Promise<Repli
 }
 
 function runRestore(folder: string, prelude = ''): Promise<unknown> {
-  const script = `trap 'mongod --dbpath $data --shutdown >/dev/null 2>&1 || true' EXIT\n${prelude}\n${restore.replaceAll(dataFolder, folder)}`;
+  const script = `${stopMongodOnExit}\n${prelude}\n${restore.replaceAll(dataFolder, folder)}`;
   return promisify(execFile)('sh', ['-c', script, 'restore'], { env: { PATH } });
 }
 

@@ -14,6 +14,7 @@ import { downloads } from '../../libs/engines/mongodb/local-programs.ts';
 import { dataFolder, restore } from '../../libs/engines/mongodb/pod/start.ts';
 import { download, foldersOf, isDownloaded } from '../../services/cli/toolchain/downloads.ts';
 import { bound, endChild } from '../support/child.ts';
+import { stopMongodOnExit } from '../support/mongod.ts';
 import { loopbackHosts } from '../support/start-script.ts';
 import { until } from '../support/wait.ts';
 
@@ -122,7 +123,7 @@ test('PITR follows renames, $out and changed indexes, from a dump and from data 
   ] as const) {
     writeFileSync(join(folder, 'log/archived'), Buffer.concat(entries));
     await prepareReplay(join(folder, 'log'), Date.now(), from);
-    const script = `trap 'mongod --dbpath $data --shutdown || true' EXIT\n${restore.replaceAll(dataFolder, join(folder, '..'))}`;
+    const script = `${stopMongodOnExit}\n${restore.replaceAll(dataFolder, join(folder, '..'))}`;
     // The second run is as after a crash at its very end.
     for (const _run of folder === physical ? [1, 2] : [1])
       await promisify(execFile)('sh', ['-c', script, 'restore'], { env: { PATH } });
