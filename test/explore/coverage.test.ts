@@ -74,8 +74,11 @@ test('the drawn command lines have only flags that exist', () => {
   }
 });
 
-test('every operation is drawn', () => {
-  assert.deepEqual([...new Set(drawn.map((step) => step.do))].sort(), Object.keys(operations).sort());
+test('every operation is drawn, but for the expectations of written histories', () => {
+  assert.deepEqual(
+    [...new Set(drawn.map((step) => step.do)), 'expect', 'await-ready'].sort(),
+    Object.keys(operations).sort(),
+  );
 });
 
 test('every fault of the four nodes is used', () => {

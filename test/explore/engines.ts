@@ -20,12 +20,20 @@ interface Traits {
   syncsLater?: true;
   /** It keeps its primary while that waits for its disk, so only Quorate could fail over. */
   ridesOutStalls?: true;
+  /** `quorate switchover` takes it. */
+  switchesOver?: true;
+  /** `quorate verify` can compare its members. */
+  verifiesMembers?: true;
+  /** The uid of the official image's user. */
+  uid?: number;
 }
 
 const small = { performance_schema: 'OFF', innodb_buffer_pool_size: '32M', max_connections: 120 };
 
 const traits: Record<string, Traits> = {
   etcd: {
+    switchesOver: true,
+    verifiesMembers: true,
     config: {
       good: [{ 'quota-backend-bytes': 536870912 }, { 'quota-backend-bytes': 805306368 }],
       bad: [{ 'snapshot-count': 'many' }],
@@ -33,6 +41,9 @@ const traits: Record<string, Traits> = {
     reported: ['quota-backend-bytes'],
   },
   postgres: {
+    switchesOver: true,
+    verifiesMembers: true,
+    uid: 999,
     ridesOutStalls: true,
     config: {
       good: [{ work_mem: '32MB' }, { work_mem: '16MB' }, { max_connections: 120 }],
@@ -41,6 +52,9 @@ const traits: Record<string, Traits> = {
     reported: ['work_mem', 'max_connections'],
   },
   mysql: {
+    switchesOver: true,
+    verifiesMembers: true,
+    uid: 999,
     ridesOutStalls: true,
     config: {
       good: [{ name: 'small' }, { name: 'more-connections' }, { name: 'no-escapes' }],
@@ -55,6 +69,8 @@ const traits: Record<string, Traits> = {
     reported: ['max_connections'],
   },
   redis: {
+    switchesOver: true,
+    verifiesMembers: true,
     config: {
       good: [
         { 'maxmemory-policy': 'volatile-lru' },
@@ -67,6 +83,9 @@ const traits: Record<string, Traits> = {
     syncsLater: true,
   },
   mongodb: {
+    switchesOver: true,
+    verifiesMembers: true,
+    uid: 999,
     spec: { config: { storage: { wiredTiger: { engineConfig: { cacheSizeGB: 0.25 } } } } },
     config: {
       good: [
@@ -78,6 +97,7 @@ const traits: Record<string, Traits> = {
     reported: ['operationProfiling.slowOpThresholdMs'],
   },
   zookeeper: {
+    verifiesMembers: true,
     config: {
       good: [{ maxSessionTimeout: 44000 }, { maxSessionTimeout: 46000 }],
       bad: [{ maxSessionTimeout: 'long' }],
@@ -85,6 +105,7 @@ const traits: Record<string, Traits> = {
     reported: ['maxSessionTimeout'],
   },
   kafka: {
+    uid: 1000,
     spec: { config: { 'log.cleaner.dedupe.buffer.size': 4194304 } },
     config: {
       good: [{ 'log.cleaner.backoff.ms': 20000 }, { 'num.partitions': 2 }],
@@ -94,6 +115,7 @@ const traits: Record<string, Traits> = {
     syncsLater: true,
   },
   cassandra: {
+    uid: 999,
     config: { good: [{ concurrent_reads: 12 }, { concurrent_reads: 16 }], bad: [{ concurent_reads: 16 }] },
     reported: ['concurrent_reads'],
     syncsLater: true,

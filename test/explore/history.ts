@@ -20,6 +20,8 @@ const historySchema = z.strictObject({
   knownFailure: rule.optional(),
   /** The history itself breaks this rule, to test the check. */
   sabotage: rule.optional(),
+  /** `restricted` enforces that Pod Security level. `locked-down` also assigns uids, injects a sidecar and has a quota. */
+  namespace: z.enum(['restricted', 'locked-down']).optional(),
   /** A merge patch of the secure example. */
   start: z.record(z.string(), z.unknown()).optional(),
   /** These run as soon as the resource is created. */

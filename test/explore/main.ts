@@ -1,6 +1,5 @@
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { parse } from 'node:path';
 import { compileCache } from '../../libs/service/cache.ts';
 import { runProgram } from '../support/program.ts';
 import { blackoutsOf, createLockstep } from './blackouts.ts';
@@ -9,7 +8,7 @@ import { type History, historyText } from './history.ts';
 import { operations } from './operations/index.ts';
 import type { Reach } from './operations/operation.ts';
 import { type Options, readOptions, usage } from './options.ts';
-import { hasPassed, type Result, reportOf, summaryOf } from './report.ts';
+import { coverageOf, hasPassed, type Result, reportOf, summaryOf } from './report.ts';
 import { type Playing, play } from './run/play.ts';
 import { openNodes, openSandbox } from './run/site.ts';
 import { shrink } from './shrink.ts';
@@ -22,7 +21,7 @@ for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => st
 type Play = (
   title: string,
   history: History,
-  limits: Pick<Playing, 'endMs' | 'sought' | 'meet'>,
+  limits: Pick<Playing, 'endMs' | 'sought' | 'meet' | 'isCrowded'>,
 ) => Promise<Result>;
 
 const needs = ({ steps, whileForming = [] }: History, reach: Reach): boolean =>
@@ -78,14 +77,13 @@ async function blackouts({ engines, seed, parallel }: Options, run: Play): Promi
   return results;
 }
 
-async function replay({ files, parallel, shrinks }: Options, run: Play): Promise<Result[]> {
+async function replay({ written = [], parallel, shrinks }: Options, run: Play): Promise<Result[]> {
   const jobs = (isAlone: boolean) =>
-    files
+    written
       .filter(({ history }) => needs(history, 'nodes') === isAlone)
-      .map(({ path, history }) => async () => {
-        const { dir, name } = parse(path);
-        const title = name === 'history' ? `${parse(dir).name} again` : name;
-        const result = await run(title, history, { sought: history.knownFailure ?? history.sabotage });
+      .map(({ title, history }) => async () => {
+        const sought = history.knownFailure ?? history.sabotage;
+        const result = await run(title, history, { sought, ...(isAlone && { isCrowded: false }) });
         return shrinks ? cutDown(result, run) : result;
       })
       .values();
@@ -108,32 +106,44 @@ async function cutDown(whole: Result, run: Play): Promise<Result> {
 }
 
 async function main(options: Options): Promise<boolean> {
-  const { where, files, engines } = options;
+  const { where, written, engines, parallel, chartValues } = options;
   if (where === 'nodes') {
     const args = ['--explore', ...process.argv.slice(2)];
     return spawnSync('test/kubernetes/four-nodes.sh', args, { stdio: 'inherit' }).status === 0;
   }
-  const unfit = files.find(({ history }) => needs(history, 'nodes') || needs(history, 'pod'));
-  if (where === 'sandbox' && unfit) throw new Error(`${unfit.path} has a fault that needs the four nodes`);
+  const unfit = written?.find(({ history }) => needs(history, 'nodes') || needs(history, 'pod'));
+  if (where === 'sandbox' && unfit) throw new Error(`${unfit.title} has a fault that needs the four nodes`);
   process.env['NODE_COMPILE_CACHE'] ??= compileCache();
-  const site = await (where === 'sandbox' ? openSandbox(engines) : openNodes());
+  const site = await (where === 'sandbox' ? openSandbox(engines) : openNodes(chartValues));
   const run: Play = async (title, history, limits) => {
     const folder = `.quorate/explore/${title.replace(/\W+/g, '-')}`;
     console.log(`… ${title}: ${folder}/timeline.txt`);
-    const outcome = await play(history, { site, folder, signal: stop.signal, ...limits }).catch(
-      (error: unknown) => {
-        // The next history would find no usable Kubernetes either.
-        stop.abort();
-        return { findings: [], steps: [], timeline: [], error };
-      },
-    );
-    return { title, history, outcome, folder, flags: where === 'sandbox' ? '--sandbox ' : '' };
+    const beganMs = Date.now();
+    const outcome = await play(history, {
+      site,
+      folder,
+      signal: stop.signal,
+      isCrowded: parallel > 1,
+      ...limits,
+    }).catch((error: unknown) => {
+      // The next history would find no usable Kubernetes either.
+      stop.abort();
+      return { findings: [], steps: [], timeline: [], error };
+    });
+    return {
+      title,
+      history,
+      outcome,
+      folder,
+      seconds: (Date.now() - beganMs) / 1000,
+      flags: where === 'sandbox' ? '--sandbox ' : '',
+    };
   };
-  const results = await (files.length > 0 ? replay : options.hasBlackouts ? blackouts : explore)(
-    options,
-    run,
-  ).finally(site.stop);
+  const results = await (written ? replay : options.hasBlackouts ? blackouts : explore)(options, run).finally(
+    site.stop,
+  );
   const failed = results.filter((result) => !hasPassed(result));
+  console.log(`\n${coverageOf(results.flatMap(({ outcome }) => outcome.applied ?? []))}`);
   console.log(['', ...failed.map(summaryOf)].join('\n'));
   console.log(`explorer: ${results.length - failed.length} passed, ${failed.length} failed`);
   return failed.length === 0 && !stop.signal.aborted;

@@ -1,18 +1,22 @@
 import { randomInt } from 'node:crypto';
+import { parse } from 'node:path';
 import { parseArgs } from 'node:util';
 import { engineNames, engineOf } from './engines.ts';
 import { type History, readHistory } from './history.ts';
+import { historiesOf, scenarios } from './scenarios.ts';
 
 export const usage = `npm run explore -- [options] [FILE…]
 
 Runs random histories on real servers, or replays the histories in these files. See docs/development/explorer.md.
 It starts the four nodes and stops them again, which needs root.
   --engine NAMES    separated by commas (default: all in turn): ${engineNames.join(', ')}
+  --scenario NAME   replays that for each engine: ${Object.keys(scenarios).join(', ')}
   --minutes N       no round begins after this time (default: 20)
   --seed N          of each engine's first history. The next ones have N + 1 and so on (default: random)
   --parallel N      so many histories at once. Those with node faults are not drawn, and are replayed alone
   --shrink          cuts each FILE down to the steps that its failure needs
   --blackouts       cuts all power during bootstrap, upgrade, clone, backup and restore, of --parallel engines at once
+  --set KEY=VALUE   a value of the chart
   --running         uses the four nodes that are up, and leaves them up
   --sandbox         uses the sandbox, which has no faults of nodes or disks`;
 
@@ -21,7 +25,9 @@ export interface Options {
   minutes: number;
   seed: number;
   parallel: number;
-  files: { path: string; history: History }[];
+  /** Those of the scenario and the files. Unset if histories are to be drawn. */
+  written: { title: string; history: History }[] | undefined;
+  chartValues: string[];
   shrinks: boolean;
   hasBlackouts: boolean;
   where: 'nodes' | 'running' | 'sandbox';
@@ -34,6 +40,8 @@ export function readOptions(args: string[]): Options {
     allowPositionals: true,
     options: {
       engine: { type: 'string', default: engineNames.join() },
+      scenario: { type: 'string' },
+      set: { type: 'string', multiple: true, default: [] },
       minutes: { type: 'string', default: '20' },
       seed: { type: 'string', default: String(randomInt(1_000_000)) },
       parallel: { type: 'string', default: '1' },
@@ -47,18 +55,25 @@ export function readOptions(args: string[]): Options {
     if (/^\d{1,9}$/.test(values[name]) && Number(values[name]) >= least) return Number(values[name]);
     throw new Error(`--${name} must be a whole number of at least ${least}`);
   };
-  const files = positionals.map((path) => ({ path, history: readHistory(path) }));
+  const files = positionals.map((path) => {
+    const { dir, name } = parse(path);
+    return { title: name === 'history' ? `${parse(dir).name} again` : name, history: readHistory(path) };
+  });
+  const named = values.engine.split(',');
+  const ofScenario = values.scenario === undefined ? undefined : historiesOf(values.scenario, named);
+  const written = files.length > 0 ? [...(ofScenario ?? []), ...files] : ofScenario;
   if (values.shrink && files.length === 0) throw new Error('--shrink needs a file');
   if (values.running && values.sandbox) throw new Error('choose --running or --sandbox');
-  if (values.blackouts && (values.sandbox || files.length > 0))
+  if (values.blackouts && (values.sandbox || written))
     throw new Error('--blackouts takes no file, and needs the four nodes');
-  const engines = files.length > 0 ? files.map(({ history }) => history.engine) : values.engine.split(',');
+  const engines = written?.map(({ history }) => history.engine) ?? named;
   return {
     engines: engines.map((name) => engineOf(name).name),
     minutes: whole('minutes', 1),
     seed: whole('seed', 0),
     parallel: whole('parallel', 1),
-    files,
+    written,
+    chartValues: values.set,
     shrinks: values.shrink,
     hasBlackouts: values.blackouts,
     where: values.sandbox ? 'sandbox' : values.running ? 'running' : 'nodes',

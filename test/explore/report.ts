@@ -1,5 +1,5 @@
 import { inspect } from 'node:util';
-import { checkOf } from './checks/finding.ts';
+import { checkOf, type Rule } from './checks/finding.ts';
 import type { History } from './history.ts';
 import type { Outcome } from './run/play.ts';
 
@@ -9,6 +9,7 @@ export interface Result {
   history: History;
   outcome: Outcome;
   folder: string;
+  seconds?: number;
   /** The flags with which it runs again in the same kind of place. */
   flags: string;
 }
@@ -16,9 +17,10 @@ export interface Result {
 /** A marked history passes if its failure is found. No mark covers a lost write unless it names that. */
 export function hasPassed({
   history,
-  outcome: { findings, error },
+  outcome: { findings: all, known = [], error },
 }: Pick<Result, 'history' | 'outcome'>): boolean {
   const expected = history.knownFailure ?? history.sabotage;
+  const findings = all.filter((each) => !known.includes(each));
   if (error !== undefined) return false;
   if (!expected) return findings.length === 0;
   const others = findings.filter(({ rule }) => rule !== expected);
@@ -28,10 +30,14 @@ export function hasPassed({
 export function summaryOf(result: Result): string {
   const { title, history, outcome } = result;
   const [passed, expected] = [hasPassed(result), history.knownFailure ?? history.sabotage];
+  const took = result.seconds === undefined ? '' : ` in ${result.seconds.toFixed(0)} s`;
   const isMissed = expected && !outcome.findings.some(({ rule }) => rule === expected);
   return [
-    `${passed ? '✔' : '✖'} ${title}: ${outcome.steps.length} steps${passed && expected ? ', fails as marked' : ''}`,
-    ...outcome.findings.map(({ rule, evidence }) => `    check ${checkOf[rule]}, ${rule}: ${evidence}`),
+    `${passed ? '✔' : '✖'} ${title}: ${outcome.steps.length} steps${took}${passed && expected ? ', fails as marked' : ''}`,
+    ...outcome.findings.map(
+      (each) =>
+        `    ${outcome.known?.includes(each) ? 'known failure of ' : ''}check ${checkOf[each.rule]}, ${each.rule}: ${each.evidence}`,
+    ),
     ...(isMissed ? [`    ${expected} was not found. If the fault is mended, remove the mark`] : []),
     ...(outcome.error ? [`    the explorer failed: ${inspect(outcome.error)}`] : []),
   ].join('\n');
@@ -48,4 +54,13 @@ export function reportOf(result: Result): string {
     `  Cut down:  npm run explore -- ${flags}--shrink ${folder}/history.yaml`,
     `  Decisions: npx quorate events --from ${folder}/recording.quorate\n`,
   ].join('\n');
+}
+
+/** A check that seldom applies finds nothing, however long the explorer runs. */
+export function coverageOf(rounds: Set<Rule>[]): string {
+  const lines = (Object.keys(checkOf) as Rule[]).map((rule) => {
+    const count = rounds.filter((applied) => applied.has(rule)).length;
+    return `  ${rule.padEnd(22)}${String(count).padStart(5)}${((100 * count) / (rounds.length || 1)).toFixed(0).padStart(5)} %`;
+  });
+  return [`Of ${rounds.length} rounds, each check applied in:`, ...lines].join('\n');
 }

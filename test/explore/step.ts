@@ -12,6 +12,8 @@ export const stepSchema = z.strictObject({
   /** The cluster need not become Ready with this edit. */
   bad: z.literal(true).optional(),
   command: z.string().optional(),
+  /** A regular expression for the command's output. */
+  matches: z.string().optional(),
   seconds: z.number().min(0).max(3600).optional(),
 });
 

@@ -21,6 +21,7 @@ function broken(at: (second: number) => Partial<Moment>) {
   const calm = {
     ...{ resource: undefined, members: [], binding: {}, outage: undefined },
     ...{ mustServe: true, settings: { wanted: {}, running: {} }, undisturbed: undefined },
+    ...{ calledFor: new Set<never>(), hit: new Set<string>() },
   };
   for (let second = 0; second < 120; second++)
     for (const { rule } of monitor.judge({ ...calm, atMs: second * 1000, ...at(second) }))

@@ -2,18 +2,26 @@
 export const checkOf = {
   'write-lost': 1,
   'writes-conflict': 1,
+  'deleted-returns': 1,
   'copy-differs': 1,
   'writes-stopped': 2,
+  'connection-stuck': 2,
+  'stale-read': 2,
   'available-untrue': 3,
+  'unavailable-untrue': 3,
   'ready-untrue': 3,
   'spec-applied-untrue': 3,
   'disk-unnamed': 3,
   'never-ready': 4,
   'advice-fails': 4,
+  'operation-fails': 4,
   'revert-differs': 5,
   'outside-window': 6,
   'secret-shown': 6,
   'copy-acts': 6,
+  'needless-failover': 7,
+  'needless-restart': 7,
+  'needless-replacement': 7,
 } as const;
 
 export type Rule = keyof typeof checkOf;

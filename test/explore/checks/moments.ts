@@ -1,6 +1,8 @@
 import { withPlaceholder } from './advice.ts';
+import { type Disruption, downTogether, failovers, replacements, restarts } from './disruptions.ts';
 import { type Finding, type Rule, some } from './finding.ts';
-import { conditionOf, flatten, isCurrent, isPrimary, isTrue, type Seen, serverOf } from './objects.ts';
+import { conditionOf, flatten, isCurrent, isTrue, type Seen, serverOf } from './objects.ts';
+import type { Outage } from './outage.ts';
 
 /** The checks that hold at every moment of a history. */
 
@@ -11,7 +13,15 @@ export interface Moment {
   members: Seen[];
   binding: Record<string, string>;
   /** Set while the client's writes fail. */
-  outage: { sinceMs: number; error: string } | undefined;
+  outage: Outage | undefined;
+  /** The same for the client that keeps its connection. */
+  sessionOutage?: Outage | undefined;
+  /** The members when the round began. Unset until the cluster has formed, and its clients write. */
+  before?: Seen[] | undefined;
+  /** What the round's steps are a reason for. */
+  calledFor: ReadonlySet<Disruption>;
+  /** The members that its faults have hit. */
+  hit: ReadonlySet<string>;
   /** There was at most one fault, and nothing that is documented to stop writes. */
   mustServe: boolean;
   /** The settings that the spec asks for, and those that each member last reported. */
@@ -28,38 +38,66 @@ interface Invariant {
   rule: Rule;
   /** How long a violation may last. */
   graceMs: number;
+  applies(moment: Moment): unknown;
   violation(moment: Moment): string | false | undefined;
 }
 
 const failing = ({ atMs, outage }: Moment): string | undefined =>
-  outage && `no write for ${Math.round((atMs - outage.sinceMs) / 1000)} s: ${outage.error}`;
+  outage && `writes fail for ${Math.round((atMs - outage.sinceMs) / 1000)} s: ${outage.error}`;
+
+const needless = (disruption: Disruption, seen: (moment: Moment) => string[]): Invariant => ({
+  rule: `needless-${disruption}`,
+  graceMs: 0,
+  applies: ({ before, calledFor }) => before && !calledFor.has(disruption),
+  violation: (moment) => some(seen(moment)),
+});
 
 const invariants: Invariant[] = [
-  { rule: 'writes-stopped', graceMs: 60_000, violation: (moment) => moment.mustServe && failing(moment) },
+  { rule: 'writes-stopped', graceMs: 60_000, applies: ({ mustServe }) => mustServe, violation: failing },
+  {
+    rule: 'connection-stuck',
+    graceMs: 20_000,
+    applies: ({ outage }) => !outage,
+    violation: ({ sessionOutage }) =>
+      sessionOutage && `new connections work, but a long-lived one does not: ${sessionOutage.error}`,
+  },
   {
     // Together 30 s. The second half lets endpoints, DNS and the client follow a cluster that has just returned.
     rule: 'available-untrue',
     graceMs: 15_000,
+    applies: ({ resource }) => resource,
     violation: (moment) =>
       moment.atMs - (moment.outage?.sinceMs ?? moment.atMs) >= 15_000 &&
       isTrue(moment.resource, 'Available') &&
       `Available says "${conditionOf(moment.resource, 'Available')?.message}", but ${failing(moment)}`,
   },
+  {
+    rule: 'unavailable-untrue',
+    graceMs: 30_000,
+    applies: ({ resource, before, outage }) => resource && before && !outage,
+    violation: ({ resource }) =>
+      conditionOf(resource, 'Available')?.status === 'False' &&
+      `every write commits, but Available says "${conditionOf(resource, 'Available')?.message}"`,
+  },
   // PostgreSQL and Redis give up a silent replication link after a minute.
-  { rule: 'ready-untrue', graceMs: 90_000, violation: readyThoughIsolated },
+  {
+    rule: 'ready-untrue',
+    graceMs: 90_000,
+    applies: ({ mustServe, isolated }) => mustServe && isolated,
+    violation: readyThoughIsolated,
+  },
   {
     // Drift may take a minute to be noticed, and the members are asked every few seconds.
     rule: 'spec-applied-untrue',
     graceMs: 70_000,
-    violation: (moment) =>
-      isCurrent(moment.resource) && isTrue(moment.resource, 'SpecApplied') && some(unapplied(moment)),
+    applies: ({ resource }) => isCurrent(resource) && isTrue(resource, 'SpecApplied'),
+    violation: (moment) => some(unapplied(moment)),
   },
   {
     rule: 'disk-unnamed',
     graceMs: 90_000,
-    violation: ({ resource, members, mustServe, badDisk }) =>
-      mustServe &&
-      isCurrent(resource) &&
+    applies: ({ resource, mustServe, badDisk }) => mustServe && badDisk && isCurrent(resource),
+    violation: ({ resource, members, badDisk }) =>
       members.some(({ metadata }) => metadata.name === badDisk) &&
       ['NoHindrance', 'MemberNotReady'].includes(conditionOf(resource, 'Degraded')?.reason ?? '') &&
       `the disk of ${badDisk} takes no writes, but Degraded says "${conditionOf(resource, 'Degraded')?.message}"`,
@@ -67,15 +105,36 @@ const invariants: Invariant[] = [
   {
     rule: 'advice-fails',
     graceMs: 0,
+    applies: ({ resource }) => resource,
     violation: ({ resource }) =>
       withPlaceholder((resource?.status?.conditions ?? []).map(({ message }) => message).join('\n')),
   },
-  { rule: 'outside-window', graceMs: 0, violation: (moment) => some(disruptions(moment)) },
+  {
+    rule: 'outside-window',
+    graceMs: 0,
+    applies: ({ undisturbed }) => undisturbed,
+    violation: ({ undisturbed = [], members }) =>
+      some([...restarts(undisturbed, members), ...failovers(undisturbed, members)]),
+  },
+  needless('failover', ({ before = [], members }) => failovers(before, members)),
+  needless('replacement', ({ before = [], members }) => replacements(before, members)),
+  needless('restart', ({ before = [], members, hit }) =>
+    restarts(
+      before.filter(({ metadata }) => !hit.has(metadata.name)),
+      members,
+    ),
+  ),
+  {
+    rule: 'needless-restart',
+    graceMs: 0,
+    applies: ({ mustServe, calledFor, hit }) => mustServe && hit.size === 0 && !calledFor.has('replacement'),
+    violation: ({ before = [], members }) => some(downTogether(before, members)),
+  },
 ];
 
-function readyThoughIsolated({ resource, members, mustServe, isolated }: Moment): string | false {
+function readyThoughIsolated({ resource, members, isolated }: Moment): string | false {
   const pod = isolated && members.find(({ metadata }) => metadata.uid === isolated.uid);
-  if (!pod || !mustServe || members.length < 2) return false;
+  if (!pod || members.length < 2) return false;
   return (
     // A new pod has an IP that the firewall lets through.
     members.every((each) => each === pod || isolated.peers.includes(each.status?.podIP ?? '')) &&
@@ -113,15 +172,8 @@ function unapplied({ resource, members, binding, settings }: Moment): string[] {
   ];
 }
 
-function disruptions({ undisturbed = [], members }: Moment): string[] {
-  return undisturbed.flatMap((before) => {
-    const { name, uid } = before.metadata;
-    const now = members.find(({ metadata }) => metadata.uid === uid);
-    if (!now || now.metadata.deletionTimestamp) return `${name} was deleted`;
-    if (serverOf(now)?.containerID !== serverOf(before)?.containerID) return `${name} was restarted`;
-    return isPrimary(now) && !isPrimary(before) ? `${name} became the primary` : [];
-  });
-}
+export const rulesInForce = (moment: Moment): Rule[] =>
+  invariants.filter(({ applies }) => applies(moment)).map(({ rule }) => rule);
 
 export interface Monitor {
   /** The violations that have lasted too long. */
@@ -131,14 +183,16 @@ export interface Monitor {
 }
 
 export function createMonitor(): Monitor {
-  const began = new Map<Rule, number>();
+  const began = new Map<Invariant, number>();
   let isUndecided = false;
   return {
     judge(moment) {
-      const findings = invariants.flatMap(({ rule, graceMs, violation }) => {
-        const [evidence, sinceMs] = [violation(moment), began.get(rule) ?? moment.atMs];
-        if (evidence) began.set(rule, sinceMs);
-        else began.delete(rule);
+      const findings = invariants.flatMap((invariant) => {
+        const { rule, graceMs, applies, violation } = invariant;
+        const evidence = applies(moment) ? violation(moment) : undefined;
+        const sinceMs = began.get(invariant) ?? moment.atMs;
+        if (evidence) began.set(invariant, sinceMs);
+        else began.delete(invariant);
         return evidence && moment.atMs - sinceMs >= graceMs ? [{ rule, evidence }] : [];
       });
       const isOutageYoung = moment.outage !== undefined && moment.atMs - moment.outage.sinceMs < 30_000;

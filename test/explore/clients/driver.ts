@@ -31,8 +31,14 @@ export interface Connection {
   prepare(): Promise<void>;
   /** Inserts, and never overwrites. `undefined` if the key is taken. */
   write(write: Write): Promise<Receipt | undefined>;
+  /** Only where every connection must see all acknowledged writes. */
+  read?(slot: string): Promise<string | undefined>;
+  /** Deletes a write. A log cannot. */
+  remove?(slot: string, value: string): Promise<unknown>;
   /** Every slot with its value, by a read that sees all acknowledged writes. Empty if the table is gone. */
   readAll(): Promise<Record<string, string>>;
+  /** None of its sockets has closed, so a pool would keep it. */
+  isIntact(): boolean;
   close(): Promise<void>;
 }
 
@@ -45,10 +51,18 @@ export interface Access {
   member: string;
 }
 
+export interface Role {
+  leads: boolean;
+  /** The same for all members of one shard. */
+  shard?: string | undefined;
+}
+
 export interface Driver {
   connect(binding: Binding): Promise<Connection>;
   /** The settings that the member runs with, without those that name a member, a cluster, a role or a secret. */
   settings(access: Access): Promise<Record<string, string>>;
+  /** Where the label `quorate.io/role` does not tell it all. */
+  role?(access: Access): Promise<Role>;
   /** What a DBA does by hand, by name. None deletes the explorer's data. */
   byHand: Record<string, (access: Access) => Promise<void>>;
   /** Ends the action `read-only`, which Quorate reports and leaves alone. */

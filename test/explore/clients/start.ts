@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
-import type { Calls, Message, Report } from './main.ts';
+import type { Calls, Message } from './main.ts';
+import type { Report } from './writer.ts';
 
 export interface Client {
   call<Name extends keyof Calls>(name: Name, ...args: Parameters<Calls[Name]>): ReturnType<Calls[Name]>;
@@ -20,8 +21,8 @@ export function startClient(
     ...[process.execPath, '--no-warnings', join(import.meta.dirname, 'main.ts'), engine],
   ];
   // Without the environment, no driver finds a proxy or a login of this machine's user.
-  const { PATH, KUBE_RUN, KUBE_CACHE } = process.env;
-  const env = { PATH, KUBE_RUN, KUBE_CACHE };
+  const { PATH, KUBE_RUN, KUBE_CACHE, NODE_COMPILE_CACHE } = process.env;
+  const env = { PATH, KUBE_RUN, KUBE_CACHE, NODE_COMPILE_CACHE };
   // In a session of its own, it gets its own share of busy CPUs. It ends when the channel closes.
   const child = spawn(program, args, { stdio: ['ignore', 'ignore', 'inherit', 'ipc'], env, detached: true });
   const waiting = new Map<number, PromiseWithResolvers<unknown>>();

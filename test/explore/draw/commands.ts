@@ -27,6 +27,10 @@ export const commandLines = {
   ],
 };
 
+/** These are drawn whether or not the engine and its state allow them. Any other line must succeed, unless the round hinders it. */
+export const mayRefuse = (line: string): boolean =>
+  commandLines.changing.includes(line) || /^(plan|recover|shell|why pod)\b/.test(line);
+
 const noCluster = 'It prints text, and reaches no cluster';
 
 /** The commands that have neither a line above nor an operation of their name. */

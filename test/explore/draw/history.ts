@@ -52,7 +52,7 @@ export async function drawHistory(name: string, seed: number, reaches: Reach[]):
     start,
     steps: [
       ...[1, 2, 3].flatMap(() => drawRound(drawing)),
-      ...sometimes(random, 5, { do: 'drill', name: String(seed) }),
+      ...('pod' in start ? [{ do: 'drill', name: String(seed) }] : []),
     ],
   };
 }
@@ -70,7 +70,6 @@ function drawStart(random: Random, { name, versions, schema }: Engine): Fields {
       },
     ],
     [2, { tls: null, password: null, users: null }],
-    [1, { pod: { sidecars: [sidecar] } }],
     [1, versions.older],
     [name !== 'app' && 1, { durability: 'strict' }],
     [name === 'redis' && 2, { persistence: false }],
@@ -78,21 +77,56 @@ function drawStart(random: Random, { name, versions, schema }: Engine): Fields {
     // The other drivers ask for three replicas.
     [!['kafka', 'cassandra', 'nats'].includes(name) && 1, { members: 1, size: 1, shards: 1, replicas: 0 }],
   ]);
-  const all = { ...random.pick([{}, { shards: 1, replicas: 2 }]), ...variant };
+  const all = {
+    ...random.pick([{}, { shards: 1, replicas: 2 }]),
+    ...choose(random, [
+      [3, {}],
+      [2, { pod: { sidecars: [sidecar] } }],
+    ]),
+    ...variant,
+  };
   return Object.fromEntries(Object.entries(all).filter(([field]) => schema.properties?.[field]));
 }
 
-/** Operations and faults overlap. Then the faults end, and the cluster must return to what it was. */
+const end: Step[] = [{ do: 'watch' }, { do: 'compare' }];
+
+/** Amid other steps, most checks of one fault or one edit have an excuse. So half of the rounds have little else. */
 function drawRound(drawing: Drawing): Step[] {
-  const { random, engine, reaches } = drawing;
-  if (
-    (engine.ridesOutStalls || drawing.start['shards'] === 1) &&
-    reaches.includes('pod') &&
-    random.below(12) === 0
-  )
-    return [{ do: 'short-stalls' }, { do: 'compare' }];
-  if (engine.schema.properties?.['users'] && !('users' in drawing.start) && random.below(20) === 0)
-    return [{ do: 'change-user-password' }, { do: 'settle' }];
+  const { random, engine, start, reaches } = drawing;
+  const hasDisks = reaches.includes('pod') && engine.name !== 'app';
+  const keepsPrimary = engine.ridesOutStalls === true || start['shards'] === 1;
+  const alone = (...names: string[]): Step[] => [
+    ...(drawing.hasWorkload ? [{ do: 'change-schema', name: String(random.below(1e6)) }] : []),
+    { do: random.pick(names), member: memberOf(random) },
+    ...end,
+    { do: 'verify' },
+  ];
+  const good = editsOf(engine).filter(({ isBad }) => !isBad);
+  const ofPod = good.filter(({ field }) =>
+    /^(config|pod\.(labels|annotations|resources|tolerations))/.test(field),
+  );
+  return choose<() => Step[]>(random, [
+    [24, () => drawOverlap(drawing)],
+    [hasDisks && 7, () => alone('hang-disk', reaches.includes('nodes') ? 'fail-disk' : 'hang-disk')],
+    [hasDisks && 8, () => alone('isolate-from-peers')],
+    [
+      7,
+      () => [{ do: 'close-window' }, { do: 'edit', spec: random.pick(ofPod).spec }, { do: 'backup' }, ...end],
+    ],
+    [2, () => [{ do: 'change', spec: random.pick(ofPod).spec }, { do: 'compare' }]],
+    [1, () => [{ do: 'recreate' }, { do: 'compare' }]],
+    [keepsPrimary && 1, () => [{ do: 'short-freezes' }, { do: 'compare' }]],
+    [keepsPrimary && hasDisks && 2, () => [{ do: 'short-stalls' }, { do: 'compare' }]],
+    [
+      'users' in (engine.schema.properties ?? {}) && !('users' in start) && 2,
+      () => [{ do: 'change-user-password' }, { do: 'settle' }],
+    ],
+  ])();
+}
+
+/** Operations and faults overlap. Then the faults end, and the cluster must return to what it was. */
+function drawOverlap(drawing: Drawing): Step[] {
+  const { random } = drawing;
   const window = sometimes(random, 4, { do: 'close-window' });
   const approval = sometimes(random, 6, { do: 'require-approval' });
   const groups = Array.from({ length: 2 + random.below(3) }, () => drawOperation(drawing));
@@ -173,7 +207,7 @@ function drawOperation(drawing: Drawing): Step[] {
     [hasOwnSecrets && 4, () => [{ do: 'renew-secret', name: random.pick(['own-tls', 'own-password']) }]],
     [hasOwnSecrets && 1, () => [{ do: 'damage-certificate' }]],
     [hasOwnSecrets && 3, () => [{ do: 'expire-certificate' }]],
-    ['pod' in start && 6, () => [{ do: 'fail-sidecars' }]],
+    ['pod' in start && 2, () => [{ do: 'fail-sidecars' }]],
     [
       'version' in start && engine.name === 'postgres' && 10,
       () => [

@@ -1,5 +1,6 @@
 import { conditionOf, entriesOf, isTrue, type Seen } from '../checks/objects.ts';
 import { judgeWrites } from '../checks/writes.ts';
+import { merged } from '../engines.ts';
 import type { Run } from '../run/run.ts';
 import { copyName } from '../run/surroundings.ts';
 import type { Operation } from './operation.ts';
@@ -18,6 +19,17 @@ export async function completeBackup(run: Run): Promise<Run['backups'][number] |
   return undefined;
 }
 
+async function restoreInPlace(run: Run, flags: string): Promise<void> {
+  const { cluster, round } = run;
+  round.mayStopWrites = true;
+  round.undisturbed = undefined;
+  round.callFor('replacement');
+  // Its database may be younger than the backup.
+  run.hasWorkload = false;
+  await run.command(`quorate restore ${cluster.key} --in-place ${flags} --confirm ${cluster.name} --no-wait`);
+  round.restores += 1;
+}
+
 export const backups: Record<string, Operation> = {
   backup: {
     async run(run) {
@@ -29,49 +41,43 @@ export const backups: Record<string, Operation> = {
   /** In place, while the history goes on. */
   restore: {
     async run(run) {
-      const { cluster, round } = run;
       const backup = await completeBackup(run);
       if (!backup) return;
-      round.mayStopWrites = true;
-      round.undisturbed = undefined;
-      round.mayLoseSince(backup.beganMs);
-      const flags = `--in-place --backup ${backup.name} --confirm ${cluster.name} --no-wait`;
-      await run.command(`quorate restore ${cluster.key} ${flags}`);
+      run.round.mayLoseSince(backup.beganMs);
+      await restoreInPlace(run, `--backup ${backup.name}`);
     },
   },
-  /** In place, and undone once its first member exists. If that was in time, no write may be lost. */
+  /** In place, and undone once its first member exists. Unless the restore was faster, no write may be lost. */
   'undo-restore': {
     async run(run) {
       const { cluster, round } = run;
       const backup = await completeBackup(run);
       if (!backup) return;
-      round.mayStopWrites = true;
-      round.undisturbed = undefined;
       const name = `undone-${backup.name}`;
-      const flags = `--in-place --name ${name} --backup ${backup.name} --confirm ${cluster.name} --no-wait`;
-      await run.command(`quorate restore ${cluster.key} ${flags}`);
+      // A cache has nothing on its PVCs.
+      if (run.spec.current()['persistence'] === false) round.mayLoseSince(0);
+      await restoreInPlace(run, `--name ${name} --backup ${backup.name}`);
       const hasBegun = async () =>
         cluster.resource?.metadata.annotations?.['quorate.io/restored-from']?.includes(name) &&
         cluster.members.length > 0;
       await run.until(hasBegun, 120_000);
-      await run.attempt(cluster.annotate('quorate.io/undo-restore', name));
-      const isUndone = async () =>
-        (await cluster.requests('Restore')).some(
-          (each) => each.metadata.name === name && conditionOf(each, 'Complete')?.reason === 'Undone',
-        );
-      if (await run.until(isUndone, 60_000)) run.timeline.add('result', 'the restore is undone');
-      else round.mayLoseSince(backup.beganMs);
-      // A cache has nothing on its PVCs.
-      if (run.spec.current()['persistence'] === false) round.mayLoseSince(0);
+      round.restores += 1;
+      const isAsked = await run.attempt(cluster.annotate('quorate.io/undo-restore', name).then(() => true));
+      await run.attempt(cluster.refresh());
+      const isOld = ({ metadata }: Seen) =>
+        round.before?.some((each) => each.metadata.name === metadata.name);
+      if (!isAsked || cluster.members.some((pod) => isTrue(pod, 'Ready') && !isOld(pod)))
+        round.mayLoseSince(backup.beganMs);
     },
   },
-  /** Into a new cluster, which must have every write from before the backup. */
+  /** Into a new cluster, with `spec` laid over its own. It must have every write from before the backup. */
   'restore-copy': {
-    async run(run) {
+    isCheck: true,
+    async run(run, step) {
       const { cluster, application } = run;
       const backup = await completeBackup(run);
       if (!backup) return;
-      const spec = run.spec.current();
+      const spec = merged(run.spec.current(), step.spec);
       // The user's certificate covers the copy's names, but Kafka also needs the copy's subject.
       const isMisnamed = cluster.engine.name === 'kafka' && Object(spec['tls']).secret;
       await cluster.restore(backup.name, copyName, { ...spec, ...(isMisnamed && { tls: {} }) });
@@ -80,7 +86,7 @@ export const backups: Record<string, Operation> = {
       const read = async () =>
         isTrue(await restored(), 'Complete') &&
         application.readAll(entriesOf(cluster.secret(`${copyName}-app`)));
-      const stored = await run.until(read, 360_000);
+      const stored = await run.until(read, 600_000);
       // The copy then stays until its logs are saved.
       if (!stored) {
         const { output } = await run.command(

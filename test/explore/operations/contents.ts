@@ -7,7 +7,7 @@ import type { Operation } from './operation.ts';
 const differs = (run: Run, evidence: string): void =>
   run.report([{ rule: 'copy-differs', evidence: evidence.slice(0, 600) }]);
 
-/** By the database's own tool or driver. `undefined` if the engine has no workload, or none has run. */
+/** By the database's own tool or driver. `undefined` if that fails. */
 async function dumpOf(run: Run, member: Run['cluster']['members'][number]): Promise<string | undefined> {
   const { engine, place } = run.cluster;
   const { dumpScript } = (await import(`../workloads/${engine.name}.ts`)) as { dumpScript?: string };
@@ -24,25 +24,32 @@ export const contents: Record<string, Operation> = {
     requires: 'name',
     async run(run, { name }) {
       const member = run.cluster.member();
-      run.hasWorkload = true;
-      if (member) await run.attempt(run.application.changeSchema(Number(name), member));
+      const change = member && run.application.changeSchema(Number(name), member).then(() => true);
+      if (change && (await run.attempt(change))) run.hasWorkload = true;
     },
   },
 
   /** For a settled cluster. Its members may have been cloned, rewound, restored or upgraded. */
   verify: {
+    isCheck: true,
     async run(run) {
-      const { isDone, output } = await run.command(`quorate verify ${run.cluster.key}`, { limitMs: 180_000 });
+      const { key, engine, members } = run.cluster;
+      const mayRefuse = !engine.verifiesMembers || members.length === 1;
+      const { isDone, output } = await run.command(`quorate verify ${key}`, { limitMs: 180_000, mayRefuse });
       if (!isDone && / differ:|cannot be compared/.test(output)) differs(run, output);
+      if (!mayRefuse) run.applies('copy-differs');
       if (!run.hasWorkload) return;
-      const areEqual = async () =>
-        new Set(await Promise.all(run.cluster.members.map((member) => dumpOf(run, member)))).size === 1;
-      if (!(await run.until(areEqual, 20_000))) differs(run, "the members' dumps differ");
+      const areEqual = async () => {
+        const dumps = new Set(await Promise.all(run.cluster.members.map((member) => dumpOf(run, member))));
+        return dumps.size === 1 && !dumps.has(undefined);
+      };
+      if (!(await run.until(areEqual, 20_000))) differs(run, "the members' dumps differ, or cannot be taken");
     },
   },
 
   /** A backup, PITR where there is one, and the drill's comparison, all while the schema changes. */
   drill: {
+    isCheck: true,
     async run(run, { name = '1' }) {
       const { cluster } = run;
       const continuous = cluster.engine.schema.properties?.['backup']?.properties?.['continuous'] && true;
@@ -64,6 +71,8 @@ export const contents: Record<string, Operation> = {
         600_000,
         15_000,
       );
+      run.applies('copy-differs');
+      if (Object(run.spec.current()['pod']).sidecars) run.applies('copy-acts');
       run.timeline.add('result', `the drill: ${proof?.message}`);
       if (!isTrue(cluster.resource, 'RestoreProven')) differs(run, proof?.message ?? 'no drill has ended');
     },

@@ -1,32 +1,13 @@
 import { commandsIn } from '../checks/advice.ts';
-import { conditionOf, type Fields, isCurrent } from '../checks/objects.ts';
+import { conditionOf, isCurrent } from '../checks/objects.ts';
 import { merged } from '../engines.ts';
 import type { Run } from '../run/run.ts';
+import { settle } from '../run/settle.ts';
 import type { Step } from '../step.ts';
 import type { Operation } from './operation.ts';
 
-/** By docs/operations/daily-operations.md, these do not wait for a window, or they open one. */
-const neverWaiting = [
-  'members',
-  'size',
-  'replicas',
-  'password',
-  'rootPasswordSecret',
-  'users',
-  'stopped',
-  'maintenance',
-];
-
-/** Tells the checks what the manual allows after this edit, or after its revert. */
-function allowFor({ round, cluster }: Run, spec: Fields): void {
-  if (neverWaiting.some((field) => field in spec)) round.undisturbed = undefined;
-  if (spec['paused'] || spec['stopped']) round.mayStopWrites = true;
-  // The members of an App share no data.
-  if (cluster.engine.name === 'app' && 'members' in spec) round.mayLoseSince(Date.now());
-}
-
 async function edit(run: Run, { spec = {}, bad }: Step): Promise<void> {
-  allowFor(run, spec);
+  if (bad) run.round.isObstructed = true;
   // The only member tries a pod spec for up to five minutes before it falls back.
   if (bad && 'pod' in spec && run.size === 1) run.round.mayStopWrites = true;
   await run.attempt(run.spec.add(spec, bad === true));
@@ -34,13 +15,54 @@ async function edit(run: Run, { spec = {}, bad }: Step): Promise<void> {
 
 export const edits: Record<string, Operation> = {
   edit: { requires: 'spec', run: edit },
-  /** The same edit by `quorate apply`. If that refuses, the user insists. */
+  /** A round of one edit, which must be applied. A login that it replaces must stop working. */
+  change: {
+    requires: 'spec',
+    async run(run, { spec = {} }) {
+      const { application, round } = run;
+      const old = application.binding;
+      round.mustApply = true;
+      await run.spec.add(spec, false);
+      if (!(await settle(run, () => false))) return;
+      const { password = old['password'], 'ca.crt': ca } = application.binding;
+      if (password === old['password'] && (!ca || old['ca.crt'])) return;
+      const isRefused = () =>
+        application.readAll(old).then(
+          () => false,
+          () => true,
+        );
+      if (!(await run.until(isRefused, 180_000, 3000)))
+        run.report([{ rule: 'spec-applied-untrue', evidence: 'the former binding Secret still works' }]);
+    },
+  },
+  /** The resource is deleted by mistake, and applied again. */
+  recreate: {
+    async run(run) {
+      const { cluster, round } = run;
+      const { kubectl } = cluster.place;
+      const manifest = cluster.manifest(run.spec.current());
+      round.stopWrites();
+      round.callFor('restart');
+      if (run.spec.current()['persistence'] === false) round.mayLoseSince(0);
+      // Its CA and generated passwords may be new.
+      run.fresh = undefined;
+      await kubectl.feed('delete', manifest);
+      if (!(await run.until(() => !cluster.resource && cluster.members.length === 0, 240_000)))
+        return run.giveUp('its pods outlive the resource');
+      return kubectl.feed('create', manifest);
+    },
+  },
+  /** An edit by `quorate apply`. If that refuses, the user insists. */
   apply: {
     requires: 'spec',
     async run(run, step) {
-      allowFor(run, step.spec ?? {});
+      run.allow(step.spec ?? {});
       const manifest = run.cluster.manifest(merged(run.spec.current(), step.spec));
-      await run.command('quorate apply --yes --allow-blocked --file -', { input: manifest, limitMs: 20_000 });
+      await run.command('quorate apply --yes --allow-blocked --file -', {
+        input: manifest,
+        limitMs: 20_000,
+        mayRefuse: true,
+      });
       await edit(run, step);
     },
   },
@@ -48,7 +70,6 @@ export const edits: Record<string, Operation> = {
   revert: {
     async run(run) {
       const last = run.spec.edits.at(-1);
-      allowFor(run, last?.patch ?? {});
       await run.attempt(run.spec.revert((each) => each === last));
     },
   },
@@ -58,7 +79,12 @@ export const edits: Record<string, Operation> = {
     async run(run, { spec = {} }) {
       const { engine, namespace } = run.cluster;
       const tag = String(Object.values(spec)[0]).split(':').at(-1);
-      await run.command(`quorate upgrade ${engine.name} --to ${tag} --allow-major --yes -n ${namespace}`);
+      const mayRefuse = !run.round.isCalm;
+      run.allow(spec);
+      if (engine.name === 'postgres') run.round.callFor('replacement');
+      await run.command(`quorate upgrade ${engine.name} --to ${tag} --allow-major --yes -n ${namespace}`, {
+        mayRefuse,
+      });
       await run.sleep(3000);
       await run.attempt(run.spec.keep(spec));
       run.fresh = undefined;
@@ -71,7 +97,7 @@ export const edits: Record<string, Operation> = {
       const isClosed = () =>
         isCurrent(cluster.resource) && conditionOf(cluster.resource, 'MaintenancePending');
       // What was under way before may finish.
-      if ((await run.until(isClosed, 30_000)) && round.steps === 1) round.undisturbed = cluster.members;
+      if ((await run.until(isClosed, 30_000)) && round.isCalm) round.undisturbed = cluster.members;
     },
   },
   'require-approval': { run: ({ cluster }) => cluster.annotate('quorate.io/approval', 'required') },

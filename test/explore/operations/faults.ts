@@ -1,9 +1,8 @@
-import { readFileSync } from 'node:fs';
 import { rm, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { KubeObject } from '../../../libs/kube/object.ts';
+import { allNodes, execute, onNode, script } from '../../kubernetes/nodes.ts';
 import { isTrue, nodeOf, type Seen } from '../checks/objects.ts';
-import { allNodes, execute, onNode, script } from '../run/nodes.ts';
 import type { Run } from '../run/run.ts';
 import type { Operation, Reach } from './operation.ts';
 
@@ -18,19 +17,47 @@ interface Fault extends Operation {
 /** Injects a fault, and adds what ends it to the round's remedies. */
 type Strike = (run: Run, pod: Seen) => Promise<unknown>;
 
-/** Linux writes dirty pages within this time. */
-const unsyncedMs = (): number =>
-  Number(readFileSync('/proc/sys/vm/dirty_expire_centisecs', 'utf8')) * 10 + 30_000;
+/** Linux writes dirty pages after 30 s, as up.sh ensures, and XFS its log within 30 more. */
+const unsyncedMs = 60_000;
 
 /** A shard's only replica misses writes while a rolling update restarts it, and must not take over. */
-function mayBeAloneInShard({ cluster: { resource, members } }: Run, pod: Seen): boolean {
-  const { shards, replicas } = resource?.spec ?? {};
-  const others = members.filter(
-    (each) =>
-      each.metadata.name !== pod.metadata.name && isTrue(each, 'Ready') && !each.metadata.deletionTimestamp,
+function mayBeAloneInShard(
+  { cluster: { members }, round, spec }: Run,
+  { metadata: { name } }: Seen,
+): boolean {
+  const isPartner = (pod: Seen) =>
+    pod.metadata.name !== name &&
+    pod.metadata.name in round.roles &&
+    round.shareShard(name, pod.metadata.name);
+  const serves = (pod: Seen) => isTrue(pod, 'Ready') && !pod.metadata.deletionTimestamp;
+  return (
+    spec.current()['replicas'] === 1 &&
+    round.calledFor.has('restart') &&
+    !members.filter(isPartner).some(serves)
   );
-  return replicas === 1 && others.length + 1 < 2 * Number(shards);
 }
+
+/** How many members have each write. */
+function copiesOf({ cluster, spec, size }: Run): number {
+  const { replicas = 2 } = spec.current(undefined, []);
+  return cluster.engine.name === 'app' ? 1 : Math.min(size, Number(replicas) + 1);
+}
+
+/** A member's data is gone. */
+function destroys(run: Run, member: string): void {
+  run.round.calledFor.add('replacement');
+  run.round.loseVolume(member, copiesOf(run));
+  if (run.size === 1) run.round.mayStopWrites = true;
+}
+
+function hits(run: Run, count: number, members: Seen[]): void {
+  const names = members.map(({ metadata }) => metadata.name);
+  run.round.addFaults(count, names);
+  if (run.spec.current()['persistence'] === false) for (const name of names) destroys(run, name);
+}
+
+const besides = ({ cluster }: Run, pod: Seen): Seen[] =>
+  cluster.members.filter((each) => nodeOf(each) === nodeOf(pod));
 
 const fault = (weight: number, reach: Reach | undefined, strike: Strike): Fault => ({
   weight,
@@ -41,13 +68,16 @@ const fault = (weight: number, reach: Reach | undefined, strike: Strike): Fault 
     if (!pod || nodeOf(pod) === '' || round.nodesDown.has(nodeOf(pod)))
       return timeline.add('result', 'no such member runs');
     timeline.add('result', `it hits ${pod.metadata.name} on ${nodeOf(pod)}`);
-    const hit = reach === 'nodes' ? cluster.members.filter((each) => nodeOf(each) === nodeOf(pod)).length : 1;
-    round.addFaults(1);
+    const hit = reach === 'nodes' ? besides(run, pod) : [pod];
+    hits(run, 1, hit);
     const remedies = round.remedies.length;
     const wasAlone = mayBeAloneInShard(run, pod);
     await strike(run, pod);
+    // `replaceAfter` may run out.
+    if (round.remedies.length > remedies && run.spec.current()['replaceAfter'])
+      round.calledFor.add('replacement');
     // No database serves while half of its members are kept down.
-    const isHalf = hit * 2 >= Math.min(cluster.members.length, run.size);
+    const isHalf = hit.length * 2 >= Math.min(cluster.members.length, run.size);
     if (round.remedies.length > remedies && (isHalf || wasAlone || mayBeAloneInShard(run, pod)))
       round.mayStopWrites = true;
   },
@@ -60,7 +90,7 @@ function dropsUnsynced({ cluster, round, size, spec }: Run): void {
     (each) => each['durability'] === 'strict',
   );
   if (cluster.engine.syncsLater && !isStrict && (round.faults > 1 || size === 1))
-    round.mayLoseSince(Date.now() - unsyncedMs());
+    round.mayLoseSince(Date.now() - unsyncedMs);
 }
 
 const kubectl = ({ cluster }: Run, ...args: string[]): Promise<string> => cluster.place.kubectl.run(...args);
@@ -97,21 +127,24 @@ async function powerOff(run: Run, ...nodes: string[]): Promise<void> {
   await Promise.all(nodes.map((node) => onNode('off', node)));
 }
 
-/** A member's data is gone. That is a loss only if it may have had the last copy. */
-function destroys({ cluster, round, size }: Run): void {
-  if (size === 1 || cluster.engine.name === 'app' || ++round.volumesLost > 1) round.mayLoseSince(0);
-  if (size === 1) round.mayStopWrites = true;
+/** The node loses power, and Kubernetes is told that it will not return. */
+async function loseNode(run: Run, pod: Seen, ...command: string[]): Promise<void> {
+  for (const { metadata } of besides(run, pod)) destroys(run, metadata.name);
+  await powerOff(run, nodeOf(pod));
+  await kubectl(run, ...command);
 }
+
+const outOfService = 'node.kubernetes.io/out-of-service';
 
 export const faults: Record<string, Fault> = {
   'delete-pod': fault(4, undefined, deletePod),
   'delete-all-pods': fault(1, undefined, (run) => {
     const names = run.cluster.members.map(({ metadata }) => metadata.name);
-    run.round.addFaults(names.length - 1);
+    hits(run, names.length - 1, run.cluster.members);
     return kubectl(run, 'delete', 'pod', ...names, '--wait=false', '--ignore-not-found');
   }),
   'delete-pvc': fault(1, undefined, (run, { metadata }) => {
-    destroys(run);
+    destroys(run, metadata.name);
     return kubectl(run, 'delete', 'pvc,pod', metadata.name, '--wait=false', '--ignore-not-found');
   }),
   kill: fault(1, undefined, (run, pod) => signal(run, pod, 'SIGKILL')),
@@ -146,6 +179,7 @@ export const faults: Record<string, Fault> = {
   // Only a reboot mounts the volume again.
   'fail-disk': fault(3, 'nodes', (run, pod) => {
     dropsUnsynced(run);
+    run.round.calledFor.add('replacement');
     run.round.remedies.push(() => onNode('off', nodeOf(pod)).then(() => onNode('on', nodeOf(pod))));
     return breakDisk(run, 'fail', pod);
   }),
@@ -154,15 +188,15 @@ export const faults: Record<string, Fault> = {
     weight: 1,
     reach: 'nodes',
     run(run) {
-      run.round.addFaults(allNodes.length);
+      hits(run, allNodes.length, run.cluster.members);
       run.round.isStatusStale = true;
       return powerOff(run, ...allNodes);
     },
   },
-  'delete-node': fault(1, 'nodes', async (run, pod) => {
-    destroys(run);
-    await powerOff(run, nodeOf(pod));
-    await kubectl(run, 'delete', 'node', nodeOf(pod));
+  'delete-node': fault(1, 'nodes', (run, pod) => loseNode(run, pod, 'delete', 'node', nodeOf(pod))),
+  'taint-node': fault(1, 'nodes', (run, pod) => {
+    run.round.remedies.push(() => kubectl(run, 'taint', 'node', nodeOf(pod), `${outOfService}-`));
+    return loseNode(run, pod, 'taint', 'node', nodeOf(pod), `${outOfService}=nodeshutdown:NoExecute`);
   }),
   drain: fault(1, 'nodes', (run, pod) => {
     run.round.remedies.push(() => kubectl(run, 'uncordon', nodeOf(pod)));
@@ -181,6 +215,8 @@ export const faults: Record<string, Fault> = {
   }),
   /** The member's node cannot reach those of the other members. Clients reach all. */
   'partial-partition': fault(2, 'nodes', async (run, pod) => {
+    // Either side may give way.
+    run.round.callFor('failover');
     const others = new Set(run.cluster.members.map(nodeOf)).difference(run.round.nodesDown);
     for (const other of others.difference(new Set(['', nodeOf(pod)]))) {
       run.round.remedies.push(() => onNode('mend', nodeOf(pod), other));
@@ -225,6 +261,19 @@ export const shortStalls: Operation = {
       await stall;
       await execute('fsfreeze', '-u', folder);
       run.timeline.add('result', `${await load} writes per second`);
+    }
+  },
+};
+
+/** The leader freezes for 2 s out of every 10. That is no fault either. */
+export const shortFreezes: Operation = {
+  async run(run, { seconds = 30 }) {
+    const pod = run.cluster.member();
+    if (!pod) throw new Error('there is no leader');
+    run.round.undisturbed = run.cluster.members;
+    for (const endMs = Date.now() + seconds * 1000; Date.now() < endMs; await run.sleep(8000)) {
+      await signal(run, pod, 'SIGSTOP');
+      await run.sleep(2000).finally(() => signal(run, pod, 'SIGCONT'));
     }
   },
 };

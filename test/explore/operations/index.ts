@@ -2,7 +2,7 @@ import { backups } from './backups.ts';
 import { commands } from './commands.ts';
 import { contents } from './contents.ts';
 import { edits } from './edits.ts';
-import { faults, shortStalls } from './faults.ts';
+import { faults, shortFreezes, shortStalls } from './faults.ts';
 import type { Operation } from './operation.ts';
 import { resources } from './resources.ts';
 import { secrets } from './secrets.ts';
@@ -22,5 +22,6 @@ export const operations: Record<string, Operation> = {
   ...faults,
   'change-user-password': changeUserPassword,
   'short-stalls': shortStalls,
+  'short-freezes': shortFreezes,
   ...waits,
 };

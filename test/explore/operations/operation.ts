@@ -8,5 +8,7 @@ export interface Operation {
   reach?: Reach;
   /** The field that its step must have. */
   requires?: keyof Step;
+  /** It ends a round, or judges one that has ended, and so begins none. */
+  isCheck?: true;
   run(run: Run, step: Step): Promise<unknown>;
 }

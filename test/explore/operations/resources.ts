@@ -64,6 +64,7 @@ export const resources: Record<string, Operation> = {
   },
   /** For a settled cluster: they are Ready, the binding logs in, and after their deletion it does not. */
   'check-resources': {
+    isCheck: true,
     async run(run) {
       const { cluster, application } = run;
       const fail = (evidence: string) => run.report([{ rule: 'spec-applied-untrue', evidence }]);

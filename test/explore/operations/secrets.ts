@@ -20,9 +20,9 @@ export const secrets: Record<string, Operation> = {
             kubectl.feed('create', { ...secret, metadata: { ...metadata, resourceVersion: undefined } }),
           ),
         );
-      // The manual's command: without a password, an idle cluster rereads no Secret until its resync.
-      if (name === 'app' && !Object(secret['data']).password)
-        round.remedies.push(() => cluster.annotate('reconcile', String(Date.now())));
+      round.isObstructed = true;
+      // Some servers load a new certificate only at their start.
+      if (/tls|ca/.test(name)) round.callFor('restart');
       round.undisturbed = undefined;
       await kubectl.run('delete', 'secret', metadata.name, '--ignore-not-found');
     },
@@ -30,6 +30,7 @@ export const secrets: Record<string, Operation> = {
   'renew-secret': {
     requires: 'name',
     async run({ surroundings, round }, { name = '' }) {
+      round.callFor('restart');
       if (name === 'own-tls') return surroundings.issueCertificate();
       round.undisturbed = undefined;
       return surroundings.setPassword(name);
@@ -37,6 +38,8 @@ export const secrets: Record<string, Operation> = {
   },
   'damage-certificate': {
     run({ surroundings, round }) {
+      round.isObstructed = true;
+      round.callFor('restart');
       round.remedies.push(() => surroundings.issueCertificate());
       return surroundings.setSecret('own-tls', { 'tls.crt': 'to do' });
     },
@@ -44,7 +47,8 @@ export const secrets: Record<string, Operation> = {
   'expire-certificate': {
     async run(run) {
       const { surroundings, round } = run;
-      round.mayStopWrites = true;
+      round.stopWrites();
+      round.callFor('restart');
       round.undisturbed = undefined;
       round.remedies.push(() => surroundings.issueCertificate());
       await surroundings.issueCertificate(lastValidityMs);

@@ -38,6 +38,7 @@ export const staging: Record<string, Operation> = {
   stage: { run: (run) => run.attempt(refresh(run, 'amid faults')) },
   /** For a settled cluster. A refresh may have failed amid the faults, but the next one must not. */
   'check-staging': {
+    isCheck: true,
     async run(run) {
       const { cluster, application } = run;
       const backup = await completeBackup(run);
@@ -49,6 +50,13 @@ export const staging: Record<string, Operation> = {
       };
       if (backup) {
         const [first] = await cluster.list(type);
+        if (isTrue(first, 'Failed') && run.applied.at(-1)?.has('operation-fails'))
+          run.report([
+            {
+              rule: 'operation-fails',
+              evidence: `the refresh failed: ${conditionOf(first, 'Failed')?.message}`,
+            },
+          ]);
         if (!first || isTrue(first, 'Failed')) await refresh(run, 'again');
         const ended = await run.until(hasEnded, 600_000, 2000);
         const stored = ended && isTrue(ended, 'Complete') && (await run.until(() => readCopy(run), 60_000));

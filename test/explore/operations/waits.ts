@@ -1,6 +1,7 @@
 import { judgeEquality } from '../checks/equality.ts';
 import type { Finding } from '../checks/finding.ts';
-import { settle } from '../run/settle.ts';
+import { nodeOf } from '../checks/objects.ts';
+import { becomesReady, settle } from '../run/settle.ts';
 import type { Operation } from './operation.ts';
 
 export const waits: Record<string, Operation> = {
@@ -15,7 +16,7 @@ export const waits: Record<string, Operation> = {
   'await-writes': {
     async run(run, { seconds = 300 }) {
       const startMs = Date.now();
-      await run.until(() => run.application.lastWriteMs > startMs, seconds * 1000);
+      await run.until(() => run.application.pool.lastWriteMs > startMs, seconds * 1000);
     },
   },
   /** 16 clients write as fast as they can. */
@@ -38,9 +39,18 @@ export const waits: Record<string, Operation> = {
       });
     },
   },
+  /** The cluster must return to full strength while its faults last. */
+  'await-ready': {
+    async run(run) {
+      const isGone = () => run.cluster.members.every((pod) => !run.round.nodesDown.has(nodeOf(pod)));
+      if (await run.until(isGone, 300_000)) await becomesReady(run);
+      else run.giveUp('a member stays on a node that is gone');
+    },
+  },
   heal: { run: ({ round }) => round.heal() },
   /** Ends the faults and the bad edits. The cluster must become Ready, with all writes. */
   settle: {
+    isCheck: true,
     run: (run) =>
       settle(
         run,
@@ -49,6 +59,7 @@ export const waits: Record<string, Operation> = {
   },
   /** The same with every edit reverted. The cluster must then equal what it was when it was new. */
   compare: {
+    isCheck: true,
     async run(run) {
       if (!(await settle(run, () => true))) return;
       await run.cluster.annotate('quorate.io/approval', null);
@@ -60,6 +71,7 @@ export const waits: Record<string, Operation> = {
         return findings.length === 0;
       };
       await run.until(isEqual, 70_000, 5000);
+      run.applies('revert-differs');
       if (findings) run.report(findings);
       else run.giveUp('it is Ready, but a member does not tell its settings');
     },

@@ -2,43 +2,53 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type KubeObject, resourceTypes } from '../../../libs/kube/object.ts';
-import { serviceHosts } from '../../../libs/sandbox/node/hosts.ts';
-import type { Moment } from '../checks/moments.ts';
+import { launcherOn } from '../../kubernetes/nodes.ts';
 import { entriesOf, type Seen } from '../checks/objects.ts';
+import { Availability } from '../checks/outage.ts';
 import type { Acknowledged } from '../checks/writes.ts';
-import type { Access, Binding } from '../clients/driver.ts';
-import type { Report } from '../clients/main.ts';
+import type { Access, Binding, Role } from '../clients/driver.ts';
 import { type Client, startClient } from '../clients/start.ts';
-import type { Cluster } from './cluster.ts';
-import { launcherOn } from './nodes.ts';
-import type { Timeline } from './timeline.ts';
+import type { Report } from '../clients/writer.ts';
+
+/** The cluster of an application. */
+interface Target {
+  name: string;
+  namespace: string;
+  engine: { name: string };
+  /** For what needs the administrator's password. */
+  secret?(name: string): Seen | undefined;
+}
 
 /** Availability is what this writer sees. It reconnects as a pool does, so it notices a login that no longer works. */
 const pooled = 'pool';
-
-/** The other writers keep their connection, also to a member that has been deposed. */
+/** This one keeps its connection, also to a member that has been deposed. */
+const session = 'session';
 const foreverMs = 86_400_000;
 
 /** The clients of a cluster, and what they have seen. */
 export class Application {
   acknowledged: Acknowledged[] = [];
-  outage: Moment['outage'];
+  /** The acknowledged writes that a read has not found, since the checks last took them. */
+  readonly missed: { write: Acknowledged; isLongLived: boolean }[] = [];
+  pool = new Availability(Date.now());
+  readonly session = new Availability(Date.now());
   /** Like a pod, it keeps the last content of a Secret that is deleted. */
   binding: Binding = {};
-  lastWriteMs = Date.now();
   longestPauseMs = 0;
+  /** Its driver reads single writes back. */
+  reads = false;
   #hosts = '';
   /** The kinds of error in this outage. */
   readonly #errors = new Set<string>();
   readonly #folder = mkdtempSync(join(tmpdir(), 'quorate-client-'));
   readonly #client: Client;
-  readonly #cluster: Cluster;
-  readonly #timeline: Timeline;
+  readonly #target: Target;
+  readonly #tell: (line: string) => void;
 
-  constructor(cluster: Cluster, timeline: Timeline, dns = '127.0.0.1') {
-    [this.#cluster, this.#timeline] = [cluster, timeline];
-    const search = `search cluster.local svc.cluster.local ${cluster.namespace}.svc.cluster.local`;
+  /** Without `dns`, it knows only the names that `refresh` gives it. */
+  constructor(target: Target, tell: (line: string) => void, dns = '127.0.0.1') {
+    [this.#target, this.#tell] = [target, tell];
+    const search = `search cluster.local svc.cluster.local ${target.namespace}.svc.cluster.local`;
     writeFileSync(
       join(this.#folder, 'resolv.conf'),
       `nameserver ${dns}\n${search}\noptions ndots:5 timeout:1\n`,
@@ -48,47 +58,49 @@ export class Application {
   }
 
   #start(launcher?: string[]): Client {
-    return startClient(this.#cluster.engine.name, this.#folder, (report) => this.#see(report), launcher);
+    return startClient(this.#target.engine.name, this.#folder, (report) => this.#see(report), launcher);
   }
 
   #see(report: Report): void {
-    if ('slot' in report) this.acknowledged.push(report);
-    if (report.writer !== pooled) return;
-    if ('error' in report) {
-      this.outage = { sinceMs: this.lastWriteMs, error: report.error };
+    const seen = { [pooled]: this.pool, [session]: this.session }[report.writer];
+    if ('missed' in report) this.missed.push({ write: report.missed, isLongLived: seen !== this.pool });
+    else if ('error' in report) {
+      seen?.failed(report.error);
+      if (seen !== this.pool) return;
       const kind = report.error.replace(/\d+/g, '');
-      if (!this.#errors.has(kind)) this.#timeline.add('client', report.error);
+      if (!this.#errors.has(kind)) this.#tell(report.error);
       this.#errors.add(kind);
     } else {
-      const seconds = ((report.atMs - this.lastWriteMs) / 1000).toFixed(1);
-      if (this.outage) this.#timeline.add('client', `writes resume after ${seconds} s`);
-      this.longestPauseMs = Math.max(this.longestPauseMs, report.atMs - this.lastWriteMs);
-      this.#errors.clear();
-      [this.outage, this.lastWriteMs] = [undefined, report.atMs];
+      // Redis' driver awaits no replica for a deletion.
+      const isVolatile = report.isDeletion && this.#target.engine.name === 'redis';
+      this.acknowledged.push({ ...report, ...(isVolatile && { isVolatile }) });
+      if (seen === this.pool) this.#notePause(report.atMs - seen.lastWriteMs);
+      seen?.wrote(report.atMs);
     }
   }
 
-  /** Passes on the present binding Secret and, in the sandbox, the present addresses. */
-  async refresh(): Promise<void> {
-    const cluster = this.#cluster;
-    const secret = cluster.secret(cluster.secretName('app'));
-    if (secret) this.binding = entriesOf(secret);
-    await this.#client.call('bind', this.binding);
-    if (cluster.place.bench.kubernetes === 'real') return;
-    const services = await cluster.list(resourceTypes.service);
-    const hosts = serviceHosts(services as KubeObject[], cluster.pods as KubeObject[], cluster.namespace);
-    if (hosts !== this.#hosts) writeFileSync(join(this.#folder, 'hosts'), hosts);
-    this.#hosts = hosts;
+  #notePause(pauseMs: number): void {
+    if (this.#errors.size > 0) this.#tell(`writes resume after ${(pauseMs / 1000).toFixed(1)} s`);
+    this.longestPauseMs = Math.max(this.longestPauseMs, pauseMs);
+    this.#errors.clear();
   }
 
-  prepare(): Promise<void> {
-    return this.#client.call('prepare');
+  /** Passes on the present binding Secret, and the lines of a hosts file. */
+  async refresh(binding: Binding | undefined, hosts = ''): Promise<void> {
+    this.binding = binding ?? this.binding;
+    if (hosts !== this.#hosts) writeFileSync(join(this.#folder, 'hosts'), hosts);
+    this.#hosts = hosts;
+    await this.#client.call('bind', this.binding);
+  }
+
+  async prepare(): Promise<void> {
+    this.reads = await this.#client.call('prepare');
   }
 
   async startWriting(): Promise<void> {
-    this.lastWriteMs = Date.now();
-    await this.#client.call('write', pooled, 8000);
-    await this.#client.call('write', 'session', foreverMs);
+    this.pool = new Availability(Date.now());
+    await this.#client.call('write', pooled, { connectionMs: 8000, patienceMs: 0 });
+    await this.#client.call('write', session, { connectionMs: foreverMs, patienceMs: 90_000 });
   }
 
   /** Starts writers on a node that is about to be cut off. Returns what stops them. */
@@ -96,7 +108,8 @@ export class Application {
     const client = this.#start(launcherOn(node));
     await client.call('bind', this.binding);
     // Where the Service has all members, one of several connections is likely to reach the one on this node.
-    for (const each of 'abc') await client.call('write', `${node}${each}${Date.now()}`, foreverMs);
+    for (const each of 'abc')
+      await client.call('write', `${node}${each}${Date.now()}`, { connectionMs: foreverMs, patienceMs: 0 });
     await sleep(2000);
     return client.stop;
   }
@@ -118,6 +131,10 @@ export class Application {
     return this.#client.call('settings', this.#accessTo(member));
   }
 
+  roleOf(member: Seen): Promise<Role | undefined> {
+    return this.#client.call('role', this.#accessTo(member));
+  }
+
   byHand(action: string, member: Seen): Promise<void> {
     return this.#client.call('byHand', action, this.#accessTo(member));
   }
@@ -131,8 +148,8 @@ export class Application {
   }
 
   #accessTo({ metadata }: Seen): Access {
-    const cluster = this.#cluster;
-    const { members, password } = entriesOf(cluster.secret(cluster.secretName('password')));
+    const cluster = this.#target;
+    const { members, password } = entriesOf(cluster.secret?.(`${cluster.name}-password`));
     const member = `${metadata.name}.${cluster.name}.${cluster.namespace}.svc`;
     return { binding: this.binding, adminPassword: members ?? password, member };
   }

@@ -1,5 +1,6 @@
 import { connectKube, type WatchableKube } from '../../../libs/kube/client.ts';
 import { type KubeObject, type ResourceType, resourceTypes } from '../../../libs/kube/object.ts';
+import { serviceHosts } from '../../../libs/sandbox/node/hosts.ts';
 import type { Place } from '../../e2e/bench/start.ts';
 import { type Fields, isPrimary, nodeOf, type Seen } from '../checks/objects.ts';
 import type { Engine } from '../engines.ts';
@@ -58,14 +59,20 @@ export class Cluster {
     this.members = pods.filter(({ metadata }) => RegExp(`^${this.name}-\\d+$`).test(metadata.name));
   }
 
-  /** The node of Quorate's main pod. */
+  /** What DNS would answer, as a hosts file. */
+  async hosts(): Promise<string> {
+    const services = await this.list(resourceTypes.service);
+    return serviceHosts(services as KubeObject[], this.pods as KubeObject[], this.namespace);
+  }
+
+  /** The node of Quorate's main pod, or of its NATS. */
   async locateQuorate(): Promise<string> {
     const { bench } = this.place;
     const { items } =
       bench.kubernetes === 'real'
         ? await this.kube.list(resourceTypes.pod, { namespace: bench.operatorNamespace })
         : { items: [] };
-    const main = (items as Seen[]).find(({ metadata }) => metadata.name.endsWith('operator-0'));
+    const main = (items as Seen[]).find(({ metadata }) => /(operator|nats)-0$/.test(metadata.name));
     if (!main) throw new Error('Quorate has no main pod');
     this.#quorateNode = nodeOf(main);
     return this.#quorateNode;
@@ -73,7 +80,9 @@ export class Cluster {
 
   /** A list that began before an edit may end after it. */
   #see(resource: Seen | undefined): void {
-    const isOlder = Number(resource?.metadata.generation) < Number(this.resource?.metadata.generation);
+    const isOlder =
+      resource?.metadata.uid === this.resource?.metadata.uid &&
+      Number(resource?.metadata.generation) < Number(this.resource?.metadata.generation);
     if (!isOlder) this.resource = resource;
   }
 

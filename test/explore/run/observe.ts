@@ -1,7 +1,8 @@
 import { resourceTypes } from '../../../libs/kube/object.ts';
 import { judgeCopies } from '../checks/copies.ts';
 import type { Moment } from '../checks/moments.ts';
-import { conditionOf, flatten, isPrimary, isTrue, nodeOf, type Seen } from '../checks/objects.ts';
+import { conditionOf, entriesOf, flatten, isPrimary, isTrue, nodeOf, type Seen } from '../checks/objects.ts';
+import { judgeReads } from '../checks/writes.ts';
 import { sidecar } from '../draw/values.ts';
 import type { Cluster } from './cluster.ts';
 import type { Run } from './run.ts';
@@ -32,8 +33,27 @@ function record({ cluster: { resource, members }, timeline, round }: Run): void 
   }
 }
 
+export function momentOf(
+  { cluster, application, round }: Run,
+  running: Moment['settings']['running'] = {},
+): Moment {
+  const { faults, mayStopWrites, isStatusStale, undisturbed, badDisk, isolated, before, calledFor, hit } =
+    round;
+  return {
+    atMs: Date.now(),
+    resource: isStatusStale ? undefined : cluster.resource,
+    members: cluster.members,
+    binding: application.binding,
+    outage: application.pool.outage,
+    sessionOutage: application.session.outage,
+    mustServe: faults <= 1 && !mayStopWrites,
+    settings: { wanted: wantedSettings(cluster), running },
+    ...{ undisturbed, badDisk, isolated, before, calledFor, hit },
+  };
+}
+
 /** Shows every second of a run to the checks. It ends only by an error, such as that of the run's signal. */
-export function observe(run: Run): Promise<unknown> {
+export function observe(run: Run, hasDns: boolean): Promise<unknown> {
   const { cluster, application, secrets } = run;
   let running: Moment['settings']['running'] = {};
 
@@ -54,25 +74,14 @@ export function observe(run: Run): Promise<unknown> {
   async function judge(): Promise<never> {
     for (; ; await run.sleep(1000)) {
       const isRead = await run.attempt(cluster.refresh().then(() => true));
-      await application.refresh();
+      const binding = cluster.secret(cluster.secretName('app'));
+      await application.refresh(binding && entriesOf(binding), hasDns ? '' : await cluster.hosts());
       record(run);
-      const { faults, mayStopWrites, isStatusStale, undisturbed, badDisk, isolated } = run.round;
       for (const secret of cluster.secrets) secrets.learn(secret);
       run.report(secrets.search('the status', JSON.stringify(cluster.resource?.status ?? {})));
       run.report(judgeCopies(cluster.pods, String(sidecar['name']), [cluster.name, copyName]));
-      const moment: Moment = {
-        atMs: Date.now(),
-        resource: isRead && !isStatusStale ? cluster.resource : undefined,
-        members: cluster.members,
-        binding: application.binding,
-        outage: application.outage,
-        mustServe: faults <= 1 && !mayStopWrites,
-        settings: { wanted: wantedSettings(cluster), running },
-        undisturbed,
-        badDisk,
-        isolated,
-      };
-      run.report(run.monitor.judge(moment));
+      run.report(judgeReads(application.missed.splice(0), (write) => run.round.mayLose(write)));
+      run.report(run.monitor.judge({ ...momentOf(run, running), ...(!isRead && { resource: undefined }) }));
     }
   }
 

@@ -2,16 +2,18 @@ import { randomBytes } from 'node:crypto';
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startPlace } from '../../e2e/bench/start.ts';
+import { stageAt } from '../../e2e/stage.ts';
+import { allNodes } from '../../kubernetes/nodes.ts';
 import type { Finding, Rule } from '../checks/finding.ts';
 import { engineOf, merged } from '../engines.ts';
 import { type History, historyText } from '../history.ts';
+import { isKnown, isOpenFault } from '../known-failures.ts';
 import { operations } from '../operations/index.ts';
 import type { Step } from '../step.ts';
 import { Application } from './application.ts';
 import { Cluster } from './cluster.ts';
-import { allNodes } from './nodes.ts';
+import { restrict } from './namespace.ts';
 import { observe, searchForSecrets } from './observe.ts';
-import { Round } from './round.ts';
 import { Run } from './run.ts';
 import { becomesReady, outdateStatus } from './settle.ts';
 import type { Site } from './site.ts';
@@ -27,6 +29,8 @@ export interface Playing {
   endMs?: number;
   /** It ends as soon as this is found. */
   sought?: Rule | undefined;
+  /** Other histories run on the same cores. */
+  isCrowded?: boolean;
   /** Awaited before each step. */
   meet?(): Promise<void>;
 }
@@ -38,6 +42,9 @@ export interface Outcome {
   timeline: string[];
   /** Those that have ended. */
   rounds?: Run['rounds'];
+  applied?: Run['applied'];
+  /** Those of the findings that are in known-failures.ts. */
+  known?: Finding[];
   /** The explorer itself could not go on. */
   error?: unknown;
 }
@@ -47,8 +54,10 @@ async function take(run: Run, step: Step, { meet }: Playing): Promise<void> {
   run.signal.throwIfAborted();
   const { do: name, ...given } = step;
   run.timeline.add('step', `${name} ${Object.keys(given).length > 0 ? JSON.stringify(given) : ''}`);
-  if (run.round.steps === 0) run.application.longestPauseMs = 0;
-  run.round.steps += 1;
+  if (!operations[name]?.isCheck && run.round.steps++ === 0) {
+    run.application.longestPauseMs = 0;
+    run.applied.push(new Set());
+  }
   await operations[name]?.run(run, step);
 }
 
@@ -59,22 +68,26 @@ async function create(run: Run, { whileForming = [] }: History, playing: Playing
   if (run.round.isStatusStale) await outdateStatus(run);
   if (!(await becomesReady(run))) return false;
   await run.round.heal();
-  run.round = new Round();
   run.size = cluster.members.length;
   run.fresh = await run.until(() => application.prepare().then(() => run.snapshot()), 90_000);
   if (!run.fresh) return run.giveUp('it is Ready, but its binding Secret does not work');
   await application.startWriting();
   const writes = await run.until(() => application.acknowledged.length >= 10, 90_000);
+  await run.beginRound();
   return writes ?? run.giveUp('it is Ready, but takes no writes');
 }
 
 /** After a finding the round is finished, because the other checks have yet to speak. */
 async function perform(run: Run, history: History, done: Step[], playing: Playing): Promise<void> {
-  const { endMs = Infinity, sought } = playing;
+  const { endMs = Infinity, sought, isCrowded } = playing;
   if (!(await create(run, history, playing))) return;
   for (const step of history.steps) {
     const isAfterRound = done.at(-1)?.do === 'compare';
-    if (isAfterRound && (Date.now() > endMs || (run.findings.length > 0 && !sought))) return;
+    if (
+      isAfterRound &&
+      (Date.now() > endMs || (run.findings.some((each) => !isKnown(each, isCrowded)) && !sought))
+    )
+      return;
     if (run.findings.some(({ rule }) => rule === 'never-ready')) return;
     done.push(step);
     await take(run, step, playing);
@@ -107,11 +120,15 @@ export async function play(history: History, playing: Playing): Promise<Outcome>
   const place = await startPlace(site.bench, `explore-${engine.name}-${randomBytes(2).toString('hex')}`);
   cleanup.defer(place.end);
   const cluster = cleanup.adopt(new Cluster(engine, place), ({ kube }) => kube.close());
-  const application = cleanup.adopt(new Application(cluster, timeline, site.dns), (each) => each.stop());
+  const application = cleanup.adopt(
+    new Application(cluster, (line) => timeline.add('client', line), site.dns),
+    (each) => each.stop(),
+  );
   const stop = new AbortController();
   const signal = AbortSignal.any([playing.signal, stop.signal]);
   const onFinding = ({ rule }: Finding) => rule === sought && stop.abort();
-  const surroundings = await createSurroundings(cluster);
+  if (history.namespace) await restrict(stageAt(place), history.namespace, cleanup);
+  const surroundings = await createSurroundings(cluster, site.dns !== undefined);
   const run = new Run(
     { cluster, application, surroundings, timeline, signal, onFinding },
     merged(engine.spec, await placementFor(history, cluster), history.start),
@@ -129,12 +146,16 @@ export async function play(history: History, playing: Playing): Promise<Outcome>
     steps: [],
     timeline: timeline.lines,
     rounds: run.rounds,
+    applied: run.applied,
   };
   const end = (error?: unknown) => {
     if (error && !stop.signal.aborted) outcome.error = playing.signal.aborted ? 'interrupted' : error;
     stop.abort();
   };
-  await Promise.all([observe(run).catch(end), perform(run, history, outcome.steps, playing).then(end, end)]);
+  await Promise.all([
+    observe(run, site.dns !== undefined).catch(end),
+    perform(run, history, outcome.steps, playing).then(end, end),
+  ]);
   application.stop();
   await run.round.heal();
   save(
@@ -142,7 +163,8 @@ export async function play(history: History, playing: Playing): Promise<Outcome>
     historyText({ ...history, steps: outcome.steps.length > 0 ? outcome.steps : history.steps }),
   );
   const logs = await searchForSecrets(run);
-  if (run.findings.length > 0 || outcome.error) {
+  outcome.known = run.findings.filter((each) => each.rule !== sought && isKnown(each, playing.isCrowded));
+  if (run.findings.some((each) => !isOpenFault(each)) || outcome.error) {
     save('pods.log', logs);
     await run.command(`quorate events ${cluster.key} --export ${join(folder, 'recording.quorate')}`);
   }

@@ -4,10 +4,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../libs/errors/catalogue.ts';
 import { canary } from '../../e2e/canary.ts';
 import { type Snapshot, snapshotOf } from '../checks/equality.ts';
-import type { Finding } from '../checks/finding.ts';
+import type { Finding, Rule } from '../checks/finding.ts';
 import { createMonitor } from '../checks/moments.ts';
-import type { Fields } from '../checks/objects.ts';
+import { type Fields, isPrimary } from '../checks/objects.ts';
+import { type CommandResult, judgeCommand } from '../checks/operations.ts';
 import { createSecretSearch } from '../checks/secrets.ts';
+import type { Role } from '../clients/driver.ts';
+import { isOpenFault } from '../known-failures.ts';
+import { allowEdit } from './allowances.ts';
 import type { Application } from './application.ts';
 import type { Cluster } from './cluster.ts';
 import { type Measured, Round } from './round.ts';
@@ -22,6 +26,8 @@ interface CommandOptions {
   limitMs?: number;
   /** In a shell whose default namespace is not the cluster's. */
   isPasted?: true;
+  /** The cluster may not be in a state for it. */
+  mayRefuse?: boolean;
 }
 
 /** The state of one history while it runs, and what its operations have in common. */
@@ -39,20 +45,62 @@ export class Run {
   readonly findings: Finding[] = [];
   readonly backups: { name: string; beganMs: number }[] = [];
   readonly rounds: Measured[] = [];
+  /** For each round, the rules that were in force once all its steps were taken. */
+  readonly applied: Set<Rule>[] = [];
+  /** The uids of the Backups and Restores that failed in earlier rounds. */
+  readonly judged = new Set<string | undefined>();
   round = new Round();
   /** The cluster when it was new, and how many members it had. */
   fresh: Snapshot | undefined;
   size = 0;
   hasWorkload = false;
+  #resizedMs: number | undefined;
 
   constructor(parts: Parts, spec: Fields) {
     Object.assign(this, parts);
-    this.spec = new Spec(spec, (patch) => parts.cluster.patch({ spec: patch }));
+    this.spec = new Spec(spec, (patch) => {
+      this.allow(patch);
+      return parts.cluster.patch({ spec: patch });
+    });
+  }
+
+  /** Tells the checks of an edit. */
+  allow(patch: Fields): void {
+    allowEdit(this.round, patch);
+    // The members of an App share no data, so a scale-in drops what the added ones took.
+    if (this.cluster.engine.name !== 'app' || !('members' in patch)) return;
+    this.#resizedMs ??= Date.now();
+    this.round.mayLoseSince(this.#resizedMs);
+  }
+
+  applies(...rules: Rule[]): void {
+    for (const rule of rules) this.applied.at(-1)?.add(rule);
+  }
+
+  /** For a cluster that is Ready. */
+  async beginRound(): Promise<void> {
+    const { cluster, application, round } = this;
+    const roles: Record<string, Role> = {};
+    await Promise.all(
+      cluster.members.map(async (pod) => {
+        const role = await this.attempt(application.roleOf(pod));
+        if (role || cluster.members.some(isPrimary))
+          roles[pod.metadata.name] = role ?? { leads: isPrimary(pod) };
+      }),
+    );
+    for (const [name, { leads }] of Object.entries(roles))
+      if (leads && round.roles[name]?.leads === false && !round.calledFor.has('failover'))
+        this.report([{ rule: 'needless-failover', evidence: `${name} became the leader` }]);
+    this.round = new Round(cluster.members, roles);
+    // A member without a volume cannot return.
+    if (this.spec.current()['persistence'] === false) this.round.calledFor.add('replacement');
   }
 
   report(findings: Finding[]): void {
     for (const finding of findings) {
-      if (this.findings.some(({ rule }) => rule === finding.rule)) continue;
+      const isAlike = (other: Finding) =>
+        other.rule === finding.rule && isOpenFault(other) === isOpenFault(finding);
+      if (this.findings.some(isAlike)) continue;
       this.findings.push(finding);
       this.timeline.add(
         'FOUND',
@@ -92,13 +140,13 @@ export class Run {
     return undefined;
   }
 
-  /** Runs a line that begins with `kubectl` or `quorate`, without a shell. */
+  /** Runs a line that begins with `kubectl` or `quorate`, without a shell. Double quotes keep words together. */
   async command(
     line: string,
-    { input, limitMs = 60_000, isPasted }: CommandOptions = {},
-  ): Promise<{ isDone: boolean; output: string }> {
+    { input, limitMs = 60_000, isPasted, mayRefuse = false }: CommandOptions = {},
+  ): Promise<CommandResult> {
     const { bench, kubectl } = this.cluster.place;
-    const [name, ...words] = line.split(/ +/);
+    const [name, ...words] = [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
     const [program = '', ...args] =
       name === 'kubectl'
         ? [process.env['KUBECTL'] ?? name, ...words]
@@ -108,12 +156,17 @@ export class Run {
       KUBECONFIG: isPasted ? bench.kubeconfig : kubectl.kubeconfigPath,
       NATS_URL: bench.kubernetes === 'sandbox' ? bench.natsUrl : undefined,
     };
-    const result = await new Promise<{ isDone: boolean; output: string }>((resolve) => {
+    const result = await new Promise<CommandResult>((resolve) => {
       const { stdin } = execFile(
         program,
         args,
         { env, timeout: limitMs, maxBuffer: 1 << 28 },
-        (error, stdout, stderr) => resolve({ isDone: error === null, output: stdout + stderr }),
+        (error, stdout, stderr) =>
+          resolve({
+            isDone: error === null,
+            output: stdout + stderr,
+            isKilled: Boolean(error?.signal && !error.killed),
+          }),
       );
       // A command need not read its input.
       stdin?.on('error', () => undefined).end(input && JSON.stringify(input));
@@ -122,6 +175,8 @@ export class Run {
       'result',
       `${line}: ${result.isDone ? 'done' : `failed: ${result.output.slice(-300)}`}`,
     );
+    const mayFail = mayRefuse || this.round.isHindered || this.round.restores > 0;
+    if (name === 'quorate') this.report(judgeCommand(line, result, mayFail));
     // kubectl prints what it was asked for, and a preview may quote the user's own manifest.
     if (name === 'quorate' && !input)
       this.report(this.secrets.search(`the output of ${line}`, result.output));

@@ -1,9 +1,10 @@
 import { messageOf } from '../../../libs/errors/catalogue.ts';
 import { commandsIn } from '../checks/advice.ts';
+import { rulesInForce } from '../checks/moments.ts';
 import { conditionOf, isCurrent, isTrue } from '../checks/objects.ts';
-import { judgeWrites } from '../checks/writes.ts';
-import { searchForSecrets } from './observe.ts';
-import { Round } from './round.ts';
+import { hasFailed, judgeRequests } from '../checks/operations.ts';
+import { isKept, judgeWrites } from '../checks/writes.ts';
+import { momentOf, searchForSecrets } from './observe.ts';
 import type { Run } from './run.ts';
 import type { AppliedEdit } from './spec.ts';
 
@@ -29,22 +30,17 @@ async function whatIsPending({ cluster }: Run): Promise<string | undefined> {
   if (wrong) return `${wrong.type}=${wrong.status} ${wrong.reason}: ${wrong.message}`;
   const late =
     members.find((pod) => !isTrue(pod, 'Ready') || pod.metadata.deletionTimestamp) ??
-    requests.find(
-      (request) =>
-        !isTrue(request, 'Complete') &&
-        !isTrue(request, 'Failed') &&
-        Object(request.status).state !== 'Failed',
-    );
+    requests.find((request) => !isTrue(request, 'Complete') && !hasFailed(request));
   return late && `${late.kind} ${late.metadata.name} is not ready: ${conditionOf(late, 'Ready')?.message}`;
 }
 
-/** Pastes the commands of the first way out that has any, and the first one that `quorate recover` offers. */
+/** Pastes the commands of the first way out that has any, and the first one that `quorate recover` offers. They excuse no loss. */
 async function paste(run: Run, text: string): Promise<void> {
   const ways = text.split(/; or\b/).map(commandsIn);
   for (const command of ways.find((commands) => commands.length > 0) ?? []) {
-    if (!command.includes('approved-plan')) run.round.mayStopWrites = true;
-    if (/accept-loss|recover .*--with|label pod/.test(command)) run.round.mayLoseSince(0);
-    const { isDone, output } = await run.command(command, { isPasted: true });
+    // The user has asked for whatever the command does to the members.
+    if (!command.includes('approved-plan')) run.round.callFor('replacement');
+    const { isDone, output } = await run.command(command, { isPasted: true, mayRefuse: true });
     if (!isDone) run.report([{ rule: 'advice-fails', evidence: `${command}: ${output.slice(-300)}` }]);
     const option =
       !command.includes('--with') && commandsIn(output).find((each) => / recover .*--with/.test(each));
@@ -86,6 +82,8 @@ export async function becomesReady(run: Run): Promise<boolean> {
     const action = adviceOf(run);
     if (action === undefined || followed.has(action) || !isCurrent(cluster.resource)) continue;
     if (!action.includes('approved-plan') && nowMs - progressMs < hesitationMs) continue;
+    if (run.round.mustApply && cluster.resource?.status?.blocked)
+      run.report([{ rule: 'operation-fails', evidence: `a valid edit is not applied: ${pending}` }]);
     // Edits that are good alone may be refused together, or on this cluster.
     if (commandsIn(action).length === 0 && run.spec.edits.length > 0) await run.spec.revert(() => true);
     else {
@@ -103,18 +101,25 @@ async function hasAllWrites(run: Run, limitMs: number): Promise<boolean> {
   const promised = [...application.acknowledged];
   const stored = await run.until(() => application.readAll(), limitMs);
   if (!stored) return false;
-  // A cache promises its keys only through edits.
-  if (run.spec.current()['persistence'] === false && round.faults > 0) round.mayLoseSince(0);
+  const owed = promised.filter((write) => !round.mayLose(write));
+  if (owed.length > 0) run.applies('write-lost', 'writes-conflict');
+  if (owed.some(({ isDeletion }) => isDeletion)) run.applies('deleted-returns');
   run.report(judgeWrites(promised, stored, (write) => round.mayLose(write)));
-  const kept = promised.filter(({ slot, value }) => stored[slot] === value);
+  const kept = promised.filter((write) => isKept(write, stored));
   round.lost = promised.length - kept.length;
   run.timeline.add('result', `${kept.length} of ${promised.length} acknowledged writes are there`);
-  // What has survived a round is no longer among the last writes, which a failover may lose.
-  application.acknowledged = [
-    ...kept.map(({ isVolatile: _, ...write }) => write),
-    ...application.acknowledged.slice(promised.length),
-  ];
+  application.acknowledged = [...kept, ...application.acknowledged.slice(promised.length)];
   return true;
+}
+
+async function judgeOperations(run: Run): Promise<void> {
+  const { cluster, round, judged } = run;
+  const all = [...(await cluster.requests('Backup')), ...(await cluster.requests('Restore'))];
+  const failed = all.filter((request) => hasFailed(request) && !judged.has(request.metadata.uid));
+  for (const { metadata } of failed) judged.add(metadata.uid);
+  if (round.isHindered) return;
+  if (round.steps > 0) run.applies('operation-fails');
+  run.report(judgeRequests(failed, round.restores));
 }
 
 /** A status from before a blackout still says Ready. Only a Quorate that runs again reports on a new generation. */
@@ -129,11 +134,15 @@ export async function settle(run: Run, isReverted: (edit: AppliedEdit) => boolea
   const { cluster, application } = run;
   const { Degraded, Available, Ready } = run.round.reasons;
   const seen = {
-    pauseMs: Math.max(application.longestPauseMs, Date.now() - application.lastWriteMs),
-    isStillPaused: application.outage !== undefined,
+    pauseMs: Math.max(application.longestPauseMs, Date.now() - application.pool.lastWriteMs),
+    isStillPaused: application.pool.outage !== undefined,
     rate: run.round.rate,
     reason: Degraded ?? Available ?? Ready,
   };
+  if (run.round.steps > 0) {
+    run.applies(...rulesInForce(momentOf(run)), 'never-ready', 'secret-shown');
+    if (application.reads) run.applies('stale-read');
+  }
   await searchForSecrets(run);
   run.round.undisturbed = undefined;
   await run.round.heal();
@@ -148,12 +157,14 @@ export async function settle(run: Run, isReverted: (edit: AppliedEdit) => boolea
   const readyMs = Date.now();
   // After an accepted loss the table may be gone.
   const serves = async () =>
-    application.lastWriteMs > readyMs || (application.outage && application.prepare());
-  if (!(await run.until(serves, 70_000))) return run.giveUp(`it is Ready, but: ${application.outage?.error}`);
+    application.pool.outage ? application.prepare() : application.pool.lastWriteMs > readyMs;
+  if (!(await run.until(serves, 70_000)))
+    return run.giveUp(`it is Ready, but: ${application.pool.outage?.error}`);
   if (!(await hasAllWrites(run, 90_000))) return run.giveUp('it is Ready, but its data cannot be read');
   // Quorate reports this only once it has power itself.
   const { reason } = conditionOf(cluster.resource, 'Durable') ?? {};
   run.rounds.push({ ...seen, lost: run.round.lost, ...(reason === 'PowerLost' && { reason }) });
-  run.round = new Round();
+  await judgeOperations(run);
+  await run.beginRound();
   return true;
 }

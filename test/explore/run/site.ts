@@ -7,13 +7,13 @@ import { startSandbox } from '../../e2e/bench/sandbox.ts';
 import { chartArguments, install, operatorNamespace } from '../../e2e/run/install.ts';
 import { readOptions } from '../../e2e/run/options.ts';
 import { untilServed } from '../../e2e/stage.ts';
+import { variableOf } from '../../kubernetes/nodes.ts';
 import { installForTests, installFromDebian } from '../../support/install.ts';
-import { variableOf } from './nodes.ts';
 
 /** A Kubernetes with Quorate on it. */
 export interface Site {
   bench: Bench;
-  /** The address of its DNS server. The sandbox has hosts files instead. */
+  /** The DNS server of the four nodes. Elsewhere, clients get hosts files. */
   dns?: string;
   stop(): Promise<void>;
 }
@@ -31,13 +31,13 @@ export async function openSandbox(engines: string[]): Promise<Site> {
 }
 
 /** The four nodes, which must be up. It never uses KUBECONFIG, which may name a Kubernetes that matters. */
-export async function openNodes(): Promise<Site> {
+export async function openNodes(chartValues: string[] = []): Promise<Site> {
   const kubeconfig = await variableOf('KUBECONFIG');
   if (!existsSync(kubeconfig)) throw new Error('the four nodes are not up: leave out --running');
   process.env['PATH'] = await variableOf('PATH');
   await installFromDebian('bwrap', 'bubblewrap');
   const [kubectl, helm] = [createKubectl('kubectl', kubeconfig), createHelm('helm', kubeconfig)];
-  const options = readOptions(['--chart-defaults'], {});
+  const options = readOptions(['--chart-defaults', ...chartValues.flatMap((value) => ['--set', value])], {});
   if (!(await helm('list', '--short', '--namespace', operatorNamespace)).includes(releaseName))
     await install(kubectl, helm, chartArguments(options), true);
   return {

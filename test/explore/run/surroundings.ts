@@ -16,13 +16,10 @@ export interface Surroundings {
   issueCertificate(validMs?: number): Promise<unknown>;
 }
 
-export async function createSurroundings({
-  name,
-  namespace,
-  kube,
-  engine,
-  place,
-}: Cluster): Promise<Surroundings> {
+export async function createSurroundings(
+  { name, namespace, kube, engine, place }: Cluster,
+  isOnFourNodes: boolean,
+): Promise<Surroundings> {
   const apply = (type: ResourceType, object: string, fields: object) =>
     kube.apply(type, { apiVersion: 'v1', kind: type.kind, metadata: { name: object, namespace }, ...fields });
   const ca = await createCa('own', yearFrom(new Date()));
@@ -66,7 +63,7 @@ export async function createSurroundings({
       spec: {
         accessModes: ['ReadWriteOnce'],
         resources: { requests: { storage: '2Gi' } },
-        ...(place.bench.kubernetes === 'real' && { storageClassName: 'network' }),
+        ...(isOnFourNodes && { storageClassName: 'network' }),
       },
     }),
   ]);

@@ -14,6 +14,7 @@ for f in "$KUBE_RUN"/*.pid; do
 done
 sleep 1
 awk -v r="$KUBE_RUN/" 'index($2, r) == 1 {print $2}' /proc/mounts | sort -r | while read -r m; do umount -c -l "$m"; done
+[ ! -f "$KUBE_RUN/sysctl.conf" ] || sysctl -qp "$KUBE_RUN/sysctl.conf"
 rm -rf "$KUBE_RUN"
 # The rest belongs to the first cluster.
 [ -z "${KUBE_SECOND:-}" ] || exit 0

@@ -27,6 +27,10 @@ ln -sf "$KUBE_BIN/kubectl" "$KUBE_BIN/helm" "$KUBE_CACHE/clients/"
 cd "$KUBE_RUN"
 spawn() { local name=$1; shift; setsid "$@" >"$KUBE_RUN/$name.log" 2>&1 </dev/null & echo $! >"$KUBE_RUN/$name.pid"; }
 
+# Linux's default. With more, a power loss would drop older writes than on a real node. down.sh puts it back.
+sysctl vm.dirty_expire_centisecs >sysctl.conf
+sysctl -qw vm.dirty_expire_centisecs=3000
+
 # Volumes are mounted here after the nodes have started, and must reach them.
 mount --bind volumes volumes; mount --make-shared volumes
 

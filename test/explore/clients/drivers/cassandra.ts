@@ -70,6 +70,9 @@ export const driver: Driver = {
         const insert = 'INSERT INTO explore.writes (id, value) VALUES (?, ?) IF NOT EXISTS';
         return (await client.execute(insert, [key, value])).wasApplied() ? { slot: key } : undefined;
       },
+      read: async (key) =>
+        (await client.execute('SELECT value FROM explore.writes WHERE id = ?', [key])).first()?.['value'],
+      remove: (key) => client.execute('DELETE FROM explore.writes WHERE id = ? IF EXISTS', [key]),
       async readAll() {
         try {
           const entries: Record<string, string> = {};
@@ -99,6 +102,22 @@ export const driver: Driver = {
       await client.execute(`ALTER ROLE reports WITH PASSWORD = '${passwordByHand}'`);
     }),
   byHand: {
+    'exhaust-heap': (access) =>
+      briefly(async () => {
+        const client = await open(atMember(access));
+        await client.execute(
+          'CREATE TABLE IF NOT EXISTS explore.wide (a text, b text, c text, PRIMARY KEY ((a, b, c)))',
+          [],
+          patiently,
+        );
+        // The server builds all partition keys before it reads any: 125,000 of 30 KB each.
+        const many = Array.from({ length: 50 }, (_, index) => `'${String(index).padEnd(10_000)}'`).join();
+        await client.execute(
+          `SELECT * FROM explore.wide WHERE a IN (${many}) AND b IN (${many}) AND c IN (${many})`,
+          [],
+          patiently,
+        );
+      }),
     'change-password': ({ binding }) =>
       briefly(async () => {
         await (await open(binding)).execute(

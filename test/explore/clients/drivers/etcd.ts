@@ -1,5 +1,5 @@
 import { AlarmAction, AlarmType, Etcd3, type IOptions } from 'etcd3';
-import type { Binding, Driver } from '../driver.ts';
+import type { Access, Binding, Driver } from '../driver.ts';
 import { atMember, loginOf, passwordByHand } from './support/login.ts';
 import { briefly, connector, longTimeoutMs, onClose, timeoutMs } from './support/scope.ts';
 import { getText } from './support/settings.ts';
@@ -39,6 +39,11 @@ function open(binding: Binding): Etcd3 {
   return client;
 }
 
+function metricsOf({ binding, member }: Access): Promise<string> {
+  const { port, tls } = loginOf(binding);
+  return briefly(() => getText(`http://${member}:${tls ? metricsPort : port}/metrics`));
+}
+
 export const driver: Driver = {
   connect: connector(async (binding) => {
     const client = open(binding);
@@ -54,15 +59,21 @@ export const driver: Driver = {
           .commit();
         return succeeded ? { slot: key } : undefined;
       },
+      read: async (key) => (await client.get(prefix + key).string()) ?? undefined,
+      remove: (key) =>
+        client
+          .delete()
+          .key(prefix + key)
+          .exec(),
       readAll: () => client.namespace(prefix).getAll().options(patiently()).strings(),
     };
   }),
-  async settings({ binding, member }) {
-    const { port, tls } = loginOf(binding);
-    const metrics = await briefly(() => getText(`http://${member}:${tls ? metricsPort : port}/metrics`));
+  role: async (access) => ({ leads: /^etcd_server_is_leader 1$/m.test(await metricsOf(access)) }),
+  async settings(access) {
+    const metrics = await metricsOf(access);
     const quota = /^etcd_server_quota_backend_bytes (\S+)$/m.exec(metrics)?.[1];
     const version = /^etcd_server_version\{server_version="(.+?)"/m.exec(metrics)?.[1];
-    if (!quota || !version) throw new Error(`${member} reports no quota or no version`);
+    if (!quota || !version) throw new Error(`${access.member} reports no quota or no version`);
     return { 'quota-backend-bytes': String(Number(quota)), version };
   },
   byHand: {

@@ -66,6 +66,8 @@ export const driver: Driver = {
           throw error;
         }
       },
+      read: async (_id) => (await entries.findOne({ _id }))?.value,
+      remove: (_id) => entries.deleteOne({ _id }),
       async readAll() {
         const cursor = entries.find(
           {},
@@ -85,6 +87,11 @@ export const driver: Driver = {
         ...dotted({ ...parsed, setParameter }),
         ['operationProfiling.slowOpThresholdMs', slowms],
       ]);
+    }),
+  role: (access) =>
+    briefly(async () => {
+      const { ismaster } = await (await openAsAdmin(access, 'member')).db('admin').command({ isMaster: 1 });
+      return { leads: ismaster };
     }),
   allowWrites: on('member', 'admin', { fsyncUnlock: 1 }),
   changeSchema: (access, random, count) =>

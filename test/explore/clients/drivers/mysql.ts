@@ -63,6 +63,9 @@ export const driver: Driver = {
           () => ({ slot: key }),
           tolerate('ER_DUP_ENTRY'),
         ),
+      read: async (key) =>
+        (await query('SELECT value FROM explore.entries WHERE id = ?', [key]))[0]?.['value'],
+      remove: (key) => query('DELETE FROM explore.entries WHERE id = ?', [key]),
       async readAll() {
         // A new primary may still be applying its backlog.
         await query("SET SESSION group_replication_consistency = 'BEFORE'");

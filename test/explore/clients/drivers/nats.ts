@@ -50,6 +50,11 @@ export const driver: Driver = {
         const { seq } = await client.publish(key.startsWith(loadPrefix) ? loadSubject : stream, value);
         return { slot: String(seq) };
       },
+      async remove(slot, value) {
+        // After a restore, the sequence number belongs to another message.
+        if ((await streams.getMessage(stream, { seq: Number(slot) }))?.string() === value)
+          await streams.deleteMessage(stream, Number(slot), false);
+      },
       async readAll() {
         const info = await findStream();
         if (!info) return {};

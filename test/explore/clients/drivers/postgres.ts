@@ -52,6 +52,9 @@ export const driver: Driver = {
         const { rowCount } = await client.query(insert, [key, value]);
         return rowCount === 1 ? { slot: key } : undefined;
       },
+      read: async (key) =>
+        (await client.query('SELECT value FROM explore WHERE key = $1', [key])).rows[0]?.value,
+      remove: (key) => client.query('DELETE FROM explore WHERE key = $1', [key]),
       async readAll() {
         const [state] = (await client.query("SELECT pg_is_in_recovery(), to_regclass('explore')")).rows;
         if (state.pg_is_in_recovery) throw new Error('the server is a standby');

@@ -1,6 +1,6 @@
 import { Cluster, type Redis } from 'ioredis';
 import type { Binding, Driver } from '../driver.ts';
-import { loginOf, passwordByHand } from './support/login.ts';
+import { atMember, loginOf, passwordByHand } from './support/login.ts';
 import { command, entriesOf, openCluster, openServer, settings } from './support/redis-client.ts';
 import { briefly, connector } from './support/scope.ts';
 
@@ -37,6 +37,8 @@ export const driver: Driver = {
         // A Redis Cluster may elect another replica than the one that answered.
         return Number(wait?.[1]) >= 1 && !isCluster(binding) ? { slot } : { slot, isVolatile: true };
       },
+      read: async (slot) => (await client.get(slot)) ?? undefined,
+      remove: (slot) => client.del(slot),
       async readAll() {
         if (!isCluster(binding) && (await client.role())[0] !== 'master')
           throw new Error('the server is a replica');
@@ -46,6 +48,11 @@ export const driver: Driver = {
     };
   }),
   settings,
+  role: (access) =>
+    briefly(async () => {
+      const info = await (await openServer(atMember(access))).info('replication');
+      return { leads: info.includes('role:master'), shard: /master_replid:(\w+)/.exec(info)?.[1] };
+    }),
   allowWrites: (access) =>
     command('CONFIG', 'SET', 'min-replicas-to-write', isCluster(access.binding) ? '0' : '1')(access),
   changeUserPassword: command('ACL', 'SETUSER', 'reports', 'resetpass', `>${passwordByHand}`),

@@ -30,7 +30,7 @@ export const driver: Driver = {
       call((done) => client.create(path, Buffer.from(value), done), NODE_EXISTS);
     const entryOf = async (key: string) => [
       key,
-      String(await call((done) => client.getData(`${parent}/${key}`, done))),
+      String((await call((done) => client.getData(`${parent}/${key}`, done), NO_NODE)) ?? 'deleted'),
     ];
     return {
       async prepare() {
@@ -38,6 +38,8 @@ export const driver: Driver = {
       },
       write: async ({ key, value }) =>
         (await create(`${parent}/${key}`, value)) ? { slot: key } : undefined,
+      remove: (key) =>
+        call((done) => client.remove(`${parent}/${key}`, (error) => done(error, true)), NO_NODE),
       async readAll() {
         // Reads are local to a member. After a write, it has everything that a quorum acknowledged before.
         if (!(await call((done) => client.setData(parent, Buffer.alloc(0), done), NO_NODE))) return {};
@@ -57,6 +59,12 @@ export const driver: Driver = {
         omitted,
         lines.map(([, name = '', value]) => [name, value]),
       );
+    }),
+  role: (access) =>
+    briefly(async () => {
+      const socket = await openSocket(atMember(access));
+      socket.write('srvr');
+      return { leads: (await text(socket)).includes('Mode: leader') };
     }),
   // Settings and passwords are in files, and no command moves the leader.
   byHand: {},

@@ -14,6 +14,7 @@ class Scope {
   readonly sockets = new Set<Socket>();
   readonly closers: (() => unknown)[] = [];
   isClosed = false;
+  hasLostSocket = false;
 
   async run<T>(limitMs: number, work: () => Promise<T>): Promise<T> {
     if (this.isClosed) throw new Error('the connection is closed');
@@ -35,7 +36,10 @@ subscribe('net.client.socket', (message) => {
   const scope = current.getStore();
   if (!scope) return;
   scope.sockets.add(socket);
-  socket.once('close', () => scope.sockets.delete(socket));
+  socket.once('close', () => {
+    scope.sockets.delete(socket);
+    scope.hasLostSocket = true;
+  });
   if (scope.isClosed) setImmediate(destroy, socket);
 });
 
@@ -61,17 +65,23 @@ export function onClose(close: () => unknown): void {
 }
 
 /** Adds the timeouts and `close`. */
-export function connector(open: (binding: Binding) => Promise<Omit<Connection, 'close'>>): Driver['connect'] {
+export function connector(
+  open: (binding: Binding) => Promise<Omit<Connection, 'close' | 'isIntact'>>,
+): Driver['connect'] {
   return async (binding) => {
     const scope = new Scope();
     // A little later than the driver's own timeout, whose error says more.
     const limitMs = timeoutMs + 300;
     try {
       const opened = await scope.run(limitMs, () => open(binding));
+      const { read, remove } = opened;
       return {
         prepare: () => scope.run(longTimeoutMs, () => opened.prepare()),
         write: (write) => scope.run(limitMs, () => opened.write(write)),
         readAll: () => scope.run(longTimeoutMs, () => opened.readAll()),
+        ...(read && { read: (slot) => scope.run(limitMs, () => read(slot)) }),
+        ...(remove && { remove: (slot, value) => scope.run(limitMs, () => remove(slot, value)) }),
+        isIntact: () => scope.sockets.size > 0 && !scope.hasLostSocket,
         close: () => scope.close(),
       };
     } catch (error) {

@@ -2,11 +2,11 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
-/** The scripts of test/kubernetes/nodes. */
+/** Runs the scripts of nodes/. */
 
 export const allNodes = ['node1', 'node2', 'node3', 'node4'];
 
-const pathOf = (name: string): string => join(import.meta.dirname, '../../kubernetes/nodes', name);
+const pathOf = (name: string): string => join(import.meta.dirname, 'nodes', name);
 const numberOf = (node: string): string => node.replace('node', '');
 
 export const execute = async (program: string, ...args: string[]): Promise<string> =>

@@ -1,0 +1,188 @@
+import type { Fields } from './checks/objects.ts';
+import { type Engine, engineOf, merged } from './engines.ts';
+import type { History } from './history.ts';
+import type { Step } from './step.ts';
+
+/** `--scenario`: written histories that are alike for every engine. */
+
+/** `start` chooses a mode of the engine. */
+type Scenario = (engine: Engine, start: Fields) => Omit<History, 'engine'>[];
+
+const settle: Step = { do: 'settle' };
+const when = (condition: unknown, ...steps: Step[]): Step[] => (condition ? steps : []);
+const has = ({ schema }: Engine, field: string): boolean => field in (schema.properties ?? {});
+const change = (spec: Fields): Step => ({ do: 'change', spec });
+const onLeader = (fault: string, ...then: Step[]): Step[] => [
+  { do: fault, member: 'leader' },
+  ...then,
+  settle,
+];
+const quorate = (command: string): Step => ({ do: 'quorate', command, member: 'follower', seconds: 900 });
+
+/** The clients read their Secret from the API, and need not wait for a kubelet. */
+const quickTls = { clientGracePeriod: '10s' };
+
+/** The sizes to scale out to and back to, and that of a restored copy. */
+function sizesOf({ name }: Engine, start: Fields): Record<'more' | 'back' | 'copy', Fields> {
+  if (start['shards'] === 1) return { more: { replicas: 3 }, back: { replicas: 2 }, copy: { replicas: 0 } };
+  if (name === 'redis') return { more: { shards: 4 }, back: { shards: 3 }, copy: { replicas: 0 } };
+  const size = (count: number): Fields => ({ [name === 'etcd' ? 'size' : 'members']: count });
+  return { more: size(4), back: size(3), copy: size({ nats: 3, app: 3, kafka: 2, cassandra: 2 }[name] ?? 1) };
+}
+
+const restored = (engine: Engine, start: Fields): Step => ({
+  do: 'restore-copy',
+  spec: sizesOf(engine, start).copy,
+});
+
+/** A copy of these takes minutes of both cores. The lifecycle restores them. */
+const slowToRestore = ['cassandra', 'kafka', 'mysql', 'mongodb', 'zookeeper'];
+
+const smokeSteps = ({ uid }: Engine): Step[] => [
+  ...when(uid, {
+    do: 'expect',
+    command: 'kubectl exec MEMBER -- cat /proc/1/status',
+    matches: `Uid:\\s+${uid}\\s`,
+  }),
+  ...onLeader('delete-pod'),
+  ...[{ do: 'backup' }, settle],
+];
+
+const valkey = { image: 'docker.io/valkey/valkey', version: '9.1.0' };
+
+/** What people choose today. `null` is Quorate's default. */
+const currentVersions: Record<string, Fields[]> = {
+  mysql: [{ version: '9.7.4' }],
+  mongodb: [{ version: '8.3.7' }],
+  redis: [{ version: '8.8.0' }, valkey],
+  postgres: [{ version: '18.6' }],
+  etcd: [{ version: null }],
+  nats: [{ version: null }],
+};
+
+function onNetworkVolumes({ name }: Engine): Fields {
+  const claim = { storageClassName: 'network' };
+  if (name === 'etcd') return { pod: { persistentVolumeClaimSpec: claim } };
+  return name === 'mysql' ? { volumeClaimTemplate: { spec: claim } } : { storage: { class: 'network' } };
+}
+
+const nodeLost = (returns: boolean): Step[] => [
+  ...onLeader('drain', { do: 'watch' }),
+  ...['delete-node', 'taint-node'].flatMap((fault) =>
+    onLeader(fault, { do: returns ? 'await-ready' : 'watch' }),
+  ),
+];
+
+/** NATS cannot serve with and without TLS at once. */
+const switchesTls = (engine: Engine): boolean => has(engine, 'tls') && engine.name !== 'nats';
+
+export const scenarios: Record<string, Scenario> = {
+  smoke: (engine, start) => [
+    {
+      namespace: 'restricted',
+      steps: [...smokeSteps(engine), ...when(!slowToRestore.includes(engine.name), restored(engine, start))],
+    },
+  ],
+
+  versions: (engine, mode) =>
+    (currentVersions[engine.name] ?? []).map((start) => ({
+      start,
+      steps: [...smokeSteps(engine), restored(engine, mode)],
+    })),
+
+  /** The README's table. */
+  lifecycle(engine, start) {
+    const { name, versions, config } = engine;
+    const { more, back } = sizesOf(engine, start);
+    // Kafka's users need TLS.
+    const users = (value: unknown): Fields => (name === 'kafka' ? { users: value } : {});
+    const steps = [
+      change(more),
+      ...onLeader('kill', { do: 'wait', seconds: 5 }),
+      ...onLeader('delete-pvc'),
+      change(back),
+      change(
+        merged(versions.newer, { pod: { labels: { team: 'shop' } } }, config && { config: config.good[1] }),
+      ),
+      ...[{ do: 'backup' }, settle, restored(engine, start)],
+      ...when(switchesTls(engine), change({ tls: quickTls, ...users([]) })),
+      ...onLeader('delete-all-pods'),
+      ...[{ do: 'recreate' }, settle],
+    ];
+    return [
+      { start: { ...versions.older, ...(switchesTls(engine) && { tls: null, ...users(null) }) }, steps },
+    ];
+  },
+
+  daily: ({ name, switchesOver }) => [
+    {
+      steps: [
+        ...when(switchesOver, quorate('switchover KEY MEMBER --yes'), settle),
+        ...[quorate('restart KEY --yes'), settle],
+        ...[quorate('stop KEY --yes'), quorate('start KEY --yes'), settle],
+        // An App's members have fixed names, and each its own data.
+        ...when(
+          name !== 'app',
+          quorate('replace --yes MEMBER'),
+          settle,
+          { do: 'backup' },
+          settle,
+          { do: 'restore' },
+          settle,
+        ),
+        { do: 'drill' },
+      ],
+    },
+  ],
+
+  secrets(engine, mode) {
+    const { name } = engine;
+    const password = (secret: string): Fields =>
+      name === 'mysql' ? { rootPasswordSecret: { name: secret } } : { password: { secret } };
+    const isOptional = ['etcd', 'nats', 'zookeeper', 'redis'].includes(name);
+    const steps = [
+      ...['own-password', 'other-password'].map((secret) => change(password(secret))),
+      ...onLeader('delete-pvc'),
+      ...[{ do: 'renew-secret', name: 'own-tls' }, { do: 'backup' }, settle, restored(engine, mode)],
+      ...when(isOptional, change({ password: null })),
+      ...when(switchesTls(engine), change({ tls: null })),
+    ];
+    const start = { tls: { secret: 'own-tls', ...quickTls }, ...(isOptional && { password: null }) };
+    return ['app', 'kafka'].includes(name) ? [] : [{ start, steps }];
+  },
+
+  nodes: ({ name }) => [
+    {
+      steps: [
+        ...['power-off', 'partition'].flatMap((fault) => onLeader(fault, { do: 'watch' })),
+        ...nodeLost(name !== 'app'),
+      ],
+    },
+  ],
+
+  'network-volumes': (engine) => [{ start: onNetworkVolumes(engine), steps: nodeLost(true) }],
+};
+
+/** The slowest begin first, so that none is left to run alone at the end. */
+const slowness = (name: string): number => slowToRestore.toReversed().indexOf(name);
+
+export function historiesOf(scenario: string, engines: string[]): { title: string; history: History }[] {
+  const build = scenarios[scenario];
+  if (!build) throw new Error(`there is no scenario ${scenario}: ${Object.keys(scenarios).join(', ')}`);
+  return engines
+    .toSorted((a, b) => slowness(b) - slowness(a))
+    .flatMap((engine) =>
+      (engine === 'redis' ? [{}, { shards: 1, replicas: 2 }] : [{}])
+        .flatMap((mode) =>
+          build(engineOf(engine), mode).map((each) => ({
+            engine,
+            ...each,
+            start: { ...mode, ...each.start },
+          })),
+        )
+        .map((history, index) => ({
+          title: `${engine} ${scenario}${index > 0 ? ` ${index + 1}` : ''}`,
+          history,
+        })),
+    );
+}
