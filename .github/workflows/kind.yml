@@ -32,6 +32,8 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
+      # The clients run in bubblewrap, which needs user namespaces.
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: test/kubernetes/kind.sh
         env:
           LIFE: ${{ matrix.engines }}

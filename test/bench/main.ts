@@ -72,9 +72,8 @@ try {
   else if (process.argv[2] === 'round-trips') await countRoundTrips(log);
   else if (process.argv[2] === 'failover') onFourNodes(['--failover']);
   else if (process.argv[2] === 'nodes')
-    onFourNodes(['--chart-defaults', 'node-failures', 'standby'], {
-      LIFE: 'postgres,redis',
-      FAULTS: 'power,drain',
+    onFourNodes(['--explore', '--scenario', 'nodes', '--engine', environment['LIFE'] ?? 'postgres,redis'], {
+      IMAGES: 'gate',
     });
   else if (process.argv[2] === 'idle')
     onFourNodes(['--chart-defaults', 'idle'], { LIFE: 'postgres,redis,mysql,zookeeper', IMAGES: 'gate' });

@@ -32,8 +32,7 @@ const isHealthy = ({ name, pods }: RunningCluster): boolean =>
 
 const endpointsOf = ({ pods, lifecycle }: RunningCluster): string[] => addressesOf(pods(), lifecycle.port);
 
-/** Writers that share the cluster's endpoints have one entry. */
-const promisedBy = ({ writers }: RunningCluster) => writers.get('')?.remember() ?? assert.fail();
+const promisedBy = ({ clients }: RunningCluster) => clients?.remember() ?? assert.fail();
 
 /** The Secret of a login that may read everything. */
 async function loginOf(source: RunningCluster): Promise<Record<string, string>> {
@@ -90,7 +89,7 @@ describe('initial data', { concurrency: 3, skip }, () => {
           secret: copy.name,
         };
         // etcd's clients go on, so its copy is soon outdated.
-        if (name !== 'etcd') await cluster.writers.get('')?.stop();
+        if (name !== 'etcd') await cluster.clients?.pause(true);
         await copy.apply({ ...small, source, backup: { to: { s3 } } });
         if (name === 'etcd') {
           await copy.until(
@@ -101,10 +100,9 @@ describe('initial data', { concurrency: 3, skip }, () => {
           await copy.apply({ ...small, backup: { to: { s3 } } });
         }
         await copy.until('it has copied its source', () => isHealthy(copy));
-        await promised(endpointsOf(copy));
+        await promised(copy.name);
         await stage.kubectl('delete', copy.kind, copy.name, '--wait=false');
-        await cluster.writers.get('')?.stop();
-        cluster.write('');
+        await cluster.clients?.pause(false);
         await cluster.servesAll();
       }
 
@@ -134,12 +132,12 @@ describe('initial data', { concurrency: 3, skip }, () => {
         );
       }
 
-      await cluster.writers.get('')?.stop();
+      await cluster.clients?.pause(true);
       await stage.kubectl('delete', cluster.kind, name);
       await cluster.until('nothing is left', () => cluster.pods().length + cluster.claims().length === 0);
       await cluster.apply(spec('backups'));
       await cluster.until('it is back', () => isHealthy(cluster));
-      await promised(endpointsOf(cluster));
+      await promised(name);
     });
   }
 });

@@ -6,10 +6,10 @@ import { dirname, join } from 'node:path';
 import { describe } from 'node:test';
 import { generateX25519Identity } from 'age-encryption';
 import { type KubeObject, labels } from '../../libs/kube/object.ts';
-import type { Store } from '../support/writer.ts';
 import { ipOf } from './certificates.ts';
 import { quorate } from './command-line.ts';
 import { killWorkerPods, killWorkers } from './kill-workers.ts';
+import type { Verify } from './lifecycles/clients.ts';
 import { etcdLifecycle } from './lifecycles/etcd.ts';
 import { type Lifecycle, sequentialPhases } from './lifecycles/lifecycle.ts';
 import { mongodbLifecycle } from './lifecycles/mongodb.ts';
@@ -38,8 +38,8 @@ const seen = await openStage({ killsServices: true });
 const { stage, watched } = seen;
 
 /** Several chunks, also when compressed. */
-const large = new Map(
-  Array.from({ length: 400 }, (_, number) => [`large/${number}/`, randomBytes(25_000).toString('hex')]),
+const large = Object.fromEntries(
+  Array.from({ length: 400 }, (_, number) => [`large-${number}`, randomBytes(25_000).toString('hex')]),
 );
 
 /** Transferred before each interruption; far less than any shard holds. */
@@ -81,7 +81,7 @@ const sideOf = async ([name, engine]: [string, Engine]) => ({
   name,
   cluster: runningCluster(seen, name, engine.lifecycle),
   /** By the name of a backup: verifies the writes that were acknowledged before it. */
-  promised: new Map<string, (endpoints: string[]) => Promise<void>>(),
+  promised: new Map<string, Verify | undefined>(),
 });
 type Side = Awaited<ReturnType<typeof sideOf>>;
 
@@ -158,35 +158,15 @@ async function killAll(owner: (side: Side) => string): Promise<void> {
   await kills.store();
 }
 
-/** Retries if a member was too busy. */
-async function withClient(
-  { lifecycle, pods, until }: RunningCluster,
-  use: (client: Store) => Promise<unknown>,
-): Promise<void> {
-  await until('a client is served', async () => {
-    const client = lifecycle.connect(addressesOf(pods(), lifecycle.port)[0] ?? '', { timeoutMs: 20_000 });
-    return use(client)
-      .then(
-        () => true,
-        (error: unknown) => {
-          if (error instanceof assert.AssertionError) throw error;
-          return false;
-        },
-      )
-      .finally(() => client.close());
-  });
-}
+const later = 'after-all-backups';
 
 /** The cluster has every write acknowledged before this backup, and none from after the last backup. */
 async function assertHas(cluster: RunningCluster, { promised }: Side, backup: string): Promise<void> {
   const verify = promised.get(backup);
   assert.ok(verify);
-  await verify(addressesOf(cluster.pods(), cluster.lifecycle.port));
-  await withClient(cluster, async (client) => {
-    for (const [key, value] of large)
-      assert.ok((await client.range(key))[0]?.value === value, `${key} is there`);
-    assert.deepEqual(await client.range('later'), []);
-  });
+  const values = new Set(await verify(cluster.name));
+  for (const [key, value] of Object.entries(large)) assert.ok(values.has(value), `${key} is there`);
+  assert.ok(!values.has(later));
 }
 
 /** Waits until the old members terminate. From then on only the new ones use the store. */
@@ -202,8 +182,8 @@ async function assertBack(side: Side, backup: string): Promise<void> {
   const { cluster, lifecycle } = side;
   await cluster.settles(lifecycle.members);
   await assertHas(cluster, side, backup);
-  await cluster.renewWriter('', async () => undefined);
-  await withClient(cluster, (client) => client.put('later', 'than all backups'));
+  cluster.clients?.forget();
+  await cluster.clients?.insert({ later });
   await cluster.servesAll();
 }
 
@@ -230,9 +210,7 @@ describe('a worker, the pod and the store are killed in the middle', {
       for (const object of lifecycle.needs ?? []) await stage.apply(object);
       await cluster.apply(lifecycle.spec);
       await cluster.settles(lifecycle.members);
-      await withClient(cluster, async (client) => {
-        for (const [key, value] of large) await client.put(key, value);
-      });
+      await cluster.clients?.insert(large);
     });
   });
 
@@ -242,7 +220,7 @@ describe('a worker, the pod and the store are killed in the middle', {
       await each(async (side) => {
         const { name, cluster, endpoint, promised } = side;
         await cluster.servesAll();
-        for (const writer of cluster.writers.values()) promised.set(without(side, victim), writer.remember());
+        promised.set(without(side, victim), cluster.clients?.remember());
         cutSoon(side);
         await own('Backup', without(side, victim), {
           cluster: { kind: cluster.resource()?.kind, name },
@@ -270,7 +248,7 @@ describe('a worker, the pod and the store are killed in the middle', {
   phase('of a restore into a new cluster', async () => {
     const again = ({ name }: Side) => `${name}-again`;
     await each(async (side) => {
-      await withClient(side.cluster, (client) => client.put('later', 'than all backups'));
+      await side.cluster.clients?.insert({ later });
       cutSoon(side);
       const cluster = { name: again(side), spec: side.copy.spec };
       await own('Restore', `${side.name}-new`, { backup: without(side, 'store'), cluster });
@@ -301,7 +279,7 @@ describe('a worker, the pod and the store are killed in the middle', {
       const proof = () => conditionOf(resource(), 'RestoreProven');
       await until('its backup is tried out', proof);
       const [, keys = Number.POSITIVE_INFINITY] = /was read: (\d+) keys/.exec(proof()?.message ?? '') ?? [];
-      assert.ok(proof()?.status === 'True' && Number(keys) > large.size, proof()?.message);
+      assert.ok(proof()?.status === 'True' && Number(keys) > Object.keys(large).length, proof()?.message);
       await until('nothing is left of the drill', () => !watched.resource(drill(side)));
       await servesAll();
     });

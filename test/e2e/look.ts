@@ -60,3 +60,5 @@ export const readySince = (pod: KubeObject): number => {
   const { conditions = [] } = (pod['status'] ?? {}) as PodStatus;
   return Date.parse(conditions.find(({ type }) => type === 'Ready')?.lastTransitionTime ?? '');
 };
+
+export const nodeOf = ({ spec }: KubeObject): string => (spec as { nodeName?: string }).nodeName ?? '';

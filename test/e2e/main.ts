@@ -4,6 +4,7 @@ import { styleText } from 'node:util';
 import { messageOf } from '../../libs/errors/catalogue.ts';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { programsNeeded, programVariables } from '../../services/cli/toolchain/programs.ts';
+import { installFromDebian } from '../support/install.ts';
 import { runProgram } from '../support/program.ts';
 import { runVariable, writeBench } from './bench/bench.ts';
 import { createHelm, releaseName } from './bench/helm.ts';
@@ -46,24 +47,19 @@ const filesAtOnce = { sandbox: 3, real: 2 };
 
 /**
  * These run one by one after all others. They remove a node or replace Quorate, or they saturate two cores: the
- * lifecycles, the interrupted restores and the five-member ring.
+ * smoke test, the interrupted restores and the five-member ring.
  */
 const alone: Record<'sandbox' | 'real', string[]> = {
-  sandbox: ['cassandra', 'mishaps', 'stalls'],
+  sandbox: ['cassandra', 'mishaps'],
   real: [
-    'life',
     'smoke',
-    'daily',
     'interrupted',
     'mishaps',
     'installed',
     'node',
     'operator-upgrade',
     'release-upgrade',
-    'versions',
-    'node-failures',
     'mysql-source-standby',
-    'standby',
     'postgres-forced',
     'cutover-pause',
     'under-load',
@@ -80,23 +76,20 @@ const alone: Record<'sandbox' | 'real', string[]> = {
 const last = ['console', 'sizes'];
 
 /** In parallel, these starve their members on two cores. */
-const heavy = ['life', 'secure', 'smoke', 'daily', 'pages', 'kafka', 'cassandra', 'mongodb-physical'];
+const heavy = ['smoke', 'pages', 'kafka', 'cassandra', 'mongodb-physical'];
 
-const isLong = (file: string): boolean => ['pages', 'life'].includes(nameOf(file));
+const isLong = (file: string): boolean => nameOf(file) === 'pages';
 
 /** They need images, an installation or a quiet machine of their own. */
 const namedOnly = [
+  'smoke',
   'cert-manager',
   'standby-elsewhere',
   'mysql-source-standby',
   'release-upgrade',
-  'versions',
-  'node-failures',
-  'standby',
   'postgres-forced',
   'cutover-pause',
   'under-load',
-  'stalls',
   'idle',
   'monitoring',
 ];
@@ -188,6 +181,8 @@ async function main(options: Options): Promise<boolean> {
   const isReal = kubeconfig !== undefined;
   const needed = programsNeeded({ kube: isReal, nats: isReal, redis: isReal });
   const programs = await ensurePrograms(isReal ? [...needed, 'helm'] : needed, console.log);
+  // The clients resolve names by files of their own.
+  await installFromDebian('bwrap', 'bubblewrap');
   Object.assign(process.env, programVariables(programs));
 
   const results = await (isReal ? runOnReal(options, kubeconfig) : runInSandbox(options));

@@ -73,7 +73,7 @@ describe('the kinds of Oracle’s operator', { skip }, () => {
     const { location } = status['outcome'] as { location: string };
     dump = gunzipSync(readFileSync(join(files, '..', location))).toString();
     assert.match(dump, /USE `app`/);
-    assert.doesNotMatch(dump, /USE `(life|mysql)`/);
+    assert.doesNotMatch(dump, /USE `(explore|mysql)`/);
     await sql(`UPDATE app.state SET text = 'after'`);
   });
 

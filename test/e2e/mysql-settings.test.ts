@@ -69,7 +69,7 @@ tell('no member gets any part of an edit with a value that MySQL rejects', async
 tell('with multiMaster every member accepts writes, without a restart', async () => {
   await cluster.patch({ multiMaster: true });
   await allSay('SELECT @@super_read_only', '0');
-  await allSay(`INSERT INTO life.kept VALUES (UUID(), ''); SELECT 'written'`, 'written');
+  await allSay(`INSERT INTO explore.entries VALUES (UUID(), ''); SELECT 'written'`, 'written');
   await settles(3);
   await servesAll();
   assert.deepEqual(pods().map(containerOf), runs);

@@ -4,7 +4,7 @@ import { servers as mysql } from '../../libs/engines/mysql/local-programs.ts';
 import { startWriter } from '../support/writer.ts';
 import { command, loseSourcePod, replicating, sourceSays, sourceStatusOf } from './lifecycles/following.ts';
 import { sequentialPhases } from './lifecycles/lifecycle.ts';
-import { mysqlLifecycle, onPrimary } from './lifecycles/mysql.ts';
+import { connectServer as connect, mysqlLifecycle, onPrimary } from './lifecycles/mysql.ts';
 import { addressesOf, type RunningCluster, watchedCluster } from './lifecycles/running-cluster.ts';
 import { conditionOf, openStage } from './stage.ts';
 import { startStoreForPods } from './store-for-pods.ts';
@@ -19,7 +19,7 @@ const [east, west] = [
   watchedCluster(seen, 'west', mysqlLifecycle),
 ];
 const restored = watchedCluster(seen, 'restored', mysqlLifecycle);
-const { connect, needs = [] } = mysqlLifecycle;
+const { needs = [] } = mysqlLifecycle;
 const spec = { ...mysqlLifecycle.spec, members: 1 };
 const to = { s3: { bucket: 'backups', endpoint, forcePathStyle: true, secret: 'store' } };
 

@@ -1,8 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe } from 'node:test';
 import { tlsPort } from '../../libs/engines/redis/ports.ts';
-import { changedAtAnnotation } from '../../libs/members/auth/binding.ts';
-import { tlsAnnotation } from '../../libs/members/tls/certificates.ts';
 import { forceRenewal, isPresentedBy } from './certificates.ts';
 import { sequentialPhases } from './lifecycles/lifecycle.ts';
 import { redisLifecycle } from './lifecycles/redis.ts';
@@ -11,7 +9,7 @@ import { runningCluster } from './lifecycles/running-cluster.ts';
 import { openStage } from './stage.ts';
 import { containerOf } from './watched.ts';
 
-/** Redis certificates on real servers, while a client writes. The lifecycle test covers enabling TLS. */
+/** Redis certificates on real servers, while a client writes. The explorer enables and disables TLS. */
 
 const seen = await openStage();
 const { stage } = seen;
@@ -40,19 +38,6 @@ describe('Redis certificates', { concurrency: 2 }, () => {
         });
         await cluster.servesAll();
         assert.deepEqual(pods().map(containerOf), runs);
-      });
-
-      phase('TLS is disabled: no write is lost', async () => {
-        await cluster.patch({ tls: null });
-        await until('applications are told to come without TLS', async () => !(await readBinding()));
-        // Applications get two minutes to read that. The only one here has done so.
-        const longAgo = `${changedAtAnnotation}=${new Date(Date.now() - 3_600_000).toISOString()}`;
-        await stage.kubectl('annotate', 'secret', `${name}-app`, longAgo, '--overwrite');
-        await until('no member speaks TLS', () =>
-          pods().every(({ metadata }) => !metadata.annotations?.[tlsAnnotation]),
-        );
-        await settles(lifecycle.members);
-        await cluster.finish();
       });
     });
 });

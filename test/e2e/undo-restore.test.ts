@@ -3,7 +3,7 @@ import { describe, test } from 'node:test';
 import { chosenLifecycles, inGate } from './lifecycles/all.ts';
 import { untilComplete } from './lifecycles/backup.ts';
 import { phases } from './lifecycles/lifecycle.ts';
-import { addressesOf, runningCluster } from './lifecycles/running-cluster.ts';
+import { runningCluster } from './lifecycles/running-cluster.ts';
 import { conditionOf, openStage, statusOf } from './stage.ts';
 import { s3Destination, startStoreForPods } from './store-for-pods.ts';
 
@@ -36,9 +36,6 @@ describe('a failed restore in place says so, and its command brings every write 
       await request('Backup', { cluster: { kind, name }, to });
       await untilComplete(cluster, 'Backup', name);
       await cluster.servesAll();
-      // It dials pods, so it would also write to members that no Service has opened yet.
-      const writer = cluster.writers.get('') ?? assert.fail();
-      await writer.stop();
 
       await cluster.patch({ paused: true });
       await request('Restore', { backup: name, cluster: { name, replace: true } });
@@ -53,8 +50,6 @@ describe('a failed restore in place says so, and its command brings every write 
       await stage.kubectl(...command.split(' '));
       await restoreHas('Undone');
       await cluster.settles(lifecycle.members);
-      await writer.verify(addressesOf(cluster.pods(), lifecycle.port));
-      cluster.write('');
       await cluster.servesAll();
     });
 });

@@ -93,3 +93,26 @@ test('every fault of the four nodes is used', () => {
     ['run'],
   );
 });
+
+test('the checks that need a round of their own get a tenth of all rounds', async (t) => {
+  const all = await Promise.all(
+    engineNames.flatMap((name) =>
+      Array.from({ length: 40 }, (_, seed) => drawHistory(name, seed, ['pod', 'nodes'])),
+    ),
+  );
+  const text = all.map(({ steps }) => `new ${steps.map((step) => step.do).join(' ')}`).join('\n');
+  const alone = (steps: string) =>
+    `(?<=(new|compare|verify|restore-copy|check-\\w+) )(change-schema )?${steps} watch`;
+  const rounds = {
+    'disk-unnamed': alone('(hang|fail)-disk'),
+    'ready-untrue': alone('isolate-from-peers'),
+    'outside-window': alone('close-window edit backup'),
+    'copy-differs': 'change-schema[^\n]*? verify',
+    'copy-acts': 'drill',
+  };
+  for (const [rule, pattern] of Object.entries(rounds)) {
+    const percent = (100 * [...text.matchAll(RegExp(pattern, 'g'))].length) / (3 * all.length);
+    t.diagnostic(`${rule}: ${percent.toFixed(1)} %`);
+    assert.ok(percent >= 10, rule);
+  }
+});

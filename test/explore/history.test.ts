@@ -10,7 +10,9 @@ import { historyText, readHistory } from './history.ts';
 import { operations } from './operations/index.ts';
 import { readOptions } from './options.ts';
 import { hasPassed } from './report.ts';
+import { Round } from './run/round.ts';
 import { Spec } from './run/spec.ts';
+import { historiesOf, scenarios } from './scenarios.ts';
 import { shrink } from './shrink.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-history-'));
@@ -84,4 +86,33 @@ test('edits are reverted in any order, and a refused one leaves no trace', async
   assert.deepEqual(stored, { tls: {}, pod: { env: [2] } });
   await spec.revert(() => true);
   assert.deepEqual(stored, first);
+});
+
+test('every scenario gives valid histories, and the smoke test one for each engine', () => {
+  for (const name of Object.keys(scenarios))
+    for (const { history } of historiesOf(name, engineNames))
+      assert.deepEqual(read(historyText(history)), history);
+  assert.deepEqual(
+    new Set(historiesOf('smoke', engineNames).map(({ history }) => history.engine)),
+    new Set(engineNames),
+  );
+  assert.throws(() => readOptions(['--scenario', 'fire']), /no scenario fire/);
+});
+
+test('what may be lost follows from the faults', () => {
+  const roles = Object.fromEntries(
+    ['a1', 'a2', 'a3', 'b1'].map((name) => [name, { leads: false, shard: name[0] }]),
+  );
+  const round = new Round([], roles);
+  const write = (ageMs: number, more = {}) => ({ slot: '', value: '', atMs: Date.now() - ageMs, ...more });
+  const writes = [write(0, { isVolatile: true }), write(0), write(600_000, { isVolatile: true })];
+  const excused = () => writes.map((each) => round.mayLose(each));
+  assert.deepEqual(excused(), [false, false, false]);
+  round.addFaults(2, ['a1', 'b1']);
+  for (const member of ['a1', 'a1', 'b1']) round.loseVolume(member, 3);
+  assert.deepEqual(excused(), [true, false, false]);
+  round.loseVolume('a2', 3);
+  assert.deepEqual(excused(), [true, true, false]);
+  round.loseVolume('a3', 3);
+  assert.deepEqual(excused(), [true, true, true]);
 });

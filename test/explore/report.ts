@@ -14,7 +14,7 @@ export interface Result {
   flags: string;
 }
 
-/** A marked history passes if its failure is found. No mark covers a lost write unless it names that. */
+/** A marked history passes if its failure is found. No known failure covers a lost write unless it names that. */
 export function hasPassed({
   history,
   outcome: { findings: all, known = [], error },
@@ -24,7 +24,10 @@ export function hasPassed({
   if (error !== undefined) return false;
   if (!expected) return findings.length === 0;
   const others = findings.filter(({ rule }) => rule !== expected);
-  return others.length < findings.length && others.every(({ rule }) => checkOf[rule] !== 1);
+  return (
+    others.length < findings.length &&
+    (expected === history.sabotage || others.every(({ rule }) => checkOf[rule] !== 1))
+  );
 }
 
 export function summaryOf(result: Result): string {
@@ -34,6 +37,11 @@ export function summaryOf(result: Result): string {
   const isMissed = expected && !outcome.findings.some(({ rule }) => rule === expected);
   return [
     `${passed ? '✔' : '✖'} ${title}: ${outcome.steps.length} steps${took}${passed && expected ? ', fails as marked' : ''}`,
+    ...(outcome.rounds?.length
+      ? [
+          `    the longest pause of each round: ${outcome.rounds.map(({ pauseMs }) => (pauseMs / 1000).toFixed(1)).join(', ')} s`,
+        ]
+      : []),
     ...outcome.findings.map(
       (each) =>
         `    ${outcome.known?.includes(each) ? 'known failure of ' : ''}check ${checkOf[each.rule]}, ${each.rule}: ${each.evidence}`,

@@ -3,13 +3,9 @@ import { blocked } from './actions/blocked.ts';
 import { create } from './actions/create.ts';
 import { cut } from './actions/cut.ts';
 import { deleteCluster } from './actions/delete.ts';
-import { fillDisk, freeDisk } from './actions/disk-full.ts';
-import { hitMembers } from './actions/hit-members.ts';
 import { lead } from './actions/lead.ts';
-import { loseDisk } from './actions/lose-disk.ts';
 import { losePod } from './actions/lose-pod.ts';
 import { ensure } from './actions/mend.ts';
-import { killNode, reviveNode } from './actions/node.ts';
 import { release } from './actions/release.ts';
 import { rest } from './actions/rest.ts';
 import { sameEnd } from './actions/same-end.ts';
@@ -18,7 +14,6 @@ import { setClock } from './actions/set-clock.ts';
 import { settle } from './actions/settle.ts';
 import { start } from './actions/start.ts';
 import { strike } from './actions/strike.ts';
-import { untilHit } from './actions/until-hit.ts';
 import { untilStruck } from './actions/until-struck.ts';
 import { untouched } from './actions/untouched.ts';
 import { upgrade } from './actions/upgrade.ts';
@@ -51,16 +46,9 @@ export const actions: Record<string, Action> = {
   mend: ensure,
   // API faults.
   apiFaults,
-  // Member and node faults.
+  // Members.
   lead,
-  hitMembers,
-  untilHit,
-  loseDisk,
-  fillDisk,
-  freeDisk,
   setClock,
-  killNode,
-  reviveNode,
 };
 
 export const checks: Record<string, Check> = { calm, membersUntouched, served };

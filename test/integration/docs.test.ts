@@ -7,8 +7,6 @@ import { engineOf, engines } from '../../libs/engines/index.ts';
 import { engineNames } from '../../libs/engines/names.ts';
 import { nameProblem } from '../../libs/members/names.ts';
 import { definitionsOf } from '../../libs/reconciler/definitions.ts';
-import { allLifecycles } from '../e2e/lifecycles/all.ts';
-import { columns, withRow } from '../e2e/lifecycles/readme-table.ts';
 import { helm, objectsIn, render, workloadsOf } from '../support/chart.ts';
 
 /** Checks the docs against the chart. The end-to-end tests cover commands that need a cluster. */
@@ -106,24 +104,9 @@ describe('documentation', () => {
     }
   });
 
-  test("every engine has a lifecycle test, whose results become its row in the README's table", () => {
-    assert.deepEqual(new Set(Object.values(allLifecycles).map(({ engine }) => engine)), new Set(engineNames));
-    const readme = readFileSync('README.md', 'utf8');
-    assert.ok(
-      readme.includes(`| Database | ${Object.keys(columns).join(' | ')} | Shown on | Migrate to it |`),
-    );
-    const results = {
-      'it is created': true,
-      'it grows': true,
-      'it is upgraded, one member after another': false,
-    };
-    const changed = withRow(readme, 'etcd', [results], 'here').split('\n');
-    assert.deepEqual(
-      changed.filter((line) => !readme.includes(line)),
-      [
-        '| [etcd](docs/engines/etcd.md) | ✓ | – | – | **failed** | – | – | – | here | one copy | – | – | snapshot |',
-      ],
-    );
+  test("every engine has a row in the README's table", () => {
+    for (const name of engineNames)
+      assert.ok(readFileSync('README.md', 'utf8').includes(`](docs/engines/${name}.md) | ✓`), name);
   });
 
   test('every internal link resolves', () => {

@@ -1,15 +1,14 @@
 #!/usr/bin/env bash
 # Starts a local four-node Kubernetes cluster, runs end-to-end tests on it, and stops it:
-#   four-nodes.sh --gate                    the smoke tests, the tenant rules, the loss of Quorate's node and the explorer's histories/gate
+#   four-nodes.sh --gate                    the explorer's scenario `smoke`, and its histories/gate
 #   four-nodes.sh --explore OPTIONS         what `npm run explore` runs
 #   four-nodes.sh --failover                what `npm run bench -- failover` runs
-#   four-nodes.sh --current                 the smoke tests on today's versions of the databases
 #   four-nodes.sh --monitoring              Prometheus scrapes every engine, and alerts fire
 #   four-nodes.sh --from-release COMMIT     the upgrade from that release of Quorate
 #   four-nodes.sh --two-clusters NAME…      these test files, with the fourth node as a second Kubernetes, and two other cluster domains
 #   four-nodes.sh --chart-defaults NAME…    these test files, with the chart's defaults
 #   four-nodes.sh [options of npm run e2e]  with `size: replicated`, and the audit of RBAC
-# IMAGES=gate or IMAGES=explore builds only that set of test/images/main.ts.
+# IMAGES=gate, explore or current builds only that set of test/images/main.ts.
 # It needs root, and first stops a test cluster that is running. See nodes/README.md.
 kube=$(cd "$(dirname "$0")/nodes" && pwd) || exit 2
 [ "${1:-}" != --two-clusters ] || export NODES=3 CLUSTER_DOMAIN=east.test
@@ -18,7 +17,6 @@ kube=$(cd "$(dirname "$0")/nodes" && pwd) || exit 2
 APISERVER_FLAGS=$audit_flags "$kube/up.sh" >/dev/null
 took 'start'
 
-export KUBE_NODE_SCRIPT=$kube/node.sh
 nodes=()
 for n in $(seq "$NODES"); do nodes+=("'$kube/node.sh' run $n ctr -a '$KUBE_RUN/node$n/containerd.sock'"); done
 if [ "${1:-}" = --two-clusters ]; then

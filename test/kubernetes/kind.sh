@@ -54,4 +54,4 @@ read -r _ address _ <<<"$nodes"
 route $service_cidr "$address"
 
 # kind enforces NetworkPolicies, and the chart's would keep the tests from the bundled NATS.
-OFFICIAL_IMAGES=yes node test/e2e/main.ts --chart-defaults --set networkPolicies.enabled=false smoke
+node test/e2e/main.ts --chart-defaults --set networkPolicies.enabled=false smoke

@@ -34,18 +34,15 @@ P
 audit_flags="--audit-log-path=$work/audit.log --audit-log-maxsize=100000 --audit-policy-file=$work/audit.yaml"
 
 # The audit needs `size: replicated`, where each service has its own account.
-case ${1:-} in --gate | --explore | --failover | --chart-defaults | --current | --monitoring | --from-release | --two-clusters) audit_flags='' ;; esac
+case ${1:-} in --gate | --explore | --failover | --chart-defaults | --monitoring | --from-release | --two-clusters) audit_flags='' ;; esac
 
 run_tests() {
   local images=() options=("$@") explore=() status=0
   [ -z "$audit_flags" ] || options+=(--next-image docker.io/library/quorate:next --audit-log "$work/audit.log")
   case ${1:-} in
-  --gate)
-    images=(--only gate) options=(--chart-defaults smoke locked-down tenants standby)
-    explore=(--running --parallel 2 test/explore/histories/gate/*.yaml) ;;
+  --gate) images=(--only gate) options=() explore=(--running --parallel 3 --scenario smoke test/explore/histories/gate/*.yaml) ;;
   --explore) images=(--only explore) options=() explore=(--running "${@:2}") ;;
   --failover) images=(--only explore) options=() ;;
-  --current) images=(--only current) options=(--chart-defaults versions) ;;
   --monitoring) images=(--only monitoring) options=(--chart-defaults monitoring) ;;
   --from-release) images=(--only "$2") options+=(release-upgrade) ;;
   --two-clusters) images=(--only gate) options=(--chart-defaults --set "clusterDomain=$CLUSTER_DOMAIN" "${@:2}") ;;

@@ -62,7 +62,7 @@ export async function measureAge(log: (line: string) => void): Promise<void> {
 
 /** A member freezes, and its pod is then deleted. */
 async function live({ create, kubectl }: Installation, name: string, lifecycle: Lifecycle): Promise<void> {
-  const isHeavy = lifecycle.isSlow || lifecycle.engine === 'kafka';
+  const isHeavy = ['mysql', 'cassandra', 'zookeeper', 'kafka'].includes(lifecycle.engine);
   const { pods, type, untilReady } = await create(
     name,
     lifecycle,

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { partitionsFor, startLargeBroker } from '../../../libs/engines/kafka/testing/large-broker.ts';
 import { labels } from '../../../libs/kube/object.ts';
 import { sandboxNode } from '../../e2e/bench/node.ts';
-import { postgresLifecycle as postgres } from '../../e2e/lifecycles/postgres.ts';
+import { connectServer, postgresLifecycle as postgres } from '../../e2e/lifecycles/postgres.ts';
 import { addressesOf } from '../../e2e/lifecycles/running-cluster.ts';
 import { toy, toyType } from '../../pipeline/engine/resource.ts';
 import { type Cluster, install, namespace } from '../installation.ts';
@@ -68,7 +68,7 @@ async function failOver(clusters: Cluster[]): Promise<number[]> {
 
 /** A session outlasts the promotion. */
 async function commitAt(address: string): Promise<void> {
-  const client = postgres.connect(address, { timeoutMs: 120_000 });
+  const client = connectServer(address, { timeoutMs: 120_000 });
   const isReadOnly = (error: { code?: string }) => error.code === '25006' || Promise.reject(error);
   try {
     while (await client.put(String(Date.now()), '').then(() => false, isReadOnly)) await sleep(100);

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { engineOf } from '../../../libs/engines/index.ts';
-import { labels } from '../../../libs/kube/object.ts';
 import { conditionOf } from '../stage.ts';
 import { isReady } from '../watched.ts';
-import { addressesOf, type RunningCluster, uidsOf } from './running-cluster.ts';
+import type { Verify } from './clients.ts';
+import type { RunningCluster } from './running-cluster.ts';
 
 /** The names of the Backup and its Restore, the restored cluster, and the backup's PVC. */
 export const backupNames = (name: string) => ({
@@ -38,7 +38,7 @@ export const createBackupPvc = ({ seen, name }: RunningCluster): Promise<string>
  * to the current time (PITR).
  */
 export async function backUp(living: RunningCluster, isContinuous = false): Promise<CompletedBackup> {
-  const { lifecycle, seen, name, writers, until } = living;
+  const { lifecycle, seen, name, clients, until } = living;
   const { backup, again, claim } = backupNames(name);
   const complete = async (kind: string, spec: object) => {
     await seen.stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name: backup }, spec });
@@ -47,7 +47,7 @@ export async function backUp(living: RunningCluster, isContinuous = false): Prom
   const isArchived = () => conditionOf(living.resource(), 'BackedUpContinuously')?.reason === 'Complete';
   if (isContinuous) await until('it has a backup, and archives since', isArchived).then(living.servesAll);
   else await createBackupPvc(living);
-  const promised = [...writers].map(([member, writer]) => ({ member, verify: writer.remember() }));
+  const promised = clients?.remember();
   const cluster = { kind: engineOf(lifecycle.engine)?.resource.kind, name };
   // Binlog timestamps have a resolution of one second.
   const source = isContinuous ? { of: cluster, at: new Date(Date.now() + 2000).toISOString() } : { backup };
@@ -65,8 +65,8 @@ export const restoreCopy = async (living: RunningCluster): Promise<RestoredClust
   (await backUp(living)).restore();
 
 function copyOf(
-  { lifecycle: { copy, port }, seen, name, until }: RunningCluster,
-  promised: { member: string; verify(endpoints: string[]): Promise<unknown> }[],
+  { lifecycle: { copy }, seen, name, until }: RunningCluster,
+  promised: Verify | undefined,
 ): RestoredCluster {
   const { again } = backupNames(name);
   const pods = () => seen.watched.pods(again);
@@ -76,27 +76,9 @@ function copyOf(
   async function verify(): Promise<void> {
     await until(`${again} has all its members, and is healthy`, isWhole);
     assert.doesNotMatch(JSON.stringify(pods()), RegExp(`"claimName":"${backupNames(name).claim}"`));
-    for (const { member, verify: verifyAt } of promised) {
-      const holders = pods().filter(
-        ({ metadata }) => member === '' || metadata.name === member.replace(name, again),
-      );
-      await verifyAt(addressesOf(holders, port));
-    }
+    await promised?.(again);
   }
   return { name: again, verify };
-}
-
-/** Restores a backup into a new cluster, and over a running one. */
-export async function restoresBackup(living: RunningCluster): Promise<void> {
-  const { name: again, verify } = await restoreCopy(living);
-  const { backup } = backupNames(living.name);
-  await verify();
-  if (living.lifecycle.isEachAlone) await isNotReplaced(living, { backup, again });
-  else {
-    await isReplaced(living, { backup, again });
-    await verify();
-  }
-  await living.seen.stage.kubectl('delete', living.kind, again, '--wait=false');
 }
 
 /** Waits for a Backup or Restore with `kubectl wait`, because polling would take CPU from the databases. */
@@ -136,41 +118,4 @@ export async function isDrilled({ seen: { stage, watched }, name, until }: Runni
   assert.match(proof()?.message ?? '', /was read: [1-9]/);
   await stage.kubectl('delete', 'backups.quorate.io,restores.quorate.io', backup, '--ignore-not-found');
   await stage.kubectl('delete', 'pvc', claim, '--wait=false');
-}
-
-/** Members with fixed names cannot get new PVCs next to the old ones. */
-async function isNotReplaced(
-  { seen: { stage }, until }: RunningCluster,
-  { backup, again }: { backup: string; again: string },
-): Promise<void> {
-  const name = `${again}-replaced`;
-  await stage.apply({
-    apiVersion: 'quorate.io/v1alpha1',
-    kind: 'Restore',
-    metadata: { name },
-    spec: { backup, cluster: { name: again, replace: true } },
-  });
-  const reason = async () => conditionOf(await stage.get('restores.quorate.io', name), 'Complete')?.reason;
-  await until('that is refused', async () => (await reason()) === 'NotInPlace');
-  await stage.kubectl('delete', 'restores.quorate.io', name);
-}
-
-/** An in-place restore: new members get the backup, and the old data is set aside. */
-async function isReplaced(
-  { seen, until }: RunningCluster,
-  { backup, again }: { backup: string; again: string },
-): Promise<void> {
-  const { stage, watched } = seen;
-  const claims = uidsOf(watched.claims(again));
-  const name = `${again}-replaced`;
-  await stage.apply({
-    apiVersion: 'quorate.io/v1alpha1',
-    kind: 'Restore',
-    metadata: { name },
-    spec: { backup, cluster: { name: again, replace: true } },
-  });
-  await untilComplete({ seen, until }, 'Restore', name);
-  const aside = watched.claims(again).filter(({ metadata }) => metadata.labels?.[labels.keepUntil]);
-  assert.deepEqual(uidsOf(aside), claims, 'what it had is kept for a while');
-  await stage.kubectl('delete', 'restores.quorate.io', name);
 }

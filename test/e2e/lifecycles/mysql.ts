@@ -1,5 +1,6 @@
 import { type Connection, createConnection, type RowDataPacket, type SslOptions } from 'mysql2/promise';
 import { servers } from '../../../libs/engines/mysql/local-programs.ts';
+import type { TrustedName } from '../../../libs/members/auth/credentials.ts';
 import type { Store } from '../../support/writer.ts';
 import { canaryEnvironment } from '../canary.ts';
 import type { Lifecycle } from './lifecycle.ts';
@@ -32,48 +33,12 @@ export const mysqlLifecycle: Lifecycle = {
   },
   members: 3,
   services: () => 4,
-  growth: { spec: { members: 4 }, members: 4, back: { members: 3 } },
   copy: { spec: { members: 2 }, members: 2 },
-  isSlow: true,
   upgrade: { spec: { version: newer }, version: newer },
   inGate: { version: older },
   port: 3306,
-  hasTls: true,
-  connect: connectServer,
   leader: 'primary',
-  also: {
-    'it is created': (living) =>
-      onPrimary(living, async (client) => {
-        await client.query('CREATE DATABASE IF NOT EXISTS life');
-        await client.query('CREATE EVENT life.runs ON SCHEDULE EVERY 1 HOUR DO SELECT 1');
-        await client.query('CREATE EVENT life.rests ON SCHEDULE EVERY 1 HOUR DISABLE DO SELECT 1');
-      }),
-    'a pod and its PVC are lost: the member is replaced': eventsGoOn,
-    'its backup is restored into a new cluster': eventsGoOn,
-  },
-  async changeAs(endpoint, { name: user, password: own, database }) {
-    const client = await connectAs(endpoint, user, own, 3000);
-    try {
-      await client.query(`CREATE TABLE IF NOT EXISTS ${database}.kept (id INT PRIMARY KEY)`);
-    } finally {
-      client.destroy();
-    }
-  },
 };
-
-/** Only the primary runs scheduled events, and the other members do not know which are disabled. */
-async function eventsGoOn(living: RunningCluster): Promise<void> {
-  const states = () =>
-    onPrimary(living, async (client) => {
-      const [rows] = await client.query<RowDataPacket[]>(
-        "SELECT CONCAT(event_name, ' ', status) AS state FROM information_schema.events ORDER BY 1",
-      );
-      return rows.map(({ state }) => state).join();
-    });
-  await living.until('scheduled events run on the primary', async () => {
-    return (await states().catch(() => '')) === 'rests DISABLED,runs ENABLED';
-  });
-}
 
 export async function onPrimary<Result>(
   living: RunningCluster,
@@ -112,9 +77,10 @@ function closeSocket(client: Connection): void {
   (client as unknown as { connection: { stream: { destroy(): void } } }).connection.stream.destroy();
 }
 
-function connectServer(
+/** For a source or a standby, whose clients are pointed by hand. */
+export function connectServer(
   endpoint: string,
-  { timeoutMs: timeout, tls }: Parameters<Lifecycle['connect']>[1],
+  { timeoutMs: timeout, tls }: { timeoutMs: number; tls?: TrustedName | undefined },
 ): Store {
   let connected: Promise<Connection> | undefined;
   const ask = async (sql: string, values: string[] = []) => {

@@ -1,16 +1,11 @@
-import assert from 'node:assert/strict';
 import { Socket } from 'node:net';
-import type { PeerCertificate } from 'node:tls';
 import { Client } from 'pg';
 import { tlsOptions } from '../../../libs/engines/postgres/client/connection.ts';
 import { servers } from '../../../libs/engines/postgres/local-programs.ts';
 import type { TrustedName } from '../../../libs/members/auth/credentials.ts';
-import { entriesOf } from '../../../libs/members/auth/password.ts';
 import type { Store } from '../../support/writer.ts';
 import { canaryEnvironment } from '../canary.ts';
-import { containerOf } from '../watched.ts';
 import type { Lifecycle } from './lifecycle.ts';
-import { addressesOf, type RunningCluster } from './running-cluster.ts';
 
 const [older = '', newer = '', newest = ''] = Object.keys(servers.releases);
 
@@ -36,71 +31,19 @@ export const postgresLifecycle: Lifecycle = {
   },
   members: 3,
   services: () => 4,
-  growth: { spec: { members: 4 }, members: 4, back: { members: 3 } },
   copy: { spec: { members: 2 }, members: 2 },
   upgrade: { spec: { version: newer }, version: newer },
   inGate: { version: newest },
   port: 5432,
-  hasTls: true,
-  connect: connectServer,
   leader: 'primary',
-  also: { 'TLS is enabled without downtime': readsAnotherCertificate },
-  async changeAs(endpoint, { name: user, password, database }) {
-    const [host = '', port] = endpoint.split(':');
-    const client = new Client({ host, port: Number(port), user, database, password });
-    client.on('error', () => undefined);
-    try {
-      await client.connect();
-      await client.query('CREATE TABLE IF NOT EXISTS kept (key text)');
-    } finally {
-      await client.end();
-    }
-  },
 };
-
-/** A deleted certificate is reissued, and the servers load the new one without a restart. */
-async function readsAnotherCertificate({ seen, name, pods, until, settles }: RunningCluster): Promise<void> {
-  const runs = pods().map(containerOf);
-  const authority = entriesOf(await seen.stage.get('secret', `${name}-app`))['ca.crt'] ?? '';
-  const shown = () => Promise.all(addressesOf(pods(), 5432).map((each) => certificateAt(each, authority)));
-  const before = await shown();
-  await seen.stage.kubectl('delete', 'secret', `${name}-tls`);
-  await until('all show another certificate', () =>
-    shown().then(
-      (serials) => serials.every((serial) => !before.includes(serial)),
-      () => false,
-    ),
-  );
-  await settles(runs.length);
-  assert.deepEqual(pods().map(containerOf), runs, 'none was started again');
-}
-
-/** The serial number of the certificate that a server presents to a client that trusts this CA. */
-async function certificateAt(endpoint: string, authority: string): Promise<string> {
-  const [host = '', port] = endpoint.split(':');
-  let serial = '';
-  const checkServerIdentity = (_name: string, { serialNumber }: PeerCertificate) => {
-    serial = serialNumber;
-    return undefined;
-  };
-  const client = new Client({
-    host,
-    port: Number(port),
-    user: 'app',
-    database: 'app',
-    password,
-    ssl: { ca: authority, checkServerIdentity },
-  });
-  client.on('error', () => undefined);
-  await client.connect().finally(() => client.end());
-  return serial;
-}
 
 interface Coming {
   timeoutMs: number;
   tls?: TrustedName | undefined;
 }
 
+/** For a source or a standby, whose clients are pointed by hand. */
 export function connectServer(endpoint: string, { timeoutMs, tls }: Coming): Store {
   const [host = '', port] = endpoint.split(':');
   const socket = new Socket();

@@ -1,7 +1,7 @@
 import { Redis } from 'ioredis';
 import type { Store } from '../../support/writer.ts';
 import type { Lifecycle } from './lifecycle.ts';
-import { newer, redisLifecycle, sparesClients } from './redis.ts';
+import { newer, redisLifecycle } from './redis.ts';
 import { type ClientOptions, optionsFor, readKeys, serverAt } from './redis-keys.ts';
 
 /**
@@ -12,15 +12,12 @@ export const redisPrimaryLifecycle: Lifecycle = {
   spec: { ...redisLifecycle.spec, shards: 1, replicas: 1 },
   members: 2,
   services: () => 3,
-  growth: { spec: { replicas: 2 }, members: 3, back: { replicas: 1 } },
   copy: { spec: { replicas: 0 }, members: 1 },
   upgrade: { spec: { version: newer }, version: newer },
-  connect: connectServer,
-  connectAlone: (endpoint, coming) => connectServer(endpoint, { ...coming, isAlone: true }),
-  also: sparesClients('letLead', 1),
 };
 
-function connectServer(endpoint: string, coming: ClientOptions): Store {
+/** For a source, whose clients are pointed by hand. */
+export function connectServer(endpoint: string, coming: ClientOptions): Store {
   const { timeoutMs } = coming;
   const { host, port } = serverAt(endpoint, coming);
   const redis = new Redis({

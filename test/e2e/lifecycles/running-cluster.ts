@@ -7,17 +7,17 @@ import { entriesOf } from '../../../libs/members/auth/password.ts';
 import { addressOf } from '../../../libs/members/names.ts';
 import type { Decision } from '../../../libs/reconciler/decision.ts';
 import { until } from '../../support/wait.ts';
-import { type ConnectStore, startWriter, type Writer } from '../../support/writer.ts';
 import type { Seen } from '../cluster.ts';
 import { checkNumbers, describeCluster, isDeleting, namesOf, readySince } from '../look.ts';
 import { conditionOf, statusOf } from '../stage.ts';
 import { isReady } from '../watched.ts';
+import { startClients } from './clients.ts';
 import type { Lifecycle } from './lifecycle.ts';
 
 /** Only ends a broken test. Cassandra members join one by one, taking minutes each on a busy machine. */
 const timeoutMs = 900_000;
 
-/** A cluster in a lifecycle test. */
+/** A cluster in an end-to-end test. */
 export type RunningCluster = ReturnType<typeof runningCluster>;
 
 /** The actions and observations that the phases use. Starts the writers. */
@@ -63,34 +63,14 @@ export function runningCluster(seen: Seen, name: string, lifecycle: Lifecycle, h
     return last.plan?.reason === 'Healthy' ? undefined : `its last pass: ${last.plan?.reason}`;
   };
 
-  const writers = new Map<string, Writer>();
-  const endpointsOf = (member: string) => {
-    const wanted = pods().filter(({ metadata }) => member === '' || metadata.name === member);
-    return addressesOf(wanted, lifecycle.port);
-  };
-  let begun = 0;
   let trusted: TrustedName | undefined;
-  const write = (member: string) => {
-    const connect: ConnectStore = (endpoint, options) =>
-      lifecycle.connect(endpoint, { ...options, tls: trusted });
-    const place = { endpoints: () => endpointsOf(member), connect };
-    writers.set(
-      member,
-      startWriter({ ...place, prefix: `${name}/${++begun}/`, betweenWritesMs: 100, afterFailureMs: 150 }),
-    );
-  };
-  const numbers = Array.from({ length: lifecycle.members }, (_, index) => `${name}-${index}`);
-  if (hasWriters) for (const member of lifecycle.isEachAlone ? numbers : ['']) write(member);
-  const stop = () => Promise.all([...writers.values()].map((writer) => writer.stop()));
-  after(stop);
+  const clients = hasWriters ? startClients(seen, name, lifecycle) : undefined;
+  after(() => clients?.stop());
 
-  /** Every client is served and finds all its acknowledged writes. */
+  /** The clients are served, and find all their acknowledged writes. */
   const servesAll = async () => {
-    for (const [member, writer] of writers) {
-      const written = writer.acknowledged();
-      await untilTrue('writes go on', () => writer.acknowledged() > written);
-      await writer.verify(endpointsOf(member));
-    }
+    await clients?.goOn();
+    await clients?.remember()(name);
   };
 
   return {
@@ -103,16 +83,11 @@ export function runningCluster(seen: Seen, name: string, lifecycle: Lifecycle, h
     pod,
     until: untilTrue,
     servesAll,
-    writers,
-    write,
-    /** The longest pause of writes since the last call, as a line for the report. Throws if it exceeds `limitMs`. */
-    takePause(limitMs = Number.POSITIVE_INFINITY): string {
-      const pauseMs = Math.max(...[...writers.values()].map((writer) => writer.takePauseMs()));
-      const line = `the longest pause of writes: ${(pauseMs / 1000).toFixed(1)} s`;
-      assert.ok(pauseMs <= limitMs, line);
-      return line;
-    },
-    /** Clients reload the binding Secret. Returns whether it tells them to use TLS. */
+    clients,
+    /** The longest pause of writes since the last call, as a line for the report. */
+    takePause: (): string =>
+      `the longest pause of writes: ${((clients?.takePauseMs() ?? 0) / 1000).toFixed(1)} s`,
+    /** Reloads the binding Secret. Returns whether it tells clients to use TLS. */
     async readBinding(): Promise<boolean> {
       const { 'ca.crt': authority } = entriesOf(await stage.get('secret', `${name}-app`));
       trusted = authority ? { authority, name: `${name}-client.${stage.namespace}.svc` } : undefined;
@@ -165,13 +140,6 @@ export function runningCluster(seen: Seen, name: string, lifecycle: Lifecycle, h
       );
     },
 
-    /** Resets the writer of a member whose data is about to be lost. */
-    async renewWriter(member: string, loses: () => Promise<void>) {
-      await writers.get(member)?.stop();
-      await loses();
-      if (writers.has(member)) write(member);
-    },
-
     /** Waits until the predicate holds for all pods. At most one may be unavailable at a time. */
     async oneByOne(what: string, holds: (pod: KubeObject) => boolean) {
       const count = pods().length;
@@ -184,7 +152,7 @@ export function runningCluster(seen: Seen, name: string, lifecycle: Lifecycle, h
 
     /** Deletes the cluster and its restored copies, even after a failure, to free CPU for the next engine. */
     async remove() {
-      await stop();
+      await clients?.stop();
       const names = [name, `${name}-again`, `${name}-drill`];
       await stage.kubectl('delete', `${plural}.${group}`, ...names, '--ignore-not-found', '--wait=false');
       // A clean shutdown takes CPU from the next engine.
@@ -195,8 +163,7 @@ export function runningCluster(seen: Seen, name: string, lifecycle: Lifecycle, h
     /** Stops the writers. */
     async finish() {
       await servesAll();
-      await stop();
-      for (const [member, writer] of writers) await writer.verify(endpointsOf(member));
+      await clients?.pause(true);
       if (!lifecycle.isEachAlone) checkNumbers(watched, name);
     },
   };

@@ -40,7 +40,11 @@ function issuedTest(name: string, lifecycle: Lifecycle): void {
 
   phase('it names its missing issuer, and starts with TLS once that exists', async () => {
     for (const object of lifecycle.needs ?? []) await stage.apply(object);
-    await cluster.apply({ ...lifecycle.spec, ...lifecycle.withTls, tls: { issuerRef: { name } } });
+    await cluster.apply({
+      ...lifecycle.spec,
+      ...(name === 'kafka' && { users: [] }),
+      tls: { issuerRef: { name } },
+    });
     await cluster.until('it quotes cert-manager', () =>
       conditionOf(cluster.resource(), 'Blocked')?.message.includes('Referenced "Issuer" not found'),
     );

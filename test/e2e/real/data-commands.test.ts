@@ -8,7 +8,7 @@ import { fromLaptop } from '../command-line.ts';
 import { chosenLifecycles, inGate } from '../lifecycles/all.ts';
 import { backupNames, createBackupPvc } from '../lifecycles/backup.ts';
 import { phases, sequentialPhases } from '../lifecycles/lifecycle.ts';
-import { addressesOf, runningCluster, watchedCluster } from '../lifecycles/running-cluster.ts';
+import { runningCluster, watchedCluster } from '../lifecycles/running-cluster.ts';
 import { conditionOf, openStage } from '../stage.ts';
 
 /** `quorate shell`, `logs`, `report`, `backup` and `restore`, from a machine that has only a kubeconfig. */
@@ -144,12 +144,12 @@ describe('commands', { concurrency: 3 }, () => {
         await createBackupPvc(cluster);
         await cluster.servesAll();
         await assert.rejects(quorate(['restore', name, '--to', again]), /has no complete Backup/);
-        const verify = cluster.writers.get('')?.remember() ?? assert.fail();
+        const verify = cluster.clients?.remember() ?? assert.fail();
         cluster.takePause();
         assert.match(await quorate(['backup', name, '--claim', claim]), /^Complete: /m);
         t.diagnostic(`backup: ${cluster.takePause()}`);
         assert.match(await quorate(['restore', name, '--to', again]), /^Complete: /m);
-        await verify(addressesOf(watched.pods(again), given.port));
+        await verify(again);
         await cluster.finish();
 
         await assert.rejects(quorate(['restore', name, '--in-place'], 'yes\n'), {
@@ -159,7 +159,7 @@ describe('commands', { concurrency: 3 }, () => {
         assert.match(await quorate(['restore', name, '--in-place', '--dry-run']), /replace: true/);
         assert.match(await quorate(['restore', name, '--in-place'], `${name}\n`), /^Complete: /m);
         await cluster.settles(given.members);
-        await verify(addressesOf(cluster.pods(), given.port));
+        await verify(name);
       });
     });
 });

@@ -5,7 +5,7 @@ import { chosenLifecycles, inGate } from '../lifecycles/all.ts';
 import { shareCpuEvenly } from '../lifecycles/cpu-share.ts';
 import { phases } from '../lifecycles/lifecycle.ts';
 import { type RunningCluster, watchedCluster } from '../lifecycles/running-cluster.ts';
-import { nodeOf } from '../nodes/machines.ts';
+import { nodeOf } from '../look.ts';
 import { openStage } from '../stage.ts';
 
 /** `npm run bench -- idle`: the CPU of members without clients, as the kubelets count it. That includes their probes. */

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { after } from 'node:test';
 import { entriesOf } from '../../../libs/members/auth/password.ts';
+import { onNode } from '../../kubernetes/nodes.ts';
 import { type ConnectStore, startWriter, type Writer } from '../../support/writer.ts';
 import { realBenchOf } from '../bench/bench.ts';
 import { command, loseSourcePod, replicating, sourceSays, sourceStatusOf } from '../lifecycles/following.ts';
 import { sequentialPhases } from '../lifecycles/lifecycle.ts';
-import { mysqlLifecycle, onPrimary } from '../lifecycles/mysql.ts';
+import { connectServer, mysqlLifecycle, onPrimary } from '../lifecycles/mysql.ts';
 import { addressesOf, type RunningCluster, watchedCluster } from '../lifecycles/running-cluster.ts';
-import { namesOf } from '../look.ts';
-import { machine, nodeOf } from '../nodes/machines.ts';
+import { namesOf, nodeOf } from '../look.ts';
 import { conditionOf, openStage, statusOf } from '../stage.ts';
 
 /** Two clusters of MySQL in two namespaces switch roles, by plan and after a power loss. */
@@ -29,7 +29,7 @@ const endpointsOf = (...clusters: RunningCluster[]): string[] =>
 /** East admits only TLS. */
 let authority = '';
 const connect: ConnectStore = (endpoint, options) =>
-  mysqlLifecycle.connect(endpoint, {
+  connectServer(endpoint, {
     ...options,
     tls: endpointsOf(east).includes(endpoint) ? { authority, name: '' } : undefined,
   });
@@ -142,7 +142,7 @@ phase('after a power loss the standby is forced, and fences the returning side',
   await sql(west, 'STOP REPLICA');
   await sql(east, "INSERT INTO life.kept VALUES ('unsent', '')");
   const node = nodeOf(east.pod(east.leader()));
-  await machine('off', node);
+  await onNode('off', node);
   try {
     await west.patch({ paused: false });
     await replicating(west, 'SourceFailing');
@@ -151,7 +151,7 @@ phase('after a power loss the standby is forced, and fences the returning side',
     writer = write(west);
     await goesOn(writer);
   } finally {
-    await machine('on', node);
+    await onNode('on', node);
   }
   await sourceSays(west, /the former source has 1 transactions that this cluster lacks/);
   await east.until('it says so', () => conditionOf(east.resource(), 'Available')?.reason === 'Fenced');

@@ -13,7 +13,7 @@ import {
   startStatefulSet,
 } from '../lifecycles/following.ts';
 import { sequentialPhases } from '../lifecycles/lifecycle.ts';
-import { mysqlLifecycle, onPrimary } from '../lifecycles/mysql.ts';
+import { connectServer as connect, mysqlLifecycle, onPrimary } from '../lifecycles/mysql.ts';
 import { addressesOf, watchedCluster } from '../lifecycles/running-cluster.ts';
 import { conditionOf, openStage } from '../stage.ts';
 
@@ -22,7 +22,7 @@ import { conditionOf, openStage } from '../stage.ts';
 const seen = await openStage();
 const { stage } = seen;
 const cluster = watchedCluster(seen, 'shop', mysqlLifecycle);
-const { connect, spec, needs = [] } = mysqlLifecycle;
+const { spec, needs = [] } = mysqlLifecycle;
 const phase = sequentialPhases();
 
 const rootPassword = 'known to the test';

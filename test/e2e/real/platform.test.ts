@@ -10,7 +10,7 @@ import { agentImage } from '../bench/agent.ts';
 import { helmOf } from '../bench/helm.ts';
 import { inGate } from '../lifecycles/all.ts';
 import { phases } from '../lifecycles/lifecycle.ts';
-import { postgresLifecycle } from '../lifecycles/postgres.ts';
+import { connectServer, postgresLifecycle } from '../lifecycles/postgres.ts';
 import { redisPrimaryLifecycle } from '../lifecycles/redis-primary.ts';
 import { runningCluster, watchedCluster } from '../lifecycles/running-cluster.ts';
 import { conditionOf, openStage, statusOf } from '../stage.ts';
@@ -116,7 +116,7 @@ describe('platform', { concurrency: 3 }, () => {
     const service = (await stage.get('service', 'fitted-external')) ?? assert.fail('there is no Service');
     const [{ nodePort }] = (service['spec'] as { ports: [{ nodePort: number }] }).ports;
     const { hostIP } = cluster.pod('fitted-1')['status'] as { hostIP: string };
-    const outside = postgres.connect(`${hostIP}:${nodePort}`, { timeoutMs: 10_000 });
+    const outside = connectServer(`${hostIP}:${nodePort}`, { timeoutMs: 10_000 });
     await outside.put('from', 'outside').finally(() => outside.close());
 
     const { uri = '' } = entriesOf(await stage.get('secret', 'fitted-app'));

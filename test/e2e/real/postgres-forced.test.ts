@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { describe } from 'node:test';
 import { entriesOf } from '../../../libs/members/auth/password.ts';
+import { onNode } from '../../kubernetes/nodes.ts';
 import { realBenchOf } from '../bench/bench.ts';
 import { sequentialPhases } from '../lifecycles/lifecycle.ts';
-import { machine, nodeOf } from '../nodes/machines.ts';
+import { nodeOf } from '../look.ts';
 import { password, type Side, secretOf, sideOf } from '../postgres-source.ts';
 import { openStage } from '../stage.ts';
 import { isReady } from '../watched.ts';
@@ -85,7 +86,7 @@ describe('a forced promotion', { concurrency: 1 }, async () => {
       );
       await east.sql('SELECT pg_terminate_backend(pid) FROM pg_stat_replication');
       await east.sql(`INSERT INTO marks VALUES ('missed')`);
-      await machine('off', node);
+      await onNode('off', node);
       try {
         await west.until('the source is gone', () => west.source()?.message?.startsWith(east.host));
         const force = ['--force', '--demote', `${here.stage.namespace}/orders`];
@@ -98,7 +99,7 @@ describe('a forced promotion', { concurrency: 1 }, async () => {
         console.log(`the forced promotion took ${((Date.now() - beganMs) / 1000).toFixed(1)} s`);
         await west.sql(`INSERT INTO marks VALUES ('promoted')`);
       } finally {
-        await machine('on', node);
+        await onNode('on', node);
       }
       await east.until('it is blocked', () => /may have writes that the source/.test(east.blocked()));
       assert.equal(await rowsOn(east), 'before missed');

@@ -14,7 +14,7 @@ import {
 import { sequentialPhases } from '../lifecycles/lifecycle.ts';
 import { newer } from '../lifecycles/redis.ts';
 import { askServer, type ClientOptions } from '../lifecycles/redis-keys.ts';
-import { redisPrimaryLifecycle } from '../lifecycles/redis-primary.ts';
+import { connectServer, redisPrimaryLifecycle } from '../lifecycles/redis-primary.ts';
 import { addressesOf, watchedCluster } from '../lifecycles/running-cluster.ts';
 import { openStage } from '../stage.ts';
 
@@ -78,7 +78,7 @@ phase('the check refuses a source without PSYNC, and no member is created', asyn
     endpoints: () => [source],
     connect(endpoint) {
       const options: ClientOptions = { ...(endpoint === source ? ofSource : ofCluster), isAlone: true };
-      return redisPrimaryLifecycle.connect(endpoint, options);
+      return connectServer(endpoint, options);
     },
     prefix: 'old/',
     betweenWritesMs: 10,

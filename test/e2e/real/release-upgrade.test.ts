@@ -118,8 +118,8 @@ async function backUpAgain(cluster: RunningCluster): Promise<void> {
 
 async function standbyReplicates(): Promise<void> {
   await west.follows();
-  const key = await east.sql(`INSERT INTO kept VALUES (gen_random_uuid(), '') RETURNING key`);
-  await west.until('it has the row', () => west.sql(`SELECT key FROM kept WHERE key = '${key}'`));
+  const key = await east.sql(`INSERT INTO explore VALUES (gen_random_uuid(), '') RETURNING key`);
+  await west.until('it has the row', () => west.sql(`SELECT key FROM explore WHERE key = '${key}'`));
 }
 
 forEach(`${fromRelease} creates a cluster and backs it up`, 3, async (cluster) => {

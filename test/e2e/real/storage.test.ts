@@ -12,6 +12,7 @@ import type { VolumeUse } from '../../../libs/reconciler/contract.ts';
 import type { Store } from '../../support/writer.ts';
 import { chosenLifecycles, inGate } from '../lifecycles/all.ts';
 import { type Lifecycle, phases, sequentialPhases } from '../lifecycles/lifecycle.ts';
+import { connectServer } from '../lifecycles/postgres.ts';
 import {
   addressesOf,
   type RunningCluster,
@@ -119,7 +120,7 @@ type Filler = Pick<Store, 'put' | 'close'>;
 
 /** One connection to the primary. Any error fails the test. */
 const tableFiller = ({ lifecycle, pod, leader }: RunningCluster): Filler =>
-  lifecycle.connect(addressesOf([pod(leader())], lifecycle.port)[0] ?? '', { timeoutMs: 30_000 });
+  connectServer(addressesOf([pod(leader())], lifecycle.port)[0] ?? '', { timeoutMs: 30_000 });
 
 /** Members restart for their new limit, so it reconnects, and repeats a message without an answer. A refusal fails the test. */
 async function natsFiller({ name, until }: RunningCluster): Promise<Filler> {

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { describe } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { onNode } from '../../kubernetes/nodes.ts';
 import { inGate } from '../lifecycles/all.ts';
 import { sequentialPhases } from '../lifecycles/lifecycle.ts';
 import { postgresLifecycle } from '../lifecycles/postgres.ts';
-import { machine, nodeOf } from '../nodes/machines.ts';
+import { nodeOf } from '../look.ts';
 import { backupsClaim, password, secretOf, sideOf, writerTo, writesGoOn } from '../postgres-source.ts';
 import { conditionOf, openStage, statusOf } from '../stage.ts';
 
@@ -72,7 +73,7 @@ describe('PostgreSQL under pgbench', { concurrency: 1 }, () => {
     const away = replica();
     const clonedAt = await clones(away.metadata.name);
     const walKeepSize = () => db.sql('SHOW wal_keep_size');
-    await machine('off', nodeOf(away));
+    await onNode('off', nodeOf(away));
     try {
       await db.until('WAL is retained', async () => (await walKeepSize()) !== '512MB' || sleep(1000));
       for (let part = 0; part < 16; part++)
@@ -81,7 +82,7 @@ describe('PostgreSQL under pgbench', { concurrency: 1 }, () => {
         );
       await db.sql('CHECKPOINT');
     } finally {
-      await machine('on', nodeOf(away));
+      await onNode('on', nodeOf(away));
     }
     await db.isHealthy();
     assert.equal(await clones(away.metadata.name), clonedAt, 'it was not cloned again');
@@ -92,10 +93,10 @@ describe('PostgreSQL under pgbench', { concurrency: 1 }, () => {
 
   underLoad('failover', async () => {
     const [before, [node = '']] = [db.primary(), db.primaries().map(nodeOf)];
-    await machine('off', node);
+    await onNode('off', node);
     await db
       .until('another member leads', () => ![before, ''].includes(db.primary()))
-      .finally(() => machine('on', node));
+      .finally(() => onNode('on', node));
   });
 
   underLoad('rolling update', async () => {

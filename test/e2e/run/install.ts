@@ -28,7 +28,7 @@ export function chartArguments({ image, hasChartDefaults, fromRelease, helmArgum
     `image.repository=${image.slice(0, colon)}`,
     `image.tag=${image.slice(colon + 1)}`,
     'size=replicated',
-    // The standby would replace the services that these tests stop. real/standby.test.ts covers it.
+    // The standby would replace the services that these tests stop. The explorer covers it.
     'standby.enabled=false',
   ];
   return [

@@ -3,7 +3,7 @@ import { quorateImage } from '../../images/quorate.ts';
 
 export const usage = `npm run e2e -- [options] [NAME…]
 
-The end-to-end tests, or the files of these names alone, e.g. life: on the Kubernetes that KUBECONFIG names, where
+The end-to-end tests, or the files of these names alone, e.g. pitr: on the Kubernetes that KUBECONFIG names, where
 the chart installs Quorate, or in the sandbox where it is not set.
 Pods must be reachable by their addresses: run it on a node, or in a pod of that Kubernetes.
   --except NAME     leave this file out; may be given more than once

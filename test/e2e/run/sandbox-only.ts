@@ -1,9 +1,9 @@
 /**
  * These test forecasts, commands or database internals, not Kubernetes. On a real Kubernetes they run only when named. The
- * release tests run them in the sandbox, and all other files on four nodes.
+ * soak runs them in the sandbox, and all other files on four nodes.
  */
 export const sandboxOnly: string[] = [
-  ...['plan', 'waves', 'daily', 'pages', 'secure', 'settings', 'mishaps', 'recover'],
+  ...['plan', 'waves', 'pages', 'settings', 'mishaps', 'recover'],
   ...['pitr', 'interrupted', 'initial-data', 'stores', 'etcd-full', 'redis-tls'],
   ...['images', 'major-version', 'pg-upgrade', 'postgres-cutover', 'postgres-workload', 'promotion'],
   ...['mysql-settings', 'mysql-source-archive', 'mongodb', 'mongodb-physical'],

@@ -1,11 +1,14 @@
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { generateKeyPairSync } from 'node:crypto';
 import { test } from 'node:test';
 import { commandsIn } from './advice.ts';
 import { judgeEquality, snapshotOf } from './equality.ts';
 import { createMonitor, type Moment } from './moments.ts';
+import { judgeCommand, judgeRequests } from './operations.ts';
+import { Availability } from './outage.ts';
 import { createSecretSearch } from './secrets.ts';
-import { judgeWrites } from './writes.ts';
+import { judgeReads, judgeWrites } from './writes.ts';
 
 const saying = (type: string, message = '', observedGeneration = 1) => ({
   kind: 'Postgres',
@@ -149,4 +152,87 @@ test('a cluster is not Ready while a member reaches no peer', () => {
     broken(() => withPeerAt('10.0.0.3')),
     {},
   );
+});
+
+test('1: a deleted row must not return', () => {
+  const deletion = { slot: 'a', value: '1', atMs: 0, isDeletion: true as const };
+  assert.deepEqual(judgeWrites([deletion], {}), []);
+  assert.equal(judgeWrites([deletion], { a: '1' })[0]?.rule, 'deleted-returns');
+});
+
+test('2, 3: one write every 29 s is an outage', () => {
+  const seen = (works: (second: number) => boolean, client = new Availability(0)) =>
+    broken((second) => {
+      if (works(second)) client.wrote(second * 1000);
+      else client.failed('timeout');
+      return { outage: client.outage, resource: saying('Available') };
+    });
+  assert.deepEqual(
+    seen((second) => second % 29 === 0),
+    { 'available-untrue': 30, 'writes-stopped': 61 },
+  );
+  assert.deepEqual(
+    seen((second) => second % 29 > 10),
+    {},
+  );
+});
+
+test('2: a long-lived connection must recover with the new ones, and no read may be stale', () => {
+  assert.deepEqual(
+    broken((second) => ({ sessionOutage: outage, ...(second < 10 && { outage }) })),
+    { 'connection-stuck': 30 },
+  );
+  const missed = [{ write: { slot: 'a', value: '1', atMs: 0 }, isLongLived: false }];
+  assert.equal(judgeReads(missed, () => false)[0]?.rule, 'stale-read');
+  assert.deepEqual(
+    judgeReads(missed, () => true),
+    [],
+  );
+});
+
+test('3: Available must not be false while writes commit', () => {
+  const resource = { ...saying(''), status: { conditions: [{ type: 'Available', status: 'False' }] } };
+  assert.deepEqual(
+    broken(() => ({ resource, before: [] })),
+    { 'unavailable-untrue': 30 },
+  );
+  assert.deepEqual(
+    broken(() => ({ resource, before: [], outage, mustServe: false })),
+    {},
+  );
+});
+
+test('4: a command may refuse for a cause, but never crash', () => {
+  const judged = (output: string, mayFail: boolean, isKilled = false) =>
+    judgeCommand('quorate verify db', { isDone: false, output, isKilled }, mayFail)[0]?.evidence ?? '';
+  assert.equal(judged('db-2 is not ready', true), '');
+  assert.match(judged('db-2 is not ready', false), /failed/);
+  assert.match(judged(String(spawnSync(process.execPath, ['-e', 'null.rows']).stderr), true), /crashed/);
+  assert.match(judged('', true, true), /crashed/);
+});
+
+test('4: only a restore that the user asks for may end a Backup, or another Restore', () => {
+  const failed = ['Backup', 'Restore'].map((kind) => ({ ...saying('Failed'), kind }));
+  assert.deepEqual(
+    [0, 1, 2].map((restores) => judgeRequests(failed, restores).length),
+    [2, 1, 0],
+  );
+});
+
+test('7: a failover, restart or replacement needs a step that calls for it', () => {
+  const before = [pod('db-1'), pod('db-2')];
+  const found = (members: Moment['members'], more: Partial<Moment> = {}) =>
+    Object.keys(broken(() => ({ before, members, ...more })));
+  const [restarted, promoted] = [
+    [pod('db-1'), pod('db-2', {}, 'new')],
+    [pod('db-1'), pod('db-2', { 'quorate.io/role': 'primary' })],
+  ];
+  assert.deepEqual(found(before), []);
+  assert.deepEqual(found(promoted), ['needless-failover']);
+  assert.deepEqual(found(promoted, { calledFor: new Set(['failover']) }), []);
+  assert.deepEqual(found(restarted, { hit: new Set(['db-1']) }), ['needless-restart']);
+  assert.deepEqual(found(restarted, { hit: new Set(['db-2']) }), []);
+  assert.deepEqual(found([pod('db-1'), pod('db-3')], { hit: new Set(['db-2']) }), ['needless-replacement']);
+  assert.deepEqual(found([pod('db-1')], { calledFor: new Set(['restart']) }), []);
+  assert.deepEqual(found([], { calledFor: new Set(['restart']) }), ['needless-restart']);
 });

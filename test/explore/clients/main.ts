@@ -29,6 +29,7 @@ const writing: Writing = {
   connected: (work) => connected(binding, work),
   report: (report) => send({ report }),
   recent: [],
+  isPaused: false,
 };
 
 const calls = {
@@ -52,6 +53,14 @@ const calls = {
     await Promise.all(Array.from({ length: 16 }, writer));
     return Math.round(done / seconds);
   },
+  async pause(isPaused: boolean): Promise<void> {
+    writing.isPaused = isPaused;
+  },
+  insert: (entries: Record<string, string>) =>
+    connected(binding, async (connection) => {
+      for (const [index, [key, value]] of Object.entries(entries).entries())
+        await connection.write({ lane: index % lanes, key, value });
+    }),
   logIn: (as: Binding) => connected(as, async () => true),
   /** Returns whether the driver has `read`. */
   prepare: () => connected(binding, (connection) => connection.prepare().then(() => 'read' in connection)),

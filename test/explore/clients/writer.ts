@@ -24,6 +24,7 @@ export interface Writing {
   report(report: Report): void;
   /** The last acknowledged writes of all writers. */
   recent: Written[];
+  isPaused: boolean;
 }
 
 export const textOf = (error: unknown): string => String(error).replace(/\s+/g, ' ').slice(0, 200);
@@ -36,8 +37,9 @@ const visibleAfterMs = 3000;
 export async function keepWriting(
   writer: string,
   { connectionMs, patienceMs }: Habits,
-  { connected, report, recent }: Writing,
+  writing: Writing,
 ): Promise<never> {
+  const { connected, report, recent } = writing;
   let [lane, count] = [0, 0];
   /** No check looks for these, because a deletion that fails may still have happened. */
   const doomed: Written[] = [];
@@ -86,7 +88,7 @@ export async function keepWriting(
     let workedMs = Date.now();
     for (const endMs = workedMs + connectionMs; Date.now() < endMs; await sleep(pauseMs))
       try {
-        await turn(connection);
+        if (!writing.isPaused) await turn(connection);
         workedMs = Date.now();
       } catch (error) {
         if (!connection.isIntact() || Date.now() - workedMs >= patienceMs) throw error;

@@ -9,7 +9,7 @@ import type { Reach } from '../operations/operation.ts';
 import { maskedTables } from '../operations/staging.ts';
 import type { Step } from '../step.ts';
 import { commandLines } from './commands.ts';
-import { editsOf } from './edits.ts';
+import { type Edit, editsOf } from './edits.ts';
 import { sidecar } from './values.ts';
 
 /** A history follows from its seed alone, and never from what the cluster did. */
@@ -19,6 +19,7 @@ interface Drawing {
   engine: Engine;
   start: Fields;
   byHand: string[];
+  edits: Edit[];
   hasWorkload: boolean;
   reaches: Reach[];
 }
@@ -39,11 +40,13 @@ export async function drawHistory(name: string, seed: number, reaches: Reach[]):
   const [engine, random] = [engineOf(name), createRandom(seed, name)];
   const { driver } = (await import(`../clients/drivers/${name}.ts`)) as { driver: Driver };
   const start = drawStart(random, engine);
+  const base = merged(engine.spec, start);
   const drawing = {
     random,
     engine,
     start,
     reaches,
+    edits: editsOf(engine).filter(({ spec }) => !isDeepStrictEqual(merged(base, spec), base)),
     byHand: Object.keys(driver.byHand),
     hasWorkload: 'changeSchema' in driver,
   };
@@ -101,7 +104,7 @@ function drawRound(drawing: Drawing): Step[] {
     ...end,
     { do: 'verify' },
   ];
-  const good = editsOf(engine).filter(({ isBad }) => !isBad);
+  const good = drawing.edits.filter(({ isBad }) => !isBad);
   const ofPod = good.filter(({ field }) =>
     /^(config|pod\.(labels|annotations|resources|tolerations))/.test(field),
   );
@@ -222,9 +225,7 @@ function drawOperation(drawing: Drawing): Step[] {
 const popular =
   /^(config|members|size|image|users|tls(\.secret)?$|password|pod\.(resources|sidecars|volumes))/;
 
-function drawEdit({ random, engine, start }: Drawing): Step {
-  const base = merged(engine.spec, start);
-  const edits = editsOf(engine).filter(({ spec }) => !isDeepStrictEqual(merged(base, spec), base));
+function drawEdit({ random, edits }: Drawing): Step {
   const { spec, isBad } = choose(
     random,
     edits.map((edit) => [popular.test(edit.field) ? 5 : 1, edit]),

@@ -119,6 +119,14 @@ export class Application {
     return this.#client.call('saturate', seconds);
   }
 
+  pause(isPaused: boolean): Promise<void> {
+    return this.#client.call('pause', isPaused);
+  }
+
+  insert(entries: Record<string, string>): Promise<void> {
+    return this.#client.call('insert', entries);
+  }
+
   logIn(binding: Binding): Promise<boolean> {
     return this.#client.call('logIn', binding);
   }

@@ -21,7 +21,7 @@ import { copyName, createSurroundings } from './surroundings.ts';
 import { Timeline } from './timeline.ts';
 
 export interface Playing {
-  site: Site;
+  site: Omit<Site, 'stop'>;
   /** For the timeline and the history, and after a failure for the recording and the logs. */
   folder: string;
   signal: AbortSignal;

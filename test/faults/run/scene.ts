@@ -36,8 +36,6 @@ export interface Subject {
   size: number;
   /** Set after an upgrade was requested. */
   version?: string;
-  /** The pods that were hit, by uid, with their restart count at that time. */
-  readonly hit: Map<string, number>;
   /** Whether a finalizer keeps its resource until nothing else is left. */
   held?: boolean;
 }

@@ -26,6 +26,7 @@ function open(binding: Binding): Etcd3 {
       'grpc.use_local_subchannel_pool': 1,
       'grpc.service_config_disable_resolution': 1,
       'grpc.enable_http_proxy': 0,
+      'grpc.max_receive_message_length': -1,
     },
   };
   const anonymous = new Etcd3(options);
