@@ -38,13 +38,20 @@ const restored = (engine: Engine, start: Fields): Step => ({
 /** A copy of these takes minutes of both cores. The lifecycle restores them. */
 const slowToRestore = ['cassandra', 'kafka', 'mysql', 'mongodb', 'zookeeper'];
 
-const smokeSteps = ({ uid }: Engine): Step[] => [
+/** A new JVM spends seconds on TLS handshakes, and each further member of Cassandra takes a minute to join. */
+const lighter: Record<string, Fields> = {
+  cassandra: { tls: null, members: 1 },
+  kafka: { tls: null, users: null },
+  zookeeper: { tls: null },
+};
+
+const smokeSteps = ({ name, uid }: Engine): Step[] => [
   ...when(uid, {
     do: 'expect',
     command: 'kubectl exec MEMBER -- cat /proc/1/status',
     matches: `Uid:\\s+${uid}\\s`,
   }),
-  ...onLeader('delete-pod'),
+  ...onLeader(name === 'cassandra' ? 'recreate' : 'delete-pod'),
   ...[{ do: 'backup' }, settle],
 ];
 
@@ -77,12 +84,11 @@ const nodeLost = (returns: boolean): Step[] => [
 const switchesTls = (engine: Engine): boolean => has(engine, 'tls') && engine.name !== 'nats';
 
 export const scenarios: Record<string, Scenario> = {
-  smoke: (engine, start) => [
-    {
-      namespace: 'restricted',
-      steps: [...smokeSteps(engine), ...when(!slowToRestore.includes(engine.name), restored(engine, start))],
-    },
-  ],
+  smoke(engine, mode) {
+    const { name } = engine;
+    const steps = [...smokeSteps(engine), ...when(!slowToRestore.includes(name), restored(engine, mode))];
+    return [{ namespace: 'restricted', start: lighter[name] ?? {}, steps }];
+  },
 
   versions: (engine, mode) =>
     (currentVersions[engine.name] ?? []).map((start) => ({

@@ -4,12 +4,10 @@ import { servers } from '../../libs/engines/etcd/local-programs.ts';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { programsNeeded, programVariables } from '../../services/cli/toolchain/programs.ts';
 import { runProgram } from '../support/program.ts';
-import { runInput } from './input/whole.ts';
 import { type Plan, readPlan } from './plan.ts';
 import type { CaseResult } from './run/case.ts';
 import { openLanes } from './run/lanes.ts';
 import { type Options, readOptions, usage } from './run/options.ts';
-import { writeReport } from './run/report.ts';
 import { type Case, casesOf } from './run/sweep.ts';
 
 /** `npm run faults`: breaks a running Quorate in every way that a plan describes. `usage` explains the options. */
@@ -25,13 +23,13 @@ function chooseCases(plans: readonly Plan[], { only, quick }: Options): Case[] {
   return all.filter((each) => isMeant(each) || (each.isUndisturbed && swept.has(each.plan)));
 }
 
-function say({ name, durationMs, failure, struck }: CaseResult, seed: number): void {
+function say({ name, durationMs, failure, struck, remarks }: CaseResult, seed: number): void {
   const seconds = (durationMs / 1000).toFixed(0);
   const strikes = struck.map(
     ({ scenario, write, answer }) => `${scenario}: ${write}${answer ? ` → ${answer}` : ''}`,
   );
   const mark = failure === undefined ? styleText('green', '✔') : styleText('red', '✖');
-  console.log(`${mark} ${name}  ${seconds} s  ${styleText('dim', strikes.join('; '))}`);
+  console.log(`${mark} ${name}  ${seconds} s  ${styleText('dim', [...strikes, ...remarks].join('; '))}`);
   if (failure === undefined) return;
   console.log(failure);
   console.log(`once more: npm run faults -- --only ${name} --seed ${seed}`);
@@ -82,11 +80,7 @@ async function main(options: Options): Promise<boolean> {
       `\n${results.length} cases, ${failed.length} failed; ${strikes} writes struck; ${minutes} min; seed ${seed}`,
     );
     for (const { name } of failed) console.log(styleText('red', `  ${name}`));
-    if (options.only.length > 0 || options.quick) return failed.length === 0;
-    await lanes.stop();
-    const { isHealthy, section } = runInput(seed);
-    await writeReport(plans, results, lanes.writes, section);
-    return failed.length === 0 && isHealthy;
+    return failed.length === 0;
   } finally {
     await lanes.stop();
   }

@@ -35,7 +35,7 @@ const limitMs = 300_000;
 export function startClients(
   { stage, watched }: Seen,
   name: string,
-  { engine, port, spec }: Lifecycle,
+  { engine, port, spec, members }: Lifecycle,
 ): Clients {
   const { namespace, kubeconfigPath } = stage;
   const kube = connectKube({ id: 'local', kubeconfigPath });
@@ -59,7 +59,7 @@ export function startClients(
     );
     await application.refresh(await bindingOf(name), hosts);
     if (isWriting || conditionOf(watched.resource(name), 'Available')?.status !== 'True') return;
-    await application.prepare();
+    await application.prepare(members);
     await application.startWriting();
     isWriting = true;
   }

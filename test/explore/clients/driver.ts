@@ -28,7 +28,7 @@ export interface Receipt {
 
 export interface Connection {
   /** Creates the table, topic or stream, unless it exists. */
-  prepare(): Promise<void>;
+  prepare(replicas: number): Promise<void>;
   /** Inserts, and never overwrites. `undefined` if the key is taken. */
   write(write: Write): Promise<Receipt | undefined>;
   /** Only where every connection must see all acknowledged writes. */

@@ -93,8 +93,8 @@ export class Application {
     await this.#client.call('bind', this.binding);
   }
 
-  async prepare(): Promise<void> {
-    this.reads = await this.#client.call('prepare');
+  async prepare(members: number): Promise<void> {
+    this.reads = await this.#client.call('prepare', Math.min(members, 3));
   }
 
   async startWriting(): Promise<void> {

@@ -60,7 +60,7 @@ export function observe(run: Run, hasDns: boolean): Promise<unknown> {
   async function askMembers(): Promise<never> {
     for (; ; await run.sleep(10_000)) {
       const asked = cluster.members
-        .filter((pod) => cluster.engine.reported && isTrue(pod, 'Ready'))
+        .filter((pod) => run.round.before && cluster.engine.reported && isTrue(pod, 'Ready'))
         .map((pod) =>
           application.settingsOf(pod).then(
             (settings) => [[pod.metadata.name, settings] as const],

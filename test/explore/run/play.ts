@@ -69,7 +69,7 @@ async function create(run: Run, { whileForming = [] }: History, playing: Playing
   if (!(await becomesReady(run))) return false;
   await run.round.heal();
   run.size = cluster.members.length;
-  run.fresh = await run.until(() => application.prepare().then(() => run.snapshot()), 90_000);
+  run.fresh = await run.until(() => application.prepare(run.size).then(() => run.snapshot()), 90_000);
   if (!run.fresh) return run.giveUp('it is Ready, but its binding Secret does not work');
   await application.startWriting();
   const writes = await run.until(() => application.acknowledged.length >= 10, 90_000);

@@ -157,7 +157,7 @@ export async function settle(run: Run, isReverted: (edit: AppliedEdit) => boolea
   const readyMs = Date.now();
   // After an accepted loss the table may be gone.
   const serves = async () =>
-    application.pool.outage ? application.prepare() : application.pool.lastWriteMs > readyMs;
+    application.pool.outage ? application.prepare(run.size) : application.pool.lastWriteMs > readyMs;
   if (!(await run.until(serves, 70_000)))
     return run.giveUp(`it is Ready, but: ${application.pool.outage?.error}`);
   if (!(await hasAllWrites(run, 90_000))) return run.giveUp('it is Ready, but its data cannot be read');

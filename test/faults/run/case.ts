@@ -23,8 +23,6 @@ export interface CaseResult {
   failure?: string;
   struck: Struck[];
   remarks: string[];
-  /** The number of acknowledged client writes. */
-  acknowledged: number;
 }
 
 /** The undisturbed baseline that a plan's cases share. */
@@ -89,17 +87,12 @@ export async function runCase(
   });
   for (const end of ends.reverse()) await attempt('cleaning up', end);
   await attempt('mending what was broken', () => restore(lane));
-  const acknowledged = [...subjects.values()].reduce(
-    (sum, { cluster }) => sum + cluster.writer.acknowledged(),
-    0,
-  );
   return {
     name,
     plan,
     durationMs: performance.now() - startedMs,
     struck,
     remarks,
-    acknowledged,
     ...(failures.length > 0 && { failure: failures.join('\n') }),
   };
 }

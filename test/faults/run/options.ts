@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util';
 export const usage = `npm run faults -- [options]
 
 Breaks a running Quorate by the plans in test/faults/plans, each on a sandbox with real NATS, Redis and etcd.
-Without --only and --quick the whole of it, which writes a report to a temporary file.
+Without --only and --quick the whole of it.
 
   --only NAME   only this plan, or this case of a sweep; may be given more than once
   --seed N      the chance of an earlier run again

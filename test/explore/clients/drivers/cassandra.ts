@@ -53,8 +53,8 @@ export const driver: Driver = {
   connect: connector(async (binding) => {
     const client = await open(binding);
     return {
-      async prepare() {
-        const replication = "{'class': 'NetworkTopologyStrategy', 'replication_factor': 3}";
+      async prepare(replicas) {
+        const replication = `{'class': 'NetworkTopologyStrategy', 'replication_factor': ${replicas}}`;
         await client.execute(
           `CREATE KEYSPACE IF NOT EXISTS explore WITH replication = ${replication}`,
           [],

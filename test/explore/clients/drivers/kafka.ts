@@ -121,9 +121,9 @@ export const driver: Driver = {
     const hasTopic = async () => (await admin.listTopics()).includes(topic);
     await producer.metadata({ topics: [] });
     return {
-      async prepare() {
+      async prepare(replicas) {
         if (await hasTopic()) return;
-        await admin.createTopics({ topics: [topic], partitions, replicas: 3 });
+        await admin.createTopics({ topics: [topic], partitions, replicas });
         // The controller answers before the leaders know their partitions.
         for (let tries = 0; tries < 20 && !(await readTopic(consumer).catch(ignore)); tries++)
           await sleep(250);

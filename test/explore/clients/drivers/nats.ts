@@ -42,9 +42,9 @@ export const driver: Driver = {
           throw error;
       });
     return {
-      async prepare() {
+      async prepare(replicas) {
         if (!(await findStream()))
-          await streams.add({ name: stream, subjects: [stream, loadSubject], num_replicas: 3 });
+          await streams.add({ name: stream, subjects: [stream, loadSubject], num_replicas: replicas });
       },
       async write({ key, value }) {
         const { seq } = await client.publish(key.startsWith(loadPrefix) ? loadSubject : stream, value);

@@ -76,7 +76,7 @@ export function connector(
       const opened = await scope.run(limitMs, () => open(binding));
       const { read, remove } = opened;
       return {
-        prepare: () => scope.run(longTimeoutMs, () => opened.prepare()),
+        prepare: (replicas) => scope.run(longTimeoutMs, () => opened.prepare(replicas)),
         write: (write) => scope.run(limitMs, () => opened.write(write)),
         readAll: () => scope.run(longTimeoutMs, () => opened.readAll()),
         ...(read && { read: (slot) => scope.run(limitMs, () => read(slot)) }),
