@@ -39,7 +39,7 @@ export function summaryOf(result: Result): string {
     `${passed ? '✔' : '✖'} ${title}: ${outcome.steps.length} steps${took}${passed && expected ? ', fails as marked' : ''}`,
     ...(outcome.rounds?.length
       ? [
-          `    the longest pause of each round: ${outcome.rounds.map(({ pauseMs }) => (pauseMs / 1000).toFixed(1)).join(', ')} s`,
+          `    the longest pause of each round: ${outcome.rounds.map(({ wholePauseMs }) => (wholePauseMs / 1000).toFixed(1)).join(', ')} s`,
         ]
       : []),
     ...outcome.findings.map(

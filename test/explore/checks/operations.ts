@@ -36,3 +36,7 @@ export const judgeRequests = (requests: Seen[], restores: number): Finding[] =>
       const { message } = conditionOf(request, 'Failed') ?? conditionOf(request, 'Complete') ?? {};
       return failure(`${request.kind} ${request.metadata.name} failed without a fault: ${message}`);
     });
+
+/** A request that keeps retrying turns `Failed` only after a long backoff. */
+export const judgeRetries = (pending: string): Finding[] =>
+  /attempt [2-9] failed/.test(pending) ? failure(`without a fault, ${pending}`) : [];

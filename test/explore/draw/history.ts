@@ -100,7 +100,7 @@ function drawRound(drawing: Drawing): Step[] {
   const keepsPrimary = engine.ridesOutStalls === true || start['shards'] === 1;
   const alone = (...names: string[]): Step[] => [
     ...(drawing.hasWorkload ? [{ do: 'change-schema', name: String(random.below(1e6)) }] : []),
-    { do: random.pick(names), member: memberOf(random) },
+    { do: random.pick(names), member: random.pick(['leader', 'other-follower'] as const) },
     ...end,
     { do: 'verify' },
   ];

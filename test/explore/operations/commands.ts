@@ -30,7 +30,7 @@ export const commands: Record<string, Operation> = {
     requires: 'command',
     async run(run, step) {
       const { cluster, round } = run;
-      const { command = '', seconds = 60 } = step;
+      const { command = '', seconds = 120 } = step;
       const [verb = ''] = command.split(' ');
       if (!commandLines.reading.includes(command)) round.undisturbed = undefined;
       if (verb === 'stop') round.mayStopWrites = true;

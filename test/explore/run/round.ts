@@ -8,6 +8,8 @@ import type { Role } from '../clients/driver.ts';
 export interface Measured {
   /** The longest time without a write. */
   pauseMs: number;
+  /** The same until it was Ready again. */
+  wholePauseMs: number;
   isStillPaused: boolean;
   /** Acknowledged writes, also those within the RPO. */
   lost: number;

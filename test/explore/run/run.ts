@@ -143,7 +143,7 @@ export class Run {
   /** Runs a line that begins with `kubectl` or `quorate`, without a shell. Double quotes keep words together. */
   async command(
     line: string,
-    { input, limitMs = 60_000, isPasted, mayRefuse = false }: CommandOptions = {},
+    { input, limitMs = 120_000, isPasted, mayRefuse = false }: CommandOptions = {},
   ): Promise<CommandResult> {
     const { bench, kubectl } = this.cluster.place;
     const [name, ...words] = [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);

@@ -2,7 +2,7 @@ import { messageOf } from '../../../libs/errors/catalogue.ts';
 import { commandsIn } from '../checks/advice.ts';
 import { rulesInForce } from '../checks/moments.ts';
 import { conditionOf, isCurrent, isTrue } from '../checks/objects.ts';
-import { hasFailed, judgeRequests } from '../checks/operations.ts';
+import { hasFailed, judgeRequests, judgeRetries } from '../checks/operations.ts';
 import { isKept, judgeWrites } from '../checks/writes.ts';
 import { momentOf, searchForSecrets } from './observe.ts';
 import type { Run } from './run.ts';
@@ -74,6 +74,7 @@ export async function becomesReady(run: Run): Promise<boolean> {
       continue;
     }
     pendingMs = nowMs;
+    if (run.round.isCalm) run.report(judgeRetries(pending));
     const pods = cluster.members.map((pod) => `${pod.metadata.uid} ${isTrue(pod, 'Ready')}`);
     const state = `${pending.split(':')[0]} ${pods}`;
     if (!states.has(state)) progressMs = nowMs;
@@ -163,7 +164,7 @@ export async function settle(run: Run, isReverted: (edit: AppliedEdit) => boolea
   if (!(await hasAllWrites(run, 90_000))) return run.giveUp('it is Ready, but its data cannot be read');
   // Quorate reports this only once it has power itself.
   const { reason } = conditionOf(cluster.resource, 'Durable') ?? {};
-  run.rounds.push({ ...seen, lost: run.round.lost, ...(reason === 'PowerLost' && { reason }) });
+  run.rounds.push({ ...seen, wholePauseMs: application.longestPauseMs, lost: run.round.lost, ...(reason === 'PowerLost' && { reason }) });
   await judgeOperations(run);
   await run.beginRound();
   return true;
