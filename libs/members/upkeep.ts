@@ -39,7 +39,7 @@ export function withUpkeep<Where extends World>(
   // State is written to the PVCs as they were observed, so no earlier step may change them.
   const noted = has('recordNotes') ? withState(seen).map(({ name }) => name) : [];
   // No runbook ensures the objects of a cluster that is still forming, but its pods wait for their certificate.
-  const isForming = notes?.formed === false && world.pods.length > 0 && !world.isOldRecord;
+  const isForming = notes?.formed === false && world.pods.length > 0;
   const tenants = tenantSteps(world, operation.access?.(world) ?? []);
   const steps = [
     ...ensurePvcs(seen).filter(({ subject }) => !noted.includes(subject ?? '')),

@@ -60,11 +60,11 @@ export interface World<Spec = any, MemberStatus = any, Stored extends StoredStat
   isHeld?: true;
   /** The version that all members run. `undefined` during an upgrade. */
   runningVersion?: string | undefined;
-  /** A record of 0.2.0 or earlier is replayed. It must get the plan and status that it had, so newer rules skip it. */
+  /** @deprecated Always false. A record of any release is planned like a live cluster. */
   isOldRecord?: boolean;
   /** An edit of the pods that has not worked on all members yet. */
   rollout?: Rollout;
-  /** The members whose disks take no writes. Absent in the records of earlier releases. */
+  /** The members whose disks take no writes. */
   disks?: DiskState;
   nowMs: number;
 }
@@ -175,7 +175,7 @@ export function worldOf<Spec, MemberStatus>(
     resource,
     notes,
     nowMs,
-    isOldRecord: resource.rollout === undefined,
+    isOldRecord: false,
     template: notes ? { ...template, version: notes.version } : template,
     wantedVersion: template.version,
     cluster: { namespace: facts.namespace, name: facts.name, uid },

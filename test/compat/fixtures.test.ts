@@ -17,7 +17,6 @@ import { type Engine, labelsOf } from '../../libs/reconciler/contract.ts';
 import { type Decision, readDecision } from '../../libs/reconciler/decision.ts';
 import { runReconcile } from '../../libs/reconciler/reconcile.ts';
 import { decodeRecording } from '../../libs/reconciler/recording.ts';
-import { replay } from '../../libs/reconciler/replay.ts';
 import { everything } from '../../libs/reconciler/scope.ts';
 import { folderStore } from '../../libs/store/folder.ts';
 import { logSince } from '../../services/backup/archive/ranges.ts';
@@ -29,6 +28,7 @@ import { drain } from '../../services/backup/read-object.ts';
 import { freshFolder, quorate } from '../support/command.ts';
 import { type Fixture, fixtureKey, fixturesOf, objectsOf, unpack } from './fixtures.ts';
 import { releases } from './releases.ts';
+import { expectedDifferences, kindsOfDifferences } from './replay-differences.ts';
 
 const { signal } = new AbortController();
 const recordingOf = ({ path }: Pick<Fixture, 'path'>) => decodeRecording(readFileSync(path));
@@ -47,27 +47,27 @@ test('every release has left a recording, objects and a backup of each engine th
 });
 
 describe('recordings', () => {
-  for (const fixture of fixturesOf('quorate'))
-    test(`${fixture.release} ${fixture.name}: every record is read, and planned again`, () => {
-      const { decisions } = recordingOf(fixture);
-      assert.ok(decisions.length > 5);
-      for (const decision of decisions) {
-        const planner = plannerOf(decision.engine.name) ?? assert.fail(decision.engine.name);
-        const replayed = replay(planner, decision);
-        if (decision.facts) planner.roles?.(decision.facts);
-        const differences = replayed.outcome === 'different' ? replayed.differences : [];
-        // New pods may get other start scripts. That old ones are left alone is shown below.
-        const isOfNewPod = (part: string) =>
-          /^steps\.\d+\.args\.object\.(spec|metadata\.annotations)\./.test(part);
-        const areReady = !JSON.stringify(decision.facts).includes('"ready":false');
-        // The first release had other steps. Its facts must lead to a plan, and a healthy cluster of ready pods must still be one.
-        const wrong = differences.filter(({ part, recorded, replayed: now }) =>
-          fixture.release === first
-            ? part === 'situation' && ((recorded === 'Healthy' && areReady) || now.startsWith('no plan'))
-            : !isOfNewPod(part),
-        );
-        assert.deepEqual(wrong, [], `${decision.id} ${decision.plan?.reason}`);
-      }
+  for (const release of releases)
+    test(`${release}: every record is read, and replays as replay-differences.yaml says`, () => {
+      const fixtures = fixturesOf('quorate').filter((each) => each.release === release);
+      const found = fixtures.flatMap(({ name, path }) => {
+        const { decisions } = recordingOf({ path });
+        assert.ok(decisions.length > 5, name);
+        return decisions.flatMap((decision) => {
+          const planner = plannerOf(decision.engine.name) ?? assert.fail(decision.engine.name);
+          if (decision.facts) planner.roles?.(decision.facts);
+          return kindsOfDifferences(planner, decision).map((kind) => `${name}: ${kind}`);
+        });
+      });
+      const all = fixtures.map(({ name }) => name);
+      const [actual, listed] = [new Set(found), new Set(expectedDifferences(release, all))];
+      assert.deepEqual(
+        {
+          unlisted: [...actual].filter((each) => !listed.has(each)),
+          gone: [...listed].filter((each) => !actual.has(each)),
+        },
+        { unlisted: [], gone: [] },
+      );
     });
 
   test('events and why explain a recording of the first release, with its repeats', async (t) => {
@@ -93,7 +93,15 @@ describe('recordings', () => {
   });
 });
 
-const upkeep = ['takeClaim', 'setLabels', 'recordNotes', 'recordRollout', 'applyService', 'applyBudget'];
+const upkeep = [
+  'takeClaim',
+  'setLabels',
+  'recordNotes',
+  'recordRollout',
+  'noteStorage',
+  'applyService',
+  'applyBudget',
+];
 
 /** The fixture's objects in their own API. Members and Secrets are as in its last record of a healthy cluster. */
 function adopted(fixture: Fixture, change: (resource: KubeObject, all: KubeObject[]) => void = () => {}) {

@@ -11,8 +11,7 @@ export const isOwnDestination = ({ place }: ClusterFact, to: BackupJob['to']): b
 
 /** A single Backup never deletes what the schedule keeps, and the schedule keeps it for as long as it asks. */
 function upkeepOf(spec: BackupSpec, cluster: ClusterFact, to: BackupJob['to']): Partial<BackupJob> {
-  const { upkeep, method, place } = cluster;
-  if (!upkeep) return {};
+  const { upkeep = {}, method, place } = cluster;
   const { keep, incremental = method?.incremental, encryption = place?.encryption } = spec;
   const { keep: scheduled, ...rest } = isOwnDestination(cluster, to) ? upkeep : {};
   return {

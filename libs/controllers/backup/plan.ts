@@ -258,10 +258,9 @@ function afterFailure(
   if (leftMs <= 0) return undefined;
   const readySinceMs = facts.cluster.ok ? facts.cluster.value?.readySinceMs : null;
   // The last backoff stays whole, so that a flapping cluster cannot use up the attempts during a storage outage.
-  if (!pod || readySinceMs === undefined || notes.attempt === maxAttempts - 1)
-    return waiting('Retrying', message, leftMs, 'Running');
+  if (!pod || notes.attempt === maxAttempts - 1) return waiting('Retrying', message, leftMs, 'Running');
   // The attempt may have failed only because members were down. No event reports their return.
-  if (readySinceMs !== null && readySinceMs > pod.createdAtMs) return undefined;
+  if (readySinceMs && readySinceMs > pod.createdAtMs) return undefined;
   return waiting('Retrying', message, Math.min(leftMs, lookAgainMs), 'Running');
 }
 

@@ -38,11 +38,11 @@ function isOverdue(
   reader: BackupPodFact | undefined,
   nowMs: number,
 ): boolean {
-  if (!drill) return nowMs - createdAtMs >= drillTimeoutMs;
-  const dueMs = Math.max(createdAtMs, cluster?.createdAtMs ?? 0, ...drill.finishedAtMs) + drillTimeoutMs;
+  const { finishedAtMs = [], runningSinceMs = [] } = drill ?? {};
+  const dueMs = Math.max(createdAtMs, cluster?.createdAtMs ?? 0, ...finishedAtMs) + drillTimeoutMs;
   if (nowMs < dueMs) return false;
   if (nowMs >= dueMs + longestStageMs) return true;
-  if (!cluster?.formed) return !drill.runningSinceMs.some((ms) => ms < dueMs);
+  if (!cluster?.formed) return !runningSinceMs.some((ms) => ms < dueMs);
   // The pod that loaded the data is gone by now, so the read gets one attempt whenever it begins.
   if (!reader) return !cluster.members?.hosts.length;
   return reader.phase === 'Pending'

@@ -257,7 +257,7 @@ test('a Restore that is done replaces nothing again after kubectl replace has wi
   });
   for (let round = 0; round < 2; round++) await pass('back');
   const origin = parseOrigin(annotations()[replacementAnnotation]) ?? assert.fail();
-  const facts = { resource: { origin }, claims: [], pods: [], facts: {} };
+  const facts = { resource: { origin }, claims: [], pods: [], facts: { claims: { ok: true, value: [] } } };
   const world = {
     ...facts,
     rules,

@@ -7,6 +7,8 @@ import { planFor, podFor, stepsOf } from './testing/world.ts';
 
 const specWith = (fields: object): EtcdSpec => etcdSpec.parse({ size: 3, version: '3.4.23', ...fields });
 
+const notes = { workingConfig: '{}' };
+
 const refusalOf = (config: object, pod = {}, version = '3.4.23') =>
   etcdSpec
     .safeParse({ size: 3, version, config, pod })
@@ -34,7 +36,7 @@ test('settings become environment variables, and auto-compaction defaults to one
 test('a changed setting rolls out one member at a time, the leader last', () => {
   const { madeWith, image } = podFact(etcdRules, podFor(specWith({}), 1));
   const members = [1, 2, 3].map((number) => ({ number, podFact: { madeWith, image } }));
-  const planWith = (config: object) => planFor({ members, claims: true, spec: { config } });
+  const planWith = (config: object) => planFor({ members, notes, claims: true, spec: { config } });
   assert.equal(planWith({}).reason, 'Healthy');
   const changed = planWith({ 'snapshot-count': 10_000 });
   assert.deepEqual(stepsOf(changed), ['deletePod example-2']);
@@ -51,7 +53,7 @@ test('a member with a PVC that fails on its settings is recreated once they are 
   ];
   const corrected = planFor({ members, claims: true });
   assert.deepEqual([corrected.reason, stepsOf(corrected)], ['SettingsCorrected', ['deletePod example-2']]);
-  const asBefore = { members, spec: { config: { 'auto-compaction-retention': '30m' } } };
+  const asBefore = { members, notes, spec: { config: { 'auto-compaction-retention': '30m' } } };
   for (const fixture of [{ members }, { ...asBefore, claims: true as const }])
     assert.equal(planFor(fixture).reason, 'MemberUnhealthy');
 });

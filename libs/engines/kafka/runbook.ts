@@ -201,8 +201,7 @@ export const plan = planBy<KafkaSpec, KafkaMemberStatus, World>({
 });
 
 /** Only the active controller fences brokers. Without one, partitioned brokers still count as ready. */
-const hasNoActiveController = ({ pods, facts, isOldRecord }: World): boolean =>
-  !isOldRecord &&
+const hasNoActiveController = ({ pods, facts }: World): boolean =>
   pods.every(({ name, ready, deleting }) => {
     const report = facts.members[name];
     return report?.ok ? report.value.role !== 'leader' : !ready && !deleting;

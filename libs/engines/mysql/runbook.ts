@@ -112,7 +112,7 @@ const usersChanged = usersUpdated<World, ReturnType<typeof mysqlSteps>>(usersAt)
 
 /** A member is unready until it joins, so an update that is blocked must not keep it out. */
 const hidesNoJoin = (world: World): boolean =>
-  world.isOldRecord || !correctingDown.decide(world)?.blocked || !joining.decide(world);
+  !correctingDown.decide(world)?.blocked || !joining.decide(world);
 
 const runbook: Situation<World>[] = [
   ...opening({ after: { badName: runByAnother } }),

@@ -25,9 +25,7 @@ export function statusOf(
   const lowest = lowestVersion(versions) ?? template.version;
   const unready = names.filter((name) => !serving.includes(name));
   // A node outside the shards answers like any other, but the shard that it is meant for may have no replica yet.
-  // Records of earlier releases lack `rollout`, and replay as they were decided.
-  const isPlacing =
-    world.spec.shards > 1 && ring.idle.length > 0 && unready.length === 0 && !world.isOldRecord;
+  const isPlacing = world.spec.shards > 1 && ring.idle.length > 0 && unready.length === 0;
   const status = statusFor(world, reason, decided, {
     // Nodes that Quorate cannot reach may be available. If they were not, their peers would report it.
     serves: notes?.formed === true && ring.isWhole && !refusesWrites,
@@ -43,7 +41,7 @@ export function statusOf(
     advice: 'Members are updated one at a time.',
   });
   // Each node may take a slot for another's, and report all of them as served.
-  if (reason !== 'NodesDisagree' || !world.facts.installation) return status;
+  if (reason !== 'NodesDisagree') return status;
   const recovering: Condition = { type: 'Recovering', status: 'True', reason, message: decided.message };
   return {
     ...status,

@@ -164,7 +164,7 @@ function restoring(
   };
   const message = `starting from the backup in ${found.folder}${found.at ? `, with PITR to ${found.at}` : ''}`;
   const empty = { seeds: 0, lastNumber: Math.max(0, highestNumber(world)), formed: false, version };
-  const check = foreignOf(world) && !world.isOldRecord && { copyCheck: 'due' as const };
+  const check = foreignOf(world) && { copyCheck: 'due' as const };
   const steps = [
     recordState(world, { ...(notes ?? empty), ...check }, message, {
       [originAnnotation]: formatOrigin(origin),

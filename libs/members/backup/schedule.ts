@@ -80,7 +80,7 @@ function backupSteps(world: World, backup: ClusterBackup): Step[] | undefined {
   const spec = { cluster: clusterIn(world), keep: backup.keep, ...(isExtra && { extra: true }) };
   const object = requestFor(backupResource, cluster, dueMs, spec);
   const why = `a backup has been due since ${isoMinutes(dueMs)}`;
-  const scheduled = !isExtra && !world.isOldRecord && { scheduledAtMs: dueMs };
+  const scheduled = !isExtra && { scheduledAtMs: dueMs };
   return [
     create('backup', object, why),
     recordState(world, { ...notes, ...scheduled, backedUpAtMs: dueMs }, `${why}: recording the request`),
@@ -101,7 +101,7 @@ function drillSteps(world: World): Step[] | undefined {
   const isEarly = archivingCondition(world).some(
     ({ reason }) => reason === 'NoBackup' || (reason === 'Starting' && !isFollowing(notes.source)),
   );
-  if (isEarly && !world.isOldRecord) return undefined;
+  if (isEarly) return undefined;
   const spec = { backup: lastBackup.name, cluster: { name: drillName(cluster.name) }, drill: true };
   const object = requestFor(restoreResource, { ...cluster, ...spec.cluster }, nowMs, spec);
   const why = `a restore drill of ${lastBackup.name} is due`;

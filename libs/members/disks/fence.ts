@@ -40,7 +40,6 @@ export function whyUnfit(world: World, pod: PodFact): string | undefined {
 
 /** Neither Quorate nor the readiness probe gets an answer. That probe has already waited for the default time. */
 export const isFrozen = (world: World, pod: PodFact): boolean =>
-  world.disks !== undefined &&
   pod.unreadySinceMs !== undefined &&
   !answers(world, pod) &&
   world.nowMs - pod.unreadySinceMs >= failoverAfterMs(world) - defaultFailoverAfterMs;

@@ -102,7 +102,6 @@ function nextFaults(world: World): DiskState['faults'] {
 /** The recorded state, brought up to date. */
 export function withDisks<Where extends World>(world: Where): Where {
   const { resource, pods, nowMs } = world;
-  if (world.isOldRecord) return world;
   const { faults: before = {}, leaderStalls: known = [], ...stored } = resource.disks ?? {};
   const faults = nextFaults(world);
   const hasRecovered = Object.entries(before).some(

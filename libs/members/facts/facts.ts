@@ -31,7 +31,7 @@ export interface Facts<MemberStatus = unknown> {
   claims: Answer<PvcFact[]>;
   services: Answer<ServiceFact[]>;
   budgets: Answer<ShapedFact<PdbShape>[]>;
-  /** Absent in the records of earlier releases, which replay without the steps and conditions that came later. */
+  /** Absent in the records of earlier releases. */
   installation?: Installation;
   /** Only if the cluster has or had one. `null` if it does not exist. */
   networkPolicy?: Answer<NetworkPolicyFact | null>;
@@ -134,9 +134,9 @@ export interface ResourceFact {
   /** It is being deleted with `--cascade=orphan`, so Kubernetes is about to remove its owner references. */
   orphaning: boolean;
   notes: StateFact;
-  /** Absent in records from before settings were tracked, which replay without those steps. */
+  /** @deprecated Settings are always tracked. */
   tracksSettings?: true;
-  /** `null` until the members have worked. Absent in the records of earlier releases, which replay without it. */
+  /** `null` until the members have worked. Absent in the records of earlier releases. */
   rollout?: RolloutState | null;
   disks?: DiskState;
   /** The cluster has never run as root. */

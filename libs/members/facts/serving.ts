@@ -10,8 +10,7 @@ import { type Facts, isTerminating, type PodFact } from './facts.ts';
 export function servesIn(world: { rules: Rules; facts: Facts }, pod: PodFact): boolean {
   const { rules, facts } = world;
   if (diskFaultOf(world, pod.name)) return false;
-  // Records of earlier releases lack `rollout`, and replay as they were decided.
-  if (facts.resource?.rollout !== undefined && rules.isCutOff?.(pod, facts.members)) return false;
+  if (rules.isCutOff?.(pod, facts.members)) return false;
   const answer = facts.members[pod.name];
   return pod.ready && !isTerminating(pod) && answer !== undefined && (rules.serves?.(answer) ?? true);
 }

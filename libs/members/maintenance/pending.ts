@@ -43,7 +43,7 @@ export function awaitingItsWindow(world: World, ruling: Ruling): Choice | undefi
     awaitingWindow,
     {
       ...idle,
-      ...(about && world.resource.rollout && { about }),
+      ...(about && { about }),
       message: waitingFor(world, held),
       waitsFor: 'window',
     },

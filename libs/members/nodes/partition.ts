@@ -43,9 +43,7 @@ const unreachable = (world: World): PodFact[] =>
       /time ?out|timed ?out|E(HOST|NET)UNREACH/i.test(world.facts.members[pod.name]?.error ?? ''),
   );
 
-/** `disks` is absent in the records of earlier releases. */
-const isMajority = (world: World, pods: PodFact[]): boolean =>
-  world.disks !== undefined && pods.length * 2 > wantedNames(world).length;
+const isMajority = (world: World, pods: PodFact[]): boolean => pods.length * 2 > wantedNames(world).length;
 
 /** For every database: Quorate may be on the minority side itself. */
 export function unansweredMajority(world: World): { unanswered?: string[] } {

@@ -185,7 +185,7 @@ function whyNotNow(world: World, pod: PodFact): string | undefined {
     return 'not all other members are available';
   // A ready member may be out of service only for a moment, as in a switchover.
   const ending = world.pods.find((other) => other.name !== pod.name && endsSoon(world, other));
-  if (ending && pod.ready && !world.isOldRecord) return `${ending.name} is terminating`;
+  if (ending && pod.ready) return `${ending.name} is terminating`;
   const going = world.pods.find((other) => other.name !== pod.name && isGivenUp(world, other));
   return going && `the PVC of ${going.name} is being deleted`;
 }

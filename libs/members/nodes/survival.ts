@@ -131,7 +131,6 @@ export function survivalConditions(
     }
     // Whether a last member could go on alone changes from moment to moment, and would leave one copy.
     const leavesOne = (lost: string): boolean =>
-      world.disks !== undefined &&
       away.length > 0 &&
       members.filter((member) => member[place] !== lost && !away.includes(member.name)).length < 2;
     const fatal = places

@@ -13,7 +13,7 @@ export function switchoverTargets<Member extends { pod: PodFact | undefined }>(
   members: Member[],
 ): Member[] {
   const isUpdated = (pod: PodFact | undefined) => pod && !pendingUpdateOf(world, pod);
-  const canWait = !world.isOldRecord && !world.notes?.switchover && !primary?.deleting;
+  const canWait = !world.notes?.switchover && !primary?.deleting;
   const targets = staying(world, members);
   return canWait && isUpdated(primary) ? targets.filter(({ pod }) => isUpdated(pod)) : targets;
 }

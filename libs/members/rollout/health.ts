@@ -59,8 +59,7 @@ export function failureOf(world: World, pod: PodFact): Failure | undefined {
       sinceMs: hindrance.sinceMs,
       mayPass: hindrance.reason === 'Unschedulable',
     };
-  if (isUnscheduled(pod) && !world.isOldRecord)
-    return { words: 'no scheduler has taken it', sinceMs: createdAtMs, mayPass: true };
+  if (isUnscheduled(pod)) return { words: 'no scheduler has taken it', sinceMs: createdAtMs, mayPass: true };
   const warning = world.facts.warnings?.[uid] ?? '';
   return !hasRun && /not found|non-existent/.test(warning)
     ? { words: warning, sinceMs: createdAtMs }

@@ -168,7 +168,7 @@ export const trialDueMs = ({ rollout, pods }: World): number | undefined =>
 /** Records the spec once all members work with it, and forgets the trial of an edit that is gone. */
 export function recordWorking(world: World): Step[] {
   const { resource, pods, notes, template, facts, rollout } = world;
-  if (world.isOldRecord || pods.length === 0) return [];
+  if (pods.length === 0) return [];
   const {
     trial,
     changesUser,

@@ -10,8 +10,8 @@ import { graceMs, lacksQuorum } from './health.ts';
  * not run the new version, so the old one can still read its data. Pure.
  */
 export function versionFailed(world: World, status: () => ClusterStatus): Choice | undefined {
-  const { pods, notes, template, resource, nowMs } = world;
-  if (!resource.rollout || !notes?.formed || world.rules.isGapless) return undefined;
+  const { pods, notes, template, nowMs } = world;
+  if (!notes?.formed || world.rules.isGapless) return undefined;
   const pod = pods.find(
     ({ version, hindrance, deleting }) =>
       !deleting &&

@@ -40,7 +40,6 @@ export function tryConfig<Where extends World>(
   const { notes, rules, spec, template, pods } = world;
   // An empty configuration needs no record.
   const working = notes?.workingConfig ?? '{}';
-  if (!world.resource.tracksSettings) return { world };
   if (!notes?.formed || template.paused || working === configOf(world)) return { world };
   const older = { ...spec, config: parsed(working) };
   if (!rules.resource.spec.safeParse(older).success) return { world };
@@ -49,7 +48,7 @@ export function tryConfig<Where extends World>(
     world,
     decided: {
       message: why,
-      ...(!world.isOldRecord && { about: pods.map(({ name }) => name) }),
+      about: pods.map(({ name }) => name),
       steps: [recordState(world, { ...notes, ...more }, why)],
       requeueAfterMs: 100,
     },
@@ -130,7 +129,7 @@ export const notApplied = ({ evidence }: Blocked): Condition => ({
 
 /** For a cluster that is healthy with the spec's own settings. */
 export function recordWorkingConfig(world: World): Step[] {
-  if (!world.notes || !world.resource.tracksSettings) return [];
+  if (!world.notes) return [];
   const { refusedConfig, workingConfig = '{}', ...notes } = world.notes;
   if (workingConfig === configOf(world) && !refusedConfig) return [];
   const why = `${path} works: members fall back to it if a later one does not`;

@@ -106,7 +106,7 @@ export const passwordMissing: Situation = {
     const { missingSecret } = world.facts;
     const wasOpen =
       world.resource.rollout?.hasPassword === false ||
-      (world.resource.rollout === null && world.notes?.formed && world.pods.length > 0);
+      (!world.resource.rollout && world.notes?.formed && world.pods.length > 0);
     if (missingSecret !== undefined && wasOpen) {
       const message = `Secret ${missingSecret} is missing, or has no key "password", so the members still run without one`;
       return { message, class: 'change', waitsFor: 'user', requeueAfterMs: 2000 };
@@ -172,7 +172,7 @@ export const singlePasswordChanging: Situation = {
   reason: passwordChanging.reason,
   decide(world) {
     const fact = factOf(world);
-    const isDirect = fact?.other === null && fact.isOutdated && !world.isOldRecord;
+    const isDirect = fact?.other === null && fact.isOutdated;
     return (isDirect ? passwordReplaced : passwordChanging).decide(world);
   },
 };

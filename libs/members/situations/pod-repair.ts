@@ -126,7 +126,6 @@ function recreateCrashing(world: World): Decided | undefined {
 
 /** An outdated pod that has never served is recreated, whatever keeps it from starting. */
 function recreateUnstarted(world: World): Decided | undefined {
-  if (world.isOldRecord) return undefined;
   const pod = world.pods.find((each) => {
     const { ready, deleting, hasRun, restores, claimName, startingSinceMs } = each;
     const hasPvc = isKept(pvcOfPod(world, each));
@@ -151,8 +150,7 @@ function isDispensable(world: World, pod: PodFact): boolean {
 
 /** The runbook waits for a pod that will never start, and whose end would take the last copy of its data. */
 export function lastCopyHeld(world: World, [reason, decided]: Choice): Choice | undefined {
-  if (decided.class !== 'repair' || decided.blocked || hasOwnSteps(decided) || !world.resource.rollout)
-    return undefined;
+  if (decided.class !== 'repair' || decided.blocked || hasOwnSteps(decided)) return undefined;
   const [blocked] = world.pods.flatMap((pod) => {
     const update = isStuck(world, pod) && !pod.deleting && pendingUpdateOf(world, pod, pod.version);
     return (update && lossBy(world, pod, update)) || [];

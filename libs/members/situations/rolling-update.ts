@@ -62,8 +62,14 @@ function mayUpgrade(world: World, pod: PodFact, version: string): boolean {
   // Its version is its image, which is a part of the pod spec.
   if (world.rules.isGapless) return true;
   if (heldVersion(world) !== undefined) return false;
-  const isUnproven = !isSameRelease(version, world.template.version) && Boolean(world.resource.rollout);
-  return !isUnproven || pod.ready || failureOf(world, pod) !== undefined;
+  const isUnproven = !isSameRelease(version, world.template.version);
+  return !isUnproven || pod.ready || refusesWrites(world, pod) || failureOf(world, pod) !== undefined;
+}
+
+/** It has started, but may be unready for as long as that lasts. */
+function refusesWrites({ facts, rules }: World, { name }: PodFact): boolean {
+  const report = facts.members[name];
+  return Boolean(report && rules.refusesWrites?.(report));
 }
 
 /** The update, whether or not it may run now. */
@@ -85,11 +91,7 @@ function classOf(world: World, pod: PodFact, { by, version }: PodUpdate): WorkCl
 
 /** A window protects no client of a member that refuses writes, and a new setting such as a quota may end that. */
 function needsConfigForWrites(world: World, pod: PodFact): boolean {
-  const report = world.resource.rollout && world.facts.members[pod.name];
-  return (
-    Boolean(report && world.rules.refusesWrites?.(report)) &&
-    differingFields(world, pod).includes('spec.config')
-  );
+  return refusesWrites(world, pod) && differingFields(world, pod).includes('spec.config');
 }
 
 /** The pod has an edit that was reverted or rolled back, so its successor is known to work. */
@@ -148,7 +150,7 @@ function leastUpdate(world: World, pod: PodFact, version: string): PodUpdate | u
 
 /** The start script sizes caches and heaps by the limit. In place, a lower one would get the member killed. */
 function needsRestartForMemory(world: World, pod: PodFact): boolean {
-  if (!world.rules.sizesMemory || !world.facts.installation) return false;
+  if (!world.rules.sizesMemory) return false;
   const { limits } = (templateOf(world, pod).pod.resources ?? {}) as {
     limits?: { memory?: string | number };
   };

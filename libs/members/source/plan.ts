@@ -140,7 +140,7 @@ function demotion(world: World, notes: StoredState): Choice | undefined {
     sinceMs: nowMs,
     spec,
     ...(asked === 'discard' && { mayDiscard: true }),
-    ...(isReadOnly(source) && !world.isOldRecord && { wasReadOnly: true }),
+    ...(isReadOnly(source) && { wasReadOnly: true }),
   };
   const annotations = { [sourceResultAnnotation]: null, [commandAnnotations.promote]: null };
   const message = `demotion was requested: ${cluster.name} stops taking writes`;

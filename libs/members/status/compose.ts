@@ -71,9 +71,9 @@ export function composeStatus<Where extends World>(
   const status = {
     ...report,
     placement,
-    ...(operations.length > 0 && !seen.isOldRecord && { operations }),
+    ...(operations.length > 0 && { operations }),
     ...(source && { source }),
-    ...(facts.installation && { selector: selectorText(rules, cluster) }),
+    selector: selectorText(rules, cluster),
     ...(isBound && { binding: { name: bindingSecretName(facts.name) } }),
     conditions: withDurability(world, [
       ...corrections
@@ -82,7 +82,7 @@ export function composeStatus<Where extends World>(
       degraded,
       ...maintenance,
       ...survivalConditions(world, placement, report['phase'] === 'Creating'),
-      ...(facts.installation ? openCondition(world) : []),
+      ...openCondition(world),
       ...returned(seen),
       ...inertCondition(world),
       ...restoreFailedCondition(world),

@@ -29,7 +29,7 @@ const hasSuccessor = ({ rules, notes }: World): boolean | undefined =>
 /** Corrects Recovering. The replicas are ready a moment before a failover to them is possible. */
 export function withPendingReplication(world: World, conditions: Condition[]): Condition[] {
   const { template, notes, pods } = world;
-  if (world.isOldRecord || notes?.source || !notes?.formed) return conditions;
+  if (notes?.source || !notes?.formed) return conditions;
   if (Math.min(template.members, pods.length) < 2 || hasSuccessor(world) !== false) return conditions;
   const message = 'no replica can take over from the primary yet';
   return conditions.map((each) =>
@@ -61,7 +61,7 @@ function riskOf(world: World, isAvailable: boolean): [Reason, string] | undefine
 /** Adds Durable, and corrects SpecApplied. */
 export function withDurability(world: World, conditions: Condition[]): Condition[] {
   const { rules, spec } = world;
-  if (!rules.durability || world.isOldRecord) return conditions;
+  if (!rules.durability) return conditions;
   const holds = (wanted: string) => (each: Condition) => each.type === wanted && each.status === 'True';
   const risk = riskOf(world, conditions.some(holds('Available')));
   const writes = ['acknowledged writes', rules.durability.requires].filter(Boolean).join(' ');

@@ -5,7 +5,6 @@ import type { World } from '../world.ts';
 /** Corrects the condition SpecApplied: members go on as they were while the spec names a Secret that cannot be used. Pure. */
 export function withMissingInput(world: World, condition: Condition): Condition {
   const { facts, spec } = world;
-  if (world.isOldRecord) return condition;
   const unissued = spec.tls && unissuedCause(world);
   if (unissued)
     return {

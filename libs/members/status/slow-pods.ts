@@ -7,7 +7,7 @@ import type { Cause } from './degraded.ts';
 
 const minuteMs = 60_000;
 
-export function waitingCause({ facts, isOldRecord }: World, pod: PodFact): Cause[] {
+export function waitingCause({ facts }: World, pod: PodFact): Cause[] {
   const { name: object, uid, unreadySinceMs, startingSinceMs, hasRun, hindrance, restores } = pod;
   const { error } = (facts.members[object] ?? {}) as { error?: string };
   const warning = facts.warnings?.[uid];
@@ -29,7 +29,7 @@ export function waitingCause({ facts, isOldRecord }: World, pod: PodFact): Cause
       unreadySinceMs + minuteMs,
       'logs',
     );
-  if (isUnscheduled(pod) && pod.createdAtMs !== undefined && !isOldRecord)
+  if (isUnscheduled(pod) && pod.createdAtMs !== undefined)
     return cause('PodNotStarting', 'no scheduler has taken it', pod.createdAtMs + minuteMs, 'describe pod');
   if (startingSinceMs === undefined || (hindrance && hindrance.runsSinceMs === null)) return [];
   // Cloning a member, pulling an image and downloading a backup take time.

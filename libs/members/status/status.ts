@@ -110,15 +110,11 @@ export interface Health {
   advice: string;
 }
 
-/** A member that is about to stop is not ready, though it still answers. Records of earlier releases lack `rollout`. */
-function withTerminating(
-  { pods, isOldRecord }: World,
-  { ready, unready }: Health,
-): Pick<Health, 'ready' | 'unready'> {
+/** A member that is about to stop is not ready, though it still answers. */
+function withTerminating({ pods }: World, { ready, unready }: Health): Pick<Health, 'ready' | 'unready'> {
   const terminating = pods
     .filter((pod) => isTerminating(pod) && ready.includes(pod.name))
     .map(({ name }) => name);
-  if (isOldRecord) return { ready, unready };
   return {
     ready: ready.filter((name) => !terminating.includes(name)),
     unready: [...unready, ...terminating],
@@ -131,7 +127,7 @@ export function statusFor(world: World, reason: Reason, { message }: Decided, he
   const { serves, sentence, wanted, present } = health;
   const { ready, unready } = withTerminating(world, health);
   // A new cluster may serve before its last member has joined, and is not Ready until then.
-  const isGrowing = serves && ready.length < wanted && !world.isOldRecord;
+  const isGrowing = serves && ready.length < wanted;
   const sizeReached = `no scaling in progress, ${wanted} members wanted`;
   return {
     phase: !formed ? 'Creating' : serves ? 'Running' : 'Failed',

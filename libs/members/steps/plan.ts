@@ -66,7 +66,7 @@ export function createPvc(world: World, number: number): Step[] {
   const template = templateFor(world, number);
   const claim = isKept(pvcOf(world, number)) ? undefined : memberPvc(rules, cluster, template, number, notes);
   if (!claim) return [];
-  if (world.facts.installation) setStorage(claim, newPvcOf(world, template));
+  setStorage(claim, newPvcOf(world, template));
   const { origin, isNonRoot } = world.resource;
   if (isNonRoot) claim.metadata.annotations = { ...claim.metadata.annotations, [nonRootAnnotation]: 'true' };
   if (origin && origin !== 'damaged')
@@ -99,7 +99,7 @@ export function podFor(world: World, number: number, start: unknown): KubeObject
   const claimName = pvcOf(world, number) || template.claim ? memberName(cluster.name, number) : undefined;
   const [beginning, ranAsRoot] = [prefixOf(world, number), claimName !== undefined && !resource.isNonRoot];
   const state = world.rollout?.state ?? resource.rollout;
-  const ownsFiles = !ranAsRoot && state !== undefined && (state ? !state.changesUser : !pvcOf(world, number));
+  const ownsFiles = !ranAsRoot && (state ? !state.changesUser : !pvcOf(world, number));
   return memberPod(rules, {
     cluster,
     spec,

@@ -17,7 +17,6 @@ export function withStorageConditions<Where extends World>(
   [reason, decided]: Choice,
   conditions: Condition[],
 ): Condition[] {
-  if (!world.facts.installation) return conditions;
   const migration = migrationOf(world, replacing);
   const corrected = conditions.map((each): Condition => {
     if (each.type === 'Available' && each.status === 'True') return writesRefused(world) ?? each;

@@ -73,8 +73,7 @@ const grow = (args: GrowPvc, how: string): Step =>
 function noted(world: World, claim: PvcFact): Step[] {
   const { name, uid } = claim;
   const asked = askedBy(templateOf(world, claim));
-  if (!world.facts.installation || isDeepStrictEqual(claim.asked, asked) || isOutdated(world, claim))
-    return [];
+  if (isDeepStrictEqual(claim.asked, asked) || isOutdated(world, claim)) return [];
   const args: NoteStorage = { name, uid, asked };
   const why = `PVC ${name}: recording the size and class in the spec`;
   return [sharedStep('noteStorage', { subject: name, why, args, independent: true })];

@@ -117,7 +117,7 @@ function stepOf<Where extends World>(
   const hasRoom = template.members < rules.mostMembers && notes?.storageMove?.phase !== 'noRoom';
   // The scale-in may be paused.
   if (pods.length > template.members && world.draining) return `${world.draining} still has data to move`;
-  if (surgeFor !== member && hasRoom && replacing.surge && !world.isOldRecord)
+  if (surgeFor !== member && hasRoom && replacing.surge)
     return recordMove(
       world,
       { member, phase: 'adding' },

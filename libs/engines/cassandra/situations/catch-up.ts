@@ -15,7 +15,7 @@ export const hasCaughtUp = ({ caughtUpAtMs }: MemberFact, nowMs: number): boolea
 
 export function needsRepair(world: World, { name, report }: Member): boolean {
   const { replaces, unrepaired = false } = world.notes?.places?.[name] ?? {};
-  const isReplacement = unrepaired || (replaces !== undefined && !world.isOldRecord);
+  const isReplacement = unrepaired || replaces !== undefined;
   return isReplacement && numbersIn(world).length > 1 && !hasCaughtUp(report, world.nowMs);
 }
 

@@ -162,7 +162,7 @@ export const addressReused: Situation<World> = {
     const pod = pods.find(({ name, ip, deleting }) => !deleting && ip === notes?.places?.[name]?.replaces);
     const place = pod && notes?.places?.[pod.name];
     const readdressed = (place?.readdressed ?? 0) + 1;
-    if (!pod || !notes || !place || readdressed > maxReaddressed || world.isOldRecord) return undefined;
+    if (!pod || !notes || !place || readdressed > maxReaddressed) return undefined;
     const why = `${pod.name}: recreating its pod, because it has the address of the member that it replaces`;
     const places = { ...notes.places, [pod.name]: { ...place, readdressed } };
     return {

@@ -7,7 +7,7 @@ export const rollingUpdate: Situation<World> = {
   reason: inOrder.reason,
   decide(world) {
     const decided = inOrder.decide(world);
-    if (!decided?.steps || world.isOldRecord) return decided;
+    if (!decided?.steps) return decided;
     const steps = decided.steps.map((step) => {
       if (!step.disruptive) return step;
       const others = world.ring.members.filter(({ name }) => name !== step.subject);

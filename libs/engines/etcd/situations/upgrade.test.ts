@@ -56,7 +56,7 @@ test('while a member restarts, the others wait and the cluster is not Recovering
   const plan = upgradeOf([leader(1), { number: 2, version: '3.5.16', silent: true }, ...healthy(3)]);
   assert.deepEqual([plan.reason, plan.steps], ['Upgrading', []]);
   const held = plan.status?.conditions.filter(({ status }) => status === 'True').map(({ type }) => type);
-  assert.deepEqual(held, ['Available', 'Upgrading', 'SpecApplied', 'VersionSupported']);
+  assert.deepEqual(held, ['Available', 'Upgrading', 'SpecApplied', 'Open', 'VersionSupported']);
 });
 
 test('an upgraded member is not done until Kubernetes reports its new container', () => {

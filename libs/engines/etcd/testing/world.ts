@@ -68,9 +68,12 @@ const cluster = { namespace: 'default', name: 'example', uid };
 
 export const healthy = (...numbers: number[]): MemberFixture[] => numbers.map((number) => ({ number }));
 
+/** Without the bookkeeping of what works, which pod-trial.test.ts covers. */
 export function planFor(fixture: WorldFixture): Plan {
   const { spec, facts, nowMs } = worldOf(fixture);
-  return plan(spec, facts, nowMs);
+  const planned = plan(spec, facts, nowMs);
+  const steps = planned.steps.filter(({ step, isBookkeeping }) => step !== 'recordRollout' || !isBookkeeping);
+  return { ...planned, steps };
 }
 
 /** Spec, facts and time of a sketched world: 60 s old, of the size of its members. */
@@ -160,6 +163,7 @@ function pvcOf(member: MemberFixture, { claims, keep = '1d' }: WorldFixture, not
       storageClass: null,
       size: null,
       madeFor: null,
+      asked: {},
       afterDelete: { keep, notes: notes.state === 'recorded' ? notes : { state: 'absent' } },
       ...member.claimFact,
     },

@@ -15,7 +15,7 @@ const maxDeletions = 50;
  */
 function settingsRemembered(world: World): Decided | undefined {
   const { overview, notes, spec, facts } = world;
-  if (!overview || !notes || !world.resource.tracksSettings || facts.topics?.ok === false) return undefined;
+  if (!overview || !notes || facts.topics?.ok === false) return undefined;
   const named = (spec.topics ?? []).map(
     ({ name, config = {} }) => [name, Object.keys(config).sort()] as const,
   );

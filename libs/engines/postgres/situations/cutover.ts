@@ -27,8 +27,6 @@ export const unsubscribing: Situation<World> = {
   reason: 'Upgrading',
   decide({ primary }) {
     if (!isRunningPrimary(primary) || primary.report.uncopied === undefined) return undefined;
-    if (primary.report.uncopied > 0)
-      return { message: `${primary.name} is primary, but has not copied all tables`, requeueAfterMs: 1000 };
     const why = `${primary.name} is primary; dropping the upgrade subscription`;
     const step = postgresStep('release', { subject: primary.name, why, args: processOf(primary) });
     return { message: why, steps: [step], requeueAfterMs: 50 };
@@ -109,7 +107,7 @@ export const upgradeSwitchover: Situation<World> = {
       return { message: `waiting for ${notes.leader.name} to answer`, requeueAfterMs: pollMs };
     if (isLate) return givingUp(world, upgrading, true, true);
     if (whyOutdated(world) || !isRunningPrimary(primary)) return givingUp(world, upgrading, false);
-    const unfinished = noted.copy && untilCompared(world, upgrading, primary);
+    const unfinished = untilCompared(world, upgrading, primary);
     if (unfinished) return unfinished;
     if (!isResponding(successor) || successor.report.uncopied !== 0) return givingUp(world, upgrading, false);
     const why = `switchover from ${primary.name} to ${successor.name} on version ${noted.version}`;
@@ -119,7 +117,7 @@ export const upgradeSwitchover: Situation<World> = {
     const after = {
       ...rest,
       version: noted.version,
-      ...(noted.copy && { newLogAtMs: nowMs }),
+      newLogAtMs: nowMs,
       leader: leaderAt(successor, 1),
       before: {
         members: servers.map(({ number }) => number),

@@ -58,7 +58,7 @@ export const rollingBack: Situation<World> = {
     const after = {
       ...rest,
       version: before.version,
-      ...(!world.isOldRecord && { newLogAtMs: world.nowMs }),
+      newLogAtMs: world.nowMs,
       leader: { ...before.leader, followers: {} },
       // The old members still retain WAL for the upgrade target.
       successor: {

@@ -39,7 +39,7 @@ export const deposed: Situation<World> = {
       return { message: why, steps: [step], requeueAfterMs: 100 };
     }
     // A rewind that loses its source leaves no usable copy.
-    if (!world.isOldRecord && endsSoon(world, primary.pod)) return undefined;
+    if (endsSoon(world, primary.pod)) return undefined;
     const why = `${server.name}: rewinding the former primary to rejoin as a replica of ${primary.name}`;
     const update = updateIn(world, server);
     const steps = [

@@ -43,7 +43,7 @@ export function whyOutdated(world: World): string | undefined {
   const { version = '', of, copy } = notes?.successor ?? {};
   if (majorOf(askedVersion) !== majorOf(version)) return `spec.version is now ${askedVersion}`;
   if (notes?.leader?.claim !== of) return 'the primary has changed';
-  return world.isOldRecord || copy?.method === methodOf(world) ? undefined : 'the method has changed';
+  return copy?.method === methodOf(world) ? undefined : 'the method has changed';
 }
 
 export const majorOf = (version: string): number => partsOf(version).major;
@@ -148,11 +148,6 @@ export const upgrading: Situation<World> = {
       );
     if (!template.claim)
       return refused('the members have no PVCs', 'revert spec.version, and restore a backup');
-    if (world.isOldRecord && template.backup?.continuous)
-      return refused(
-        'backup.continuous archives WAL, and another major version cannot continue that archive',
-        'remove backup.continuous; after the upgrade, enable it again with a new destination in backup.to',
-      );
     const [obstacles, method] = [obstaclesOf(world), methodOf(world)];
     const other =
       primary.report.physicalObstacles?.length === 0
@@ -167,13 +162,13 @@ export const upgrading: Situation<World> = {
       const waits = { about: [primary.name], requeueAfterMs: 500 };
       if (!obstacles) return { message: `running the upgrade prechecks on ${primary.name}`, ...waits };
       const number = highestNumber(world) + 1;
-      const why = `${memberName(world.cluster.name, number)} will copy all data and become primary on version ${askedVersion}${world.isOldRecord ? '' : `, ${costs[method]}`}`;
+      const why = `${memberName(world.cluster.name, number)} will copy all data and become primary on version ${askedVersion}, ${costs[method]}`;
       const copy = { method, phase: 'Following', sinceMs: world.nowMs } as const;
       const noted = {
         number,
         version: askedVersion,
         of: notes.leader.claim,
-        ...(!world.isOldRecord && { copy }),
+        copy,
       };
       const steps = [recordState(world, { ...notes, lastNumber: number, successor: noted }, why)];
       return { message: why, steps, requeueAfterMs: 100 };
@@ -235,11 +230,8 @@ function copying(world: World, notes: Upgrading, primary: Responding): Decided {
           `${name} cannot copy the data: ${pod.hindrance.words}`,
           `see kubectl logs ${name}, or revert spec.version`,
         )
-      : waits(
-          `${name} is copying the ${copy ? 'primary' : 'schema'}${pod?.trouble ? ` (${pod.trouble})` : ''}`,
-        );
-  if (report.uncopied > 0) return waits(`${name} has ${report.uncopied} tables left to copy`);
-  const { problems, trouble, activity, isCopying, isPending, comparedMs } = copy ? reportOf(world) : {};
+      : waits(`${name} is copying the primary${pod?.trouble ? ` (${pod.trouble})` : ''}`);
+  const { problems, trouble, activity, isCopying, isPending, comparedMs } = reportOf(world);
   if (problems?.length) {
     const rule = 'a copy is compared before it serves';
     return {
@@ -253,7 +245,7 @@ function copying(world: World, notes: Upgrading, primary: Responding): Decided {
   const againMs = triedAtMs + pauseMs - nowMs;
   if (againMs > 0) {
     const seconds = cutoverTimeoutsMs[copy?.method ?? 'logical'] / 1000;
-    const ended = copy && !timedOut ? 'was given up' : `timed out after ${seconds} s`;
+    const ended = timedOut ? `timed out after ${seconds} s` : 'was given up';
     // The next attempt has the same work to do, and refuses clients just as long.
     const advice =
       timedOut && copy?.method === 'logical'

@@ -60,7 +60,7 @@ export const shardsDown: RedisSituation = {
     const isAsked = isAccepted(world);
     const lost = lostShards(world).filter((shard) => !isAsked(shard));
     const stale = down.flatMap(({ replicas }) =>
-      !world.isOldRecord && replicas.every(({ report }) => report?.isElectable === false) ? replicas : [],
+      replicas.every(({ report }) => report?.isElectable === false) ? replicas : [],
     );
     const why = stale.length > 0 ? `; no failover, because ${namesOf(stale)} may have missed writes` : '';
     const message = `unreachable primaries: ${names.join(', ')} (of ${ring.shards.length})${why}`;
@@ -117,13 +117,12 @@ function majorityRule(down: Shard[]): Blocked {
  */
 export const disagreeing: RedisSituation = {
   reason: 'NodesDisagree',
-  decide({ ring, notes, facts }) {
+  decide({ ring, notes }) {
     if (!notes?.formed || ring.isAgreed) return undefined;
     const waits = { message: 'waiting for all nodes to agree on slot ownership', requeueAfterMs: 200 };
     const nodes = ring.nodes.filter(isReachable);
     const [first] = nodes;
-    if (!facts.installation || !first || ring.free.length === 0 || nodes.length < ring.nodes.length)
-      return waits;
+    if (!first || ring.free.length === 0 || nodes.length < ring.nodes.length) return waits;
     const why = `no node claims ${countOf(ring.free)} slots, from slot ${ring.free[0]?.[0]} on`;
     // More than one batch of a migration may be a shard whose data is gone.
     if (countOf(ring.free) > slotsAtOnce) {
