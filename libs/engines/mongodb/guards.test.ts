@@ -1,0 +1,83 @@
+import { isDone, set, withheld } from '../../reconciler/testing/guards.ts';
+import { plans, type Scene, scenesOf } from '../testing/scene.ts';
+import { mongodbSteps } from './steps/index.ts';
+
+const given = scenesOf('mongodb');
+
+withheld(
+  'stepping up a secondary',
+  given((it) => it.silent(1)),
+  plans('stepUp'),
+  {
+    'the primary is still ready': (it) => it.pod(1, { ready: true }),
+    'no majority answers': (it) => it.silent(2),
+  },
+);
+
+const voting = (it: Scene, members: number[]): Scene =>
+  it.says(3, { voters: members.map((member) => `example-${member}`) }, 'set');
+
+withheld(
+  'a forced reconfig',
+  given((it) => voting(it.gone(1).silent(2), [1, 3]).pod(3, { role: 'primary' })),
+  plans('goOnAlone'),
+  {
+    'no user has asked for it': (it) => delete it.podOf(3).role,
+    'a majority still has its data': (it) => voting(it, [1, 2, 3]),
+  },
+);
+
+withheld(
+  'fencing the primary',
+  given((it) => it.disk(1)),
+  plans('fencePod'),
+  {
+    'the others are no majority': (it) => it.silent(2),
+    'no other member is electable': (it) => it.says(1, { passive: ['example-2', 'example-3'] }, 'set'),
+  },
+);
+
+withheld(
+  'a replacement',
+  given((it) => it.replacing(3)),
+  plans('keepClaim'),
+  {
+    'the member is the primary': (it) => it.replacing(1),
+    'there is no primary': (it) => it.says(1, { state: 'secondary' }),
+  },
+);
+
+const stale = { state: 'stale', isCurrent: false };
+
+withheld(
+  'removing a stale member',
+  given((it) => it.says(3, stale)),
+  plans('leave'),
+  {
+    'only one member is current': (it) => it.says(2, stale),
+    'another member is unready': (it) => it.pod(2, { ready: false }),
+  },
+);
+
+const servers = () => ({ a: { look: { primary: null, isCurrent: true } } });
+
+withheld('the step goOnAlone', servers, isDone(mongodbSteps, 'goOnAlone', { ip: 'a' }), {
+  'a primary has returned': (it) => set(it.a.look, { primary: 'b' }),
+});
+
+withheld('the step stepUp', servers, isDone(mongodbSteps, 'stepUp', { ips: ['a'], before: 'b' }), {
+  'another member was elected': (it) => set(it.a.look, { primary: 'c' }),
+});
+
+withheld('the step giveVote', servers, isDone(mongodbSteps, 'giveVote', { ip: 'b', memberIp: 'a' }), {
+  'the member has fallen behind': (it) => set(it.a.look, { isCurrent: false }),
+});
+
+withheld(
+  'ending a removal',
+  servers,
+  (it) => isDone(mongodbSteps, 'leave', { ip: 'a' })(it).catch(() => false),
+  {
+    'no majority confirms all writes': (it) => set(it.a, { confirm: new Error('timeout') }),
+  },
+);
