@@ -1,7 +1,7 @@
 import { set, withheld } from '../../reconciler/testing/guards.ts';
 import { madeForAnnotation } from '../objects/made-with.ts';
+import type { StoredState } from '../state.ts';
 import type { CreateObject } from '../steps/objects.ts';
-import type { RecordState } from '../steps/state.ts';
 import { cluster, rules } from '../testing/rules.ts';
 import type { World } from '../world.ts';
 import { whyNotCurrent } from './handover.ts';
@@ -30,7 +30,7 @@ const enters =
     } as unknown as World;
     const created = sourceSteps(world)[0]?.args as CreateObject | undefined;
     set(value, { pod: { madeFor: created?.object.metadata.annotations?.[madeForAnnotation], ...pod } });
-    const recorded = sourceRequest(world)?.[1].steps?.[0]?.args as RecordState | undefined;
+    const recorded = sourceRequest(world)?.[1].steps?.[0]?.args as { notes: StoredState } | undefined;
     return recorded?.notes.source?.phase === phase;
   };
 
