@@ -55,7 +55,7 @@ function ownValues({ metadata, spec }: KubeObject): string[] {
 /** Scrubs secrets in the environment from the pod's termination messages. Pure. */
 export function withRedactedMessages(pod: KubeObject): KubeObject {
   const { spec, status, metadata } = pod as KubeObject & { spec?: { containers?: { env?: Variable[] }[] } };
-  if (status === undefined) return pod;
+  if (status === undefined || !JSON.stringify(status).includes('"terminated"')) return pod;
   const publicNames = [metadata.namespace ?? '', metadata.labels?.[labels.cluster] ?? ''];
   const variables = (spec?.containers ?? []).flatMap(({ env }) => env ?? []);
   const kept = variables.flatMap(({ name, valueFrom }) => (valueFrom?.secretKeyRef && name ? [name] : []));

@@ -38,8 +38,9 @@ export function following(before: Outcome | undefined, last: Outcome): Outcome {
 
 /** `undefined` if the annotation is missing or invalid. Nothing depends on it. */
 export function parseOutcome(text: string | undefined): Outcome | undefined {
+  if (text === undefined) return undefined;
   try {
-    return outcome.safeParse(JSON.parse(text ?? '')).data;
+    return outcome.safeParse(JSON.parse(text)).data;
   } catch {
     return undefined;
   }

@@ -26,7 +26,8 @@ export function flawsIn({ kube }: SimulatedNode): (pod: Pod) => Flaw | undefined
   const known = new Map<string, { flaw: Flaw | undefined; secrets: string[] }>();
   function read({ spec }: Pod) {
     const text = JSON.stringify(spec);
-    const flaw = (Object.keys(flawedPods) as Flaw[]).find((each) => text.includes(`flaw-${each}`));
+    const candidates = text.includes('flaw-') ? (Object.keys(flawedPods) as Flaw[]) : [];
+    const flaw = candidates.find((each) => text.includes(`flaw-${each}`));
     const secrets = [...text.matchAll(/"secretName":"([^"]+)"\}/g)].map(([, name = '']) => name);
     return { flaw: flaw ?? (text.includes('"cpu":"500"') ? 'unschedulable' : undefined), secrets };
   }

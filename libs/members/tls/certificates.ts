@@ -100,10 +100,11 @@ export function publishedFiles(
 export const tlsAnnotation = 'quorate.io/tls';
 
 export function parseMemberTls(text: string | undefined): MemberTls | undefined {
+  if (text === undefined) return undefined;
   try {
-    return memberTls.safeParse(JSON.parse(text ?? '')).data;
+    return memberTls.safeParse(JSON.parse(text)).data;
   } catch {
-    // The annotation is missing or invalid.
+    // The annotation is invalid.
     return undefined;
   }
 }

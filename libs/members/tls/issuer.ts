@@ -28,10 +28,11 @@ export type IssuerRef = z.infer<typeof issuerRef>;
 export const issuerAnnotation = 'quorate.io/issuer';
 
 export function parseIssuer(text: string | undefined): IssuerRef | undefined {
+  if (text === undefined) return undefined;
   try {
-    return issuerRef.safeParse(JSON.parse(text ?? '')).data;
+    return issuerRef.safeParse(JSON.parse(text)).data;
   } catch {
-    // The annotation is missing or invalid.
+    // The annotation is invalid.
     return undefined;
   }
 }
