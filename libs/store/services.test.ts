@@ -2,10 +2,12 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import { syncBuiltinESMExports } from 'node:module';
 import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
+import timers from 'node:timers/promises';
 import { isError } from '../errors/catalogue.ts';
 import { openAzure } from './azure.ts';
 import { openGcs } from './gcs.ts';
@@ -208,6 +210,13 @@ test('a request outlasts an outage up to its limit, unless the store has never a
   t.mock.method(Math, 'random', () => 0);
   t.mock.method(console, 'error', () => undefined);
   t.mock.timers.enable({ apis: ['Date'], now: Date.now() });
+  // Only the server moves the clock, so the pauses between attempts need no time.
+  const pause = t.mock.method(timers, 'setTimeout', async () => undefined);
+  syncBuiltinESMExports();
+  t.after(() => {
+    pause.mock.restore();
+    syncBuiltinESMExports();
+  });
   let backAtMs = Number.POSITIVE_INFINITY;
   const serve: Serve = (_request, reply) => {
     t.mock.timers.tick(20_000);

@@ -8,7 +8,7 @@ import type { Page } from 'playwright-core';
 import { readRecording } from '../../libs/inspect/records/file.ts';
 import type { Permission } from '../../libs/kube/client.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import { render, workloadsOf } from '../support/chart.ts';
+import { render, variablesOf, workloadsOf } from '../support/chart.ts';
 import { reply, startScriptedApi, testToken } from '../support/kube-api.ts';
 import { startNats } from '../support/servers.ts';
 import { startService } from '../support/service-process.ts';
@@ -109,7 +109,7 @@ const service = startService(
   { after } as TestContext,
   [process.execPath, container?.command.at(-1)?.replace('/app/', '') ?? ''],
   {
-    ...Object.fromEntries((container?.env ?? []).map(({ name, value }) => [name, value])),
+    ...variablesOf(container?.env),
     ...settings,
     QUORATE_CONSOLE_PORT: '0',
   },

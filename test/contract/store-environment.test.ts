@@ -11,6 +11,7 @@ import { text } from 'node:stream/consumers';
 import { after, test } from 'node:test';
 import { promisify } from 'node:util';
 import { createCa, yearFrom } from '../../libs/certificates/ca.ts';
+import { compileCache } from '../../libs/service/cache.ts';
 
 /** What a backup pod takes from its environment: a private CA, a proxy and a workload identity. All servers are on loopback. */
 
@@ -81,7 +82,12 @@ function deleteWith(env: object, to: object) {
     process.exit(0);`;
   const args = ['--input-type=module', '-e', script, JSON.stringify([to, secret, ''])];
   return promisify(execFile)(process.execPath, args, {
-    env: { NODE_EXTRA_CA_CERTS, AWS_EC2_METADATA_DISABLED: 'true', ...env },
+    env: {
+      NODE_COMPILE_CACHE: compileCache(),
+      NODE_EXTRA_CA_CERTS,
+      AWS_EC2_METADATA_DISABLED: 'true',
+      ...env,
+    },
   });
 }
 

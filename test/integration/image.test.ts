@@ -58,6 +58,7 @@ for (const name of [...services, 'operator']) {
     t.after(account.remove);
     const service = startService(t, contained(['node', `/app/services/${name}/main.ts`], account), {
       ...account.environment,
+      ...compiledSettings,
       PATH: '/usr/local/bin:/usr/bin',
       NATS_URL: nats.url,
       REDIS_URL: redis.url,
@@ -91,7 +92,12 @@ test('has the command line, for a pod whose account may read clusters', async (t
   t.after(() => nats.stop());
   const account = createServiceAccount(api);
   t.after(account.remove);
-  const env = { ...account.environment, PATH: '/usr/local/bin:/usr/bin', NATS_URL: nats.url };
+  const env = {
+    ...account.environment,
+    ...compiledSettings,
+    PATH: '/usr/local/bin:/usr/bin',
+    NATS_URL: nats.url,
+  };
   const quorate = async (...args: string[]) => {
     const [program = '', ...rest] = contained(['quorate', ...args], account);
     return promisify(execFile)(program, rest, { env });
@@ -107,6 +113,7 @@ test('has the console page, but not its build tools', async (t) => {
   t.after(account.remove);
   const service = startService(t, contained(['node', '/app/services/console/main.ts'], account), {
     ...account.environment,
+    ...compiledSettings,
     PATH: '/usr/local/bin:/usr/bin',
     NATS_URL: nats.url,
     QUORATE_CONSOLE_PORT: '0',

@@ -10,7 +10,7 @@ import { startStack } from '../../services/cli/processes/stack.ts';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { programsNeeded } from '../../services/cli/toolchain/programs.ts';
 import { createKubectl } from '../e2e/bench/kubectl.ts';
-import { render, replicated, workloadsOf } from '../support/chart.ts';
+import { render, replicated, variablesOf, workloadsOf } from '../support/chart.ts';
 import { hasExited } from '../support/child.ts';
 import { startService } from '../support/service-process.ts';
 import { until } from '../support/wait.ts';
@@ -111,7 +111,7 @@ test('started as the chart says, it runs clusters that take a preset and are upg
   const containers = workloadsOf(objects).flatMap(({ spec }) => spec.template.spec.containers);
   const { command, env = [] } = containers.find(({ name }) => name === 'operator') ?? assert.fail();
   const places = { KUBECONFIG: stack.kubeconfigPath, NATS_URL: stack.natsUrl, REDIS_URL: stack.redisUrl };
-  const environment = { ...Object.fromEntries(env.map(({ name, value }) => [name, value])), ...places };
+  const environment = { ...variablesOf(env), ...places };
   const args = command.slice(1).map((word) => word.replace(/^\/app/, process.cwd()));
   startService(t, [process.execPath, ...args], environment, cwd);
 

@@ -59,7 +59,6 @@ async function createWorld(t: TestContext): Promise<World> {
         const service = startService(t, [process.execPath, `services/${name}/main.ts`], {
           PATH: process.env['PATH'],
           // Without it, each of the six processes strips the types of all sources again.
-          NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'],
           KUBECONFIG: kubeconfigPath,
           QUORATE_KUBE: id,
           NATS_URL: nats.url,

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { parseAllDocuments, stringify } from 'yaml';
 import type { KubeObject } from '../../libs/kube/object.ts';
+import { compiledSettings } from '../../libs/service/runtime.ts';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 
 export const chart = resolve('deploy/helm/quorate');
@@ -26,8 +27,18 @@ export async function render(
   return objectsIn(await helm(['template', 'quorate', chart, ...options, ...more], stringify(values)));
 }
 
+/** By their YAML. Most documents are the same in each rendering, and the CRDs take a second to parse. */
+const parsed = new Map<string, KubeObject[]>();
+
 /** The objects of a YAML stream; throws where one cannot be parsed. */
-export function objectsIn(text: string): KubeObject[] {
+export const objectsIn = (text: string): KubeObject[] =>
+  text.split(/^(?=---$)/m).flatMap((document) => {
+    const objects = parsed.get(document) ?? parseObjects(document);
+    parsed.set(document, objects);
+    return structuredClone(objects);
+  });
+
+function parseObjects(text: string): KubeObject[] {
   return parseAllDocuments(text).flatMap((document) => {
     if (document.errors.length > 0) throw document.errors[0];
     const object = document.toJS() as KubeObject | null;
@@ -66,6 +77,12 @@ export interface Container {
   readinessProbe?: object;
   resources?: { requests?: Record<string, string>; limits?: Record<string, string> };
 }
+
+/** For running its command outside the image, where the image's compile cache does not exist. */
+export const variablesOf = (env: Container['env'] = []): Record<string, string | undefined> =>
+  Object.fromEntries(
+    env.filter(({ name }) => !(name in compiledSettings)).map(({ name, value }) => [name, value]),
+  );
 
 export interface PodTemplate {
   metadata: { labels: Record<string, string> };

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import type { TestContext } from 'node:test';
+import { compileCache } from '../../libs/service/cache.ts';
 import { endChild, hasExited } from './child.ts';
 import { descendantsOf } from './processes.ts';
 import { until } from './wait.ts';
@@ -22,7 +23,7 @@ export function startService(
   environment: Record<string, string | undefined>,
   cwd?: string,
 ): ServiceProcess {
-  const env = { ...environment, QUORATE_HTTP_PORT: '0' };
+  const env = { NODE_COMPILE_CACHE: compileCache(), ...environment, QUORATE_HTTP_PORT: '0' };
   const child = spawn(program, args, { env, cwd, stdio: ['ignore', 'ignore', 'pipe'] });
   let output = '';
   child.stderr.on('data', (chunk) => {
