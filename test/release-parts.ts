@@ -1,13 +1,9 @@
 import { globSync } from 'node:fs';
 import { releases } from './compat/releases.ts';
 import { nodeTest, type Part } from './parts.ts';
+import { slowTests } from './slow-tests.ts';
 
 const node = process.execPath;
-
-/** They take much CPU, and quicker tests cover what they decide. */
-export const slowIntegrationTests = ['examples', 'teams', 'write-an-engine'].map(
-  (name) => `test/integration/${name}.test.ts`,
-);
 
 export const simulationTests = globSync('libs/**/histories.test.ts').sort();
 
@@ -46,8 +42,8 @@ export const releaseParts: (Part & { minutes: number })[] = [
   {
     name: 'integration',
     minutes: 15,
-    about: 'the tests on real servers that are too slow for npm test',
-    commands: [[node, 'test/console/prepare.ts'], nodeTest(3, slowIntegrationTests, 900_000)],
+    about: 'the tests that are too slow for npm test',
+    commands: [[node, 'test/console/prepare.ts'], nodeTest(3, slowTests, 900_000)],
   },
   {
     name: 'lifecycles',

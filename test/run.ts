@@ -2,30 +2,17 @@ import { globSync } from 'node:fs';
 import { example as app } from '../libs/engines/app/example.ts';
 import { servers as etcd } from '../libs/engines/etcd/local-programs.ts';
 import { chooseParts, nodeTest, type Part, runParts } from './parts.ts';
-import { releaseParts, simulationTests, slowIntegrationTests } from './release-parts.ts';
+import { releaseParts, simulationTests } from './release-parts.ts';
+import { slowTests } from './slow-tests.ts';
 import { installForTests } from './support/install.ts';
+import { groups, isolatedTests, linuxTests } from './unit-tests.ts';
 
 /** `npm test -- [PART…]`: every test that is quick and needs no Kubernetes. The cheapest failures come first. */
 
 const node = process.execPath;
 
-/** Unit tests that need a shell, Python, GNU tools, the Node for Linux, or loopback addresses besides 127.0.0.1. */
-const linuxTests = globSync([
-  'libs/engines/*/pod/*.test.ts',
-  'libs/engines/app/backup/restore.test.ts',
-  'libs/engines/cassandra/{backup/snapshot,client/client}.test.ts',
-  'libs/engines/redis/rules.test.ts',
-  'libs/members/scripts/{container-limits,end-if-stalled}.test.ts',
-  'libs/service/exit.test.ts',
-  'services/backup/chunks/chunks.test.ts',
-  'services/cli/{shell/clients,toolchain/install}.test.ts',
-  'test/checks/rerun.test.ts',
-]);
-
 const filesOf = (...patterns: string[]): string[] =>
-  globSync(patterns).filter(
-    (file) => ![...simulationTests, ...linuxTests, ...slowIntegrationTests].includes(file),
-  );
+  globSync(patterns).filter((file) => !slowTests.includes(file));
 
 const all: Part[] = [
   {
@@ -44,22 +31,15 @@ const all: Part[] = [
     name: 'simulation',
     about: 'random histories of each engine',
     commands: [nodeTest(2, simulationTests, 1_800_000)],
+    // The first 10 of each engine's 60 histories.
+    env: { RUNS_FACTOR: process.env['RUNS_FACTOR'] ?? String(10 / 60) },
     isBackground: true,
     needsOnlyNode: true,
   },
   {
     name: 'unit',
     about: 'plans and parsers; the fixtures of earlier releases, and the public surface',
-    commands: [
-      nodeTest(
-        2,
-        filesOf(
-          '{libs,services}/**/*.test.ts',
-          'test/{checks,compat,e2e/rbac,e2e/run,explore,explore/checks,faults/run}/*.test.ts',
-          'test/faults/input/every-kind.test.ts',
-        ),
-      ),
-    ],
+    commands: [nodeTest(3, [...groups.map((group) => `test/shared-process/${group}.ts`), ...isolatedTests])],
     needsOnlyNode: true,
   },
   {
@@ -91,8 +71,8 @@ const all: Part[] = [
   },
   {
     name: 'e2e',
-    about: "the README's commands, and bad input to running clusters",
-    commands: [nodeTest(2, ['test/e2e/example.test.ts', 'test/faults/input/input.test.ts'])],
+    about: "the README's commands",
+    commands: [nodeTest(1, ['test/e2e/example.test.ts'])],
   },
   {
     name: 'faults',

@@ -1,14 +1,9 @@
 import assert from 'node:assert/strict';
-import { type ChildProcess, execFile } from 'node:child_process';
 import { join } from 'node:path';
 import test from 'node:test';
-import { promisify } from 'node:util';
 import { freshFolder, quorate, said } from '../support/command.ts';
-import { descendantsOf, stillRunning } from '../support/processes.ts';
-import { startRedis } from '../support/servers.ts';
+import { descendantsOf, pidOf, stillRunning } from '../support/processes.ts';
 import { until } from '../support/wait.ts';
-
-const pidOf = ({ pid }: ChildProcess): number => pid ?? assert.fail('it did not start');
 
 test('up brings the example to Available, refuses a second run, restarts dead processes and leaves nothing behind', async (t) => {
   const dir = freshFolder(t);
@@ -65,36 +60,6 @@ test('up brings the example to Available, refuses a second run, restarts dead pr
   assert.equal(await quorate(t, ['status', '--dir', dir]).exited, 1);
 });
 
-test('after kill -9 its children exit, external servers keep running, and the folder is unlocked', async (t) => {
-  const dir = freshFolder(t);
-  const redis = await startRedis();
-  t.after(() => redis.stop());
-  const run = quorate(t, ['up', '--example', '--dir', dir], { REDIS_URL: redis.url });
-  await said(run, /Available, 3 of 3 members ready/);
-  assert.match(run.output, new RegExp(`Redis: ${redis.url} \\(given\\)`));
-  const started = descendantsOf(pidOf(run.child));
-  assert.ok(!started.some(({ command }) => command.includes('redis-server')));
-
-  run.child.kill('SIGKILL');
-  await until('all of it has ended', () => stillRunning(started).length === 0);
-  process.kill(redis.pid, 0);
-
-  const next = quorate(t, ['up', '--workers', '2', '--dir', dir]);
-  await said(next, /Running: .*watcher, worker-1, worker-2, observer\n/);
-  // A cluster can be applied once that line is printed. This one is the example of CoreOS, unchanged.
-  const example = join(import.meta.dirname, '../../deploy/examples/etcd-cluster.yaml');
-  const environment = { ...process.env, KUBECONFIG: join(dir, 'sandbox/kubeconfig') };
-  await promisify(execFile)(process.env['KUBECTL'] ?? 'kubectl', ['apply', '-f', example], {
-    env: environment,
-  });
-  await said(next, /Running until Ctrl-C/);
-  await said(next, /example-etcd-cluster: Available, 3 of 3 members ready/);
-  const notices = next.output.match(/The sandbox runs etcd 3\.\d+\.\d+, not the requested 3\.2\.13/g);
-  assert.equal(notices?.length, 1);
-  next.child.kill('SIGTERM');
-  assert.equal(await next.exited, 0);
-});
-
 test('interrupted during startup, it stops what it has started', async (t) => {
   const dir = freshFolder(t);
   const run = quorate(t, ['up', '--dir', dir]);
@@ -115,17 +80,6 @@ test('missing programs are listed together, with their packages and variables', 
   assert.match(run.output, /etcd +Debian packages etcd-server, etcd-client\n/);
   assert.match(run.output, /bwrap +Debian package bubblewrap, or its path in BWRAP\n/);
   assert.match(run.output, /All at once: sudo apt-get install .*bubblewrap etcd-server etcd-client\n/);
-});
-
-test("exits with kubectl's error if the API rejects a file, and leaves nothing running", async (t) => {
-  const dir = freshFolder(t);
-  const file = join(dir, 'missing.yaml');
-  const run = quorate(t, ['up', '--file', file, '--dir', join(dir, 'run')]);
-  await said(run, /^KUBECONFIG=/m);
-  const started = descendantsOf(pidOf(run.child));
-  assert.equal(await run.exited, 1);
-  assert.deepEqual(stillRunning(started), []);
-  assert.match(run.output, /kubectl did not apply the file: .*missing\.yaml/);
 });
 
 test('wrong usage exits with 2 and says what is wrong', async (t) => {

@@ -1,3 +1,5 @@
+import assert from 'node:assert/strict';
+import type { ChildProcess } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 
 /** The start time distinguishes a process from a later one with the same PID. */
@@ -7,6 +9,8 @@ export interface ProcessEntry {
   startTime: string;
   command: string;
 }
+
+export const pidOf = ({ pid }: ChildProcess): number => pid ?? assert.fail('it did not start');
 
 /** All running descendants, even in other process groups or sessions. */
 export function descendantsOf(pid: number): ProcessEntry[] {

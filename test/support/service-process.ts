@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import type { TestContext } from 'node:test';
 import { compileCache } from '../../libs/service/cache.ts';
 import { endChild, hasExited } from './child.ts';
-import { descendantsOf } from './processes.ts';
+import { descendantsOf, pidOf } from './processes.ts';
 import { until } from './wait.ts';
 
 /** A service as a process of its own, with its HTTP port; it ends with the test. */
@@ -61,7 +61,7 @@ export function startService(
     },
     stop() {
       // Signal the service itself: its wrapper would just die.
-      const contained = descendantsOf(child.pid ?? 0).at(-1);
+      const contained = descendantsOf(pidOf(child)).at(-1);
       if (contained === undefined) child.kill('SIGTERM');
       else process.kill(contained.pid, 'SIGTERM');
       return ended;

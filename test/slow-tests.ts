@@ -1,0 +1,29 @@
+/** Files that are slow and seldom find anything. `npm test` leaves them to the release tests and the soak. */
+export const slowTests: string[] = [
+  // Sweeps and large inputs. Quicker tests cover single cases.
+  'libs/engines/early-requests.test.ts',
+  'libs/inspect/forecast/related.test.ts',
+  'services/backup/archive/scale.test.ts',
+  'test/faults/input/input.test.ts',
+  'test/integration/examples.test.ts',
+  'test/integration/teams.test.ts',
+  // Long operations on real databases. The smoke test backs up and restores each engine.
+  'test/integration/mongodb-pitr.test.ts',
+  'test/integration/redis-backup.test.ts',
+  'test/integration/redis-lost-shard.test.ts',
+  'test/integration/redis-tls.test.ts',
+  // Outside engines under a whole operator. test/compat checks their contract.
+  'test/integration/example-engine.test.ts',
+  'test/integration/outside-engine.test.ts',
+  'test/integration/write-an-engine.test.ts',
+  // Each starts all services for one feature.
+  'test/console/live.test.ts',
+  'test/integration/cli-up-failures.test.ts',
+  'test/integration/kubes.test.ts',
+  'test/integration/traces.test.ts',
+  'test/pipeline/small.test.ts',
+  // The smoke test builds and runs the image.
+  'test/integration/image.test.ts',
+  // A detail of the sandbox, with two versions of kubectl.
+  'test/sandbox/list.test.ts',
+];
