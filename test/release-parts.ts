@@ -42,8 +42,12 @@ export const releaseParts: (Part & { minutes: number })[] = [
   {
     name: 'integration',
     minutes: 15,
-    about: 'the tests that are too slow for npm test',
-    commands: [[node, 'test/console/prepare.ts'], nodeTest(3, slowTests, 900_000)],
+    about: 'the tests that are too slow for npm test; workers that fail in the middle of a reconcile',
+    commands: [
+      [node, 'test/console/prepare.ts'],
+      nodeTest(3, slowTests, 900_000),
+      [node, 'test/faults/main.ts', '--quick', '--lanes', '3'],
+    ],
   },
   {
     name: 'lifecycles',

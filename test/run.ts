@@ -2,7 +2,7 @@ import { globSync } from 'node:fs';
 import { example as app } from '../libs/engines/app/example.ts';
 import { servers as etcd } from '../libs/engines/etcd/local-programs.ts';
 import { chooseParts, nodeTest, type Part, runParts } from './parts.ts';
-import { releaseParts, simulationTests } from './release-parts.ts';
+import { simulationTests } from './release-parts.ts';
 import { slowTests } from './slow-tests.ts';
 import { installForTests } from './support/install.ts';
 import { groups, isolatedTests, linuxTests } from './unit-tests.ts';
@@ -74,11 +74,6 @@ const all: Part[] = [
     about: "the README's commands",
     commands: [nodeTest(1, ['test/e2e/example.test.ts'])],
   },
-  {
-    name: 'faults',
-    about: 'workers killed, frozen and cut off in the middle of a reconcile',
-    commands: [[node, 'test/faults/main.ts', '--quick', '--lanes', '3']],
-  },
 ];
 
 const parts = chooseParts(all);
@@ -89,6 +84,5 @@ const variables = parts.every(({ needsOnlyNode }) => needsOnlyNode)
 await runParts(parts, variables, [
   ...(others.length > 0 ? [`Not run: ${others.join(', ')}.`] : []),
   'Left to .ci/run: the smoke test of every engine, and histories of the explorer, on four nodes.',
-  'Left to npm run test:release:',
-  ...releaseParts.map(({ name, about }) => `  ${name.padEnd(12)}${about}`),
+  'Left to npm run test:release and npm run soak: see docs/development/testing.md.',
 ]);

@@ -1,4 +1,4 @@
-/** Files that are slow and seldom find anything. `npm test` leaves them to the release tests and the soak. */
+/** Files that are slow and seldom find anything. `npm test` leaves them to the release tests. */
 export const slowTests: string[] = [
   // Sweeps and large inputs. Quicker tests cover single cases.
   'libs/engines/early-requests.test.ts',
@@ -7,7 +7,7 @@ export const slowTests: string[] = [
   'test/faults/input/input.test.ts',
   'test/integration/examples.test.ts',
   'test/integration/teams.test.ts',
-  // Long operations on real databases. The smoke test backs up and restores each engine.
+  // Long operations on real databases.
   'test/integration/mongodb-pitr.test.ts',
   'test/integration/redis-backup.test.ts',
   'test/integration/redis-lost-shard.test.ts',

@@ -38,7 +38,7 @@ function groupOf(file: string): Group {
 export const sharedTests = (group: Group): string[] =>
   globSync([
     '{libs,services}/**/*.test.ts',
-    'test/{checks,compat,e2e/rbac,e2e/run,explore,explore/checks,faults/run}/*.test.ts',
+    'test/{checks,compat,e2e/rbac,e2e/run,explore,explore/checks,faults/run,soak}/*.test.ts',
     'test/faults/input/every-kind.test.ts',
   ])
     .filter((file) => ![...simulationTests, ...linuxTests, ...isolatedTests, ...slowTests].includes(file))

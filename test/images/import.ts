@@ -28,11 +28,13 @@ export async function importImage(nodes: Ctr[], image: Image, recipe?: string): 
   try {
     // The label keeps two images with the same content apart, so that replacing one leaves the other.
     await writeOciArchive(archive, { ...image, labels: { reference } });
-    await Promise.all(nodes.map(async (ctr) => {
-      await remove(ctr, reference);
-      await images(ctr, 'import', archive);
-      if (recipe) await images(ctr, 'label', reference, `${recipeLabel}=${recipe}`);
-    }));
+    await Promise.all(
+      nodes.map(async (ctr) => {
+        await remove(ctr, reference);
+        await images(ctr, 'import', archive);
+        if (recipe) await images(ctr, 'label', reference, `${recipeLabel}=${recipe}`);
+      }),
+    );
   } finally {
     await rm(archive, { force: true });
   }

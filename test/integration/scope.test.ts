@@ -58,7 +58,6 @@ async function createWorld(t: TestContext): Promise<World> {
       for (const name of ['watcher', 'worker', 'observer']) {
         const service = startService(t, [process.execPath, `services/${name}/main.ts`], {
           PATH: process.env['PATH'],
-          // Without it, each of the six processes strips the types of all sources again.
           KUBECONFIG: kubeconfigPath,
           QUORATE_KUBE: id,
           NATS_URL: nats.url,

@@ -63,7 +63,13 @@ export function longJobs(seed: number): Job[] {
     ...filesOf('test/faults/plans/*.yaml').map((path) =>
       job(`faults/${parse(path).name}`, ...faults, '--only', parse(path).name),
     ),
-    job('faults/input', 'env', 'FAULTS_CASES=2000', `FAULTS_SEED=${seed}`, ...nodeTest(1, ['test/faults/input/input.test.ts'], 1_800_000)),
+    job(
+      'faults/input',
+      'env',
+      'FAULTS_CASES=2000',
+      `FAULTS_SEED=${seed}`,
+      ...nodeTest(1, ['test/faults/input/input.test.ts'], 1_800_000),
+    ),
     ...releases
       .slice(0, -1)
       .flatMap((commit) =>

@@ -63,7 +63,8 @@ const calls = {
     }),
   logIn: (as: Binding) => connected(as, async () => true),
   /** Returns whether the driver has `read`. */
-  prepare: (replicas: number) => connected(binding, (connection) => connection.prepare(replicas).then(() => 'read' in connection)),
+  prepare: (replicas: number) =>
+    connected(binding, (connection) => connection.prepare(replicas).then(() => 'read' in connection)),
   readAll: (from: Binding) => connected(from, (connection) => connection.readAll()),
   settings: (access: Access) => driver.settings(access),
   role: async (access: Access) => driver.role?.(access),

@@ -1,8 +1,9 @@
 import { commandsIn } from '../checks/advice.ts';
 import { conditionOf, isCurrent } from '../checks/objects.ts';
+import type { Binding } from '../clients/driver.ts';
 import { merged } from '../engines.ts';
 import type { Run } from '../run/run.ts';
-import { settle } from '../run/settle.ts';
+import { becomesReady, settle } from '../run/settle.ts';
 import type { Step } from '../step.ts';
 import type { Operation } from './operation.ts';
 
@@ -13,26 +14,31 @@ async function edit(run: Run, { spec = {}, bad }: Step): Promise<void> {
   await run.attempt(run.spec.add(spec, bad === true));
 }
 
+/** After a new password, or once TLS is on. */
+async function locksOut(run: Run, old: Binding): Promise<void> {
+  const { password = old['password'], 'ca.crt': ca } = run.application.binding;
+  if (password === old['password'] && (!ca || old['ca.crt'])) return;
+  const isRefused = () =>
+    run.application.readAll(old).then(
+      () => false,
+      () => true,
+    );
+  if (!(await run.until(isRefused, 300_000, 3000)))
+    run.report([{ rule: 'spec-applied-untrue', evidence: 'the former binding Secret still works' }]);
+}
+
 export const edits: Record<string, Operation> = {
   edit: { requires: 'spec', run: edit },
   /** A round of one edit, which must be applied. A login that it replaces must stop working. */
   change: {
     requires: 'spec',
     async run(run, { spec = {} }) {
-      const { application, round } = run;
-      const old = application.binding;
-      round.mustApply = true;
+      const { binding } = run.application;
+      run.round.mustApply = true;
       await run.spec.add(spec, false);
-      if (!(await settle(run, () => false))) return;
-      const { password = old['password'], 'ca.crt': ca } = application.binding;
-      if (password === old['password'] && (!ca || old['ca.crt'])) return;
-      const isRefused = () =>
-        application.readAll(old).then(
-          () => false,
-          () => true,
-        );
-      if (!(await run.until(isRefused, 180_000, 3000)))
-        run.report([{ rule: 'spec-applied-untrue', evidence: 'the former binding Secret still works' }]);
+      if (!(await becomesReady(run))) return;
+      await locksOut(run, binding);
+      await settle(run, () => false);
     },
   },
   /** The resource is deleted by mistake, and applied again. */

@@ -164,7 +164,12 @@ export async function settle(run: Run, isReverted: (edit: AppliedEdit) => boolea
   if (!(await hasAllWrites(run, 90_000))) return run.giveUp('it is Ready, but its data cannot be read');
   // Quorate reports this only once it has power itself.
   const { reason } = conditionOf(cluster.resource, 'Durable') ?? {};
-  run.rounds.push({ ...seen, wholePauseMs: application.longestPauseMs, lost: run.round.lost, ...(reason === 'PowerLost' && { reason }) });
+  run.rounds.push({
+    ...seen,
+    wholePauseMs: application.longestPauseMs,
+    lost: run.round.lost,
+    ...(reason === 'PowerLost' && { reason }),
+  });
   await judgeOperations(run);
   await run.beginRound();
   return true;

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { appendFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { servers } from '../../../libs/engines/etcd/local-programs.ts';
 import { services } from '../../e2e/bench/operator.ts';
@@ -19,8 +18,6 @@ import { openSender } from './send.ts';
  */
 const seed = Number(process.env['FAULTS_SEED'] ?? 1);
 const only = process.env['FAULTS_CASE'];
-/** Where to write the counts for the report of a full run. */
-const reportPath = process.env['FAULTS_REPORT'];
 const count = Number(process.env['FAULTS_CASES'] ?? 200);
 const first = only === undefined ? 0 : Number(only);
 const numbers = Array.from({ length: only === undefined ? count : 1 }, (_, index) => first + index);
@@ -93,15 +90,8 @@ for (const definition of readDefinitions().filter(({ kind }) => kind === 'EtcdCl
     for (const end of ended) if (end.status === 'rejected') failures.push(String(end.reason));
     await check();
     for (const [key, many] of [...counts].sort()) t.diagnostic(`${key}: ${many}`);
-    if (reportPath !== undefined) appendFileSync(reportPath, tableOf(definition.kind, counts));
     assert.equal(failures.length, 0, `${failures.length} failures:\n${failures.join('\n')}`);
   });
-}
-
-/** How often each kind of edit had each outcome. */
-function tableOf(kind: string, counts: Map<string, number>): string {
-  const rows = [...counts].sort().map(([key, many]) => `| ${key.replace(': ', ' | ')} | ${many} |`);
-  return [`| ${kind} | outcome | cases |`, '|---|---|---|', ...rows, ''].join('\n');
 }
 
 /** Shrinks the case to a single failing edit, if there is one. */

@@ -55,7 +55,7 @@ test('if the disk is full during certificate renewal, the member keeps the old c
   t.after(async () => {
     const ended = once(member, 'close');
     // Kills the whole process group.
-    process.kill(-(member.pid ?? 0));
+    if (member.pid) process.kill(-member.pid);
     await ended;
     rmSync(root, { recursive: true, force: true });
   });

@@ -81,7 +81,10 @@ export function connector(
         readAll: () => scope.run(longTimeoutMs, () => opened.readAll()),
         ...(read && { read: (slot) => scope.run(limitMs, () => read(slot)) }),
         ...(remove && { remove: (slot, value) => scope.run(limitMs, () => remove(slot, value)) }),
-        isIntact: () => scope.sockets.size > 0 && !scope.hasLostSocket,
+        isIntact: () =>
+          scope.sockets.size > 0 &&
+          !scope.hasLostSocket &&
+          !scope.sockets.values().some(({ destroyed }) => destroyed),
         close: () => scope.close(),
       };
     } catch (error) {

@@ -1,0 +1,8 @@
+about: While clients get time to switch to TLS, the cluster is Ready and its spec applied. Then all members restart again.
+engine: redis
+knownFailure: needless-restart
+start: { shards: 1, replicas: 2, tls: null }
+steps:
+  - { do: edit, spec: { tls: { clientGracePeriod: 90s } } }
+  - { do: settle }
+  - { do: wait, seconds: 150 }
