@@ -35,7 +35,7 @@ export const planSchema = z.strictObject({
   name: z.string().regex(/^[a-z0-9-]+$/),
   /** What it shows, in a sentence. */
   about: z.string(),
-  /** Runs in `npm test` too. */
+  /** Runs in the release tests too. */
   quick: z.boolean().default(false),
   /** The actions, in order; see `actions/`. */
   steps: z.array(phraseOf(actions, 'action')).min(1),

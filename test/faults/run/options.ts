@@ -8,7 +8,7 @@ Without --only and --quick the whole of it.
 
   --only NAME   only this plan, or this case of a sweep; may be given more than once
   --seed N      the chance of an earlier run again
-  --quick       the plans that npm test runs
+  --quick       the plans that the release tests run
   --lanes N     how many sandboxes side by side (default: 2)`;
 
 export interface Options {
