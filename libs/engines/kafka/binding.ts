@@ -1,6 +1,7 @@
 import type { BindingDialect } from '../../members/auth/binding.ts';
 
-/** What Spring Cloud Bindings reads. */
 export const binding: BindingDialect = {
+  loginNeedsTls: true,
+  // What Spring Cloud Bindings reads.
   keys: ({ host, port }) => ({ 'bootstrap-servers': `${host}:${port}` }),
 };

@@ -72,10 +72,12 @@ test('creates users, applies their ACLs, rotates their passwords and removes the
 });
 
 test('enabling TLS and users together accepts all clients until the grace period ends', async () => {
-  const { simulator, edit, until, tls } = scenarioOf({ members: 3 });
+  const { simulator, edit, until, tls, secret } = scenarioOf({ members: 3 });
   await until('it runs', ({ reason }) => reason === 'Healthy');
   edit({ tls: {}, users: [shop] });
   await until('only TLS is accepted', () => {
+    const { port, password } = entriesOf(secret('example-app'));
+    assert.equal(password !== undefined, port === '9096', `a login is published with port ${port}`);
     const isOnly = tls().some((each) => each?.members?.isOnly);
     if (isOnly) assert.notEqual(simulator.users().app, null);
     return tls().every((each) => each?.members?.isOnly);

@@ -38,6 +38,8 @@ export interface BindingDialect {
   keys?(entries: Record<string, string>): Record<string, string>;
   /** The URI option that names the database of the accounts, for a user who works in another one. */
   loginOption?: string;
+  /** The plaintext port refuses a client that logs in, so a login is published only with TLS. */
+  loginNeedsTls?: true;
 }
 
 /** The non-secret connection details. */
@@ -82,10 +84,11 @@ export interface ClientAccess {
 /** The entries of the Secret, under the names that the specification gives them. */
 export function bindingEntries(
   address: Address,
-  { password, authority }: ClientAccess,
+  { password: given, authority }: ClientAccess,
   dialect: BindingDialect = {},
 ): Record<string, string> {
   const { type, host, port: plainPort, scheme, user = '', database, options, tlsOption, tlsPort } = address;
+  const password = dialect.loginNeedsTls && authority === undefined ? undefined : given;
   const login = password === undefined ? '' : `${user}:${encodeURIComponent(password)}@`;
   // A TLS scheme is derived from the plaintext one, like `https`.
   const isSecure = authority !== undefined;
