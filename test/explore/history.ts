@@ -18,7 +18,7 @@ const historySchema = z.strictObject({
   engine: z.enum(engineNames),
   /** Quorate has this fault. A replay fails if it is not found. */
   knownFailure: rule.optional(),
-  /** The history itself breaks this rule, to test the check. */
+  /** The history itself breaks this rule, to test the check. Other findings do not count then. */
   sabotage: rule.optional(),
   /** `restricted` enforces that Pod Security level. `locked-down` also assigns uids, injects a sidecar and has a quota. */
   namespace: z.enum(['restricted', 'locked-down']).optional(),

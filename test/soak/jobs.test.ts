@@ -8,7 +8,8 @@ import { longJobs, turns } from './jobs.ts';
 const jobs = longJobs(1);
 
 test('every other job is a random history, and no long test runs twice before all have run', () => {
-  const names = [...turns(7, '', 1).take(2 * jobs.length)].map(({ name }) => name);
+  const order = turns(7, '', 1);
+  const names = Array.from({ length: 2 * jobs.length }, () => order.next().value.name);
   assert.ok(names.every((name, index) => name.startsWith('random/') === (index % 2 === 0)));
   assert.deepEqual(names.filter((_, index) => index % 2).sort(), jobs.map(({ name }) => name).sort());
   assert.throws(() => turns(7, 'oracle', 1).next(), /no job has "oracle"/);

@@ -41,7 +41,7 @@ export async function keepWriting(
 ): Promise<never> {
   const { connected, report, recent } = writing;
   let [lane, count] = [0, 0];
-  /** No check looks for these, because a deletion that fails may still have happened. */
+  /** They are checked only once they are deleted, because a deletion that fails may still have happened. */
   const doomed: Written[] = [];
 
   async function insert(connection: Connection, to: number, key?: string): Promise<Written | undefined> {

@@ -77,7 +77,7 @@ function drawStart(random: Random, { name, versions, schema }: Engine): Fields {
     [name !== 'app' && 1, { durability: 'strict' }],
     [name === 'redis' && 2, { persistence: false }],
     [name === 'postgres' && 1, { locale: { provider: 'icu', name: 'de-DE' } }],
-    // The other drivers ask for three replicas.
+    // NATS needs three members. The edits of Kafka and Cassandra assume three.
     [!['kafka', 'cassandra', 'nats'].includes(name) && 1, { members: 1, size: 1, shards: 1, replicas: 0 }],
   ]);
   const all = {

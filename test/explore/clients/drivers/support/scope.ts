@@ -84,7 +84,7 @@ export function connector(
         isIntact: () =>
           scope.sockets.size > 0 &&
           !scope.hasLostSocket &&
-          !scope.sockets.values().some(({ destroyed }) => destroyed),
+          ![...scope.sockets].some(({ destroyed }) => destroyed),
         close: () => scope.close(),
       };
     } catch (error) {
