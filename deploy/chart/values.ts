@@ -215,6 +215,24 @@ export const values = z.strictObject({
       resources: resources({ cpu: '50m', memory: '192Mi' }, { cpu: '1', memory: '512Mi' }),
     },
   ),
+  nodeAgent: group(
+    "A DaemonSet that resets applications' connections to dead or hung members (docs/operations/node-agent.md).",
+    {
+      enabled: z
+        .boolean()
+        .default(false)
+        .describe('Runs the node agent. Its namespace must allow privileged pods.'),
+      nodeSelector: z
+        .record(z.string(), z.string())
+        .default({})
+        .describe('Limits it to some nodes. It must run where the applications do.'),
+      netnsPath: z
+        .string()
+        .default('/var/run/netns')
+        .describe("Where the container runtime mounts the pods' network namespaces."),
+      resources: resources({ cpu: '20m', memory: '64Mi' }, { cpu: '1', memory: '256Mi' }),
+    },
+  ),
   nats,
   redis,
   crds: group('The CustomResourceDefinitions of the database clusters.', {

@@ -26,13 +26,15 @@ Labels that Quorate sets:
   keep-until: On a retained PVC. When it is deleted, or `forever`. You may change it.
   member: On pods and PVCs. The member's number.
   role: On pods. The member's role, such as `primary`. Set it only to force a promotion.
-  serving: On pods, while a sidecar is not ready. The Services select by it then.
+  serving: On pods, while a sidecar is not ready, or a fenced pod still is. The Services select by it then.
+  fenced: On a dead, hung or isolated member that the database goes on without. No Service leads to it.
 Internal annotations on resources:
   accepted-spec: The last valid and approved spec.
   asked-by: The release that has requested this resource.
   format: The version of the stored state. Also on owned objects.
   held-by: The release that manages this resource. Absent for the main release.
   identity: The first release's name for `quorate.io/notes`.
+  reset-connections: On a fenced pod. The ports whose connections the node agents reset, and until when.
   disruptions: How often members have been disrupted for the same reason. Remove it to renew the budgets.
   disks: The members whose volumes take no writes, and since when.
   config-keys: On a Topic, the config keys that it has set.

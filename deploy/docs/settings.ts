@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { natsSettings, redisSettings, settings } from '../../libs/service/config.ts';
 import { traceSettings } from '../../libs/service/trace-settings.ts';
 import { consoleSettings } from '../../services/console/settings.ts';
+import { nodeAgentSettings } from '../../services/node-agent/settings.ts';
 import { watcherSettings } from '../../services/watcher/settings.ts';
 import { workerSettings } from '../../services/worker/settings.ts';
 
@@ -18,6 +19,7 @@ const sections: [title: string, about: string, shape: Shape][] = [
   ['Watcher', '', without(watcherSettings.shape, settings.shape)],
   ['Worker', '', without(workerSettings.shape, { ...settings.shape, ...redisSettings.shape })],
   ['Console', '', without(consoleSettings.shape, settings.shape)],
+  ['Node agent', 'It reads none of the others.', nodeAgentSettings.shape],
 ];
 
 /** `docs/reference/settings.md`: every setting of the services, from the schemas that read them. */

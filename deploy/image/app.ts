@@ -1,5 +1,15 @@
 import { execFileSync } from 'node:child_process';
-import { chmodSync, cpSync, globSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import {
+  chmodSync,
+  cpSync,
+  globSync,
+  mkdirSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { installPage } from './console.ts';
@@ -9,7 +19,7 @@ const repository = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 
 export const services = ['watcher', 'worker', 'observer'];
 
-const programs = [...services, 'operator', 'backup', 'cli', 'console'];
+const programs = [...services, 'operator', 'backup', 'cli', 'console', 'node-agent'];
 const sources = ['package.json', 'LICENSE', 'libs', ...programs.map((name) => `services/${name}`)];
 /** Test support and local tooling, which the image omits. */
 const notOurs =
@@ -44,6 +54,12 @@ function installPackages(app: string): void {
   execFileSync('npm', ['ci', ...options], { cwd: app, stdio: ['ignore', 'ignore', 'inherit'] });
   for (const file of recipe) rmSync(join(app, file));
   const modules = join(app, 'node_modules');
+  // koffi's binary is an optional package. `installPage` has ensured that the repository has it.
+  const binary = `@koromix/koffi-linux-${process.arch}`;
+  cpSync(join(repository, 'node_modules', binary), join(modules, binary), {
+    recursive: true,
+    filter: (path) => !/\/musl_\w+$/.test(path),
+  });
   for (const name of ['.bin', '@types']) rmSync(join(modules, name), { recursive: true, force: true });
   for (const path of globSync(notRun, { cwd: modules })) {
     const file = join(modules, path);
@@ -63,6 +79,9 @@ function compile(root: string): void {
   }
   // The name of Node's cache folder ends in the uid.
   for (const folder of readdirSync(compiled)) {
-    renameSync(join(compiled, folder), join(compiled, folder.replace(/\d+$/, String(user.id))));
+    const forUser = (id: number): string => folder.replace(/\d+$/, String(id));
+    renameSync(join(compiled, folder), join(compiled, forUser(user.id)));
+    // The node agent runs as root.
+    symlinkSync(forUser(user.id), join(compiled, forUser(0)));
   }
 }

@@ -31,6 +31,11 @@ export const catalogue = {
   ),
   // Configuration and start
   CONFIG_INVALID: entry(false, 'a setting is missing or invalid', 'Correct the named setting and restart.'),
+  NODE_UNSUPPORTED: entry(
+    false,
+    'the node agent cannot reset connections on this node',
+    'It needs a kernel with CONFIG_INET_DIAG_DESTROY and CONFIG_NF_CT_NETLINK, and the capabilities SYS_ADMIN and NET_ADMIN.',
+  ),
   PROGRAM_MISSING: entry(
     false,
     'a required program is not installed',

@@ -158,8 +158,10 @@ export const labels = {
   group: 'quorate.io/group',
   /** The member's role, e.g. `primary`, if a Service selects by it. */
   role: 'quorate.io/role',
-  /** On members, while a sidecar would take them out of their Services. */
+  /** On members, while readiness alone would give their Services the wrong endpoints. */
   serving: 'quorate.io/serving',
+  /** On a member that clients must leave. See libs/members/clients/fenced.ts. */
+  fenced: 'quorate.io/fenced',
   /** When a retained PVC expires. See libs/members/storage/keep-until.ts. */
   keepUntil: 'quorate.io/keep-until',
 } as const;

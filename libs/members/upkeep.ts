@@ -5,6 +5,7 @@ import { ensurePasswordCopy } from './auth/password-copy.ts';
 import { userBindingSteps } from './auth/user-bindings.ts';
 import { archiverSteps } from './backup/archiving.ts';
 import { finderSteps } from './backup/initial-data.ts';
+import { fenceDueMs, fenceSteps } from './clients/fenced.ts';
 import { labelDownloads } from './inert/egress.ts';
 import { ensureMetricsPassword } from './monitoring/login.ts';
 import { annotateZones } from './nodes/zone.ts';
@@ -42,6 +43,7 @@ export function withUpkeep<Where extends World>(
   const isForming = notes?.formed === false && world.pods.length > 0;
   const tenants = tenantSteps(world, operation.access?.(world) ?? []);
   const steps = [
+    ...fenceSteps(world),
     ...ensurePvcs(seen).filter(({ subject }) => !noted.includes(subject ?? '')),
     ...archiverSteps(seen),
     ...sourceSteps(seen),
@@ -64,7 +66,7 @@ export function withUpkeep<Where extends World>(
   ];
   const proven = isIdle(choice) && steps.length === 0 ? recordWorkingConfig(world) : [];
   return {
-    dueMs: Math.min(expired.dueMs, tenants.dueMs ?? Infinity),
+    dueMs: Math.min(expired.dueMs, fenceDueMs(world), tenants.dueMs ?? Infinity),
     steps: [
       ...steps,
       ...proven,

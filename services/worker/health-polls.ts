@@ -33,11 +33,12 @@ function dueIn({ members, critical }: PollBaseline, nowMs: number): PollBaseline
 }
 
 /** Polls need steady state. Members can fail without an event at any other time too, e.g. while the plan waits for another one. */
-function untilAskedAgainMs({ look }: Engine, { facts, wokenBy }: Decision): number {
+function untilAskedAgainMs({ look }: Engine, { facts, wokenBy }: Decision, pollMs: number): number {
   if (!look || !facts) return Number.POSITIVE_INFINITY;
   if (wokenBy.length > 0 && look.critical?.(facts).length) return criticalMs;
   const mustAskAgain = look.mustAskAgain?.(facts) ?? Object.keys(look.answers(facts) ?? {}).length > 0;
-  return mustAskAgain ? longestMs : Number.POSITIVE_INFINITY;
+  if (!mustAskAgain) return Number.POSITIVE_INFINITY;
+  return wokenBy.length > 0 ? pollMs : longestMs;
 }
 
 /** The reconcile interval of a cluster that depends on unwatched objects. It matches the kubelet's Secret refresh. */
@@ -61,11 +62,13 @@ export interface Polls {
 /** `periodMs` is the longest time between two reconciles of an idle cluster. */
 export function createPolls(options: {
   periodMs: number;
+  /** For a cluster without critical members. */
+  pollMs?: number;
   count: (engine: string, outcome: 'same' | 'changed') => void;
   now?: () => number;
   random?: () => number;
 }): Polls {
-  const { periodMs, count, now = Date.now, random = Math.random } = options;
+  const { periodMs, pollMs = longestMs, count, now = Date.now, random = Math.random } = options;
   return {
     async look(engine, given, signal) {
       const { data: note } = noteSchema.safeParse(given);
@@ -83,7 +86,7 @@ export function createPolls(options: {
       if (isHeld && decision.plan?.steps.length) return { requeueAfterMs: longestMs };
       const { dueAtMs = Number.POSITIVE_INFINITY } = decision.plan ?? {};
       const { requeueAfterMs: plannedMs = Math.max(0, dueAtMs - now()) } = decision.plan ?? {};
-      const requeueAfterMs = Math.min(plannedMs, untilAskedAgainMs(engine, decision));
+      const requeueAfterMs = Math.min(plannedMs, untilAskedAgainMs(engine, decision, pollMs));
       const sight = Number.isFinite(requeueAfterMs) ? baselineOf(engine, decision) : undefined;
       if (sight === undefined) {
         // Also a cluster without polls rereads its Secrets. A deleted one has no status.
@@ -97,7 +100,7 @@ export function createPolls(options: {
       // Jitter, for clusters that were triggered together.
       const passAtMs = Math.min(dueAtMs, Math.round(now() + restMs * (0.75 + random() / 4)));
       const note: z.infer<typeof noteSchema> = { by: byline(engine), sight, passAtMs };
-      const look = { everyMs: Math.min(requeueAfterMs, sight.critical ? criticalMs : longestMs), note };
+      const look = { everyMs: Math.min(requeueAfterMs, sight.critical ? criticalMs : pollMs), note };
       return { requeueAfterMs: Math.max(0, passAtMs - now()), look };
     },
   };

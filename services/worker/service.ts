@@ -67,7 +67,7 @@ export function workerService(engines: Engine[], term?: Term): Service<typeof wo
         annotatedOnly: config.QUORATE_CLUSTER_WIDE === 'annotated',
         channel: config.QUORATE_CHANNEL,
       };
-      const looks = createPolls({ periodMs, count: counts.look });
+      const looks = createPolls({ periodMs, pollMs: config.QUORATE_POLL_MS, count: counts.look });
       const look = pollHandler({ engines, scope, looks });
       const pass = reconcile({
         kube,

@@ -108,6 +108,15 @@ export const workerSettings = settings.extend({
     .enum(['true', 'false'])
     .default('false')
     .describe('Runs `du` in members to measure PVC usage. Requires the RBAC permission `pods/exec`.'),
+  QUORATE_POLL_MS: z.coerce
+    .number()
+    .int()
+    .min(2000)
+    .max(10_000)
+    .default(10_000)
+    .describe(
+      'Health poll interval in milliseconds, for databases whose clients use every member. A primary behind a Service is polled every 2 s.',
+    ),
   QUORATE_RESYNC_MS: z.coerce
     .number()
     .int()

@@ -12,5 +12,9 @@ export function health({ facts, cluster: { uid }, pods }: Observation<MemberFact
     (name) => facts.members[name]?.quorum.ok || facts.members[name]?.asksForUser,
   );
   const leader = membership || isLocked ? listed?.find(({ isLeader }) => isLeader)?.name : null;
-  return { working, sets: [{ members, needed: quorumOf(members.length), leader, heard: members }] };
+  return {
+    working,
+    presumesHeard: true,
+    sets: [{ members, needed: quorumOf(members.length), leader, heard: members }],
+  };
 }

@@ -14,5 +14,8 @@ export function health(seen: Observation<MongodbMemberStatus>): HealthReport {
     all.filter(({ report, pod }) => (report ? report.state === 'secondary' : pod?.ready)),
   );
   const failover = { of: electableIn({ set }), needed: 1 };
-  return { sets: [{ members, needed: majorityOf(members.length), leader, heard, failover }] };
+  return {
+    presumesHeard: true,
+    sets: [{ members, needed: majorityOf(members.length), leader, heard, failover }],
+  };
 }

@@ -38,7 +38,7 @@ function ofOnePrimary(seen: Seen): HealthReport {
     },
     isRefusing: !ring.isWhole,
   };
-  return { sets: [set], working: memberNames(ring.nodes.filter(works)) };
+  return { presumesHeard: true, sets: [set], working: memberNames(ring.nodes.filter(works)) };
 }
 
 function ofShards(seen: Seen): HealthReport {

@@ -11,5 +11,5 @@ export function health(seen: Observation<ZookeeperMemberStatus>): HealthReport {
   const heard = voters?.filter((name) => !isLeaderless(seen, name));
   const members = voters ?? seen.notes?.voters ?? memberNames(seen.pods);
   const leader = leaderAmong(seen, ({ role }) => role === 'leader');
-  return { sets: [{ members, needed: majorityOf(members.length), leader, heard }] };
+  return { presumesHeard: true, sets: [{ members, needed: majorityOf(members.length), leader, heard }] };
 }

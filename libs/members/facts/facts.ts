@@ -74,6 +74,8 @@ export interface Facts<MemberStatus = unknown> {
   members: Record<string, MemberStatus>;
   /** The members whose queries have begun to time out only a moment ago, see silence.ts. */
   slow?: string[];
+  /** Those from which nothing has come back for several seconds. */
+  unresponsive?: string[];
   /** The nodes of its pods and local volumes, by name. `null` if the node does not exist. */
   nodes: Record<string, Answer<NodeFact | null>>;
   /** By the name of an unschedulable pod: the node of its local volume. */
@@ -259,6 +261,8 @@ export interface PodFact extends OwnedFact {
   run?: { sinceMs: number | null; restarts: number };
   /** See objects/serving-labels.ts. */
   hasServingLabel?: true;
+  /** See clients/fenced.ts. */
+  isFenced?: true;
   /** The kubelet has not given the container its requested resources yet. */
   isResizing?: true;
   /** The deadline of a terminating pod. */

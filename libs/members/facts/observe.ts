@@ -16,7 +16,7 @@ import { ownInstallation } from './installation.ts';
 import { pvcFact, resourceFact, serviceFact, shapedFact } from './objects.ts';
 import { podFact } from './pod.ts';
 import { findRetained } from './retained.ts';
-import { isSlow, queryUnlessUnresponsive } from './silence.ts';
+import { isSlow, isUnresponsive, queryUnlessUnresponsive } from './silence.ts';
 
 export { answer };
 
@@ -63,8 +63,7 @@ export async function observe<MemberStatus>(
   const ofResource = resource ? resourceFact(rules, resource) : null;
   const isNew = ofResource?.notes.state === 'absent' && factsIn(labelledPods).length === 0;
   const formerPods = isNew ? await formerPodsOf(rules, context) : undefined;
-  const slow: string[] = [];
-  const ask = (pods: PodFact[]) => askAll(questions, context, pods, slow);
+  const ask = (pods: PodFact[]) => askAll(questions, context, pods);
   const answers = await ask(factsIn(labelledPods));
   const lists = Object.values(answers).flatMap((report) => {
     const list = rules.listed?.(report);
@@ -87,6 +86,9 @@ export async function observe<MemberStatus>(
     ...([rules, context, resourceTypes.claim, pvcFact, labelledPvcs, pvcNames] as const),
   );
   const members = { ...answers, ...(await ask(factsIn(pods).filter(({ name }) => !(name in answers)))) };
+  const those = (is: (member: string) => boolean): string[] =>
+    factsIn(pods).flatMap((pod) => (pod.name in members && is(silenceKey(pod)) ? pod.name : []));
+  const [slow, unresponsive] = [those(isSlow), those(isUnresponsive)];
   const ofNodes = await observeNodes(context, factsIn(pods));
   return {
     namespace: key.namespace,
@@ -99,6 +101,7 @@ export async function observe<MemberStatus>(
     binding,
     members,
     ...(slow.length > 0 && { slow: slow.sort() }),
+    ...(unresponsive.length > 0 && { unresponsive: unresponsive.sort() }),
     installation: ownInstallation(),
     ...(await readNetworkPolicy(rules, context)),
     ...(inertOf({ resource: ofResource, claims }) && (await readEgressPolicy(context))),
@@ -225,19 +228,19 @@ function withUnlabelled<Fact extends OwnedFact>(
   });
 }
 
-/** The members' answers, by name. It adds the names of slow ones to `slow`. */
+const silenceKey = ({ uid, ip }: PodFact): string => `${uid} ${ip}`;
+
+/** The members' answers, by name. */
 async function askAll<MemberStatus>(
   { ask, isAnswer }: MemberQueries<MemberStatus>,
   context: ObserveContext,
   pods: PodFact[],
-  slow: string[],
 ): Promise<Record<string, MemberStatus>> {
   const answers = pods.map(async (pod) => {
-    const { name, uid, ip, tls, config } = pod;
+    const { name, ip, tls, config } = pod;
     if (ip === null || isFinished(pod)) return [];
     const question = () => ask({ name, ip, ...(tls && { tls }), ...(config && { config }) }, context);
-    const report = await queryUnlessUnresponsive(`${uid} ${ip}`, question, isAnswer);
-    if (isSlow(`${uid} ${ip}`)) slow.push(name);
+    const report = await queryUnlessUnresponsive(silenceKey(pod), question, isAnswer);
     return [[name, report] as const];
   });
   return Object.fromEntries((await Promise.all(answers)).flat());

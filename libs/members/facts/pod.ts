@@ -150,6 +150,7 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
     ...(memoryLimit !== undefined && { memoryLimit }),
     ...sidecars,
     ...(pod.metadata.labels?.[labels.serving] !== undefined && { hasServingLabel: true }),
+    ...(pod.metadata.labels?.[labels.fenced] !== undefined && { isFenced: true }),
     ...(isResizing(asked, container) && { isResizing: true }),
     endsByMs: deletionTimestamp === undefined ? null : timeOf(deletionTimestamp),
   };

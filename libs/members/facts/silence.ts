@@ -20,6 +20,19 @@ const firstTimeouts = new RecentlyUsed<number>();
 export const isSlow = (member: string): boolean =>
   performance.now() - (firstTimeouts.get(member) ?? Number.NEGATIVE_INFINITY) < slowMs;
 
+/** It outlasts a short freeze. */
+const unresponsiveMs = 3000;
+/** From the start of the first unanswered query to the end of the last. */
+const silences = new RecentlyUsed<{ fromMs: number; toMs: number }>();
+
+export function isUnresponsive(member: string): boolean {
+  const { fromMs = 0, toMs = 0 } = silences.get(member) ?? {};
+  return toMs - fromMs >= unresponsiveMs;
+}
+
+/** A router answers at once for a node that is gone. */
+const hasNoRoute = (report: unknown): boolean => /E(HOST|NET)UNREACH/.test(JSON.stringify(report));
+
 /** `member` names one pod at one address. */
 export async function queryUnlessUnresponsive<MemberStatus>(
   member: string,
@@ -31,7 +44,11 @@ export async function queryUnlessUnresponsive<MemberStatus>(
   const before = silent.get(member);
   const asked = ask().then((report) => {
     const nowMs = performance.now();
-    if (isAnswer(report) || nowMs - startedMs < timeoutMs) {
+    const hasTimedOut = !isAnswer(report) && nowMs - startedMs >= timeoutMs;
+    if (hasTimedOut || (!isAnswer(report) && hasNoRoute(report)))
+      silences.set(member, { fromMs: silences.get(member)?.fromMs ?? startedMs, toMs: nowMs });
+    else silences.delete(member);
+    if (!hasTimedOut) {
       silent.delete(member);
       firstTimeouts.delete(member);
     } else {

@@ -79,6 +79,20 @@ function canCommit(health: ClusterHealth, set: ReplicaSet): boolean {
   return hasQuorum(health, set) && isMet(acks, acking) && !isRefusing;
 }
 
+/** Its peers hear it, so only Quorate may be unable to reach it. */
+export const isHeard = ({ sets, presumesHeard }: ClusterHealth, member: string): boolean =>
+  !presumesHeard && sets.some(({ heard }) => heard?.includes(member));
+
+/** It leads nothing, and the members that answer have a quorum without it. */
+export function goesOnWithout(health: ClusterHealth, member: string): boolean {
+  const working = (some: string[]): Set<string> =>
+    new Set(some.filter((each) => each !== member && isWorking(health.stateOf(each))));
+  const goesOn = ({ acks, ...set }: ReplicaSet): boolean =>
+    hasQuorum(health, { ...set, heard: [] }, [member]) &&
+    (!acks?.of.includes(member) || isMet(acks, working(acks.of)));
+  return health.sets.some(goesOn) && health.sets.every((set) => !set.members.includes(member) || goesOn(set));
+}
+
 /** Whether the replica sets would commit a write. availability.ts adds what keeps clients from sending one. */
 export function commits(world: Assessed): boolean {
   const health = healthOf(world);

@@ -16,6 +16,8 @@ export interface HealthReport {
   sets: ReplicaSet[];
   /** The members that do their part, if `Rules.serves` cannot tell that from one answer. */
   working?: string[];
+  /** The members do not say whom they hear, so `ReplicaSet.heard` only gives the benefit of the doubt. */
+  presumesHeard?: true;
   /** The engine's veto: why this member must not restart now, although the sets could spare it. */
   whyNeeded?(member: string): string | undefined;
 }

@@ -37,6 +37,7 @@ export interface SetLabels {
   uid: string;
   /** `null` removes a label. */
   labels: Record<string, string | null>;
+  annotations?: Record<string, string | null>;
 }
 
 /** Creates or updates the object, unless it exists and this cluster does not own it. */
@@ -175,9 +176,14 @@ export const annotatePod = ({ name, uid, annotations }: SetZone, context: ActCon
 
 /** Sets these labels on the observed object, and keeps its other labels. */
 export async function setLabels(args: SetLabels, context: ActContext): Promise<StepOutcome> {
-  const { type, name, uid, labels } = args;
+  const { type, name, uid, labels, annotations } = args;
   try {
-    return await patchSeen(type, name, { metadata: { uid, labels } }, context);
+    return await patchSeen(
+      type,
+      name,
+      { metadata: { uid, labels, ...(annotations && { annotations }) } },
+      context,
+    );
   } catch (error) {
     // An evicted primary may go while its label is taken off. That must not hold up the failover.
     const isGone = isError(error, 'KUBE_REFUSED') && error.fields['status'] === 404;

@@ -57,7 +57,7 @@ subjects:
   - kind: ServiceAccount
     name: {{ include "quorate.account" ($.account | default $.name) }}
     namespace: {{ $root.Release.Namespace }}
-  {{- if and (include "quorate.hasStandby" $root) (ne (index $.name 1) "console") }}
+  {{- if and (include "quorate.hasStandby" $root) (not (has (index $.name 1) (list "console" "node-agent"))) }}
   - kind: ServiceAccount
     name: {{ include "quorate.name" (list $root "standby") }}
     namespace: {{ $root.Release.Namespace }}

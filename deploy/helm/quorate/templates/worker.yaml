@@ -40,6 +40,11 @@
 - name: QUORATE_USAGE_EXEC
   value: "true"
 {{- end }}
+{{- if (.Values.nodeAgent).enabled }}
+# The node agent can act only once Quorate has noticed that a member is lost.
+- name: QUORATE_POLL_MS
+  value: "2000"
+{{- end }}
 - name: QUORATE_IMAGE
   value: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
 {{- with .Values.imageMirror }}

@@ -1,0 +1,59 @@
+import { labels } from '../../kube/object.ts';
+import type { Step } from '../../reconciler/contract.ts';
+import { whyUnfit } from '../disks/fence.ts';
+import { diskFaultOf } from '../disks/state.ts';
+import type { PodFact } from '../facts/facts.ts';
+import { answers, answersLate } from '../facts/serving.ts';
+import { goesOnWithout, healthOf, isHeard } from '../health/model.ts';
+import { clientPorts } from '../objects/services.ts';
+import { sharedStep } from '../steps/builder.ts';
+import type { World } from '../world.ts';
+import { type ResetOrder, resetAnnotation, resetForMs } from './reset-order.ts';
+
+/**
+ * A dead, hung or isolated member cannot tell its clients to leave. Once the database goes on without it, it is fenced from
+ * them: no Service leads to it, and the node agents reset the connections to it. Pure.
+ */
+
+function whyUseless(world: World, pod: PodFact): string | undefined {
+  const health = healthOf(world);
+  const unfit = diskFaultOf(world, pod.name)?.pod === pod.uid && whyUnfit(world, pod);
+  if (unfit) return unfit;
+  if (health.stateOf(pod.name) === 'isolated' && (pod.ready || pod.isFenced))
+    return 'it is cut off from its peers';
+  if (answers(world, pod) || answersLate(world, pod) || isHeard(health, pod.name)) return undefined;
+  return pod.isFenced || world.facts.unresponsive?.includes(pod.name) ? 'it does not answer' : undefined;
+}
+
+export function whyFenced(world: World, pod: PodFact): string | undefined {
+  // Without `health`, nothing says that another member can serve its clients.
+  if (!world.rules.health || pod.ip === null) return undefined;
+  const why = whyUseless(world, pod);
+  return why && goesOnWithout(healthOf(world), pod.name) ? why : undefined;
+}
+
+export function fenceSteps(world: World): Step[] {
+  return world.pods.flatMap((pod) => {
+    const { name, uid, isFenced = false } = pod;
+    const why = whyFenced(world, pod);
+    if (isFenced === (why !== undefined)) return [];
+    const order: ResetOrder = {
+      untilMs: world.nowMs + resetForMs,
+      ports: clientPorts(world.template).map(([, port]) => port),
+    };
+    return sharedStep('setLabels', {
+      subject: name,
+      why: why ? `pod ${name}: fencing it from clients, because ${why}` : `pod ${name}: lifting its fence`,
+      args: {
+        ...{ type: 'pod', name, uid },
+        labels: { [labels.fenced]: why ? 'true' : null },
+        annotations: { [resetAnnotation]: why ? JSON.stringify(order) : null },
+      },
+      independent: true,
+    });
+  });
+}
+
+/** Clients may be waiting on a member that has just fallen silent, and an election sends no event. */
+export const fenceDueMs = ({ pods, facts }: World): number =>
+  pods.some(({ name, isFenced }) => !isFenced && facts.slow?.includes(name)) ? 500 : Infinity;

@@ -1,0 +1,71 @@
+import type { ReadableKube } from '../../libs/kube/kube.ts';
+import { type KubeObject, labels, resourceTypes } from '../../libs/kube/object.ts';
+import { parseResetOrder, type ResetOrder, resetForMs } from '../../libs/members/clients/reset-order.ts';
+import type { Connection } from './sockets.ts';
+
+/** Which connections to a fenced member may be reset. */
+
+interface Pod extends KubeObject {
+  spec?: { hostNetwork?: boolean };
+  status?: { phase?: string; podIP?: string; podIPs?: { ip: string }[] };
+}
+
+/** The status of a pod that has ended keeps addresses that are free again. */
+function addressesOf({ spec, status: { phase = '', podIP, podIPs } = {} }: Pod): string[] {
+  if (!podIP || spec?.hostNetwork || ['Succeeded', 'Failed'].includes(phase)) return [];
+  return podIPs?.map(({ ip }) => ip) ?? [podIP];
+}
+
+/** The order that is in force for this pod. */
+export function orderOf({ metadata }: KubeObject, nowMs: number): ResetOrder | undefined {
+  const order = metadata.labels?.[labels.fenced] === 'true' ? parseResetOrder(metadata) : undefined;
+  // Twice its duration allows for clocks that differ.
+  return order && order.untilMs > nowMs && order.untilMs < nowMs + 2 * resetForMs ? order : undefined;
+}
+
+export interface Site {
+  kube: Pick<ReadableKube, 'list'>;
+  node: string;
+  signal: AbortSignal;
+}
+
+/** The member's peers and Quorate must notice its recovery, and they would take a reset for its answer. */
+async function exemptOn({ kube, node, signal }: Site, { metadata: member }: KubeObject): Promise<string[]> {
+  const { items } = await kube.list(resourceTypes.pod, { fields: { 'spec.nodeName': node }, signal });
+  return items
+    .filter(({ metadata: { namespace, labels: own = {} } }) =>
+      labels.member in own
+        ? namespace === member.namespace && own[labels.cluster] === member.labels?.[labels.cluster]
+        : own['app.kubernetes.io/part-of'] === 'quorate-services',
+    )
+    .flatMap(addressesOf);
+}
+
+/**
+ * A node that boots may give the member's IP to another pod. Clients learn that pod's IP from the API server. So if a read
+ * that is later than the list of connections shows no such pod, none of them leads to one.
+ */
+async function isStillFenced({ kube, signal }: Site, pod: Pod): Promise<boolean> {
+  const fields = { 'status.podIP': pod.status?.podIP ?? '' };
+  const { items } = await kube.list(resourceTypes.pod, { fields, signal });
+  const [holder, other] = items.filter((each) => addressesOf(each).length > 0);
+  return (
+    !other && holder?.metadata.uid === pod.metadata.uid && Boolean(holder && orderOf(holder, Date.now()))
+  );
+}
+
+/** Saves a node that has only exempt connections from asking again at each sweep. */
+const lastExempt = new WeakMap<KubeObject, string[]>();
+
+/** Those of `connections` to reset. Throws if the API server does not answer. */
+export async function toReset(site: Site, pod: KubeObject, connections: Connection[]): Promise<Connection[]> {
+  const [addresses, ports] = [addressesOf(pod), orderOf(pod, Date.now())?.ports];
+  const ofClients = (exempt: string[] = []): Connection[] =>
+    connections.filter(
+      ({ from, to, port }) => addresses.includes(to) && ports?.includes(port) && !exempt.includes(from),
+    );
+  if (ofClients(lastExempt.get(pod)).length === 0) return [];
+  const [exempt, isFenced] = await Promise.all([exemptOn(site, pod), isStillFenced(site, pod)]);
+  lastExempt.set(pod, exempt);
+  return isFenced ? ofClients(exempt) : [];
+}
