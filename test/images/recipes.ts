@@ -55,6 +55,7 @@ export const recipes: ImageRecipe[] = [
   ...engineRecipes,
   ...currentRecipes,
   ...monitoringImages,
+  postgres.poolerImage,
   // No package has the default itself.
   under(`docker.io/library/redis:${versions.redis.default}`, redis.images.at(-1)),
   under(`docker.io/library/mysql:${versions.mysql.default}`, mysql.images[0]),

@@ -1,5 +1,6 @@
 import { defaultPath, type ImageRecipe } from '../../../members/testing/image-recipe.ts';
 import { servers } from '../local-programs.ts';
+import { pooler } from '../pooler/spec.ts';
 
 /** docker.io/library/postgres. */
 function imageOf(version: string, release: string, isInGate: boolean): ImageRecipe {
@@ -37,3 +38,13 @@ export const images: ImageRecipe[] = Object.entries(servers.releases).map(([vers
 );
 
 export const currentImages: ImageRecipe[] = [imageOf('18.6', 'forky', false)];
+
+/** CloudNativePG's image has the program in /usr/bin. */
+export const poolerImage: ImageRecipe = {
+  reference: pooler.parse({}).image,
+  isInGate: true,
+  debian: { release: 'trixie', packages: ['pgbouncer'] },
+  account: { name: 'pgbouncer', id: 998, home: '/' },
+  setup: ['mv /usr/sbin/pgbouncer /usr/bin/'],
+  config: { User: 'pgbouncer', Env: [`PATH=${defaultPath}`] },
+};
