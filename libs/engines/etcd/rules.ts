@@ -1,6 +1,7 @@
 import type { Rules, Template } from '../../members/index.ts';
 import { imageFor } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
+import { binding } from './binding.ts';
 import type { MemberFact } from './facts.ts';
 import { health } from './health.ts';
 import { clientPort, metricsPort, nameFromPeerUrls, peerPort } from './names.ts';
@@ -11,6 +12,7 @@ import { etcdState } from './state.ts';
 
 export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
   name: 'etcd',
+  binding,
   resource: etcdResource,
   state: etcdState,
   versions: () => versions.etcd,

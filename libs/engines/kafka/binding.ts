@@ -1,7 +1,12 @@
-import type { BindingDialect } from '../../members/auth/binding.ts';
+import { type BindingDialect, clientTimeouts } from '../../sdk/plan.ts';
+
+const { connectMs, answerMs } = clientTimeouts;
 
 export const binding: BindingDialect = {
   loginNeedsTls: true,
-  // What Spring Cloud Bindings reads.
-  keys: ({ host, port }) => ({ 'bootstrap-servers': `${host}:${port}` }),
+  keys: ({ host, port }) => ({
+    // What Spring Cloud Bindings reads.
+    'bootstrap-servers': `${host}:${port}`,
+    'node-options': JSON.stringify({ connectTimeout: connectMs, requestTimeout: answerMs }),
+  }),
 };

@@ -1,6 +1,12 @@
-import type { BindingDialect } from '../../members/auth/binding.ts';
+import { type BindingDialect, clientTimeouts, withParameters } from '../../sdk/plan.ts';
+
+const { connectMs, idleMs } = clientTimeouts;
 
 /** All users are in the database "app". Spring Cloud Bindings needs no more than the URI. */
 export const binding: BindingDialect = {
   loginOption: 'authSource',
+  // A driver that misses a heartbeat for the sum of both interrupts its operations on that member.
+  keys: ({ uri = '' }) => ({
+    'failover-uri': withParameters(uri, { connectTimeoutMS: connectMs, heartbeatFrequencyMS: idleMs }),
+  }),
 };

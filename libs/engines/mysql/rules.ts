@@ -5,6 +5,7 @@ import type { MemberProcess, NewMember, Rules, Template } from '../../members/ru
 import { script } from '../../members/scripts/load.ts';
 import { imageFor } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
+import { binding } from './binding.ts';
 import { canApplyOnline } from './config.ts';
 import { hasMajority, isServing, type MysqlStatus } from './facts.ts';
 import { health } from './health.ts';
@@ -20,6 +21,7 @@ export { roles };
 
 export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
   name: 'mysql',
+  binding,
   resource: mysqlResource,
   tenants: { hasDatabases: true, userFields: ['grants'] },
   versions: () => versions.mysql,

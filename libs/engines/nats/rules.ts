@@ -10,6 +10,7 @@ import {
   script,
   versions,
 } from '../../sdk/plan.ts';
+import { binding } from './binding.ts';
 import { configText } from './config.ts';
 import { health } from './health.ts';
 import { metrics } from './metrics.ts';
@@ -61,6 +62,7 @@ const hasJetStream = { httpGet: { path: '/healthz?js-enabled-only=true', port: p
 
 export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
   name: 'nats',
+  binding,
   resource: natsResource,
   versions: () => versions.nats,
   versionCheck: { command: 'nats-server --version', seriesParts: 2 },

@@ -1,10 +1,34 @@
-import type { BindingDialect } from '../../members/auth/binding.ts';
+import { type BindingDialect, clientTimeouts, withParameters } from '../../sdk/plan.ts';
 
-/** What Spring Cloud Bindings reads. */
+const { connectMs, answerMs, idleMs } = clientTimeouts;
+
 export const binding: BindingDialect = {
   type: 'postgresql',
-  keys: (entries) =>
-    entries['type'] === 'postgresql' && 'ca.crt' in entries
-      ? { sslmode: 'verify-ca', sslrootcert: 'ca.crt' }
-      : {},
+  keys({ type, host, port, uri = '', database = '', 'ca.crt': authority }) {
+    const jdbc = withParameters(`jdbc:postgresql://${host}:${port}/${encodeURIComponent(database)}`, {
+      connectTimeout: connectMs / 1000,
+      socketTimeout: answerMs / 1000,
+      tcpKeepAlive: true,
+      ...(authority && { sslmode: 'verify-ca' }),
+    });
+    return {
+      // Spring Cloud Bindings reads the type `postgresql`. It would prefer `jdbc-url`, and so cut off long queries unasked.
+      ...(type === 'postgresql'
+        ? authority && { sslmode: 'verify-ca', sslrootcert: 'ca.crt' }
+        : { 'jdbc-url': jdbc }),
+      'jdbc-uri': jdbc,
+      'libpq-uri': withParameters(uri, {
+        connect_timeout: connectMs / 1000,
+        tcp_user_timeout: answerMs,
+        keepalives_idle: idleMs / 1000,
+        keepalives_interval: 1,
+      }),
+      'node-options': JSON.stringify({
+        connectionTimeoutMillis: connectMs,
+        query_timeout: answerMs,
+        keepAlive: true,
+        keepAliveInitialDelayMillis: idleMs,
+      }),
+    };
+  },
 };

@@ -6,10 +6,12 @@ export {
   repairOrChange,
   repairOrRequest,
 } from '../../members/arbiter/classes.ts';
+export type { BindingDialect } from '../../members/auth/binding.ts';
 export { passwordLine, passwordVariables } from '../../members/auth/password.ts';
 export { mountsBackup } from '../../members/backup/mounted.ts';
 export { originAnnotation } from '../../members/backup/origin.ts';
 export { backupWithoutQueries } from '../../members/backup/spec.ts';
+export { clientTimeouts, withParameters } from '../../members/clients/timeouts.ts';
 export { listed } from '../../members/contents/differences.ts';
 export { isFrozen, isStalling, whyUnfit, withDoubtfulDisks } from '../../members/disks/fence.ts';
 export { type DiskReading, diskErrorIn } from '../../members/disks/reading.ts';

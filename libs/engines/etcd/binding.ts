@@ -1,0 +1,14 @@
+import { type BindingDialect, clientTimeouts } from '../../sdk/plan.ts';
+
+export const binding: BindingDialect = {
+  keys: () => ({
+    'node-options': JSON.stringify({
+      grpcOptions: {
+        // etcd disconnects a client that pings more often than every 5 s.
+        'grpc.keepalive_time_ms': 6000,
+        'grpc.keepalive_timeout_ms': clientTimeouts.connectMs,
+        'grpc.max_reconnect_backoff_ms': clientTimeouts.connectMs,
+      },
+    }),
+  }),
+};
