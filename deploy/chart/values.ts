@@ -218,10 +218,11 @@ export const values = z.strictObject({
   nodeAgent: group(
     "A DaemonSet that resets applications' connections to dead or hung members (docs/operations/node-agent.md).",
     {
-      enabled: z
-        .boolean()
-        .default(false)
-        .describe('Runs the node agent. Its namespace must allow privileged pods.'),
+      enabled: z.boolean().default(false).describe('Runs the node agent.'),
+      namespace: z
+        .string()
+        .default('')
+        .describe("A namespace that allows privileged pods, e.g. `kube-system`. Defaults to the release's."),
       nodeSelector: z
         .record(z.string(), z.string())
         .default({})

@@ -17,10 +17,9 @@ export interface Result {
 /** A marked history passes if its failure is found. No known failure covers a lost write unless it names that. */
 export function hasPassed({
   history,
-  outcome: { findings: all, known = [], error },
+  outcome: { findings, error },
 }: Pick<Result, 'history' | 'outcome'>): boolean {
   const expected = history.knownFailure ?? history.sabotage;
-  const findings = all.filter((each) => !known.includes(each));
   if (error !== undefined) return false;
   if (!expected) return findings.length === 0;
   const others = findings.filter(({ rule }) => rule !== expected);
@@ -42,10 +41,7 @@ export function summaryOf(result: Result): string {
           `    the longest pause of each round: ${outcome.rounds.map(({ wholePauseMs }) => (wholePauseMs / 1000).toFixed(1)).join(', ')} s`,
         ]
       : []),
-    ...outcome.findings.map(
-      (each) =>
-        `    ${outcome.known?.includes(each) ? 'known failure of ' : ''}check ${checkOf[each.rule]}, ${each.rule}: ${each.evidence}`,
-    ),
+    ...outcome.findings.map((each) => `    check ${checkOf[each.rule]}, ${each.rule}: ${each.evidence}`),
     ...(isMissed ? [`    ${expected} was not found. If the fault is mended, remove the mark`] : []),
     ...(outcome.error ? [`    the explorer failed: ${inspect(outcome.error)}`] : []),
   ].join('\n');

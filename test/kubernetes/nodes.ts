@@ -16,9 +16,25 @@ export const script = (name: string, ...args: string[]): Promise<string> => exec
 
 const underWay = new Map<string, Promise<string>>();
 
+/** By node: the faults that last, and how many there have been. */
+const faults = new Map<string, { lasting: Set<string>; count: number }>();
+const undoing: Record<string, string> = { on: 'off', join: 'cut', mend: 'split' };
+
+export const isUndisturbed = (node: string): boolean => !faults.get(node)?.lasting.size;
+export const disturbancesOf = (node: string): number => faults.get(node)?.count ?? 0;
+
+function noteFault(verb: string, nodes: string[]): void {
+  for (const node of nodes) {
+    const { lasting, count } = faults.get(node) ?? { lasting: new Set<string>(), count: 0 };
+    if (verb in undoing) lasting.delete(`${undoing[verb]} ${nodes}`);
+    else faults.set(node, { lasting: lasting.add(`${verb} ${nodes}`), count: count + 1 });
+  }
+}
+
 /** Histories in lockstep ask for the same at once. It is done once. */
 export function onNode(verb: string, ...nodes: string[]): Promise<string> {
   const key = `${verb} ${nodes}`;
+  noteFault(verb, nodes);
   const done =
     underWay.get(key) ?? script('node.sh', verb, ...nodes.map(numberOf)).finally(() => underWay.delete(key));
   underWay.set(key, done);

@@ -169,6 +169,28 @@ console:
       cpu: "1"
       memory: 512Mi
 
+# A DaemonSet that resets applications' connections to dead or hung members
+# (docs/operations/node-agent.md).
+nodeAgent:
+  # Runs the node agent.
+  enabled: false
+  # A namespace that allows privileged pods, e.g. `kube-system`. Defaults to the release's.
+  namespace: ""
+  # Limits it to some nodes. It must run where the applications do.
+  nodeSelector: {}
+  # Where the container runtime mounts the pods' network namespaces.
+  netnsPath: /var/run/netns
+  # Container resource requests and limits.
+  resources:
+    # Resources that the scheduler reserves.
+    requests:
+      cpu: 20m
+      memory: 64Mi
+    # The container is restarted above the memory limit, and throttled above the CPU limit.
+    limits:
+      cpu: "1"
+      memory: 256Mi
+
 # NATS with JetStream: the message bus.
 nats:
   # Comma-separated URLs of an external NATS, without credentials: `nats://…`, or `tls://…` for TLS.

@@ -1,57 +1,79 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { engineOf } from '../../explore/engines.ts';
+import { operatorNamespace } from '../../e2e/run/install.ts';
 import type { History } from '../../explore/history.ts';
 import { hasPassed, summaryOf } from '../../explore/report.ts';
+import { nodeClient } from '../../explore/run/default-client.ts';
+import { throughPooler } from '../../explore/run/default-clients.ts';
 import { play } from '../../explore/run/play.ts';
+import type { Run } from '../../explore/run/run.ts';
 import { openNodes } from '../../explore/run/site.ts';
 import type { Step } from '../../explore/step.ts';
-import { cellOf, withCell } from './table.ts';
+import { execute } from '../../kubernetes/nodes.ts';
+import { Contest, type Contestant } from './measure.ts';
+import { otherDrivers } from './other-drivers.ts';
+import { cellOf, median, secondsOf, withRow } from './table.ts';
 
-/** `npm run bench -- failover`, on four nodes that are up. The explorer's clients write through each fault. */
+/** `npm run bench -- failover`, on four nodes that are up. */
 
-const page = 'docs/operations/high-availability.md';
+const page = 'docs/operations/client-failover.md';
+/** Only a run of three writes the page. */
+const repeats = Number(process.env['REPEATS'] ?? 3);
+const everyMs = 200;
 
-const defaults: Record<string, [row: string, history: Omit<History, 'steps'>]> = {
-  postgres: ['PostgreSQL', { engine: 'postgres' }],
+const clusters: Record<string, [row: string, history: Omit<History, 'steps'>]> = {
+  postgres: ['PostgreSQL', { engine: 'postgres', start: { pooler: {} } }],
   mysql: ['MySQL', { engine: 'mysql' }],
   redis: ['Redis, one shard', { engine: 'redis', start: { shards: 1, replicas: 2 } }],
   'redis-cluster': ['Redis Cluster', { engine: 'redis', start: { shards: 3, replicas: 1 } }],
-  etcd: ['etcd', { engine: 'etcd' }],
-  zookeeper: ['ZooKeeper', { engine: 'zookeeper' }],
   mongodb: ['MongoDB', { engine: 'mongodb' }],
+  etcd: ['etcd', { engine: 'etcd' }],
+  nats: ['NATS', { engine: 'nats' }],
+  zookeeper: ['ZooKeeper', { engine: 'zookeeper' }],
   kafka: ['Kafka', { engine: 'kafka' }],
   cassandra: ['Cassandra', { engine: 'cassandra' }],
-  nats: ['NATS', { engine: 'nats' }],
 };
 
-/** For the engines in which `spec.durability: strict` changes when a write is synced. */
-const strict = Object.entries(defaults)
-  .filter(([, [, { engine }]]) => engineOf(engine).syncsLater)
-  .map(([name, [row, { engine, start }]]) => [
-    `${name}-strict`,
-    [`${row}, strict`, { engine, start: { ...start, durability: 'strict' } }],
-  ]);
-const clusters: typeof defaults = { ...defaults, ...Object.fromEntries(strict) };
-
-const columns: Record<string, string> = {
+const events: Record<string, string> = {
+  planned: 'Planned',
+  'power-off': 'Power loss',
   'hang-disk': 'Hung disk',
-  'fail-disk': 'EIO',
-  'partial-partition': 'Partial partition',
-  'power-off-all': 'Power loss of all nodes',
-  saturate: 'Writes per second',
 };
 
-const afterwards: Record<string, Step[]> = {
-  'power-off-all': [{ do: 'heal' }, { do: 'await-writes', seconds: 120 }],
-  saturate: [],
-};
+function stepOf(event: string, { cluster }: Run): Step {
+  if (event !== 'planned') return { do: event, member: 'leader' };
+  return cluster.engine.switchesOver
+    ? { do: 'quorate', command: 'switchover KEY MEMBER --yes', member: 'follower' }
+    : { do: 'delete-pod', member: 'leader' };
+}
 
-const roundOf = (fault: string): Step[] => [
-  { do: fault, member: 'leader' },
-  // The second covers a fence that follows a late detection.
-  ...(afterwards[fault] ?? [15, 5].map((seconds) => ({ do: 'watch', seconds }))),
-  { do: 'settle' },
-];
+const columns = ['defaults', 'timeouts', 'agent'];
+
+/** By the row that they fill. Each is named after its row and column. */
+async function contestantsOf(
+  row: string,
+  { cluster, application }: Run,
+): Promise<Record<string, Contestant[]>> {
+  const { binding } = application;
+  const inRow = (title: string, command: string[], to = binding): [string, Contestant[]] => [
+    title,
+    columns
+      .filter((column) => column !== 'timeouts' || 'node-options' in to || 'failover-uri' in to)
+      .map((column) => ({
+        name: `${title}, ${column}`,
+        command: column === 'timeouts' ? [...command, column] : command,
+        binding: to,
+        hasAgent: column === 'agent',
+      })),
+  ];
+  const node = nodeClient(cluster.engine.name, everyMs);
+  return Object.fromEntries([
+    inRow(row, node),
+    ...(cluster.resource?.spec?.['pooler'] ? [inRow(`${row}, pooler`, node, throughPooler(binding))] : []),
+    ...(await otherDrivers(cluster.engine.name)).map(([driver, command]) =>
+      inRow(`${row}, ${driver}`, command),
+    ),
+  ]);
+}
 
 function chosen<Value>(variable: string, all: Record<string, Value>): [string, Value][] {
   return (process.env[variable]?.split(',') ?? Object.keys(all)).map((name) => {
@@ -60,24 +82,61 @@ function chosen<Value>(variable: string, all: Record<string, Value>): [string, V
   });
 }
 
-const [rows, allFaults] = [chosen('LIFE', clusters), chosen('FAULTS', columns)];
+const [chosenClusters, chosenEvents] = [chosen('LIFE', clusters), chosen('FAULTS', events)];
+
+async function measureAll(row: string, run: Run, take: (step: Step) => Promise<void>): Promise<void> {
+  run.defaults.stop();
+  const rows = await contestantsOf(row, run);
+  using contest = new Contest(run, Object.values(rows).flat());
+  await contest.start();
+  for (const [event, title] of chosenEvents) {
+    const results: Awaited<ReturnType<Contest['measure']>>[] = [];
+    while (results.length < repeats) {
+      // Recent faults would lengthen the wait for the next fence, and spend the budget.
+      for (const key of ['disks', 'disruptions']) await run.cluster.annotate(`quorate.io/${key}`, null);
+      const result = await contest.measure(stepOf(event, run), take);
+      run.timeline.add('result', `cluster: ${secondsOf(result.clusterMs)}`);
+      for (const [name, sample] of result.samples) run.timeline.add('result', `${name}: ${cellOf([sample])}`);
+      results.push(result);
+    }
+    for (const each of Object.keys(rows)) {
+      const cells = [
+        ...[
+          each,
+          title,
+          event === 'planned' ? '-' : secondsOf(median(results.map(({ clusterMs }) => clusterMs))),
+        ],
+        ...columns.map((column) =>
+          cellOf(results.flatMap(({ samples }) => samples.get(`${each}, ${column}`) ?? [])),
+        ),
+      ];
+      console.log(cells.join(' | '));
+      if (repeats === 3) writeFileSync(page, withRow(readFileSync(page, 'utf8'), cells));
+    }
+  }
+}
+
 const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => stop.abort());
 const site = await openNodes();
-for (const [name, [row, cluster]] of rows) {
-  if (stop.signal.aborted) break;
-  // Strictness changes only these.
-  const faults = allFaults.filter(([fault]) => name in defaults || fault in afterwards);
-  if (faults.length === 0) continue;
-  const history = { ...cluster, steps: faults.flatMap(([fault]) => roundOf(fault)) };
-  const folder = `.quorate/explore/failover-${name}`;
-  const outcome = await play(history, { site, folder, signal: stop.signal });
-  for (const [index, [, column]] of faults.entries()) {
-    const measured = outcome.rounds?.[index];
-    if (!measured) break;
-    console.log(`${row}, ${column}: ${cellOf(measured)}`);
-    writeFileSync(page, withCell(readFileSync(page, 'utf8'), row, column, cellOf(measured)));
+const kubectl = (...args: string[]) => execute('kubectl', '--kubeconfig', site.bench.kubeconfig, ...args);
+// Quorate and the applications have a node without members.
+const ownNode = await kubectl(
+  ...['get', 'pods', '--namespace', operatorNamespace, '--selector', 'app.kubernetes.io/component=operator'],
+  '--output=jsonpath={..nodeName}',
+);
+await kubectl('cordon', ownNode);
+try {
+  for (const [name, [row, cluster]] of chosenClusters) {
+    if (stop.signal.aborted) break;
+    const [history, folder] = [{ ...cluster, steps: [] }, `.quorate/explore/failover-${name}`];
+    const outcome = await play(history, {
+      ...{ site, folder, signal: stop.signal },
+      improvise: (run, take) => measureAll(row, run, take),
+    });
+    console.log(summaryOf({ title: name, history, outcome, folder, flags: '' }));
+    if (!hasPassed({ history, outcome })) process.exitCode = 1;
   }
-  console.log(summaryOf({ title: name, history, outcome, folder, flags: '' }));
-  if (!hasPassed({ history, outcome })) process.exitCode = 1;
+} finally {
+  await kubectl('uncordon', ownNode);
 }

@@ -1,21 +1,27 @@
-import type { Measured } from '../../explore/run/round.ts';
+import type { Pauses } from '../../explore/run/default-client.ts';
 
-/** The table of failovers in the docs. A run replaces the cells that it has measured. */
+/** The table of failovers in the docs. A run replaces the rows that it has measured. */
 
-export function cellOf({ pauseMs, isStillPaused, lost, reason, rate }: Measured): string {
-  if (rate !== undefined) return String(rate);
-  const pause = `${isStillPaused ? 'over ' : ''}${Math.round(pauseMs / 1000)} s`;
-  return [pause, `${lost} lost`, ...(reason ? [`\`${reason}\``] : [])].join(', ');
+/** What one client saw of one event. A pause is infinite if it outlasted the measurement. */
+export type Sample = Pauses;
+
+export const median = (values: number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0;
+
+export const secondsOf = (pauseMs: number): string =>
+  Number.isFinite(pauseMs) ? `${(pauseMs / 1000).toFixed(pauseMs < 9950 ? 1 : 0)} s` : 'hangs';
+
+/** The waiter is named only if it was much slower than the pool. */
+export function cellOf(samples: Sample[]): string {
+  if (samples.length === 0) return '-';
+  const of = (field: keyof Sample): number => median(samples.map((sample) => sample[field]));
+  const waiter = of('waiterMs') > of('writeMs') + 3000 ? `, waiter ${secondsOf(of('waiterMs'))}` : '';
+  return `${secondsOf(of('writeMs'))} (${of('errors')})${waiter}`;
 }
 
-const cellsOf = (line: string): string[] => line.slice(2, -2).split(' | ');
-
-/** Throws if the page has no such cell. */
-export function withCell(page: string, row: string, column: string, text: string): string {
+/** The first two cells name the row. Throws if the page has no such row. */
+export function withRow(page: string, cells: string[]): string {
   const lines = page.split('\n');
-  const head = lines.findIndex((line) => line.startsWith('| Engine |') && cellsOf(line).includes(column));
-  const index = lines.findIndex((line, at) => at > head && cellsOf(line)[0] === row);
-  if (head < 0 || index < 0) throw new Error(`the table has no cell for ${row} and ${column}`);
-  const cells = cellsOf(lines[index] ?? '').with(cellsOf(lines[head] ?? '').indexOf(column), text);
+  const index = lines.findIndex((line) => line.startsWith(`| ${cells[0]} | ${cells[1]} |`));
+  if (index < 0) throw new Error(`the table has no row for ${cells[0]} and ${cells[1]}`);
   return lines.with(index, `| ${cells.join(' | ')} |`).join('\n');
 }

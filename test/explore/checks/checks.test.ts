@@ -178,9 +178,9 @@ test('2, 3: one write every 29 s is an outage', () => {
   );
 });
 
-test('2: a long-lived connection must recover with the new ones, and no read may be stale', () => {
+test('2: a client with default settings must recover with the new connections, and no read may be stale', () => {
   assert.deepEqual(
-    broken((second) => ({ sessionOutage: outage, ...(second < 10 && { outage }) })),
+    broken((second) => ({ stuck: ['waiter: no answer'], ...(second < 10 && { outage }) })),
     { 'connection-stuck': 30 },
   );
   const missed = [{ write: { slot: 'a', value: '1', atMs: 0 }, isLongLived: false }];

@@ -14,8 +14,8 @@ export interface Moment {
   binding: Record<string, string>;
   /** Set while the client's writes fail. */
   outage: Outage | undefined;
-  /** The same for the client that keeps its connection. */
-  sessionOutage?: Outage | undefined;
+  /** What does not work in the applications with default settings. */
+  stuck?: string[];
   /** The members when the round began. Unset until the cluster has formed, and its clients write. */
   before?: Seen[] | undefined;
   /** What the round's steps are a reason for. */
@@ -58,8 +58,8 @@ const invariants: Invariant[] = [
     rule: 'connection-stuck',
     graceMs: 20_000,
     applies: ({ outage }) => !outage,
-    violation: ({ sessionOutage }) =>
-      sessionOutage && `new connections work, but a long-lived one does not: ${sessionOutage.error}`,
+    violation: ({ stuck = [] }) =>
+      stuck.length > 0 && `new connections work, but not those with default settings: ${some(stuck, 5)}`,
   },
   {
     // Together 30 s. The second half lets endpoints, DNS and the client follow a cluster that has just returned.

@@ -1,6 +1,8 @@
+import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createRandom } from '../../support/random.ts';
 import { type Access, type Binding, type Connection, type Driver, lanes, loadPrefix } from './driver.ts';
+import { timeOutage } from './outage-timer.ts';
 import { type Habits, keepWriting, type Report, textOf, type Writing } from './writer.ts';
 
 /** `main.ts ENGINE`: an application. It is a process of its own, so that it can have the cluster's DNS, or run on a node. */
@@ -53,6 +55,14 @@ const calls = {
     await Promise.all(Array.from({ length: 16 }, writer));
     return Math.round(done / seconds);
   },
+  /** These lanes reach each of three shards or partitions. */
+  timeOutage: () =>
+    timeOutage(() =>
+      connected(binding, async (connection) => {
+        for (const lane of [1, 5, 9])
+          await connection.write({ lane, key: `${loadPrefix}${randomUUID()}`, value: 'x' });
+      }),
+    ),
   async pause(isPaused: boolean): Promise<void> {
     writing.isPaused = isPaused;
   },

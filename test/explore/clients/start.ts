@@ -8,21 +8,30 @@ export interface Client {
   stop(): void;
 }
 
-/** Starts main.ts. It resolves names by the files `resolv.conf` and `hosts` in `folder`. `launcher` runs it elsewhere. */
+/** The command that follows it resolves names by the files `resolv.conf` and `hosts` in `folder`. */
+export const resolvingBy = (folder: string): string[] => [
+  ...[process.env['BWRAP'] ?? 'bwrap', '--dev-bind', '/', '/'],
+  ...['resolv.conf', 'hosts'].flatMap((file) => ['--ro-bind', join(folder, file), `/etc/${file}`]),
+];
+
+/** Without the rest, no driver finds a proxy or a login of this machine's user. */
+export function environment(): NodeJS.ProcessEnv {
+  const { PATH, KUBE_RUN, KUBE_CACHE, NODE_COMPILE_CACHE } = process.env;
+  return { PATH, KUBE_RUN, KUBE_CACHE, NODE_COMPILE_CACHE };
+}
+
+/** Starts main.ts. `launcher` runs it elsewhere. */
 export function startClient(
   engine: string,
   folder: string,
   onReport: (report: Report) => void,
   launcher: string[] = [],
 ): Client {
-  const names = ['resolv.conf', 'hosts'].flatMap((file) => ['--ro-bind', join(folder, file), `/etc/${file}`]);
   const [program = '', ...args] = [
-    ...[...launcher, process.env['BWRAP'] ?? 'bwrap', '--dev-bind', '/', '/', ...names],
+    ...[...launcher, ...resolvingBy(folder)],
     ...[process.execPath, '--no-warnings', join(import.meta.dirname, 'main.ts'), engine],
   ];
-  // Without the environment, no driver finds a proxy or a login of this machine's user.
-  const { PATH, KUBE_RUN, KUBE_CACHE, NODE_COMPILE_CACHE } = process.env;
-  const env = { PATH, KUBE_RUN, KUBE_CACHE, NODE_COMPILE_CACHE };
+  const env = environment();
   // In a session of its own, it gets its own share of busy CPUs. It ends when the channel closes.
   const child = spawn(program, args, { stdio: ['ignore', 'ignore', 'inherit', 'ipc'], env, detached: true });
   const waiting = new Map<number, PromiseWithResolvers<unknown>>();

@@ -35,7 +35,7 @@ const missing: Values = { bad: ['missing'] };
 const duration: Values = { good: ['2h'], bad: ['soon'] };
 const password: Values = { good: ['own-password', 'other-password'], bad: ['missing'] };
 const pullSecrets: Values = { good: [[{ name: 'missing' }]] };
-const anyPod: Values = { good: [[{ podSelector: {} }]] };
+const anyPod: Values = { good: [[{ namespaceSelector: {} }]] };
 const hook: Values = { good: [['true']], bad: [['missing']] };
 const neverPasses: Fields = { exec: { command: ['false'] }, periodSeconds: 2 };
 const sized = (storage: string): Fields => ({ resources: { requests: { storage } } });
@@ -266,7 +266,6 @@ export const companions: Record<string, { spec: Fields; isBad?: true }> = {
   'pod.volumes': { spec: { pod: { volumeMounts: [{ name: 'extra', mountPath: '/extra' }] } } },
   source: { spec: { source: { host: 'missing' } }, isBad: true },
   monitoring: { spec: { monitoring: { image: `${missingImage}:1` } }, isBad: true },
-  pooler: { spec: { pooler: { image: `${missingImage}:1` } }, isBad: true },
 };
 
 const noStore = 'The test machine runs no object store for pods. test/e2e/stores.test.ts does';

@@ -106,6 +106,17 @@ const signal = (run: Run, pod: Seen, name: NodeJS.Signals): Promise<unknown> =>
 const disk = (run: Run, verb: string, { metadata }: Seen): Promise<string | undefined> =>
   run.attempt(script('disk.sh', verb, `${run.cluster.namespace}/${metadata.name}`));
 
+/** The slowest failover is over by then. */
+const fencedAfterMs = 20_000;
+
+function dropsPackets({ round }: Run): void {
+  const sinceMs = Date.now();
+  round.silence ??= 'lasting';
+  round.remedies.push(() => {
+    if (Date.now() - sinceMs < fencedAfterMs) round.silence = 'brief';
+  });
+}
+
 async function breakDisk(run: Run, verb: string, pod: Seen): Promise<void> {
   // Only an App's own probes can tell.
   if ((await disk(run, verb, pod)) !== undefined && run.cluster.engine.name !== 'app')
@@ -116,12 +127,14 @@ async function breakDisk(run: Run, verb: string, pod: Seen): Promise<void> {
 async function isolate(run: Run, pod: Seen, addresses?: string[]): Promise<boolean> {
   const reconnect = await run.attempt(run.cluster.place.node.cutOff(pod as unknown as KubeObject, addresses));
   // If the container has restarted, the agent cannot find the pod's firewall again.
+  if (reconnect) dropsPackets(run);
   if (reconnect) run.round.remedies.push(() => reconnect().catch(() => deletePod(run, pod)));
   return reconnect !== undefined;
 }
 
 async function powerOff(run: Run, ...nodes: string[]): Promise<void> {
   dropsUnsynced(run);
+  dropsPackets(run);
   for (const node of nodes) run.round.nodesDown.add(node);
   run.round.remedies.push(() => Promise.all(nodes.map((node) => onNode('on', node))));
   await Promise.all(nodes.map((node) => onNode('off', node)));
@@ -149,6 +162,7 @@ export const faults: Record<string, Fault> = {
   }),
   kill: fault(1, undefined, (run, pod) => signal(run, pod, 'SIGKILL')),
   freeze: fault(1, undefined, (run, pod) => {
+    run.round.silence ??= 'lasting';
     run.round.remedies.push(() => signal(run, pod, 'SIGCONT'));
     return signal(run, pod, 'SIGSTOP');
   }),
@@ -165,6 +179,7 @@ export const faults: Record<string, Fault> = {
       run.round.isolated = { uid: pod.metadata.uid, peers };
   }),
   'hang-disk': fault(3, 'pod', (run, pod) => {
+    run.round.silence ??= 'lasting';
     run.round.remedies.push(() => disk(run, 'thaw', pod));
     return breakDisk(run, 'hang', pod);
   }),
@@ -184,7 +199,10 @@ export const faults: Record<string, Fault> = {
   'fail-disk': fault(3, 'nodes', (run, pod) => {
     dropsUnsynced(run);
     run.round.calledFor.add('replacement');
-    run.round.remedies.push(() => onNode('off', nodeOf(pod)).then(() => onNode('on', nodeOf(pod))));
+    run.round.remedies.push(() => {
+      run.round.silence = 'brief';
+      return onNode('off', nodeOf(pod)).then(() => onNode('on', nodeOf(pod)));
+    });
     return breakDisk(run, 'fail', pod);
   }),
   'power-off': fault(3, 'nodes', (run, pod) => powerOff(run, nodeOf(pod))),
@@ -215,6 +233,7 @@ export const faults: Record<string, Fault> = {
     const node = nodeOf(pod);
     run.round.nodesDown.add(node);
     run.round.remedies.push(await run.application.writeOn(node), () => onNode('join', node));
+    dropsPackets(run);
     await onNode('cut', node);
   }),
   /** The member's node cannot reach those of the other members. Clients reach all. */

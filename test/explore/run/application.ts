@@ -7,7 +7,7 @@ import { entriesOf, type Seen } from '../checks/objects.ts';
 import { Availability } from '../checks/outage.ts';
 import type { Acknowledged } from '../checks/writes.ts';
 import type { Access, Binding, Role } from '../clients/driver.ts';
-import { type Client, startClient } from '../clients/start.ts';
+import { type Client, resolvingBy, startClient } from '../clients/start.ts';
 import type { Report } from '../clients/writer.ts';
 
 /** The cluster of an application. */
@@ -21,7 +21,7 @@ interface Target {
 
 /** Availability is what this writer sees. It reconnects as a pool does, so it notices a login that no longer works. */
 const pooled = 'pool';
-/** This one keeps its connection, also to a member that has been deposed. */
+/** This one keeps its connection, also to a member that has been deposed, and so would notice its stale reads. */
 const session = 'session';
 const foreverMs = 86_400_000;
 
@@ -31,7 +31,6 @@ export class Application {
   /** The acknowledged writes that a read has not found, since the checks last took them. */
   readonly missed: { write: Acknowledged; isLongLived: boolean }[] = [];
   pool = new Availability(Date.now());
-  readonly session = new Availability(Date.now());
   /** Like a pod, it keeps the last content of a Secret that is deleted. */
   binding: Binding = {};
   longestPauseMs = 0;
@@ -61,8 +60,13 @@ export class Application {
     return startClient(this.#target.engine.name, this.#folder, (report) => this.#see(report), launcher);
   }
 
+  /** The command that follows it resolves the cluster's names. */
+  resolver(): string[] {
+    return resolvingBy(this.#folder);
+  }
+
   #see(report: Report): void {
-    const seen = { [pooled]: this.pool, [session]: this.session }[report.writer];
+    const seen = report.writer === pooled ? this.pool : undefined;
     if ('missed' in report) this.missed.push({ write: report.missed, isLongLived: seen !== this.pool });
     else if ('error' in report) {
       seen?.failed(report.error);
@@ -117,6 +121,11 @@ export class Application {
   /** Writes without a pause for so long. Returns the writes per second. */
   saturate(seconds: number): Promise<number> {
     return this.#client.call('saturate', seconds);
+  }
+
+  /** See clients/outage-timer.ts. */
+  timeOutage(): Promise<number> {
+    return this.#client.call('timeOutage');
   }
 
   pause(isPaused: boolean): Promise<void> {

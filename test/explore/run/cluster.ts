@@ -27,6 +27,8 @@ export class Cluster {
   pods: Seen[] = [];
   members: Seen[] = [];
   secrets: Seen[] = [];
+  /** The members that led when the round began. */
+  leaders: string[] = [];
   #quorateNode: string | undefined;
 
   constructor(engine: Engine, place: Place) {
@@ -107,10 +109,15 @@ export class Cluster {
   member(role: Step['member'] = 'leader'): Seen | undefined {
     const { members, resource } = this;
     const leading = resource?.status?.placement?.nodes.find(({ loss }) => loss === 'Failover')?.name;
-    const leader = members.find(isPrimary) ?? members.find((pod) => nodeOf(pod) === leading) ?? members[0];
+    const led = ({ metadata }: Seen): boolean => this.leaders.includes(metadata.name);
+    const leader =
+      members.find(isPrimary) ??
+      members.find(led) ??
+      members.find((pod) => nodeOf(pod) === leading) ??
+      members[0];
     if (role === 'beside-quorate') return members.find((pod) => nodeOf(pod) === this.#quorateNode);
     if (role === 'leader') return leader;
-    return members.filter((pod) => pod !== leader).at(role === 'follower' ? 0 : -1) ?? leader;
+    return members.filter((pod) => pod !== leader && !led(pod)).at(role === 'follower' ? 0 : -1) ?? leader;
   }
 
   manifest(spec: Fields, name: string = this.name, { group, version, kind } = this.engine.type): KubeObject {

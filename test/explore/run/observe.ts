@@ -34,7 +34,7 @@ function record({ cluster: { resource, members }, timeline, round }: Run): void 
 }
 
 export function momentOf(
-  { cluster, application, round }: Run,
+  { cluster, application, defaults, round }: Run,
   running: Moment['settings']['running'] = {},
 ): Moment {
   const { faults, mayStopWrites, isStatusStale, undisturbed, badDisk, isolated, before, calledFor, hit } =
@@ -45,7 +45,7 @@ export function momentOf(
     members: cluster.members,
     binding: application.binding,
     outage: application.pool.outage,
-    sessionOutage: application.session.outage,
+    stuck: round.steps > 0 ? defaults.stuck() : [],
     mustServe: faults <= 1 && !mayStopWrites,
     settings: { wanted: wantedSettings(cluster), running },
     ...{ undisturbed, badDisk, isolated, before, calledFor, hit },
@@ -76,6 +76,7 @@ export function observe(run: Run, hasDns: boolean): Promise<unknown> {
       const isRead = await run.attempt(cluster.refresh().then(() => true));
       const binding = cluster.secret(cluster.secretName('app'));
       await application.refresh(binding && entriesOf(binding), hasDns ? '' : await cluster.hosts());
+      await run.attempt(run.defaults.refresh(run));
       record(run);
       for (const secret of cluster.secrets) secrets.learn(secret);
       run.report(secrets.search('the status', JSON.stringify(cluster.resource?.status ?? {})));

@@ -7,11 +7,11 @@ import { allNodes } from '../../kubernetes/nodes.ts';
 import type { Finding, Rule } from '../checks/finding.ts';
 import { engineOf, merged } from '../engines.ts';
 import { type History, historyText } from '../history.ts';
-import { isOpenFault } from '../known-failures.ts';
 import { operations } from '../operations/index.ts';
 import type { Step } from '../step.ts';
 import { Application } from './application.ts';
 import { Cluster } from './cluster.ts';
+import { DefaultClients } from './default-clients.ts';
 import { restrict } from './namespace.ts';
 import { observe, searchForSecrets } from './observe.ts';
 import { Run } from './run.ts';
@@ -31,6 +31,8 @@ export interface Playing {
   sought?: Rule | undefined;
   /** Awaited before each step. */
   meet?(): Promise<void>;
+  /** Runs after the history's steps, and takes further ones. */
+  improvise?(run: Run, take: (step: Step) => Promise<void>): Promise<void>;
 }
 
 export interface Outcome {
@@ -41,8 +43,6 @@ export interface Outcome {
   /** Those that have ended. */
   rounds?: Run['rounds'];
   applied?: Run['applied'];
-  /** Those of the findings that are in known-failures.ts. */
-  known?: Finding[];
   /** The explorer itself could not go on. */
   error?: unknown;
 }
@@ -79,14 +79,17 @@ async function create(run: Run, { whileForming = [] }: History, playing: Playing
 async function perform(run: Run, history: History, done: Step[], playing: Playing): Promise<void> {
   const { endMs = Infinity, sought } = playing;
   if (!(await create(run, history, playing))) return;
+  const takeNext = (step: Step): Promise<void> => {
+    done.push(step);
+    return take(run, step, playing);
+  };
   for (const step of history.steps) {
     const isAfterRound = done.at(-1)?.do === 'compare';
-    if (isAfterRound && (Date.now() > endMs || (run.findings.some((each) => !isOpenFault(each)) && !sought)))
-      return;
+    if (isAfterRound && (Date.now() > endMs || (run.findings.length > 0 && !sought))) return;
     if (run.findings.some(({ rule }) => rule === 'never-ready')) return;
-    done.push(step);
-    await take(run, step, playing);
+    await takeNext(step);
   }
+  await playing.improvise?.(run, takeNext);
 }
 
 /** Three members on three nodes, of which one is Quorate's. */
@@ -119,13 +122,14 @@ export async function play(history: History, playing: Playing): Promise<Outcome>
     new Application(cluster, (line) => timeline.add('client', line), site.dns),
     (each) => each.stop(),
   );
+  const defaults = cleanup.adopt(new DefaultClients(site.dns !== undefined), (each) => each.stop());
   const stop = new AbortController();
   const signal = AbortSignal.any([playing.signal, stop.signal]);
   const onFinding = ({ rule }: Finding) => rule === sought && stop.abort();
   if (history.namespace) await restrict(stageAt(place), history.namespace, cleanup);
   const surroundings = await createSurroundings(cluster, site.dns !== undefined);
   const run = new Run(
-    { cluster, application, surroundings, timeline, signal, onFinding },
+    { cluster, application, defaults, surroundings, timeline, signal, onFinding },
     merged(engine.spec, await placementFor(history, cluster), history.start),
   );
   cleanup.defer(async () => {
@@ -152,14 +156,14 @@ export async function play(history: History, playing: Playing): Promise<Outcome>
     perform(run, history, outcome.steps, playing).then(end, end),
   ]);
   application.stop();
+  defaults.stop();
   await run.round.heal();
   save(
     'history.yaml',
     historyText({ ...history, steps: outcome.steps.length > 0 ? outcome.steps : history.steps }),
   );
   const logs = await searchForSecrets(run);
-  outcome.known = run.findings.filter((each) => each.rule !== sought && isOpenFault(each));
-  if (run.findings.some((each) => !isOpenFault(each)) || outcome.error) {
+  if (run.findings.length > 0 || outcome.error) {
     save('pods.log', logs);
     await run.command(`quorate events ${cluster.key} --export ${join(folder, 'recording.quorate')}`);
   }

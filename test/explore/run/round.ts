@@ -48,6 +48,8 @@ export class Round {
   isStatusStale = false;
   /** See `Moment.undisturbed`. */
   undisturbed: Seen[] | undefined;
+  /** A member has fallen silent without closing its connections. `brief`: it may have lost them before it could be fenced. */
+  silence: 'lasting' | 'brief' | undefined;
   badDisk: string | undefined;
   isolated: Moment['isolated'];
   readonly nodesDown = new Set<string>();

@@ -10,16 +10,19 @@ import { type Fields, isPrimary } from '../checks/objects.ts';
 import { type CommandResult, judgeCommand } from '../checks/operations.ts';
 import { createSecretSearch } from '../checks/secrets.ts';
 import type { Role } from '../clients/driver.ts';
-import { isOpenFault } from '../known-failures.ts';
 import { allowEdit } from './allowances.ts';
 import type { Application } from './application.ts';
 import type { Cluster } from './cluster.ts';
+import type { DefaultClients } from './default-clients.ts';
 import { type Measured, Round } from './round.ts';
 import { Spec } from './spec.ts';
 import type { Surroundings } from './surroundings.ts';
 import type { Timeline } from './timeline.ts';
 
-type Parts = Pick<Run, 'cluster' | 'application' | 'surroundings' | 'timeline' | 'signal' | 'onFinding'>;
+type Parts = Pick<
+  Run,
+  'cluster' | 'application' | 'defaults' | 'surroundings' | 'timeline' | 'signal' | 'onFinding'
+>;
 
 interface CommandOptions {
   input?: object | undefined;
@@ -34,6 +37,7 @@ interface CommandOptions {
 export class Run {
   declare readonly cluster: Cluster;
   declare readonly application: Application;
+  declare readonly defaults: DefaultClients;
   declare readonly surroundings: Surroundings;
   declare readonly timeline: Timeline;
   declare readonly signal: AbortSignal;
@@ -91,16 +95,16 @@ export class Run {
     for (const [name, { leads }] of Object.entries(roles))
       if (leads && round.roles[name]?.leads === false && !round.calledFor.has('failover'))
         this.report([{ rule: 'needless-failover', evidence: `${name} became the leader` }]);
+    cluster.leaders = Object.keys(roles).filter((name) => roles[name]?.leads);
     this.round = new Round(cluster.members, roles);
     // A member without a volume cannot return.
     if (this.spec.current()['persistence'] === false) this.round.calledFor.add('replacement');
+    await this.defaults.untilWorking(this);
   }
 
   report(findings: Finding[]): void {
     for (const finding of findings) {
-      const isAlike = (other: Finding) =>
-        other.rule === finding.rule && isOpenFault(other) === isOpenFault(finding);
-      if (this.findings.some(isAlike)) continue;
+      if (this.findings.some(({ rule }) => rule === finding.rule)) continue;
       this.findings.push(finding);
       this.timeline.add(
         'FOUND',

@@ -9,6 +9,7 @@ import { readOptions } from '../../e2e/run/options.ts';
 import { untilServed } from '../../e2e/stage.ts';
 import { variableOf } from '../../kubernetes/nodes.ts';
 import { installForTests, installFromDebian } from '../../support/install.ts';
+import { applicationPods } from './application-pods.ts';
 
 /** A Kubernetes with Quorate on it. */
 export interface Site {
@@ -30,6 +31,9 @@ export async function openSandbox(engines: string[]): Promise<Site> {
   return sandbox;
 }
 
+/** Quorate's own namespace admits only restricted pods. */
+const nodeAgent = ['nodeAgent.enabled=true', 'nodeAgent.namespace=kube-system'];
+
 /** The four nodes, which must be up. It never uses KUBECONFIG, which may name a Kubernetes that matters. */
 export async function openNodes(chartValues: string[] = []): Promise<Site> {
   const kubeconfig = await variableOf('KUBECONFIG');
@@ -37,9 +41,13 @@ export async function openNodes(chartValues: string[] = []): Promise<Site> {
   process.env['PATH'] = await variableOf('PATH');
   await installFromDebian('bwrap', 'bubblewrap');
   const [kubectl, helm] = [createKubectl('kubectl', kubeconfig), createHelm('helm', kubeconfig)];
-  const options = readOptions(['--chart-defaults', ...chartValues.flatMap((value) => ['--set', value])], {});
+  const options = readOptions(
+    ['--chart-defaults', ...[...nodeAgent, ...chartValues].flatMap((value) => ['--set', value])],
+    {},
+  );
   if (!(await helm('list', '--short', '--namespace', operatorNamespace)).includes(releaseName))
     await install(kubectl, helm, chartArguments(options), true);
+  await kubectl.feed('apply', applicationPods);
   return {
     bench: { kubernetes: 'real', kubeconfig, operatorNamespace, image: options.image, nextImage: undefined },
     dns: await variableOf('CONTROL_IP'),

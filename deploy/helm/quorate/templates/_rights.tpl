@@ -56,7 +56,7 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: {{ include "quorate.account" ($.account | default $.name) }}
-    namespace: {{ $root.Release.Namespace }}
+    namespace: {{ $.accountNamespace | default $root.Release.Namespace }}
   {{- if and (include "quorate.hasStandby" $root) (not (has (index $.name 1) (list "console" "node-agent"))) }}
   - kind: ServiceAccount
     name: {{ include "quorate.name" (list $root "standby") }}

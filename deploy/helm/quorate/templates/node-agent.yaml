@@ -1,11 +1,12 @@
 {{- /* The reused values of an earlier release have none of these defaults. */}}
 {{- if (.Values.nodeAgent).enabled }}
 {{- $name := list $ "node-agent" }}
+{{- $namespace := .Values.nodeAgent.namespace | default .Release.Namespace }}
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
   name: {{ include "quorate.name" $name }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ $namespace }}
   labels:
     {{- include "quorate.labels" $name | nindent 4 }}
 spec:
@@ -76,11 +77,11 @@ apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: {{ include "quorate.name" $name }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ $namespace }}
   labels:
     {{- include "quorate.labels" $name | nindent 4 }}
 automountServiceAccountToken: false
 ---
 {{- /* In all namespaces, also with `namespaces`: any pod may get a fenced member's IP. */}}
-{{- include "quorate.role" (dict "name" $name "kind" "ClusterRole" "rules" "- { apiGroups: [\"\"], resources: [pods], verbs: [list, watch] }") }}
+{{- include "quorate.role" (dict "name" $name "accountNamespace" $namespace "kind" "ClusterRole" "rules" "- { apiGroups: [\"\"], resources: [pods], verbs: [list, watch] }") }}
 {{- end }}

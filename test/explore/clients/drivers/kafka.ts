@@ -18,8 +18,8 @@ import { loginOf, passwordByHand } from './support/login.ts';
 import { briefly, connector, ignore, onClose, timeoutMs } from './support/scope.ts';
 import { settingsWithout } from './support/settings.ts';
 
-const topic = 'explore';
-const partitions = 3;
+export const topic = 'explore';
+export const partitions = 3;
 const omitted = [
   /^(broker\.(id|rack)|node\.id|(advertised\.)?listeners|super\.users)$/,
   /^controller\.quorum\.(voters|bootstrap\.servers)$/,

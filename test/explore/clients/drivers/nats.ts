@@ -7,7 +7,7 @@ import { dotted, getText, settingsWithout } from './support/settings.ts';
 
 const stream = 'explore';
 /** Minutes of load are too many messages to read one by one. */
-const loadSubject = 'load';
+export const loadSubject = 'load';
 const monitoringPort = 8222;
 
 /** The rest of `/varz` is statistics and names. */

@@ -6,7 +6,7 @@ import { briefly, connector } from './support/scope.ts';
 
 /** One for each lane. Their hash slots are evenly spread. */
 const hashTags = [117, 69, 58, 112, 68, 59, 111, 9, 56, 110, 39, 57];
-const prefixes = hashTags.map((tag) => `explore:{${tag}}:`);
+export const prefixes = hashTags.map((tag) => `explore:{${tag}}:`);
 const waitMs = 1000;
 
 const isCluster = (binding: Binding) => 'cluster.nodes' in binding;

@@ -7,14 +7,14 @@ import { briefly, connector } from './support/scope.ts';
 import { settingsWithout } from './support/settings.ts';
 import { openClient, openSocket } from './support/zookeeper-client.ts';
 
-const parent = '/explore';
+export const parent = '/explore';
 const { NODE_EXISTS, NO_NODE } = zookeeper.Exception;
 const omitted = [/^(serverId|server\.\d+|version|dataDirSize|dataLogSize)$/];
 
 type Callback<T> = (error: Error | Exception | null, result: T) => void;
 
 /** `undefined` for the tolerated error code. */
-const call = <T>(request: (done: Callback<T>) => void, tolerated?: number) =>
+export const call = <T>(request: (done: Callback<T>) => void, tolerated?: number) =>
   new Promise<T | undefined>((resolve, reject) =>
     request((error, result) => {
       if (!error) resolve(result);

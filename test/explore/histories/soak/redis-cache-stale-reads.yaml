@@ -1,6 +1,5 @@
-about: The deposed primary of a cache keeps its sessions, and answers their reads.
+about: The deposed primary of a cache ends its sessions, and answers no stale read.
 engine: redis
-knownFailure: stale-read
 start: { shards: 1, replicas: 2, persistence: false }
 steps:
   - { do: isolate-from-peers, member: leader }

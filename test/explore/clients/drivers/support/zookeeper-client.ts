@@ -28,7 +28,8 @@ export async function openSocket(binding: Binding): Promise<Socket> {
   return socket.setNoDelay();
 }
 
-export async function openClient(binding: Binding): Promise<Client> {
+/** With `isKept`, only the server ends the connection. */
+export async function openClient(binding: Binding, isKept = false): Promise<Client> {
   const { host, port, auth } = loginOf(binding);
   const socket = await openSocket(binding);
   const client = zookeeper.createClient(`${host}:${port}`, { sessionTimeout: 10_000 });
@@ -45,7 +46,7 @@ export async function openClient(binding: Binding): Promise<Client> {
     manager.setState(states.closing);
     manager.onSocketClosed();
   });
-  onClose(() => client.close());
+  if (!isKept) onClose(() => client.close());
   return client;
 }
 

@@ -1,0 +1,23 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+
+const everyMs = 500;
+/** An outage is over after so long with writes. A hung disk takes a moment to stop them. */
+export const steadyAfterMs = 4000;
+const limitMs = 90_000;
+
+/** The longest time without a success of `attempt`, which starts twice a second whether or not the last one has ended. */
+export async function timeOutage(attempt: () => Promise<unknown>): Promise<number> {
+  const beganMs = Date.now();
+  let [lastMs, steadySinceMs, longestMs] = [beganMs, beganMs + steadyAfterMs, 0];
+  const succeeded = () => {
+    const gapMs = Date.now() - lastMs;
+    lastMs += gapMs;
+    if (gapMs > Math.max(longestMs, 4 * everyMs)) steadySinceMs = lastMs;
+    longestMs = Math.max(longestMs, gapMs);
+  };
+  for (; lastMs - steadySinceMs < steadyAfterMs; await sleep(everyMs)) {
+    if (Date.now() - beganMs > limitMs) throw new Error('writes have not resumed');
+    attempt().then(succeeded, () => undefined);
+  }
+  return longestMs;
+}

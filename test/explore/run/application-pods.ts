@@ -1,0 +1,49 @@
+import { resourceTypes } from '../../../libs/kube/object.ts';
+import { allNodes, disturbancesOf, execute, isUndisturbed, launcherOn } from '../../kubernetes/nodes.ts';
+import { nodeOf } from '../checks/objects.ts';
+import type { Cluster } from './cluster.ts';
+
+/** An empty pod on each node. Clients run in its network namespace, where the node agent finds them. */
+
+const labels = { app: 'application' };
+
+export const applicationPods = {
+  apiVersion: 'apps/v1',
+  kind: 'DaemonSet',
+  metadata: { name: 'application', namespace: 'default' },
+  spec: {
+    selector: { matchLabels: labels },
+    template: {
+      metadata: { labels },
+      spec: { containers: [{ name: 'pause', image: 'registry.k8s.io/pause:3.10' }] },
+    },
+  },
+};
+
+export interface ApplicationPod {
+  /** Runs the command that follows it there. */
+  launcher: string[];
+  /** A fault has hit its node since. */
+  isLost(): boolean;
+}
+
+/** That on the healthy node which faults are least likely to hit. `undefined` if it does not run yet. */
+export async function findApplicationPod(cluster: Cluster): Promise<ApplicationPod | undefined> {
+  const risk = (node: string): number =>
+    [...cluster.members, cluster.member()].filter((pod) => pod && nodeOf(pod) === node).length;
+  const [node] = allNodes.filter(isUndisturbed).sort((a, b) => risk(a) - risk(b));
+  if (!node) return undefined;
+  const disturbances = disturbancesOf(node);
+  const pod = (await cluster.list(resourceTypes.pod, 'default')).find(
+    (each) => each.metadata.labels?.['app'] === labels.app && nodeOf(each) === node,
+  );
+  // After a boot, the status has the old IP for a while. The host name tells the pod for sure.
+  const find = `for pid in $(pgrep -x pause); do [ "$(nsenter -t $pid -u hostname)" != "$0" ] || echo $pid; done`;
+  const [program = '', ...args] = launcherOn(node);
+  const pid = pod && (await execute(program, ...args, 'sh', '-c', find, pod.metadata.name));
+  if (!pid) return undefined;
+  return {
+    launcher: [program, ...args, 'nsenter', '-t', pid, '-n'],
+    isLost: () => disturbancesOf(node) !== disturbances,
+  };
+}
