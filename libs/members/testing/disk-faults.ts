@@ -59,7 +59,7 @@ function readingOf({ kind, sinceMs }: BadDisk, nowMs: number): DiskReading {
   };
 }
 
-/** The same engine, whose members report their bad disks. */
+/** The same engine, whose members report their bad disks. Simulated queries take no time, so it also names the silent ones. */
 export const withDiskReadings = (engine: Engine, node: SimulatedNode): Engine => ({
   ...engine,
   async observe(context) {
@@ -69,6 +69,7 @@ export const withDiskReadings = (engine: Engine, node: SimulatedNode): Engine =>
       if (badDisk && report && (report.ok || badDisk.kind === 'silent'))
         facts.members[name] = { ...report, disk: readingOf(badDisk, node.nowMs()) };
     }
-    return facts;
+    const unresponsive = node.running().flatMap((each) => (each.frozenTicks + each.hiddenTicks > 0 ? each.name : []));
+    return { ...facts, ...(unresponsive.length > 0 && { unresponsive }) };
   },
 });

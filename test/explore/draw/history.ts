@@ -39,7 +39,9 @@ const memberOf = (random: Random): NonNullable<Step['member']> =>
 export async function drawHistory(name: string, seed: number, reaches: Reach[]): Promise<History> {
   const [engine, random] = [engineOf(name), createRandom(seed, name)];
   const { driver } = (await import(`../clients/drivers/${name}.ts`)) as { driver: Driver };
-  const start = drawStart(random, engine);
+  // The sandbox has no image of it.
+  const hasPgBouncer = reaches.includes('pod');
+  const start = drawStart(random, engine, hasPgBouncer);
   const base = merged(engine.spec, start);
   // A first password of Redis cannot be reverted.
   const isFinal = (spec: Fields) => name === 'redis' && !base['password'] && 'password' in spec;
@@ -49,7 +51,7 @@ export async function drawHistory(name: string, seed: number, reaches: Reach[]):
     start,
     reaches,
     edits: editsOf(engine).filter(
-      ({ spec }) => !isFinal(spec) && !isDeepStrictEqual(merged(base, spec), base),
+      ({ spec }) => !isFinal(spec) && (hasPgBouncer || !('pooler' in spec)) && !isDeepStrictEqual(merged(base, spec), base),
     ),
     byHand: Object.keys(driver.byHand),
     hasWorkload: 'changeSchema' in driver,
@@ -65,7 +67,7 @@ export async function drawHistory(name: string, seed: number, reaches: Reach[]):
 }
 
 /** Some edits need another beginning than the example: TLS can only be enabled on a cluster that lacks it. */
-function drawStart(random: Random, { name, versions, schema }: Engine): Fields {
+function drawStart(random: Random, { name, versions, schema }: Engine, hasPgBouncer: boolean): Fields {
   const variant = choose<Fields>(random, [
     [4, {}],
     [
@@ -91,6 +93,7 @@ function drawStart(random: Random, { name, versions, schema }: Engine): Fields {
       [2, { pod: { sidecars: [sidecar] } }],
     ]),
     ...variant,
+    ...(name === 'postgres' && hasPgBouncer && random.pick([{}, { pooler: {} }])),
   };
   return Object.fromEntries(Object.entries(all).filter(([field]) => schema.properties?.[field]));
 }
