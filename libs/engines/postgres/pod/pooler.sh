@@ -13,13 +13,20 @@ to_host() { printf '[databases]\n* = host=%s port=5432 auth_user=quorate-admin\n
 to_host "$CLUSTER-primary.$NAMESPACE.svc" >0.ini
 for number in $(seq "$1"); do to_host "$CLUSTER-$number.$CLUSTER.$NAMESPACE.svc" >"$number.ini"; done
 
+pgbouncer /pooler/0.ini &
+pooler=$!
+
 if [ -e /etc/postgres-tls/tls.crt ]; then
-  # The kubelet updates a renewed certificate in place. SIGHUP makes PgBouncer, which is process 1, reload it.
+  # The kubelet updates a renewed certificate in place. SIGHUP makes PgBouncer reload it.
   loaded=$(cat /etc/postgres-tls/*.crt)
   while sleep 10; do
     present=$(cat /etc/postgres-tls/*.crt) || continue
-    [ "$present" = "$loaded" ] || kill -HUP 1
+    [ "$present" = "$loaded" ] || kill -HUP "$pooler"
     loaded=$present
   done &
 fi
-exec pgbouncer /pooler/0.ini
+
+# On SIGTERM, PgBouncer exits at once, or from 1.23 on serves its clients until it is killed. Both break transactions. On SIGINT it
+# finishes those that are open. The delay lets every node take this pod out of the Service first.
+trap 'trap "" TERM INT; sleep 3; kill -INT "$pooler"; wait "$pooler"; exit' TERM INT
+wait "$pooler"
