@@ -45,6 +45,7 @@ fi
 
 case ${POD_IP:-} in *:*) addresses='*' ;; *) addresses=0.0.0.0 ;; esac
 limit=$(memory_limit_mib)
+rm -f running.conf
 cat >postgresql.conf <<CONF
 ${limit:+shared_buffers = $((${limit:-0} / 4))MB}
 max_wal_senders = 20
@@ -57,6 +58,12 @@ wal_sender_timeout = 10s
 max_logical_replication_workers = 8
 # A container's /dev/shm has 64 MB, too little for parallel joins and index builds.
 dynamic_shared_memory_type = sysv
+# A dead client loses its session and locks after a minute, also in the middle of a query or of its result.
+tcp_keepalives_idle = 30
+tcp_keepalives_interval = 10
+tcp_keepalives_count = 3
+tcp_user_timeout = 60s
+include_if_exists '/data/running.conf'
 include '/data/settings.conf'
 listen_addresses = '$addresses'
 port = 5432
@@ -309,8 +316,11 @@ while :; do
   rm -f db/postmaster.pid /data/again
   chmod 700 db
   case "$(control 'Database cluster state')" in 'in archive recovery' | 'shut down in recovery') as_before_promotion ;; esac
+  # Version 13 lacks this setting. It is kept out of postgresql.conf, which the old version also reads before pg_upgrade.
+  grep -qx 13 db/PG_VERSION || echo 'client_connection_check_interval = 5s' >running.conf
   # shellcheck disable=SC2046 # a list of flags
   run env ${INERT:+"$no_connections"} postgres -D db -c config_file=/data/postgresql.conf -c hba_file=/data/pg_hba.conf \
     $(log_flags) $(worker_flags) $(inert_flags) || exit $?
+  rm -f running.conf
   [ -z "$ending" ] && { [ -e /data/anew ] || [ -e /data/again ]; } || exit 0
 done
