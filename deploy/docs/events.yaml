@@ -17,7 +17,7 @@ steps:
   addVoter: Adds a controller to the quorum.
   allowWrites: Makes a cluster writable that was restored from the backup of a standby.
   advertise: Sets or removes the external addresses of the members, as a horizon of the replica set.
-  annotatePod: Tells the pod `<name>-source` the current phase and primary.
+  annotatePod: Tells the pod `<name>-source` the current phase and primary, or the pod `<name>-log` the primary.
   applyBinding: Writes the Secret `<name>-app`, or the binding Secret of a user.
   applyBudget: Creates or updates a PDB.
   applyCertificate: Creates or updates the cert-manager Certificate.
@@ -113,6 +113,9 @@ steps:
   needCopies: Sets whether the primary requires a replica for writes.
   noteBegun: Records on a pod that its member has completed its first start.
   noteStorage: Records on a PVC the size and class in the spec.
+  awaitReplay: Lets the candidate of a switchover catch up before writes are paused.
+  detachCandidate: Detaches the candidate of a switchover, and checks that it has the highest LSN.
+  endSessions: Disconnects the clients of a former primary.
   pausePoolers: Makes PgBouncer hold new transactions before a switchover.
   promoteMember: Promotes a learner to a voter.
   promoteStandby: Ends the recovery of a standby's designated primary.

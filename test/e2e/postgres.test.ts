@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { describe } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Client } from 'pg';
 import { servers } from '../../libs/engines/postgres/local-programs.ts';
 import { entriesOf } from '../../libs/members/auth/password.ts';
+import { commandAnnotations } from '../../libs/members/commands/annotations.ts';
 import type { Servers } from '../../libs/reconciler/local-programs.ts';
 import { sequentialPhases } from './lifecycles/lifecycle.ts';
 import { postgresLifecycle } from './lifecycles/postgres.ts';
@@ -136,6 +138,101 @@ describe('PostgreSQL', { concurrency: 1 }, () => {
     assert.deepEqual(failures, []);
     assert.deepEqual(await query('SELECT count(*)::int FROM written'), [acknowledged]);
   });
+
+  const insert = 'INSERT INTO written DEFAULT VALUES';
+  const viaPooler = async (): Promise<Client> => connect(ipOf((await poolers())[0] ?? {}), 'app', 'app');
+  const ended = (client: Client): Promise<void> => new Promise((resolve) => client.once('end', resolve));
+
+  /** Writes on one connection throughout a requested switchover, and returns the longest wait. */
+  async function switchOver(client: Client): Promise<number> {
+    const to = cluster.pods().find(({ metadata }) => metadata.name !== cluster.leader())?.metadata.name;
+    let [longestMs, isOver] = [0, false];
+    async function write(): Promise<void> {
+      for (; !isOver; await sleep(10)) {
+        const startedMs = performance.now();
+        await client.query(insert);
+        longestMs = Math.max(longestMs, performance.now() - startedMs);
+      }
+    }
+    async function request(): Promise<void> {
+      await stage.kubectl('annotate', cluster.kind, name, `${commandAnnotations.switchoverTo}=${to}`);
+      await until(`${to} is primary`, () => cluster.leader() === to);
+      await settles(3);
+      isOver = true;
+    }
+    await Promise.all([write(), request()]);
+    return Math.round(longestMs);
+  }
+
+  phase("a requested switchover fails no pooled query, and ends the old primary's sessions", async (t) => {
+    const client = await viaPooler();
+    for (let round = 0; round < 3; round++) {
+      const listener = await connect(ipOf(cluster.pod(cluster.leader())), 'app', 'app');
+      await listener.query('LISTEN news');
+      const [pauseMs] = await Promise.all([switchOver(client), ended(listener)]);
+      t.diagnostic(`writes paused for ${pauseMs} ms`);
+    }
+    await client.end();
+  });
+
+  phase('a transaction that outlasts the pause fails alone', async (t) => {
+    const [client, slow] = [await viaPooler(), await viaPooler()];
+    await slow.query(`BEGIN; ${insert}`);
+    t.diagnostic(`writes paused for ${await switchOver(client)} ms`);
+    await assert.rejects(slow.query('COMMIT'));
+    await client.end();
+  });
+
+  phase('PgBouncer leaves a frozen primary, whose kernel still answers', async (t) => {
+    const [client, frozen] = [await viaPooler(), cluster.pod(cluster.leader())];
+    await client.query(`${insert}; COMMIT; BEGIN`);
+    await stage.node.signal([frozen], 'SIGSTOP');
+    const startedMs = performance.now();
+    try {
+      // PgBouncer's words for KILL.
+      await assert.rejects(client.query(insert), /database removed/);
+      const again = await connect(client.host, 'app', 'app');
+      await again.query(insert).finally(() => again.end());
+      t.diagnostic(`writes paused for ${Math.round(performance.now() - startedMs)} ms`);
+    } finally {
+      await stage.node.signal([frozen], 'SIGCONT');
+    }
+    await settles(3);
+  });
+
+  phase('a terminating PgBouncer finishes its transactions, and then ends', async () => {
+    const [pod = assert.fail()] = await poolers();
+    const client = await connect(ipOf(pod), 'app', 'app');
+    const end = ended(client);
+    await client.query(`BEGIN; ${insert}`);
+    await stage.kubectl('delete', 'pod', pod.metadata.name, '--wait=false');
+    await client.query('SELECT pg_sleep(6)');
+    await client.query('COMMIT');
+    await end;
+    await until('it is gone', async () =>
+      (await poolers()).every(({ metadata }) => metadata.uid !== pod.metadata.uid),
+    );
+  });
+
+  phase(
+    'a client that dies in a query loses its locks, and spec.config overrides the keepalive',
+    async () => {
+      const client = await connect(ipOf(cluster.pod(cluster.leader())), 'app', 'app');
+      await client.query('SELECT pg_advisory_lock(1)');
+      client.query('SELECT pg_sleep(3600)').catch(() => undefined);
+      assert.deepEqual(await query('SELECT pg_try_advisory_lock(1)'), [false]);
+      client.connection.stream.destroy();
+      await until(
+        'the lock is free',
+        async () => (await query('SELECT pg_try_advisory_lock(1)'))[0] === true,
+      );
+      const settings = async () =>
+        (await query("SELECT setting FROM pg_settings WHERE name LIKE 'tcp%' ORDER BY name")).join();
+      assert.equal(await settings(), '3,30,10,60000');
+      await patch({ config: { tcp_keepalives_idle: 300 } });
+      await until('it is reloaded', async () => (await settings()) === '3,300,10,60000');
+    },
+  );
 
   phase('in session mode a client keeps its session, and reconnects after a switchover', async () => {
     const before = (await poolers()).map(ipOf);

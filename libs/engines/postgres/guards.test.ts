@@ -168,6 +168,22 @@ withheld('the step turnAway', servers, isDone(postgresSteps, 'turnAway', b), {
   'WAL replay has not finished': (it) => set(it.b, { turnAway: false }),
 });
 
+const replicas = () => ({
+  a: { detachedAt: { timeline: 1, bytes: '5' } },
+  b: { ...servers().b, detachedAt: { timeline: 1, bytes: '5' } },
+});
+const candidate = { ...b, rivals: [a], timeline: 2 };
+
+withheld('the step detachCandidate', replicas, isDone(postgresSteps, 'detachCandidate', candidate), {
+  'a rival has more WAL': (it) => set(it.a.detachedAt, { bytes: '6' }),
+  'the candidate is still replaying': (it) => set(it.b, { detachedAt: null }),
+  'the next timeline is in use': (it) => set(it.b.detachedAt, { timeline: 2 }),
+});
+
+withheld('the step lead', replicas, isDone(postgresSteps, 'lead', candidate), {
+  'a rival has reattached': (it) => set(it.a, { detachedAt: null }),
+});
+
 withheld('the step beginAnew', servers, isDone(postgresSteps, 'beginAnew', { ...b, primary: a }), {
   'its source is no longer primary': (it) => set(it.a.look, { isPrimary: false }),
 });

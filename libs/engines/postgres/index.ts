@@ -21,6 +21,8 @@ export const engine = defineEngine({
   credentials: 'password',
   checksDrift: true,
   async observe(context, { observeMembers, connect, isSimulated }): Promise<PostgresFacts> {
+    // The gate needs only the members, and the other pods may be on the lost node.
+    if (context.isRecheck) return observeMembers();
     const log = observeArchiver(isSimulated ? undefined : pollArchiver, context);
     const facts = await observeMembers();
     return {

@@ -15,6 +15,7 @@ export { closeAfterEnd, framesOf, openSocket } from '../../members/client/socket
 export { type Bounds, checksumOf, type Field, hashOf, splitByKey } from '../../members/contents/checksum.ts';
 export { expiryHorizonMs } from '../../members/contents/expiry.ts';
 export { oneReplicaSet, primaryAmong, routeTo } from '../../members/contents/hosts.ts';
+export { queryUnlessUnresponsive } from '../../members/facts/silence.ts';
 export type { SeededSimulator } from '../../members/simulator/forecast.ts';
 export { Network, reaches, type TakesPart } from '../../members/simulator/network.ts';
 export type { Disk } from '../../members/simulator/node.ts';

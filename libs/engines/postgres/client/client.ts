@@ -1,5 +1,4 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { MemberOptions } from '../../../members/auth/credentials.ts';
 import type { Connection } from '../../../members/client/member-client.ts';
 import type { UserAdmin } from '../../../members/steps/users.ts';
 import { probedRarely } from '../../../sdk/engine.ts';
@@ -33,7 +32,7 @@ import {
 } from '../pod/files.ts';
 import type { Setup } from '../setup.ts';
 import { recentStaleDatabases } from './collations.ts';
-import { sqlSessions } from './connection.ts';
+import { type SessionOptions, sqlSessions } from './connection.ts';
 import { diskOf } from './disk-probe.ts';
 import { hasFreeSpace, volumeOf } from './disk-space.ts';
 import { driftCheck } from './drift.ts';
@@ -41,11 +40,13 @@ import { escapeLiteral } from './driver.ts';
 import { recentBlockersOf, type UpgradeAdmin, upgradeAdmin } from './major-upgrade.ts';
 import {
   clientSessions,
+  detachedPosition,
   factOf,
   isClosed,
   isDetached,
   type MemberStatus,
   positionOf,
+  processId,
   statusQuery,
   timeline,
   visibleLocation,
@@ -65,6 +66,10 @@ export interface PostgresServer
     StandbyAdmin {
   /** Detaches a replica, so that it acknowledges no more writes. Returns whether it has replayed all its WAL. */
   turnAway(): Promise<boolean>;
+  /** The `position` of `look`, if the process is still `id`. It costs less, for while clients wait. */
+  detachedAt(id: string): Promise<Position | null>;
+  /** Disconnects all clients. A commit that waits for a standby is not acknowledged. */
+  endSessions(): Promise<void>;
   /** Waits a few seconds for a replica to replay up to this LSN. */
   awaitReplay(position: Position): Promise<boolean>;
   /** The databases whose collations this image has in another version. `id` is the process. The simulator has none. */
@@ -92,7 +97,7 @@ export interface PostgresServer
   configure(text: string, password: string | undefined): Promise<void>;
 }
 
-export type Connect = (ip: string, options: MemberOptions) => PostgresServer;
+export type Connect = (ip: string, options: SessionOptions) => PostgresServer;
 
 const stopScript = script('libs/engines/postgres/pod/stop.sh');
 
@@ -119,10 +124,11 @@ const terminateBlockingQueries = `SELECT pg_terminate_backend(pid) FROM pg_stat_
 
 /** Timeout for operations that are normally immediate. */
 const pollTimeoutMs = 3000;
+const promotionTimeoutMs = 6000;
 
 export const connectPostgres: Connect = (ip, options) => {
   const { signal } = options;
-  const { run: ask, query } = sqlSessions(ip, options);
+  const { run: ask, query, endSession } = sqlSessions(ip, options);
 
   const queryValue = async <Value>(expression: string): Promise<Value> =>
     ((await query<{ value: Value }>(`SELECT ${expression} AS value`))[0] as { value: Value }).value;
@@ -135,23 +141,22 @@ export const connectPostgres: Connect = (ip, options) => {
   }
 
   /** Polls the expression briefly, running `help` between polls. */
-  async function awaitTrue(expression: string, help?: string): Promise<boolean> {
-    for (
-      const endMs = performance.now() + pollTimeoutMs;
-      performance.now() < endMs;
-      await sleep(20, undefined, { signal })
-    ) {
+  async function awaitTrue(expression: string, help?: string, limitMs = pollTimeoutMs): Promise<boolean> {
+    const endMs = performance.now() + limitMs;
+    for (let pauseMs = 1; performance.now() < endMs; pauseMs = Math.min(20, pauseMs + 1)) {
       if (await queryValue<boolean>(expression)) return true;
       if (help) await query(help);
+      await sleep(pauseMs, undefined, { signal });
     }
     return false;
   }
 
-  /** ALTER SYSTEM cannot run in a transaction. */
-  async function set(settings: Record<string, string>): Promise<void> {
+  /** ALTER SYSTEM cannot run in a transaction. Only a new session proves that every process has been told to reload. */
+  async function set(settings: Record<string, string>, { keepsSession = false } = {}): Promise<void> {
     for (const [name, value] of Object.entries(settings))
       await query(`ALTER SYSTEM SET ${name} = ${escapeLiteral(value)}`);
-    await ask('SELECT pg_reload_conf()');
+    await query('SELECT pg_reload_conf()');
+    if (!keepsSession) endSession();
   }
 
   /** Writes the lines verbatim: the delimiter and quote characters never occur in them. */
@@ -242,6 +247,17 @@ export const connectPostgres: Connect = (ip, options) => {
       return hasPaused && (await awaitTrue(isDetached, terminateBlockingQueries));
     },
 
+    async detachedAt(id) {
+      const found = await queryValue<MemberStatus['position']>(
+        `CASE WHEN ${processId} = ${escapeLiteral(id)} THEN ${detachedPosition} END`,
+      );
+      return found?.location ? positionOf(found.timeline, found.location) : null;
+    },
+
+    async endSessions() {
+      await query(`SELECT pg_terminate_backend(pid) FROM (${clientSessions}) AS each`);
+    },
+
     awaitReplay: ({ bytes }) =>
       awaitTrue(`pg_last_wal_replay_lsn() >= '${locationOf(bytes)}'`, terminateBlockingQueries),
 
@@ -252,18 +268,17 @@ export const connectPostgres: Connect = (ip, options) => {
     shows: () => positionAt(visibleLocation),
 
     async lead(position, number, confirming) {
-      await set({ synchronous_standby_names: formatSyncStandbys(confirming) });
+      await set({ synchronous_standby_names: formatSyncStandbys(confirming) }, { keepsSession: true });
       await skipTimelines(ask, position.timeline, number);
       const isThere = `${isDetached} AND pg_last_wal_replay_lsn() = '${locationOf(position.bytes)}'`;
-      const [promoted] = await query<{ done: boolean }>(
-        `SELECT pg_promote(true, 3) AS done WHERE ${isThere}`,
-      );
-      return (
-        promoted?.done === true || (promoted !== undefined && (await awaitTrue('NOT pg_is_in_recovery()')))
-      );
+      // The reload wakes the startup process, so for a moment the replica does not count as detached.
+      if (!(await awaitTrue(`CASE WHEN ${isThere} THEN pg_promote(false) END`, undefined, reloadMs)))
+        return false;
+      // The wait of pg_promote would look only every 100 ms.
+      return awaitTrue('NOT pg_is_in_recovery()', undefined, promotionTimeoutMs);
     },
 
-    lacksFor: (position) => lacksFor(ask, position),
+    lacksFor: (position) => lacksFor(query, position),
 
     async follow(host, name, isSecured) {
       const conninfo = [

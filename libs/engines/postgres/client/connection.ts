@@ -30,7 +30,9 @@ const isLoginRefused = (error: unknown): boolean => /^(28|42501)/.test(codeOf(er
 export async function openClient(config: ClientConfig, signal: AbortSignal): Promise<Client> {
   async function as(user: string): Promise<Client> {
     signal.throwIfAborted();
-    const client = createClient({ port: clientPort, ...config, user });
+    // The timeout also hits a live client that reads nothing, such as a backup whose storage stalls.
+    const options = `-c tcp_user_timeout=0 ${config.options ?? ''}`;
+    const client = createClient({ port: clientPort, ...config, options, user });
     const end = () => void client.end().catch(() => undefined);
     // A lost connection also rejects its pending queries.
     client.on('error', () => undefined).once('end', () => signal.removeEventListener('abort', end));
@@ -69,17 +71,19 @@ function errorOf(host: string, error: unknown, isLogin: boolean): QuorateError {
 /** Runs SQL and returns the rows of its last statement. The default database is `postgres`. */
 export type RunSql = <Row extends object>(text: string, database?: string) => Promise<Row[]>;
 
-/** How long a session waits for the next statement of a series. */
-const lingerMs = 50;
+export interface SessionOptions extends MemberOptions {
+  /** How long a session waits for the next statement of a series. */
+  lingerMs?: number;
+}
 
 /**
  * `run` opens a session per statement, because an existing session sees a reload late. A login costs more than most
- * statements, so successive calls of `query` share one. They must leave no state in it. It ends with the next `run`.
+ * statements, so successive calls of `query` share one. They must leave no state in it. It ends with the next `run`, or `endSession`.
  */
 export function sqlSessions(
   host: string,
-  { timeoutMs, signal, password, tls }: MemberOptions,
-): { run: RunSql; query: <Row extends object>(text: string) => Promise<Row[]> } {
+  { timeoutMs, signal, password, tls, lingerMs = 50 }: SessionOptions,
+): { run: RunSql; query: <Row extends object>(text: string) => Promise<Row[]>; endSession(): void } {
   const limits = { connectionTimeoutMillis: timeoutMs, query_timeout: timeoutMs };
   const config = { host, password, application_name: 'quorate', options: ownSettings, ...limits };
   const end = (client: Client | undefined): void => void client?.end().catch(() => undefined);
@@ -112,6 +116,7 @@ export function sqlSessions(
   return {
     run: (text, database = 'postgres') => execute(text, database, false),
     query: (text) => execute(text, 'postgres', true),
+    endSession: () => end(takeIdle()),
   };
 }
 

@@ -77,9 +77,14 @@ const walKeep = `(SELECT json_build_object('mib', bytes / 1048576, 'isRaised', a
     substring(pg_read_file('postgresql.auto.conf', 0, 1048576, true), '(?n)^wal_keep_size = ''(.)') AS altered
   WHERE altered = '${raisedMark}' OR altered IS NULL AND ${visibleLocation} - '0/0'::pg_lsn > bytes / 2)`;
 
+export const processId = 'extract(epoch FROM pg_postmaster_start_time())::text';
+
+export const detachedPosition = `CASE WHEN pg_is_in_recovery() AND NOT ${isDesignated} AND ${isDetached}
+  THEN json_build_object('timeline', ${timeline}, 'location', pg_last_wal_replay_lsn()) END`;
+
 export const statusQuery = `SELECT json_build_object(
   'version', split_part(current_setting('server_version'), ' ', 1),
-  'id', extract(epoch FROM pg_postmaster_start_time())::text,
+  'id', ${processId},
   'isPrimary', NOT pg_is_in_recovery() OR ${isDesignated},
   'standby', CASE WHEN ${isDesignated} THEN ${timeline} END,
   'isSuperseded', EXISTS (SELECT FROM pg_db_role_setting WHERE '${supersededSetting}=yes' = ANY (setconfig)),
@@ -87,8 +92,7 @@ export const statusQuery = `SELECT json_build_object(
   'conninfo', current_setting('primary_conninfo'),
   'isLinked', NOT ${isDesignated} AND EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'
     AND last_msg_receipt_time > clock_timestamp() - interval '${silentSeconds} s'),
-  'position', CASE WHEN pg_is_in_recovery() AND NOT ${isDesignated} AND ${isDetached}
-    THEN json_build_object('timeline', ${timeline}, 'location', pg_last_wal_replay_lsn()) END,
+  'position', ${detachedPosition},
   'confirming', current_setting('synchronous_standby_names'),
   'copies', (SELECT json_agg(application_name) FROM pg_stat_replication
     WHERE state = 'streaming' AND application_name NOT IN ('${archiverName}', '${upgradeName}')),

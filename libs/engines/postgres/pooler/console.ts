@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { resourceTypes } from '../../../kube/object.ts';
 import { entriesOf, passwordSecretName } from '../../../members/auth/password.ts';
 import { clientServiceName } from '../../../members/names.ts';
@@ -5,7 +6,7 @@ import type { ObserveContext } from '../../../reconciler/contract.ts';
 import type { ActionTable } from '../../../reconciler/step.ts';
 import { ownRole } from '../account.ts';
 import { tlsOptions } from '../client/connection.ts';
-import { createClient } from '../client/driver.ts';
+import { createClient, escapeIdentifier } from '../client/driver.ts';
 import { clientPort } from '../pod/files.ts';
 import { poolerFolder } from './objects.ts';
 
@@ -72,13 +73,42 @@ export interface PausePoolers {
 
 export interface RoutePooler extends PoolerAddress {
   target: number;
+  /** If set, the connections to any other server are ended. */
+  primaryIp?: string;
 }
+
+/** PAUSE aborts a server login, which then counts as failed: after RESUME, that pool would refuse queries until its next login. */
+async function awaitLogins(command: Command): Promise<void> {
+  for (const endMs = performance.now() + 500; performance.now() < endMs; await sleep(5))
+    if ((await command('SHOW POOLS')).every((pool) => Number(pool['sv_login']) === 0)) return;
+}
+
+/** After RELOAD, a server connection is closed only once its transaction ends. On a lost or hung server it never does. */
+async function leaveFormerPrimary(command: Command, primaryIp: string): Promise<void> {
+  const stuck = (await command('SHOW SERVERS')).filter(
+    (server) => Number(server['close_needed']) === 1 && server['addr'] !== primaryIp,
+  );
+  if (stuck.length === 0) return;
+  const clients = (await command('SHOW CLIENTS')).filter(({ link }) => stuck.some(({ ptr }) => ptr === link));
+  // Before 1.24 a client has no id, and only all clients of a database can be disconnected.
+  const kills = clients.map(({ id, database = '' }) =>
+    id === undefined ? `KILL ${escapeIdentifier(database)}` : `KILL_CLIENT ${id}`,
+  );
+  for (const kill of new Set(kills)) await command(kill).catch(ignoring('not found'));
+}
+
+const ignoring =
+  (text: string) =>
+  (error: Error): void => {
+    if (!error.message.includes(text)) throw error;
+  };
 
 export const poolerSteps = {
   /** Never fails: the switchover must not wait for a pooler, nor for a long transaction. */
   async pausePoolers({ poolers }: PausePoolers, context) {
     const pause = async (command: Command) => {
       await command(useFile(0, false));
+      await awaitLogins(command);
       await command('PAUSE');
     };
     const results = await Promise.allSettled(poolers.map((each) => inConsole(each, context, pause)));
@@ -86,13 +116,15 @@ export const poolerSteps = {
     return { outcome: 'done', ...(late > 0 && { detail: `${late} did not pause in time` }) };
   },
 
-  routePooler: ({ target, ...address }: RoutePooler, context) =>
+  routePooler: ({ target, primaryIp, ...address }: RoutePooler, context) =>
     inConsole(address, context, async (command) => {
       await command(useFile(target, false));
       await command('RELOAD');
-      await command('RESUME').catch((error: Error) => {
-        if (!error.message.includes('not paused')) throw error;
-      });
+      await command('RESUME').catch(ignoring('not paused'));
+      if (primaryIp) await leaveFormerPrimary(command, primaryIp);
+      // KILL pauses its database, and an earlier attempt may have ended right after it.
+      for (const { name = '', paused } of await command('SHOW DATABASES'))
+        if (Number(paused) === 1) await command(`RESUME ${escapeIdentifier(name)}`);
       await command(useFile(target, true));
       return { outcome: 'done' };
     }),

@@ -68,8 +68,9 @@ function settingsOf(
     dns_max_ttl: 1,
     dns_nxdomain_ttl: 1,
     server_connect_timeout: 5,
-    server_login_retry: 1,
-    // Ends connections to a lost node.
+    // After a failed login, a pool refuses queries for this long, even if it has a new server.
+    server_login_retry: 0.2,
+    // Ends connections to a lost node, of servers and of clients.
     tcp_keepidle: 10,
     tcp_keepintvl: 5,
     tcp_keepcnt: 3,

@@ -4,6 +4,7 @@ import { answer } from '../../../members/facts/answer.ts';
 import type { Facts } from '../../../members/facts/facts.ts';
 import { madeForAnnotation } from '../../../members/objects/made-with.ts';
 import type { Answer, ObserveContext } from '../../../reconciler/contract.ts';
+import { queryUnlessUnresponsive } from '../../../sdk/engine.ts';
 import { targetOf } from './console.ts';
 import { poolerLabels, poolerName } from './objects.ts';
 
@@ -46,7 +47,14 @@ async function poolerFact(
       trouble ??
       status?.containerStatuses?.find(({ state }) => state?.waiting)?.state?.waiting?.reason ??
       null,
-    target: ready && ip !== null && !isSimulated ? await targetOf({ ip, tlsSecret }, context) : null,
+    target:
+      ready && ip !== null && !isSimulated
+        ? await queryUnlessUnresponsive(
+            `${uid} ${ip}`,
+            () => targetOf({ ip, tlsSecret }, context),
+            (target) => target !== null,
+          )
+        : null,
   };
 }
 

@@ -36,10 +36,10 @@ async function planning() {
     object: { metadata: { annotations: Record<string, string> }; spec: object };
   };
   madeFor = pod.metadata.annotations['quorate.io/made-for'] ?? null;
-  return { planFor, pod, facts };
+  return { planFor, pod };
 }
 
-const { planFor, pod, facts } = await planning();
+const { planFor, pod } = await planning();
 
 test('the pods pass Pod Security restricted', () => {
   assert.partialDeepStrictEqual(pod.spec, {
@@ -62,15 +62,27 @@ test('a pooler that was left paused is resumed, even in a paused cluster', () =>
     assert.deepEqual(stepsOf(planFor([{ target: 'held' }, {}], more)), ['routePooler example-pooler-1']);
 });
 
-test('a switchover begins with the pause', () => {
-  const primary = facts.members['example-1'];
-  assert.ok(primary?.ok);
-  const pending = { ok: true as const, value: { ...primary.value, restartFor: ['shared_buffers'] } };
-  const steps = stepsOf(
-    planFor([{ target: 'held' }, {}], {}, { ...facts, members: { ...facts.members, 'example-1': pending } }),
+test('one plan pauses the poolers, switches over and resumes them', async () => {
+  const { edit, pass, observe } = await scenarioOf({ members: 3 });
+  edit({ members: 3 }, { 'quorate.io/replace': 'example-1' });
+  await pass();
+  const seen = await observe();
+  assert.deepEqual(
+    stepsOf(planFor([{}], {}, seen)).filter((step) => !/^(apply|record)/.test(step)),
+    [
+      ...['awaitReplay example-2', 'turnAway example-3', 'pausePoolers example-pooler'],
+      ...['detachCandidate example-2', 'setLabels example-1', 'lead example-2', 'setLabels example-2'],
+      ...['follow example-3', 'routePooler example-pooler-1', 'endSessions example-1'],
+    ],
   );
-  assert.deepEqual(steps.filter((step) => /Pooler|turnAway/.test(step)).slice(0, 2), [
-    'pausePoolers example-pooler',
-    'turnAway example-2',
-  ]);
+  const interrupted = planFor([{ target: 'held' }], { paused: true }, seen);
+  assert.deepEqual(stepsOf(interrupted), ['routePooler example-pooler-1']);
+});
+
+test('a pooler that comes from another member ends its connections to it, and a new one ends none', () => {
+  const { steps } = planFor([{ target: 2 }, { target: 0 }]);
+  assert.deepEqual(
+    steps.map(({ args }) => 'primaryIp' in Object(args)),
+    [true, false],
+  );
 });

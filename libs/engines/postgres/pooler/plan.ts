@@ -9,7 +9,7 @@ import type { Step } from '../../../reconciler/contract.ts';
 import { auxiliaryTarget, statelessVerdict } from '../../../sdk/plan.ts';
 import type { PostgresFacts } from '../facts.ts';
 import { postgresStep } from '../steps/builder.ts';
-import { isRunningPrimary, type World } from '../topology.ts';
+import { isRunningPrimary, type Responding, type World } from '../topology.ts';
 import type { PausePoolers, RoutePooler } from './console.ts';
 import { lastTarget, poolerMadeFor, poolerName, poolerPod, poolerService } from './objects.ts';
 import type { PoolerFact } from './observe.ts';
@@ -27,6 +27,7 @@ const answering = (world: World) =>
   );
 
 const pauseStep = 'pausePoolers';
+const routeStep = 'routePooler';
 
 /** Comes before the primary is fenced. In session mode, PAUSE would wait until every client has disconnected. */
 export function pausePoolers(world: World): Step[] {
@@ -39,21 +40,28 @@ export function pausePoolers(world: World): Step[] {
     : [];
 }
 
-/** By the member's name, because the Service may lead to the old primary for some seconds more. */
-function routeSteps(world: World): Step[] {
-  const { primary, notes } = world;
-  if (!isRunningPrimary(primary) || notes?.leader?.heir !== undefined) return [];
+/**
+ * By the member's name, because the Service may lead to the old primary for some seconds more. `isSwitchover`: this plan
+ * pauses the poolers, and has the old primary end its sessions.
+ */
+export function routePoolers(world: World, primary: Responding, isSwitchover = false): Step[] {
   const target = primary.number > lastTarget ? 0 : primary.number;
   return answering(world)
-    .filter((pod) => pod.target !== target)
-    .map(({ name, ip, tlsSecret }) => {
-      const args: RoutePooler = { ip, tlsSecret, target };
-      return postgresStep('routePooler', {
-        subject: name,
-        why: `pod ${name}: routing clients to ${primary.name}`,
-        args,
-      });
+    .filter((pod) => isSwitchover || pod.target !== target)
+    .map(({ name, ip, tlsSecret, target: before }) => {
+      // A connection through the Service does not show which member it has reached.
+      const primaryIp = !isSwitchover && before !== 0 && target !== 0 && primary.pod.ip;
+      const args: RoutePooler = { ip, tlsSecret, target, ...(primaryIp && { primaryIp }) };
+      const why = `pod ${name}: routing clients to ${primary.name}`;
+      return postgresStep(routeStep, { subject: name, why, args, independent: true });
     });
+}
+
+/** A pause lasts only while a switchover has fenced the primary. */
+function routeSteps(world: World): Step[] {
+  const { primary, replicas, notes } = world;
+  const isFenced = replicas.some(({ name, report }) => name === notes?.leader?.heir && !report?.isLinked);
+  return isRunningPrimary(primary) && !isFenced ? routePoolers(world, primary) : [];
 }
 
 function deletion(
@@ -123,7 +131,7 @@ export const withPooler = (situations: Situation<World>[]): Situation<World>[] =
     const pods = poolersOf(world);
     if (!pods) return decided;
     const { steps = [], requeueAfterMs = Number.POSITIVE_INFINITY } = decided;
-    if (steps.some(({ step }) => step === pauseStep)) return decided;
+    if (steps.some(({ step }) => step === pauseStep || step === routeStep)) return decided;
     const [first, last] = [routeSteps(world), world.template.paused ? [] : objectSteps(world)];
     // A console that starts to answer triggers no event.
     const isUnsettled =
@@ -131,7 +139,7 @@ export const withPooler = (situations: Situation<World>[]): Situation<World>[] =
       pods.some(({ ready, target }) => ready && (target ?? 'held') === 'held');
     return {
       ...decided,
-      steps: [...first.map(independent), ...steps, ...last.map(independent)],
+      steps: [...first, ...steps, ...last.map(independent)],
       ...(isUnsettled && { requeueAfterMs: Math.min(requeueAfterMs, 1000) }),
     };
   });

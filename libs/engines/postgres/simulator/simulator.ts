@@ -204,6 +204,11 @@ export function postgresSimulator({
         Object.assign(server.data, { follows: null, isSecured: false });
         return true;
       },
+      async detachedAt(id) {
+        const server = await at();
+        return server.id === id ? factOf(server).position : null;
+      },
+      endSessions: async () => void (await at()),
       async awaitReplay() {
         const server = await at();
         const from = namedAs(server.data.follows);

@@ -4,11 +4,27 @@ import { type Decided, giveRole, type Situation, takeRole } from '../../../membe
 import { whyLeaving } from '../../../members/nodes/state.ts';
 import { roleCommands } from '../../../members/status/advice.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
+import type { Step } from '../../../sdk/plan.ts';
 import { isFrozen, isStrict, whyUnfit, withDoubtfulDisks } from '../../../sdk/plan.ts';
 import { awaitedStandby, isAhead, type Position } from '../facts.ts';
+import { pausePoolers, routePoolers } from '../pooler/plan.ts';
 import { roles } from '../rules.ts';
 import { isStandby } from '../source/mode.ts';
-import { catchUp, designate, detach, leaderAt, promote, recordPrimary, requiredAcks } from '../steps/plan.ts';
+import type { Proof } from '../steps/index.ts';
+import {
+  awaitReplay,
+  catchUp,
+  designate,
+  detach,
+  detachCandidate,
+  endSessions,
+  follow,
+  leaderAt,
+  processOf,
+  promote,
+  recordPrimary,
+  requiredAcks,
+} from '../steps/plan.ts';
 import {
   hasReturned,
   isResponding,
@@ -18,6 +34,7 @@ import {
   partition,
   type Responding,
   type Server,
+  streamingReplicas,
   syncedSlots,
   type World,
   withMostSlots,
@@ -107,16 +124,57 @@ export const failingOver: Situation<World> = {
 function handOver(world: World, name: string, candidates: Responding[]): Decided {
   const cause = isPlanned(world) ? 'switchover' : 'failover';
   const attached = candidates.filter((server) => !isDetached(server));
+  const direct = isPlanned(world) && directSwitchover(world, candidates);
+  if (direct) return direct;
   if (attached.length > 0) {
     const why = `${cause}: detaching replicas to fence primary ${name}`;
     return {
       message: why,
       about: [name],
-      steps: attached.map((server) => detach(server, `detaching ${server.name} to fence ${name}`)),
+      steps: [
+        ...(isPlanned(world) ? pausePoolers(world) : []),
+        // The highest LSN wins.
+        ...attached
+          .toSorted((a, b) => Number(isHeir(world, a)) - Number(isHeir(world, b)))
+          .map((server) => detach(server, `detaching ${server.name} to fence ${name}`)),
+      ],
       requeueAfterMs: 100,
     };
   }
   return promoted(world, candidates.filter(isDetached), `${cause} from ${name}`);
+}
+
+const isHeir = ({ notes }: World, { name }: Server): boolean => name === notes?.leader?.heir;
+
+/**
+ * The whole switchover in one plan, because clients wait from the pause on. The steps compare the LSNs, which no plan
+ * can know beforehand. If one stops the plan, the next reconcile goes on as in a failover.
+ */
+function directSwitchover(world: World, candidates: Responding[]): Decided | undefined {
+  const { primary, notes } = world;
+  const heir = streamingReplicas(world).find((each) => isHeir(world, each) && candidates.includes(each));
+  if (!heir || !isRunningPrimary(primary) || isStandby(world) || mustGiveWay(world, candidates))
+    return undefined;
+  const why = `switchover from ${primary.name}: promoting ${heir.name}`;
+  const others = candidates.filter((each) => each !== heir);
+  const rivals = others.map(processOf);
+  const timeline = (notes?.leader?.timeline ?? 1) + 1;
+  // Commits go on while enough standbys stream, so the rest is detached before the pause.
+  const needed = streamingReplicas(world)
+    .filter((each) => others.includes(each))
+    .slice(0, primary.report.confirming.count - 1);
+  const fence = (server: Responding): Step =>
+    detach(server, `detaching ${server.name} to fence ${primary.name}`);
+  const steps = [
+    awaitReplay(heir, primary),
+    ...others.filter((each) => !needed.includes(each)).map(fence),
+    ...pausePoolers(world),
+    ...needed.map(fence),
+    detachCandidate(heir, rivals, timeline),
+    ...promotionSteps(world, heir, others, why, { rivals }),
+    ...(primary.pod.deleting ? [] : [endSessions(primary)]),
+  ];
+  return { message: why, about: [primary.name], steps, requeueAfterMs: 50 };
 }
 
 /** A planned switchover has its own reason, so that alerts do not mistake it for a failover. */
@@ -148,18 +206,25 @@ function promoted(world: World, candidates: Detached[], cause: string): Decided 
       ...(holder === best ? [] : [catchUp(world, holder, best, best.report.position)]),
       // A replica may have been reattaching just as it was observed.
       ...others.map((server) => detach(server, `${server.name}: ensuring that it is still detached`)),
-      ...promotionSteps(world, best, others, why),
+      ...promotionSteps(world, best, others, why, { position: best.report.position }),
     ],
     requeueAfterMs: 100,
   };
 }
 
 /** Unlabels the old primary, records the new one, then promotes it. Its commits wait for one of the other members. */
-function promotionSteps(world: World, server: Detached, others: Server[], why: string) {
+function promotionSteps(
+  world: World,
+  server: Responding,
+  others: Responding[],
+  why: string,
+  proof: Proof,
+): Step[] {
   const { notes, template } = world;
-  const { position } = server.report;
+  const position = 'position' in proof ? proof.position : undefined;
   // A standby replays the timelines of its source, and starts none.
-  const timeline = Math.max(notes?.leader?.timeline ?? 1, position.timeline) + (isStandby(world) ? 0 : 1);
+  const timeline =
+    Math.max(notes?.leader?.timeline ?? 1, position?.timeline ?? 1) + (isStandby(world) ? 0 : 1);
   // In a partition the other replica may have left the synchronous standbys first.
   const spare = notes?.leader?.cutOffAtMs
     ? world.replicas.filter((each) => each !== server && each.report)
@@ -172,10 +237,13 @@ function promotionSteps(world: World, server: Detached, others: Server[], why: s
   return [
     ...takeRole(world, roles.primary, [server.pod]),
     ...recordPrimary(world, leaderAt(server, timeline), why),
-    isStandby(world)
+    position && isStandby(world)
       ? designate(server, position, confirming, why)
-      : promote(server, position, timeline, confirming, why),
+      : promote(server, proof, timeline, confirming, why),
     ...giveRole(roles.primary, server.pod),
+    // Later reconciles would do these too, but no client commits until then.
+    ...others.map((each): Step => ({ ...follow(world, each, server), independent: true })),
+    ...routePoolers(world, server, 'rivals' in proof),
   ];
 }
 
@@ -202,7 +270,9 @@ function withoutCandidate(world: World, name: string, obstacle: string): Decided
   const { primary } = world;
   if (isResponding(primary)) {
     const why = `promoting the recorded primary ${name}: it has its data, and ${obstacle}`;
-    const steps = isDetached(primary) ? promotionSteps(world, primary, [], why) : [detach(primary, why)];
+    const steps = isDetached(primary)
+      ? promotionSteps(world, primary, [], why, { position: primary.report.position })
+      : [detach(primary, why)];
     return { message: why, steps, requeueAfterMs: 100 };
   }
   if (primary && hasReturned(primary)) {

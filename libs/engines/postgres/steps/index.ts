@@ -12,6 +12,7 @@ import { setupLimitMs } from '../client/setup.ts';
 import {
   fencingStandbys,
   hasAllData,
+  isAhead,
   locationOf,
   type Position,
   type ServerFact,
@@ -49,13 +50,15 @@ export interface Resync extends Process {
   isRestarted: boolean;
 }
 
-export interface Promote extends Process {
-  /** The candidate's LSN when it was chosen. */
-  position: Position;
-  /** The new timeline. No two promotions share one. */
-  timeline: number;
-  confirming: SyncStandbys;
-}
+/** Shows that a candidate has every acknowledged write: its LSN when it was chosen, or the replicas that it must not be behind. */
+export type Proof = { position: Position } | { rivals: Process[] };
+
+export type Promote = Process &
+  Proof & {
+    /** The new timeline. No two promotions share one. */
+    timeline: number;
+    confirming: SyncStandbys;
+  };
 
 export interface SetSyncStandbys extends Process {
   confirming: SyncStandbys;
@@ -69,15 +72,26 @@ export interface FinalSync extends Process {
 }
 
 const timeoutMs = 5000;
+const lingerMs = 500;
 
 export function postgresSteps(connect: Connect, passwordsOf: (ip: string) => Passwords | undefined) {
+  const opened = new WeakMap<ActContext, Record<string, PostgresServer>>();
+
+  /** The steps of one plan share a session with each server: logins would be half of a switchover's pause. */
+  function serverAt(ip: string, context: ActContext): PostgresServer {
+    const servers = opened.get(context) ?? {};
+    opened.set(context, servers);
+    servers[ip] ??= connect(ip, { timeoutMs, lingerMs, signal: context.signal });
+    return servers[ip];
+  }
+
   /** Runs only if the server has not restarted since it was observed. */
   async function atSeen(
     { ip, id }: Process,
-    { signal }: ActContext,
+    context: ActContext,
     run: (server: PostgresServer, report: ServerFact) => Promise<StepOutcome>,
   ): Promise<StepOutcome> {
-    const server = connect(ip, { timeoutMs, signal });
+    const server = serverAt(ip, context);
     const report = await server.look();
     return report.id === id ? run(server, report) : moved('the server has restarted');
   }
@@ -91,6 +105,19 @@ export function postgresSteps(connect: Connect, passwordsOf: (ip: string) => Pas
       isPrimary ? run(server) : moved(`${primary.name} is no longer primary`),
     );
 
+  /** The candidate's LSN, if it and its rivals are detached, and none of them has more WAL. */
+  async function leadingPosition(
+    candidate: Promise<Position | null>,
+    rivals: Process[],
+    context: ActContext,
+  ): Promise<Position | null> {
+    const [own, ...others] = await Promise.all([
+      candidate,
+      ...rivals.map(({ ip, id }) => serverAt(ip, context).detachedAt(id)),
+    ]);
+    return own && others.every((other) => other && !isAhead(other, own)) ? own : null;
+  }
+
   return {
     takeConfig: takeConfig((ip, text, signal) =>
       connect(ip, { timeoutMs, signal }).configure(text, passwordsOf(ip)?.password),
@@ -100,6 +127,34 @@ export function postgresSteps(connect: Connect, passwordsOf: (ip: string) => Pas
       atSeen(args, context, async (server, { isPrimary }) => {
         if (isPrimary) return moved('the server is now primary');
         return (await server.turnAway()) ? done : moved('WAL replay has not finished');
+      }),
+
+    awaitReplay: ({ primary, ...args }: Process & { primary: Process }, context) =>
+      atPrimary(primary, context, (leader) =>
+        atSeen(args, context, async (server) =>
+          (await server.awaitReplay(await leader.shows()))
+            ? done
+            : { outcome: 'nothing', detail: 'it still lags' },
+        ),
+      ),
+
+    detachCandidate: (
+      { rivals, timeline, ...args }: Process & { rivals: Process[]; timeline: number },
+      context,
+    ) =>
+      atSeen(args, context, async (server, { isPrimary }) => {
+        if (isPrimary) return moved('the server is now primary');
+        const detached = server.turnAway().then(() => server.detachedAt(args.id));
+        const position = await leadingPosition(detached, rivals, context);
+        return position && position.timeline < timeline
+          ? done
+          : moved('it is not known to have every acknowledged write');
+      }),
+
+    endSessions: (args: Process, context) =>
+      atSeen(args, context, async (server) => {
+        await server.endSessions();
+        return done;
       }),
 
     catchUp: ({ from, position, isSecured, ...args }: CatchUp, context) =>
@@ -119,10 +174,14 @@ export function postgresSteps(connect: Connect, passwordsOf: (ip: string) => Pas
         return { outcome: 'nothing', detail: messageOf(error) };
       }),
 
-    lead: ({ position, timeline, confirming, ...args }: Promote, context) =>
+    lead: ({ timeline, confirming, ...args }: Promote, context) =>
       atSeen(args, context, async (server, { isPrimary }) => {
         if (isPrimary) return { outcome: 'nothing', detail: 'already primary' };
-        return (await server.lead(position, timeline, confirming))
+        const position =
+          'position' in args
+            ? args.position
+            : await leadingPosition(server.detachedAt(args.id), args.rivals, context);
+        return position && (await server.lead(position, timeline, confirming))
           ? done
           : moved('the replica has reattached, or its LSN has changed');
       }),

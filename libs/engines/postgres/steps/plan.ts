@@ -4,7 +4,6 @@ import type { Step } from '../../../reconciler/contract.ts';
 import { isStrict } from '../../../sdk/plan.ts';
 import type { Position, SyncStandbys } from '../facts.ts';
 import { awaitedStandby, fencingStandbys } from '../facts.ts';
-import { pausePoolers } from '../pooler/plan.ts';
 import {
   isRunningPrimary,
   type Leader,
@@ -14,7 +13,7 @@ import {
   type World,
 } from '../topology.ts';
 import { postgresStep } from './builder.ts';
-import type { CatchUp, Follow, Process, Promote, Resync, SetSyncStandbys } from './index.ts';
+import type { CatchUp, Follow, Process, Promote, Proof, Resync, SetSyncStandbys } from './index.ts';
 import type { Designate } from './standby.ts';
 
 /** Builds the plan steps for a primary and its replicas. Pure. */
@@ -52,7 +51,31 @@ export const requiredAcks = (members: number, names: string[]): number =>
 export const detach = (server: Responding, why: string): Step =>
   postgresStep('turnAway', { subject: server.name, why, args: processOf(server) });
 
-/** Starts a switchover, which `takingOver` completes. The highest LSN wins, so the candidate is detached last. */
+export const awaitReplay = (server: Responding, primary: Responding): Step =>
+  postgresStep('awaitReplay', {
+    subject: server.name,
+    why: `${server.name}: catching up while ${primary.name} still takes writes`,
+    args: { ...processOf(server), primary: processOf(primary) },
+    independent: true,
+  });
+
+/** `timeline` is the one that its promotion will start. */
+export const detachCandidate = (server: Responding, rivals: Process[], timeline: number): Step =>
+  postgresStep('detachCandidate', {
+    subject: server.name,
+    why: `detaching ${server.name}, and checking that no replica is ahead of it`,
+    args: { ...processOf(server), rivals, timeline },
+  });
+
+export const endSessions = (server: Responding): Step =>
+  postgresStep('endSessions', {
+    subject: server.name,
+    why: `${server.name}: disconnecting the clients of the former primary`,
+    args: processOf(server),
+    independent: true,
+  });
+
+/** Records the intent, while writes go on. `switchingOver` does the rest. */
 export function startSwitchover(
   world: World,
   primary: Server,
@@ -61,14 +84,7 @@ export function startSwitchover(
 ): Decided {
   const why = `switchover from ${primary.name}, because ${because}`;
   const leader = world.notes?.leader;
-  const replicas = [...streamingReplicas(world).filter(({ name }) => name !== candidate.name), candidate];
-  const steps = leader
-    ? [
-        ...pausePoolers(world),
-        ...recordPrimary(world, { ...leader, heir: candidate.name }, why),
-        ...replicas.map((each) => detach(each, why)),
-      ]
-    : [];
+  const steps = leader ? recordPrimary(world, { ...leader, heir: candidate.name }, why) : [];
   return { message: why, about: [primary.name], steps, requeueAfterMs: 50 };
 }
 
@@ -105,12 +121,12 @@ export function resync(server: Responding, primary: Responding, isRestarted: boo
 
 export function promote(
   server: Responding,
-  position: Position,
+  proof: Proof,
   timeline: number,
   confirming: SyncStandbys,
   why: string,
 ): Step {
-  const args: Promote = { ...processOf(server), position, timeline, confirming };
+  const args: Promote = { ...processOf(server), ...proof, timeline, confirming };
   return postgresStep('lead', { subject: server.name, why, args });
 }
 
