@@ -61,6 +61,7 @@ Internal annotations on resources:
 Internal annotations on pods:
   changed-from: The id of the container that ran before a version change.
   order: The phase and the primary, for the pod `<name>-source`.
+  primary-host: The host of the primary, for the pod `<name>-log`.
   command: A command that a helper in the pod must run.
   config: The database's configuration, read at every container start.
   config-outcome: Which container ended or rejected a configuration, and why.

@@ -17,6 +17,7 @@ import {
   loadJob,
   logJob,
   type Progress,
+  primaryFolder,
   type verified,
   verifyJob,
 } from '../../libs/members/backup/job.ts';
@@ -29,6 +30,7 @@ import { fetchBackup } from './fetch.ts';
 import { fill } from './fill.ts';
 import { findNewest } from './find.ts';
 import { followArchive } from './follow-archive.ts';
+import { leaveFormerPrimaries } from './former-primary.ts';
 import { awaitIsolation } from './isolate.ts';
 import { readManifest } from './manifests.ts';
 import { markNeeded } from './needed.ts';
@@ -192,6 +194,7 @@ async function logOf(signal: AbortSignal): Promise<undefined> {
       report.trouble === undefined && report.untilMs === undefined && report.sinceMs ? 200 : 503;
     reply.end(JSON.stringify(report));
   });
+  leaveFormerPrimaries({ primary: () => entriesIn(primaryFolder)['host'], service: job.host, signal });
   return archiveLog({
     ...(await placeOf(job, { followsRotation: true })),
     job,
@@ -228,6 +231,7 @@ async function sourceOf(signal: AbortSignal): Promise<undefined> {
     order: () => order.parse(JSON.parse(readFileSync(`${orderFolder}/order`, 'utf8'))),
     access: () => accessFor(job, signal),
   };
+  leaveFormerPrimaries({ primary: () => link.order().primary, signal });
   return runSource({
     driver,
     link,

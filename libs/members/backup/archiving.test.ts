@@ -51,6 +51,14 @@ test("the archiver pod matches the cluster's current spec and incarnation", () =
   assert.deepEqual(stepsIn(world({ ...present, ownerUid: 'another' })), []);
 });
 
+test('the archiver learns of a new primary once that has the role label', () => {
+  const told = { ...present, primary: 'orders-1.orders.ns.svc' };
+  const stepsWith = (name: string, role: string) => stepsIn(world(told, null, { pods: [{ name, role }] }));
+  assert.deepEqual(stepsWith('orders-1', 'primary'), []);
+  assert.deepEqual(stepsWith('orders-2', 'replica'), []);
+  assert.deepEqual(stepsWith('orders-2', 'primary'), ['annotatePod']);
+});
+
 test('the status reports the PITR range', () => {
   const says = (...given: Parameters<typeof world>) => {
     const [condition] = archivingCondition(world(...given));

@@ -2,15 +2,17 @@ import type { KubeObject } from '../../kube/object.ts';
 import { type Condition, labelsOf, type Reason, type Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
 import { isStopped } from '../commands/stop.ts';
-import { roleServiceName } from '../names.ts';
+import { memberHost, memberNumber, roleServiceName } from '../names.ts';
+import { leads } from '../nodes/state.ts';
 import { ownerReference } from '../objects/owned.ts';
 import { isFollowing } from '../source/state.ts';
 import { sharedStep } from '../steps/builder.ts';
-import type { CreateObject } from '../steps/objects.ts';
+import type { CreateObject, SetZone } from '../steps/objects.ts';
 import { certificateFiles, clientFiles } from '../tls/certificates.ts';
 import type { World } from '../world.ts';
+import type { ArchiverFact } from './facts.ts';
 import { inheritedIn } from './inherited.ts';
-import type { LogJob } from './job.ts';
+import { type LogJob, primaryAnnotation, primaryFolder } from './job.ts';
 import { lastingPod, retire } from './lasting-pod.ts';
 import type { JobPod } from './pod.ts';
 import { isoSeconds } from './time-name.ts';
@@ -63,7 +65,35 @@ function logPod(world: World, image: string): KubeObject | undefined {
       ownerReferences: [ownerReference(rules, cluster)],
     },
   };
-  return lastingPod(options, inheritedIn(world));
+  const items = [{ path: 'host', fieldRef: { fieldPath: `metadata.annotations['${primaryAnnotation}']` } }];
+  return lastingPod(
+    options,
+    inheritedIn(world),
+    { [primaryAnnotation]: primaryHost(world) ?? '' },
+    {
+      [primaryFolder]: { name: 'primary', downwardAPI: { items } },
+    },
+  );
+}
+
+/** Only once the Service leads to it, or the archiver would reconnect to the former one. */
+function primaryHost(world: World): string | undefined {
+  const [role] = world.template.roles ?? [];
+  const [one, other] = world.pods.filter((pod) => (role ? pod.role === role : leads(world, pod)));
+  const number = one && !other ? memberNumber(world.cluster.name, one.name) : undefined;
+  return number === undefined ? undefined : memberHost(world.cluster, number);
+}
+
+/** The pod then leaves the former primary. */
+function passOnPrimary(
+  world: World,
+  { name, uid, primary, deleting }: NonNullable<ArchiverFact['pod']>,
+): Step[] {
+  const host = primaryHost(world);
+  if (deleting || primary === undefined || host === undefined || host === primary) return [];
+  const args: SetZone = { name, uid, annotations: { [primaryAnnotation]: host } };
+  const why = `pod ${name}: passing on the primary`;
+  return [sharedStep('annotatePod', { subject: name, why, args, independent: true })];
 }
 
 /** The archiver pod. A pod of that name with another owner is ignored. */
@@ -86,7 +116,8 @@ export function archiverSteps(world: World): Step[] {
   const idle = isFollowing(world.notes?.source)
     ? 'the cluster is read-only'
     : 'continuous archiving is disabled';
-  return retire(world, pod, wanted, isStopped(world) ? 'the cluster is stopped' : idle);
+  const retiring = retire(world, pod, wanted, isStopped(world) ? 'the cluster is stopped' : idle);
+  return retiring.length > 0 ? retiring : passOnPrimary(world, pod);
 }
 
 /** Start of the gapless archive. Any later backup supports PITR. */

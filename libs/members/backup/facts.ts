@@ -27,7 +27,9 @@ export interface BackupFacts {
 
 /** The log archiver pod, see archiving.ts. */
 export interface ArchiverFact {
-  pod: (BackupPodFact & { madeFor: string | null; ownerUid: string | null; env?: object[] }) | null;
+  pod:
+    | (BackupPodFact & { madeFor: string | null; ownerUid: string | null; env?: object[]; primary?: string })
+    | null;
   /** `null` if the pod reports nothing. */
   said: LogProgress | null;
   /** Quorate's own image. */

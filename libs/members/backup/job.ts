@@ -212,6 +212,10 @@ export const logJob = backupJob
 
 export type LogJob = z.infer<typeof logJob>;
 
+/** On the archiver pod, which reads it as the file `host` in this folder: the host of the primary. */
+export const primaryAnnotation = 'quorate.io/primary-host';
+export const primaryFolder = '/etc/quorate/primary';
+
 /** A backup's files are distributed in order over the members. `index` is this member's, from 0. */
 const share = z.object({ index: z.number().int().min(0), of: z.number().int().min(1) });
 

@@ -15,8 +15,10 @@ export function lastingPod(
   options: JobPod,
   inherited: Inherited,
   more: Record<string, string> = {},
+  /** Volumes that an older pod can do without. They stay out of the digest. */
+  optional: JobPod['mounted'] = {},
 ): KubeObject {
-  const made = jobPod({ ...options, inherited });
+  const made = jobPod({ ...options, inherited, mounted: { ...options.mounted, ...optional } });
   // The values of variables are secret, and stay out of the digest.
   const env = inherited.pod.env?.map((variable) => ({ name: variable.name }));
   const comparable = jobPod({ ...options, inherited: { ...inherited, pod: { ...inherited.pod, env } } });

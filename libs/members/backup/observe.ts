@@ -4,6 +4,7 @@ import { type Answer, labelsOf, type ObserveContext } from '../../reconciler/con
 import { version } from '../../service/version.ts';
 import type { Facts } from '../facts/facts.ts';
 import { answer } from '../facts/observe.ts';
+import { queryUnlessUnresponsive } from '../facts/silence.ts';
 import { addressOf } from '../names.ts';
 import { madeForAnnotation } from '../objects/made-with.ts';
 import { loaderKey } from '../situations/restore.ts';
@@ -11,7 +12,14 @@ import { archiverPodName } from './archiving.ts';
 import type { ArchiverFact, BackupPodFact, LoaderFact } from './facts.ts';
 import { isInheritedVariable } from './inherited.ts';
 import { finderKey } from './initial-data.ts';
-import { type FillProgress, fillProgress, type LogProgress, logProgress, progressPort } from './job.ts';
+import {
+  type FillProgress,
+  fillProgress,
+  type LogProgress,
+  logProgress,
+  primaryAnnotation,
+  progressPort,
+} from './job.ts';
 import { lostNodeOf, readJobPod } from './job-pod.ts';
 
 /** Timeout for a pod's progress report. */
@@ -78,11 +86,27 @@ export const observeArchiver = (
     const pod = await kube.get(resourceTypes.pod, key.namespace, archiverPodName(key.name), signal);
     if (!pod) return { pod: null, said: null, image };
     const fact = await readJobPod(pod, context);
-    const madeFor = pod.metadata.annotations?.[madeForAnnotation] ?? null;
-    const said = fact.ip === null || !ask ? null : await ask(fact.ip, signal);
+    const { [madeForAnnotation]: madeFor = null, [primaryAnnotation]: primary } =
+      pod.metadata.annotations ?? {};
+    const { uid, ip } = fact;
+    const said =
+      ip === null || !ask
+        ? null
+        : await queryUnlessUnresponsive(`${uid} ${ip}`, () => ask(ip, signal), Boolean);
     const ownerUid = controllerOf(pod)?.uid ?? null;
     const lost = said === null && lostNodeOf(pod);
-    return { pod: { ...fact, ...lost, madeFor, ownerUid, ...inheritedVariablesOf(pod) }, said, image };
+    return {
+      pod: {
+        ...fact,
+        ...lost,
+        madeFor,
+        ownerUid,
+        ...(primary !== undefined && { primary }),
+        ...inheritedVariablesOf(pod),
+      },
+      said,
+      image,
+    };
   });
 
 /** What `hasVariables` compares with the spec. */
