@@ -36,6 +36,16 @@
     createPod spec.securityContext: own-format-1 whole-life
     createPod spec.volumes: all
 
+- why: A new archiver pod reads the primary from an annotation.
+  69c6756e:
+    createPod spec.containers.volumeMounts: mysql postgres
+    createPod spec.volumes: mysql postgres
+  18538203: &archiver
+    createPod metadata.annotations: mongodb mysql postgres
+    createPod spec.containers.volumeMounts: mongodb mysql postgres
+    createPod spec.volumes: mongodb mysql postgres
+  7cd2b132: *archiver
+
 - why: A new cluster that serves is Scaling until its last member is ready.
   18538203: { Scaling.status False to True: cassandra redis, Scaling.reason: cassandra redis }
   69c6756e: { Scaling.status False to True: cassandra, Scaling.reason: cassandra }

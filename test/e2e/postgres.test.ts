@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { describe } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Client } from 'pg';
+import { archiverName } from '../../libs/engines/postgres/backup/wal-files.ts';
 import { servers } from '../../libs/engines/postgres/local-programs.ts';
 import { entriesOf } from '../../libs/members/auth/password.ts';
 import { commandAnnotations } from '../../libs/members/commands/annotations.ts';
@@ -183,7 +184,18 @@ describe('PostgreSQL', { concurrency: 1 }, () => {
     await client.end();
   });
 
-  phase('PgBouncer leaves a frozen primary, whose kernel still answers', async (t) => {
+  phase('PgBouncer and the archiver leave a frozen primary, whose kernel still answers', async (t) => {
+    await stage.apply({
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      metadata: { name: 'backups' },
+      spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+    });
+    await patch({ backup: { continuous: true, schedule: '0 3 * * *', to: { claim: { name: 'backups' } } } });
+    await until(
+      'it is archived',
+      () => conditionOf(cluster.resource(), 'BackedUpContinuously')?.status === 'True',
+    );
     const [client, frozen] = [await viaPooler(), cluster.pod(cluster.leader())];
     await client.query(`${insert}; COMMIT; BEGIN`);
     await stage.node.signal([frozen], 'SIGSTOP');
@@ -192,8 +204,12 @@ describe('PostgreSQL', { concurrency: 1 }, () => {
       // PgBouncer's words for KILL.
       await assert.rejects(client.query(insert), /database removed/);
       const again = await connect(client.host, 'app', 'app');
-      await again.query(insert).finally(() => again.end());
+      await again.query(insert);
       t.diagnostic(`writes paused for ${Math.round(performance.now() - startedMs)} ms`);
+      const archiver = `SELECT 1 FROM pg_stat_activity WHERE application_name = '${archiverName}'`;
+      await until('the archiver has moved', async () => (await again.query(archiver)).rowCount);
+      t.diagnostic(`the archiver moved after ${Math.round(performance.now() - startedMs)} ms`);
+      await again.end();
     } finally {
       await stage.node.signal([frozen], 'SIGCONT');
     }

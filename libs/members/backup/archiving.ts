@@ -71,7 +71,7 @@ function logPod(world: World, image: string): KubeObject | undefined {
     inheritedIn(world),
     { [primaryAnnotation]: primaryHost(world) ?? '' },
     {
-      [primaryFolder]: { name: 'primary', downwardAPI: { items } },
+      [primaryFolder]: { name: 'quorate-primary', downwardAPI: { items } },
     },
   );
 }

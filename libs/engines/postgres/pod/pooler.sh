@@ -28,5 +28,5 @@ fi
 
 # On SIGTERM, PgBouncer exits at once, or from 1.23 on serves its clients until it is killed. Both break transactions. On SIGINT it
 # finishes those that are open. The delay lets every node take this pod out of the Service first.
-trap 'trap "" TERM INT; sleep 3; kill -INT "$pooler"; wait "$pooler"; exit' TERM INT
+trap 'trap "" TERM INT; sleep 3; kill -INT "$pooler"; wait "$pooler"; exit 0' TERM INT
 wait "$pooler"

@@ -54,3 +54,22 @@ test('a scale-in keeps the replica with the failover slots', async () => {
   edit({ members: 2 });
   assert.match((await pass()).message, /^example-2: 3 members/);
 });
+
+test('a switchover that is cut short after any step ends with the requested primary, and loses no write', async () => {
+  for (let count = 1, length = 1; count <= length; count++) {
+    const { edit, pass, pods, simulator, untilHealthy } = await scenarioOf({ members: 3 });
+    edit({ members: 3 }, { 'quorate.io/switchover-to': 'example-3' });
+    for (const reason of ['SwitchoverRequested', 'Switchover']) assert.equal((await pass()).reason, reason);
+    const { steps } = await pass(count);
+    assert.ok(steps.some(({ step }) => step === 'lead'));
+    length = steps.length;
+    await untilHealthy();
+    assert.deepEqual(
+      pods()
+        .filter(isPrimary)
+        .map(({ metadata }) => metadata.name),
+      ['example-3'],
+    );
+    assert.deepEqual(simulator.violations(), []);
+  }
+});

@@ -43,7 +43,8 @@ export async function scenarioOf(
     return JSON.parse(JSON.stringify(await engine.observe({ key, kube: node.kube, resource, signal })));
   }
 
-  async function pass(): Promise<Plan> {
+  /** With `maxSteps`, the worker dies after that many. */
+  async function pass(maxSteps?: number): Promise<Plan> {
     const resource = await node.kube.get(type, namespace, name);
     const facts = await observe();
     const { plan } = decide(engine, {
@@ -52,7 +53,7 @@ export async function scenarioOf(
       facts,
       nowMs: node.nowMs(),
     });
-    for (const { step, args } of plan.steps) {
+    for (const { step, args } of plan.steps.slice(0, maxSteps)) {
       const done = await engine.steps[step]?.(args, { key, kube: node.kube, signal });
       if (done?.outcome === 'moved') break;
     }
