@@ -90,9 +90,10 @@ const minAvailable = (world: World): number =>
 const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
   amending(situations, (world, decided) => {
     const { primary, replicas, pods, former } = world;
-    // During a switchover, the primary's label may already have been removed.
+    // During a switchover or failover, the primary's label may already have been removed.
     const { leader, successor } = world.notes ?? {};
-    const isHandingOver = leader?.heir !== undefined || successor?.takingAtMs !== undefined;
+    const isPromoting = decided.steps?.some(({ step }) => step === 'lead' || step === 'designate');
+    const isHandingOver = isPromoting || leader?.heir !== undefined || successor?.takingAtMs !== undefined;
     const isTooEarly = isStrict(world.spec) && primary?.report?.confirming.count === 0;
     const steps =
       isRunningPrimary(primary) && primary.report.uncopied === undefined
