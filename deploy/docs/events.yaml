@@ -114,7 +114,7 @@ steps:
   noteBegun: Records on a pod that its member has completed its first start.
   noteStorage: Records on a PVC the size and class in the spec.
   awaitReplay: Lets the candidate of a switchover catch up before writes are paused.
-  detachCandidate: Detaches the candidate of a switchover, and checks that it has the highest LSN.
+  detachCandidate: Detaches the candidate for a promotion, and checks that it has the highest LSN.
   endSessions: Disconnects the clients of a former primary.
   pausePoolers: Makes PgBouncer hold new transactions before a switchover.
   promoteMember: Promotes a learner to a voter.

@@ -51,7 +51,7 @@ export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   hasChosenPrimary: true,
   durability: {},
   health,
-  effects: { restart: 'stops', turnAway: 'failsOver' },
+  effects: { restart: 'stops', turnAway: 'failsOver', detachCandidate: 'failsOver' },
   firstNumber: 1,
   returningStart: 'later',
   podFields: ['logging'],

@@ -124,7 +124,9 @@ export const failingOver: Situation<World> = {
 function handOver(world: World, name: string, candidates: Responding[]): Decided {
   const cause = isPlanned(world) ? 'switchover' : 'failover';
   const attached = candidates.filter((server) => !isDetached(server));
-  const direct = isPlanned(world) && directSwitchover(world, candidates);
+  const direct = isPlanned(world)
+    ? directSwitchover(world, candidates)
+    : directFailover(world, name, candidates);
   if (direct) return direct;
   if (attached.length > 0) {
     const why = `${cause}: detaching replicas to fence primary ${name}`;
@@ -144,6 +146,13 @@ function handOver(world: World, name: string, candidates: Responding[]): Decided
   return promoted(world, candidates.filter(isDetached), `${cause} from ${name}`);
 }
 
+const nextTimeline = ({ notes }: World): number => (notes?.leader?.timeline ?? 1) + 1;
+
+const isLeavingIn =
+  (world: World) =>
+  ({ pod }: Server): number =>
+    Number(whyLeaving(world, pod) !== undefined);
+
 const isHeir = ({ notes }: World, { name }: Server): boolean => name === notes?.leader?.heir;
 
 /**
@@ -151,14 +160,13 @@ const isHeir = ({ notes }: World, { name }: Server): boolean => name === notes?.
  * can know beforehand. If one stops the plan, the next reconcile goes on as in a failover.
  */
 function directSwitchover(world: World, candidates: Responding[]): Decided | undefined {
-  const { primary, notes } = world;
+  const { primary } = world;
   const heir = streamingReplicas(world).find((each) => isHeir(world, each) && candidates.includes(each));
   if (!heir || !isRunningPrimary(primary) || isStandby(world) || mustGiveWay(world, candidates))
     return undefined;
   const why = `switchover from ${primary.name}: promoting ${heir.name}`;
   const others = candidates.filter((each) => each !== heir);
   const rivals = others.map(processOf);
-  const timeline = (notes?.leader?.timeline ?? 1) + 1;
   // Commits go on while enough standbys stream, so the rest is detached before the pause.
   const needed = streamingReplicas(world)
     .filter((each) => others.includes(each))
@@ -170,11 +178,27 @@ function directSwitchover(world: World, candidates: Responding[]): Decided | und
     ...others.filter((each) => !needed.includes(each)).map(fence),
     ...pausePoolers(world),
     ...needed.map(fence),
-    detachCandidate(heir, rivals, timeline),
+    detachCandidate(heir, rivals, nextTimeline(world)),
     ...promotionSteps(world, heir, others, why, { rivals }),
     ...(primary.pod.deleting ? [] : [endSessions(primary)]),
   ];
   return { message: why, about: [primary.name], steps, requeueAfterMs: 50 };
+}
+
+/** The replicas mostly have equal LSNs. So the plan that detaches them also tries to promote the one that would then win. */
+function directFailover(world: World, name: string, candidates: Responding[]): Decided | undefined {
+  const staying = candidates.filter((each) => !isLeavingIn(world)(each));
+  const [favourite] = withMostSlots(staying);
+  if (!favourite || candidates.some(isDetached) || isStandby(world)) return undefined;
+  const why = `failover from ${name}: promoting ${favourite.name}, unless another replica is ahead`;
+  const others = candidates.filter((each) => each !== favourite);
+  const rivals = others.map(processOf);
+  const steps = [
+    ...others.map((server) => detach(server, `detaching ${server.name} to fence ${name}`)),
+    detachCandidate(favourite, rivals, nextTimeline(world)),
+    ...promotionSteps(world, favourite, others, why, { rivals }),
+  ];
+  return { message: why, about: [name], steps, requeueAfterMs: 100 };
 }
 
 /** A planned switchover has its own reason, so that alerts do not mistake it for a failover. */
@@ -185,7 +209,7 @@ export const switchingOver: Situation<World> = {
 
 /** The replica with the highest LSN has every acknowledged write. Among equals, the one with the logical slots wins. */
 function promoted(world: World, candidates: Detached[], cause: string): Decided {
-  const isLeaving = ({ pod }: Detached) => Number(whyLeaving(world, pod) !== undefined);
+  const isLeaving = isLeavingIn(world);
   const leadOf = (a: Detached, b: Detached) => Number(isAhead(a.report.position, b.report.position));
   const [best, ...others] = candidates.toSorted(
     (a, b) => leadOf(b, a) - leadOf(a, b) || isLeaving(a) - isLeaving(b) || syncedSlots(b) - syncedSlots(a),
@@ -243,7 +267,7 @@ function promotionSteps(
     ...giveRole(roles.primary, server.pod),
     // Later reconciles would do these too, but no client commits until then.
     ...others.map((each): Step => ({ ...follow(world, each, server), independent: true })),
-    ...routePoolers(world, server, 'rivals' in proof),
+    ...routePoolers(world, server, isPlanned(world) && 'rivals' in proof),
   ];
 }
 
