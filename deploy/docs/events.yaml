@@ -25,6 +25,8 @@ steps:
   deleteEgressPolicy: Deletes the NetworkPolicy of a copy whose egress is turned on.
   applyNetworkPolicy: Creates or updates the NetworkPolicy.
   deleteNetworkPolicy: Deletes the NetworkPolicy.
+  awaitService: Waits a second before a switchover, so that kube-proxy drops the primary from its Service.
+  endSessions: Ends the client sessions of a member that has lost its role.
   correctDrift: Puts back a setting or the password of the binding Secret, which was changed on a server.
   demote: Restarts a primary in recovery, as the designated primary of a standby.
   designate: Makes a standby's replica its designated primary, which streams from the source.
@@ -152,6 +154,7 @@ steps:
   streamFrom: Sets the slot that a replica streams from.
   takeClaim: Adopts a retained or restored PVC.
   takeConfig: Gives a member a new configuration.
+  checkApplier: Checks that the target of a switchover applies its backlog.
   takeEvents: Enables scheduled events on the new primary.
   takePreset: Writes a preset's values into the spec.
   tellCluster: Records the result of a backup or drill on its cluster.

@@ -66,6 +66,7 @@ Internal annotations on pods:
   config: The database's configuration, read at every container start.
   config-outcome: Which container ended or rejected a configuration, and why.
   default-uid: The uid that Quorate chose. Only such a pod is adapted to Pod Security or OpenShift.
+  left-role: The role that the member has lost, and when its client sessions were last ended.
   first-start: How the member bootstraps. Empty once it has.
   fixed-size: Kubernetes refused an in-place resize.
   image: The requested image, before admission rewrote it.

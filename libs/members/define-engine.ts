@@ -1,3 +1,4 @@
+import { awaitService } from './sessions/steps.ts';
 import { resourceTypes } from '../kube/object.ts';
 import type { Answer, Engine, ObserveContext, Observed, Poll, StepAction } from '../reconciler/contract.ts';
 import { type Credentials, observeWithCredentials } from './auth/credentials.ts';
@@ -129,6 +130,7 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
   const actions = {
     ...sharedSteps(rules),
     ...(definition.checksDrift && { correctDrift: drifts.correct }),
+    ...(rules.sessions && { awaitService: awaitService(isSimulated) }),
     ...definition.steps?.(connect, (ip) => credentials.get(ip)?.passwords, now),
   };
 

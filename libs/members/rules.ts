@@ -1,3 +1,4 @@
+import type { PodFact } from './facts/facts.ts';
 import type { z } from 'zod';
 import type { ReplicationLink, ResourceDefinition } from '../reconciler/contract.ts';
 import type { BindingDialect } from './auth/binding.ts';
@@ -101,6 +102,11 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   role?(report: MemberStatus): string | undefined;
   /** Its runbook switches over when `whyLeaving` holds for the primary, so users can choose the next one. */
   switchesOver?: true;
+  /** A member keeps its sessions when it loses a role, so the engine's step `endSessions` ends them. See sessions/plan.ts. */
+  sessions?: {
+    /** For a primary: whether it takes writes itself, or a promoted standby does in its place. */
+    writesAt?(world: World, pod: PodFact): 'member' | 'standby' | undefined;
+  };
   /** Quorate chooses the primary. No member but `leader` in the stored state acknowledges writes. */
   hasChosenPrimary?: true;
   /** The member's replication link, from its own answer and those of all members. */

@@ -1,3 +1,4 @@
+import { sessionSteps } from './sessions/plan.ts';
 import type { Step } from '../reconciler/contract.ts';
 import type { Turn } from './arbiter/order.ts';
 import { isIdle } from './arbiter/runbook.ts';
@@ -42,6 +43,7 @@ export function withUpkeep<Where extends World>(
   // No runbook ensures the objects of a cluster that is still forming, but its pods wait for their certificate.
   const isForming = notes?.formed === false && world.pods.length > 0;
   const tenants = tenantSteps(world, operation.access?.(world) ?? []);
+  const sessions = sessionSteps(world, choice);
   const steps = [
     ...fenceSteps(world),
     ...ensurePvcs(seen).filter(({ subject }) => !noted.includes(subject ?? '')),
@@ -53,6 +55,8 @@ export function withUpkeep<Where extends World>(
     ...ensurePasswordCopy(seen),
     // A copy's first start waits for its policy. A repair does not.
     ...ensureEgressPolicy(seen, !isOpen(notes) && has('createPod')),
+    // Before the runbook's steps, which may keep failing for a member that cannot rejoin.
+    ...sessions.steps,
     ...own,
     ...labelDownloads(seen),
     ...(isForming ? certificateSteps(world).filter(({ step }) => !has(step)) : []),
@@ -66,7 +70,7 @@ export function withUpkeep<Where extends World>(
   ];
   const proven = isIdle(choice) && steps.length === 0 ? recordWorkingConfig(world) : [];
   return {
-    dueMs: Math.min(expired.dueMs, fenceDueMs(world), tenants.dueMs ?? Infinity),
+    dueMs: Math.min(expired.dueMs, fenceDueMs(world), sessions.dueMs, tenants.dueMs ?? Infinity),
     steps: [
       ...steps,
       ...proven,

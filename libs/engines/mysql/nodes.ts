@@ -34,7 +34,7 @@ export const switchover: Situation<World> = {
     return {
       message: why,
       about: [primary.name],
-      steps: [setPrimary(primary, candidate, why)],
+      steps: setPrimary(world, primary, candidate, why),
       requeueAfterMs: 100,
     };
   },

@@ -1,3 +1,4 @@
+import { writesAt } from './situations/source.ts';
 import { passwordSecretName } from '../../members/auth/password.ts';
 import { memberHost } from '../../members/names.ts';
 import { readinessBy } from '../../members/objects/probe.ts';
@@ -31,6 +32,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
   sizesMemory: true,
   metrics,
   switchesOver: true,
+  sessions: { writesAt },
   durability: {
     syncs: ({ config = '' }) => !/^(sync_binlog|innodb_flush_log_at_trx_commit)=(?!1$)/m.test(config),
     shortfall:

@@ -56,7 +56,7 @@ import {
 import { statusOf } from './status.ts';
 import type { mysqlSteps } from './steps/index.ts';
 import { bootstrapGroup, enableEvents, processOf, recordGroup } from './steps/plan.ts';
-import { groupOf, type World } from './topology.ts';
+import { groupOf, type Responding, type World } from './topology.ts';
 import { versionToRun } from './upgrade-path.ts';
 
 /** The runbook for MySQL Group Replication. The group elects its own primary. */
@@ -67,6 +67,13 @@ const healthy: Situation<World> = {
     message: `${primary?.name} is primary, and ${group.length} members are in the group`,
   }),
 };
+
+/** A former primary would end its readers' sessions too. So it waits, unless it is the only replica. */
+function forReaders({ group, primary }: World): Responding[] {
+  const replicas = group.filter((server) => server !== primary);
+  const settled = replicas.filter(({ pod }) => ![pod.role, pod.departure?.role].includes(roles.primary));
+  return settled.length > 0 ? settled : replicas;
+}
 
 /** Keeps the role labels, the recorded membership and scheduled events current in each of these situations. */
 const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
@@ -84,7 +91,7 @@ const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
         roles.replica,
         group.map(({ pod }) => pod),
       ),
-      ...group.filter((server) => server !== primary).flatMap(({ pod }) => giveRole(roles.replica, pod)),
+      ...forReaders(world).flatMap(({ pod }) => giveRole(roles.replica, pod)),
       ...(primary.report.isBeginning
         ? [
             bootstrapGroup(

@@ -35,6 +35,7 @@ export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   metrics,
   authField: 'spec.password',
   switchesOver: true,
+  sessions: {},
   hasChosenPrimary: true,
   durability: {
     syncs: ({ config = '' }) => /^appendfsync always$/m.test(config),

@@ -1,3 +1,4 @@
+import type { Departure } from '../sessions/departure.ts';
 import type { OwnerReference } from '../../kube/object.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { InheritedMetadata } from '../../reconciler/inherited-metadata.ts';
@@ -217,6 +218,8 @@ export interface PodFact extends OwnedFact {
   /** The container ID at the time of a version change. While it is still current, the container has not restarted. */
   changedFrom: string | null;
   claimName: string | null;
+  /** The role that it has lost, until its sessions are ended. */
+  departure?: Departure;
   /** From the role label, see objects/role-labels.ts. */
   role?: string;
   /** What of the spec it was created for. `null` if the annotation was removed. */

@@ -1,3 +1,4 @@
+import { departureIn } from '../sessions/departure.ts';
 import { type KubeCondition, type KubeObject, labels } from '../../kube/object.ts';
 import { withRedactedMessages } from '../../reconciler/quoted-secrets.ts';
 import { fetchContainer, restores } from '../backup/pod.ts';
@@ -128,6 +129,7 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
     ...(rules.provenAfterMs && runOf(container)),
     claimName: pvcName ?? null,
     ...(role !== undefined && { role }),
+    ...departureIn(annotations),
     madeFor: annotations?.[madeForAnnotation] ?? null,
     madeWith: madeWithOf(annotations?.[madeWithAnnotation], asked?.env ?? [], spec),
     ...(annotations?.[configAnnotation] !== undefined && { config: annotations[configAnnotation] }),

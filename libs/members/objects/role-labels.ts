@@ -1,3 +1,4 @@
+import { withDeparture } from '../sessions/departure.ts';
 import { labels } from '../../kube/object.ts';
 import type { Step } from '../../reconciler/contract.ts';
 import type { PodFact } from '../facts/facts.ts';
@@ -8,15 +9,34 @@ import type { World } from '../world.ts';
 /** Role labels, see `Template.roles`. Pure. */
 
 /** Removes the role from all other members before one gets it, so that clients never find two. */
-export const takeRole = ({ pods }: World, role: string, but: PodFact[] = []): Step[] =>
-  pods
+export const takeRole = (world: World, role: string, but: PodFact[] = []): Step[] =>
+  world.pods
     .filter((pod) => pod.role === role && !but.some(({ name }) => name === pod.name))
-    .map((pod) => setRole(pod, null, `removing it from the ${role} Service`));
+    .map((pod) => removeRole(world, role, pod));
+
+/**
+ * Begins a switchover. Open sessions go on writing while the nodes drop the endpoint, so no client that is disconnected
+ * afterwards returns to this member.
+ */
+export const leaveService = (world: World, role: string, pod: PodFact): Step[] => [
+  ...takeRole(world, role, [pod]),
+  // Also if it was observed without the label, which an earlier step may have put back.
+  removeRole(world, role, pod),
+  sharedStep('awaitService', { why: `waiting for kube-proxy to drop ${pod.name} from the ${role} Service`, args: {} }),
+];
+
+/** The same write records that its sessions must end, see sessions/plan.ts. */
+function removeRole({ rules, template, nowMs }: World, role: string, pod: PodFact): Step {
+  // A former primary may still have writers, which its return as a replica would not help.
+  const left = pod.departure && pod.departure.role === template.roles?.[0] ? pod.departure.role : role;
+  const annotations = rules.sessions && withDeparture({ role: left, atMs: nowMs });
+  return setRole(pod, null, `removing it from the ${role} Service`, annotations);
+}
 
 export const giveRole = (role: string, pod: PodFact): Step[] =>
   pod.role === role ? [] : [setRole(pod, role, `adding it to the ${role} Service`)];
 
-function setRole({ name, uid }: PodFact, role: string | null, why: string): Step {
-  const args: SetLabels = { type: 'pod', name, uid, labels: { [labels.role]: role } };
+function setRole({ name, uid }: PodFact, role: string | null, why: string, annotations?: SetLabels['annotations']): Step {
+  const args: SetLabels = { type: 'pod', name, uid, labels: { [labels.role]: role }, ...(annotations && { annotations }) };
   return sharedStep('setLabels', { subject: name, why: `pod ${name}: ${why}`, args });
 }

@@ -1,3 +1,4 @@
+import type { EndSessions } from '../sessions/steps.ts';
 import type { StepAction } from '../../reconciler/contract.ts';
 import { type ArgsOf, stepBuilder } from '../../reconciler/step.ts';
 import type { AccessChange } from '../auth/users.ts';
@@ -9,6 +10,8 @@ import type { SharedActions } from './table.ts';
 interface ExpectedActions {
   takeConfig: StepAction<ApplyConfig>;
   correctDrift: StepAction<{ ip: string; drift: DriftFact }>;
+  endSessions: StepAction<EndSessions>;
+  awaitService: StepAction<object>;
   changeAccess: StepAction<AccessChange>;
 }
 

@@ -37,6 +37,7 @@ export interface SetLabels {
   uid: string;
   /** `null` removes a label. */
   labels: Record<string, string | null>;
+  /** Changed in the same write. */
   annotations?: Record<string, string | null>;
 }
 
@@ -168,7 +169,7 @@ export function growPvc(args: GrowPvc, context: ActContext): Promise<StepOutcome
 export interface SetZone {
   name: string;
   uid: string;
-  annotations: Record<string, string>;
+  annotations: Record<string, string | null>;
 }
 
 export const annotatePod = ({ name, uid, annotations }: SetZone, context: ActContext): Promise<StepOutcome> =>
@@ -178,12 +179,7 @@ export const annotatePod = ({ name, uid, annotations }: SetZone, context: ActCon
 export async function setLabels(args: SetLabels, context: ActContext): Promise<StepOutcome> {
   const { type, name, uid, labels, annotations } = args;
   try {
-    return await patchSeen(
-      type,
-      name,
-      { metadata: { uid, labels, ...(annotations && { annotations }) } },
-      context,
-    );
+    return await patchSeen(type, name, { metadata: { uid, labels, ...(annotations && { annotations }) } }, context);
   } catch (error) {
     // An evicted primary may go while its label is taken off. That must not hold up the failover.
     const isGone = isError(error, 'KUBE_REFUSED') && error.fields['status'] === 404;

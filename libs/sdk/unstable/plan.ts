@@ -136,3 +136,6 @@ export type {
   SourceSession,
 } from '../../reconciler/source.ts';
 export type { ActionTable } from '../../reconciler/step.ts';
+export { endSessionsOf, recordDeparture } from '../../members/sessions/plan.ts';
+export { leaveService } from '../../members/objects/role-labels.ts';
+export { metricsUser } from '../../members/monitoring/source.ts';

@@ -29,3 +29,4 @@ export { sharedSteps } from '../../members/steps/table.ts';
 export { coarse, ofFiles } from '../../members/storage/measure.ts';
 export { asFact, batchSize, hostOf, listResources, withMore } from '../../members/tenants/observe.ts';
 export { deleteData, unlessReported } from '../../members/tenants/status.ts';
+export { endSessions } from '../../members/sessions/steps.ts';

@@ -1,3 +1,4 @@
+import { endClientSessions } from './client-sessions.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RowDataPacket, Connection as Session } from 'mysql2/promise';
 import { messageOf } from '../../../errors/catalogue.ts';
@@ -48,6 +49,8 @@ export interface MysqlServer extends Connection<ServerFact>, UserAdmin {
   takeEvents(): Promise<void>;
   /** Makes a primary writable whose group stays read-only. */
   allowWrites(): Promise<void>;
+  /** Ends the sessions of clients, unless the server is writable. Returns their number. */
+  endClientSessions(): Promise<number>;
   close(): void;
 }
 
@@ -333,6 +336,8 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
     ...userAdmin(ask),
 
     allowWrites: () => allowWrites(ask),
+
+    endClientSessions: () => endClientSessions(ask),
 
     takeEvents: () => enableEvents(ask),
 

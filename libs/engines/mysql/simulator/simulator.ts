@@ -264,6 +264,7 @@ export function mysqlSimulator({
       async endUser(name) {
         delete (await access()).users[name];
       },
+      endClientSessions: () => at().then(() => 0),
       allowWrites: async () => undefined,
       takeEvents: async () => undefined,
       close: () => undefined,

@@ -41,7 +41,7 @@ export const rolling: Situation<World> = {
         server === primary && !primary.report.isMultiPrimary && candidateOf(primary, replicas);
       if (candidate) {
         const why = `switchover from ${server.name} to ${candidate.name}, because ${because}`;
-        return { message: why, steps: [setPrimary(server, candidate, why)], requeueAfterMs: 100 };
+        return { message: why, steps: setPrimary(world, server, candidate, why), requeueAfterMs: 100 };
       }
       const blocked = replicas.length === 0 && lossBy(world, server.pod, update);
       if (blocked)

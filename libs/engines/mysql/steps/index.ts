@@ -1,3 +1,4 @@
+import { endSessions } from '../../../sdk/engine.ts';
 import type { Passwords } from '../../../members/auth/password.ts';
 import type { AccessChange } from '../../../members/auth/users.ts';
 import { takeConfig } from '../../../members/steps/config.ts';
@@ -66,6 +67,13 @@ export function mysqlSteps(connect: Connect, passwordsOf: (ip: string) => Passwo
     }
   }
 
+  /** In a switchover MySQL stops the writes first, and then waits for the target's backlog without a limit. */
+  const checkApplier = (target: Process, context: ActContext): Promise<StepOutcome> =>
+    at(target, context, async (server) => {
+      if (!(await server.isApplying())) throw mysqlError('MYSQL_APPLIER_STUCK', target.name);
+      return done;
+    });
+
   return {
     takeConfig: takeConfig(async (ip, text, signal, before) => {
       const passwords = passwordsOf(ip);
@@ -121,13 +129,17 @@ export function mysqlSteps(connect: Connect, passwordsOf: (ip: string) => Passwo
     handOver: ({ heir, ...args }: SetPrimary, context) =>
       at(args, context, async (server, { isPrimary }) => {
         if (!isPrimary) return moved('the member is no longer primary');
-        return at(heir, context, async (target) => {
-          // MySQL stops the writes first, and then waits for the target's backlog without a limit.
-          if (!(await target.isApplying())) throw mysqlError('MYSQL_APPLIER_STUCK', heir.name);
-          await server.handOver(heir.id);
-          return done;
-        });
+        const checked = await checkApplier(heir, context);
+        if (checked.outcome === 'done') await server.handOver(heir.id);
+        return checked;
       }),
+
+    checkApplier,
+
+    endSessions: endSessions((ip, { signal }) => {
+      const server = connect(ip, { timeoutMs, signal });
+      return server.endClientSessions().finally(() => server.close());
+    }),
 
     changeMode: ({ isMultiPrimary, ...args }: ChangeMode, context) =>
       at(args, context, async (server, report) => {

@@ -1,5 +1,6 @@
+import { endClientSessions } from './client-sessions.ts';
+import { switchOver, type Target } from './switchover.ts';
 import { createHash } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { TLSSocket } from 'node:tls';
 import { Redis } from 'ioredis';
 import { messageOf } from '../../../errors/catalogue.ts';
@@ -25,7 +26,6 @@ import {
 import { busPort, clientPort, portFor, tlsPort } from '../ports.ts';
 import {
   isLoading,
-  isSwitchingOver,
   noPrimary,
   type Position,
   positionOf,
@@ -73,7 +73,11 @@ export interface ReplicationCommands {
   needCopies(isNeeded: boolean): Promise<void>;
   position(): Promise<Position>;
   /** Switches over to the replica at that address. Writes pause while it catches up. On timeout, nothing changes. */
-  handOver(ip: string): Promise<void>;
+  handOver(ip: string, replica: Target): Promise<void>;
+  /** Has a replica report its offset now, and not within a second. It must be the last call on this connection. */
+  acknowledge?(): Promise<void>;
+  /** Ends the sessions of clients, and returns their number. The simulator has none. */
+  endClientSessions?(): Promise<number>;
 }
 
 /** Commands that Redis accepts only in cluster mode. */
@@ -118,9 +122,6 @@ export type Connect = (ip: string, options: MemberOptions & { username?: string 
 
 /** How long one MIGRATE may block a node. */
 const moveTimeoutMs = 5000;
-
-/** How long a switchover may pause writes. A replica reports its offset once a second. */
-const switchoverTimeoutMs = 2500;
 
 /** Connects lazily, so it never throws. Close it, or the connection keeps the process alive. */
 export const connectRedis: Connect = (ip, { timeoutMs, signal, username, password, tls }) => {
@@ -256,13 +257,12 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
     },
     needCopies,
     position: async () => positionOf(await replication()),
-    async handOver(address) {
-      const words = ['TO', address, port, 'TIMEOUT', switchoverTimeoutMs];
-      await call('FAILOVER', () => redis.call('FAILOVER', ...words));
-      const endMs = performance.now() + 2 * switchoverTimeoutMs;
-      while (isSwitchingOver(await replication()) && performance.now() < endMs)
-        await sleep(20, undefined, { signal });
+    handOver: (address, replica) => call('FAILOVER', () => switchOver(redis, replica, [address, port], signal)),
+    async acknowledge() {
+      // GETACK has no reply, so it gets that of QUIT. A refusal only costs time.
+      await Promise.allSettled([redis.call('REPLCONF', 'GETACK', '*'), redis.quit()]);
     },
+    endClientSessions: () => call('CLIENT KILL', () => endClientSessions(redis)),
     async meet(address) {
       await cluster('MEET', address, port, busPort);
     },

@@ -126,7 +126,7 @@ export const primaryLost: Situation<World> = {
       return wait(
         `failover: waiting for lost primary ${name} to stop accepting writes, in case it is still running`,
         [name],
-        500,
+        200,
       );
     const [best] = candidates
       .filter(({ report }) => report.copy.history === leader.history)
@@ -212,7 +212,7 @@ function bestOfCache(world: World, name: string): Decided | undefined {
       requeueAfterMs: 200,
     };
   // The process can outlive a force-deleted pod.
-  if (!primary?.report && !servers.every(({ report }) => report.copy.isApart)) return wait(why, [name], 500);
+  if (!primary?.report && !servers.every(({ report }) => report.copy.isApart)) return wait(why, [name], 200);
   return { message: why, about: [name], steps: lead(world, best, why), requeueAfterMs: 100 };
 }
 

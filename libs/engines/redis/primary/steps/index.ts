@@ -1,3 +1,4 @@
+import { endSessions } from '../../../../sdk/engine.ts';
 import type { ActContext, StepOutcome } from '../../../../reconciler/contract.ts';
 import type { ActionTable } from '../../../../reconciler/step.ts';
 import { done, moved } from '../../../../reconciler/step.ts';
@@ -93,13 +94,19 @@ export function primarySteps(at: At) {
       atSeen(args, context, async (node, { of }) => {
         if (of !== null) return moved('the server is no longer primary');
         try {
-          await node.handOver(to.ip);
+          await at(to.ip, context, (replica) => node.handOver(to.ip, replica));
         } catch (error) {
           if (isRedisError(error, 'REDIS_REFUSED')) return moved((error as Error).message);
           throw error;
         }
-        const { of: after } = await node.look();
-        return after === null ? moved('the replica did not catch up in time') : done;
+        // The next step sends clients there.
+        return atSeen(to, context, async (_replica, after) =>
+          after.of === null ? done : moved('the replica did not catch up in time'),
+        );
       }),
+
+    endSessions: endSessions((ip, context) =>
+      at(ip, context, async (node) => ((await node.look()).of === null ? 0 : (node.endClientSessions?.() ?? 0))),
+    ),
   } satisfies ActionTable;
 }

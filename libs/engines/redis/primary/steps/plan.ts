@@ -1,3 +1,4 @@
+import { leaveService, recordDeparture } from '../../../../sdk/plan.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { giveRole, recordState, takeRole } from '../../../../members/index.ts';
 import type { Step } from '../../../../reconciler/contract.ts';
@@ -47,6 +48,12 @@ export function copyPrimary(node: Server, primary: Server, why: string): Step {
   return redisStep('copyPrimary', { subject: node.name, why, args, disruptive: true });
 }
 
+/** A former primary whose label a user has removed. Its sessions must end like those of any other. */
+export const recordDemotion = ({ nowMs }: World, { pod, report }: Server): Step[] =>
+  report.of === null && pod.role === undefined && !pod.departure
+    ? [recordDeparture(pod, { role: primaryRole, atMs: nowMs }, 'it is no longer primary')]
+    : [];
+
 /** Requires a replica for writes, then enables failover. */
 export function needCopies(world: World, primary: Server, leader: Leader, why: string): Step[] {
   const args: NeedCopies = { ...processOf(primary), copies: connectedReplicas(world).map(processOf) };
@@ -77,8 +84,9 @@ export function letLead(
 ): Step[] {
   const args: LetLead = { ...processOf(primary), to: processOf(candidate) };
   return [
-    ...takeRole(world, primaryRole),
+    ...leaveService(world, primaryRole, primary.pod),
     ...recordPrimary(world, { ...aloneAs(leader), heir: candidate.name }, why),
     redisStep('letLead', { subject: candidate.name, why, args, disruptive: true }),
+    ...giveRole(primaryRole, candidate.pod),
   ];
 }

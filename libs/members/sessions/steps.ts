@@ -1,0 +1,38 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { ActContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
+import { done } from '../../reconciler/step.ts';
+import { annotatePod } from '../steps/objects.ts';
+import { type Departure, withDeparture } from './departure.ts';
+
+export interface EndSessions {
+  name: string;
+  uid: string;
+  ip: string;
+  departure: Departure;
+  isLast: boolean;
+}
+
+/**
+ * The step of an engine with `Rules.sessions`. `end` closes the sessions of clients, but not those of replication or of
+ * Quorate, and returns their number. It closes none on a member that takes writes by now.
+ */
+export const endSessions =
+  (end: (ip: string, context: ActContext) => Promise<number>): StepAction<EndSessions> =>
+  async ({ name, uid, ip, departure, isLast }, context) => {
+    const record = (value: Departure | null): Promise<StepOutcome> =>
+      annotatePod({ name, uid, annotations: withDeparture(value) }, context);
+    // First, because a round that cannot be recorded would repeat without limit.
+    const recorded = await record(departure);
+    if (recorded.outcome === 'moved') return recorded;
+    const count = await end(ip, context);
+    if (isLast) await record(departure.isCutover ? { ...departure, isOver: true } : null);
+    return { outcome: 'done', detail: `${count} session(s)` };
+  };
+
+/** kube-proxy's default `minSyncPeriod`. After it, the last change is in force, and the next one is not delayed. */
+const proxySyncMs = 1000;
+
+export const awaitService =
+  (isSimulated: boolean): StepAction<object> =>
+  async (_, { signal }) =>
+    isSimulated ? done : sleep(proxySyncMs, done, { signal });
