@@ -20,6 +20,29 @@ const logsIn = (host: string, user: string, password: string): Promise<boolean> 
     (error: { errno?: number }) => (error.errno === accessDenied ? false : Promise.reject(error)),
   );
 
+/**
+ * A replica may lag, so its refusal does not count. The login still fills the cache of caching_sha2_password, which each
+ * start empties. Without that entry a new primary would turn away the drivers that use neither TLS nor its RSA key.
+ */
+async function checkLogin(
+  host: string,
+  ask: Ask,
+  user: string,
+  password: string | undefined,
+): Promise<{ password?: true }> {
+  const [stored] = await ask<{ isClosed: number }>(
+    `SELECT HEX(authentication_string) AS hash, @@super_read_only AS isClosed,
+      (SELECT UNIX_TIMESTAMP() - variable_value FROM performance_schema.global_status WHERE variable_name = 'Uptime') AS startedAt
+      FROM mysql.user WHERE user = ? AND host = '%' AND account_locked = 'N'`,
+    [user],
+  );
+  return refusesPassword(
+    `${host} ${user}`,
+    [stored, password],
+    async (given) => (await logsIn(host, user, given)) || Number(stored?.isClosed) > 0,
+  );
+}
+
 const spelt = (value: string): string =>
   literalOf(value.replace(/^(on|true)$/i, '1').replace(/^(off|false)$/i, '0')).toLowerCase();
 
@@ -34,10 +57,9 @@ export const driftCheck = (host: string, ask: Ask): DriftCheck => ({
         WHERE variable_name IN (${names.map(() => '?')}) AND (variable_name, variable_value) <> ('event_scheduler', 'DISABLED')`,
       names,
     );
-    const [row] = await ask<{ isClosed: number; isMeant: number; hash: string | null }>(
+    const [row] = await ask<{ isClosed: number; isMeant: number }>(
       `SELECT @@super_read_only AS isClosed, (${staysReadOnly}) OR NOT @@group_replication_single_primary_mode OR NOT EXISTS (
-          SELECT * FROM performance_schema.replication_group_members WHERE member_id = @@server_uuid AND member_role = 'PRIMARY') AS isMeant,
-        (SELECT HEX(authentication_string) FROM mysql.user WHERE user = 'root' AND host = '%' AND NOT @@super_read_only) AS hash`,
+          SELECT * FROM performance_schema.replication_group_members WHERE member_id = @@server_uuid AND member_role = 'PRIMARY') AS isMeant`,
     );
     const differing = running.filter(({ name, value }) => spelt(value ?? '') !== spelt(wanted[name] ?? ''));
     return {
@@ -48,19 +70,10 @@ export const driftCheck = (host: string, ask: Ask): DriftCheck => ({
             'super_read_only is on. A new primary applies its backlog first. Otherwise run SET GLOBAL read_only = OFF',
         }),
       ...(await userDrift(ask)),
-      ...(await refusesPassword(host, [row?.hash ?? undefined, password], (given) =>
-        logsIn(host, 'root', given),
-      )),
+      ...(await checkLogin(host, ask, 'root', password)),
     };
   },
-  async checkUser(name, password) {
-    const [row] = await ask<{ hash: string }>(
-      `SELECT HEX(authentication_string) AS hash FROM mysql.user
-        WHERE user = ? AND host = '%' AND account_locked = 'N' AND NOT @@super_read_only`,
-      [name],
-    );
-    return refusesPassword(`${host} ${name}`, [row?.hash, password], (given) => logsIn(host, name, given));
-  },
+  checkUser: (name, password) => checkLogin(host, ask, name, password),
   async correct({ settings = [], password: isRefused, revokedUsers = [] }, { config, password }) {
     for (const name of revokedUsers) await endSessions(ask, name);
     for (const [name, value] of Object.entries(variablesIn(config)).filter(([each]) =>
