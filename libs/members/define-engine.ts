@@ -1,4 +1,3 @@
-import { awaitService } from './sessions/steps.ts';
 import { resourceTypes } from '../kube/object.ts';
 import type { Answer, Engine, ObserveContext, Observed, Poll, StepAction } from '../reconciler/contract.ts';
 import { type Credentials, observeWithCredentials } from './auth/credentials.ts';
@@ -13,6 +12,7 @@ import { type PollOptions, pollMembers } from './facts/poll.ts';
 import { withRechecks } from './gate/recheck.ts';
 import type { MembersPlanner } from './planner.ts';
 import type { Rules } from './rules.ts';
+import { awaitService } from './sessions/steps.ts';
 import { anyProgram } from './simulator/any-program.ts';
 import { type SeededSimulator, simulationOf } from './simulator/forecast.ts';
 import { observeSource } from './source/observe.ts';

@@ -1,4 +1,3 @@
-import { sessionSteps } from './sessions/plan.ts';
 import type { Step } from '../reconciler/contract.ts';
 import type { Turn } from './arbiter/order.ts';
 import { isIdle } from './arbiter/runbook.ts';
@@ -13,6 +12,7 @@ import { annotateZones } from './nodes/zone.ts';
 import { ensureInheritedMetadata } from './objects/inherited-metadata.ts';
 import { ensureEgressPolicy, ensureNetworkPolicy } from './objects/network-policy.ts';
 import { recordWorking } from './rollout/trial.ts';
+import { sessionSteps } from './sessions/plan.ts';
 import { recordWorkingConfig } from './situations/config-rollback.ts';
 import { driftSteps } from './situations/drift.ts';
 import { sourceSteps } from './source/pod.ts';

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
+import { ownClientName } from '../../libs/engines/redis/client/client-sessions.ts';
 import { redisResource } from '../../libs/engines/redis/resource.ts';
 import { messageOf } from '../../libs/errors/catalogue.ts';
 import { resourceTypeOf } from '../../libs/kube/definition.ts';
@@ -12,7 +13,7 @@ import { until } from '../support/wait.ts';
 
 /** One primary with its replicas on real servers, without Redis Cluster. */
 
-const { kube, node, servers, specify, pass, passUntil, look, password } = await openRedisStand();
+const { act, kube, node, servers, specify, pass, passUntil, look, password } = await openRedisStand();
 after(() => servers.stop());
 
 const size = { shards: 1, replicas: 2, password: {} };
@@ -121,6 +122,37 @@ test('it never becomes a Redis Cluster', async () => {
   await passUntil(({ blocked }) => /set spec.shards back to 1/.test(blocked?.action ?? ''));
   assert.equal(node.running().length, 3);
   specify(size);
+  await passUntil(isHealthy);
+});
+
+test("a replica ends the sessions of clients, but not Quorate's or its link, and a primary ends none", async (t) => {
+  for (const { name, ip, of } of await look()) {
+    const [client, own] = [connect(ip), connect(ip)];
+    for (const each of [client, own]) t.after(() => each.disconnect());
+    await own.client('SETNAME', ownClientName);
+    const spared = async () => [
+      await own.client('ID'),
+      String(await own.client('LIST', 'TYPE', 'MASTER')).split(' ')[0],
+    ];
+    const [id, before] = [await client.client('ID'), await spared()];
+    const { uid } = (await kube.get(resourceTypes.pod, 'default', name))?.metadata ?? {};
+    await act('endSessions', { name, uid, ip, departure: { role: 'primary', atMs: 0 }, isLast: true });
+    assert.equal((await client.client('ID')) === id, of === null);
+    assert.deepEqual(await spared(), before);
+  }
+});
+
+test('a switchover to a replica that does not catch up ends no session, and writes go on', async (t) => {
+  const [leader, replica] = [await primary(), (await look()).find(({ of }) => of !== null)];
+  assert.ok(leader && replica);
+  const [client, lagging] = [connect(leader.ip), connect(replica.ip)];
+  for (const each of [client, lagging]) t.after(() => each.disconnect());
+  await lagging.client('PAUSE', 60_000, 'WRITE');
+  await client.set('late', 1);
+  const id = await client.client('ID');
+  assert.partialDeepStrictEqual(await act('letLead', { ...leader, to: replica }), { outcome: 'moved' });
+  await lagging.client('UNPAUSE');
+  assert.deepEqual([await client.set('late', 2), await client.client('ID')], ['OK', id]);
   await passUntil(isHealthy);
 });
 

@@ -2,6 +2,11 @@
 # TITLE OF ITS TEST: [expression, what takes its place, which occurrence if there are several]
 
 failover:
+  - file: libs/members/sessions/plan.ts
+    tests: libs/engines/sessions.test.ts
+    guards:
+      it has that role again: ["role === departure.role", false]
+      the next round is not due: ["waitMs > 0", false]
   - file: libs/members/commands/switchover.ts
     tests: libs/engines/guards.test.ts
     guards:
@@ -81,6 +86,7 @@ failover:
   - file: libs/engines/mysql/steps/index.ts
     tests: libs/engines/mysql/guards.test.ts
     guards:
+      the isolated primary takes writes again: ["report.isPrimary && isServing(report) && !report.isReadOnly", false]
       another member has joined a group: ["state === 'offline' && !isBusy", true]
       the GTID set has changed: ["report.has !== has", false]
       another server has the address: ["report.id === id", true]

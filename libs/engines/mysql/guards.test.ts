@@ -94,3 +94,10 @@ const handsOver = isDone(mysqlSteps, 'handOver', { ...a, heir: b });
 withheld('a switchover', running, (it) => handsOver(it).catch(({ code }) => code !== 'MYSQL_APPLIER_STUCK'), {
   'the applier of the target is stuck': (it) => set(it.b, { isApplying: false }),
 });
+
+withheld(
+  'the step endSessions',
+  () => ({ a: { look: { ...online, group: [] } }, kube: { patch: { metadata: {} } } }),
+  isDone(mysqlSteps, 'endSessions', { ip: 'a', departure: {} }),
+  { 'the isolated primary takes writes again': (it) => set(it.a.look, online) },
+);

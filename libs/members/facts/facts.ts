@@ -1,4 +1,3 @@
-import type { Departure } from '../sessions/departure.ts';
 import type { OwnerReference } from '../../kube/object.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { InheritedMetadata } from '../../reconciler/inherited-metadata.ts';
@@ -14,6 +13,7 @@ import type { Commands } from '../commands/annotations.ts';
 import type { DiskState } from '../disks/state.ts';
 import type { Disruptions } from '../gate/budget.ts';
 import type { RolloutState } from '../rollout/state.ts';
+import type { Departure } from '../sessions/departure.ts';
 import type { SourcePodFact } from '../source/facts.ts';
 import type { StateFact } from '../state.ts';
 import type { AskedStorage } from '../storage/marks.ts';

@@ -1,4 +1,3 @@
-import { departureIn } from '../sessions/departure.ts';
 import { type KubeCondition, type KubeObject, labels } from '../../kube/object.ts';
 import { withRedactedMessages } from '../../reconciler/quoted-secrets.ts';
 import { fetchContainer, restores } from '../backup/pod.ts';
@@ -25,6 +24,7 @@ import {
 } from '../objects/pod.ts';
 import { wrongVersionIn } from '../objects/version-check.ts';
 import type { Rules } from '../rules.ts';
+import { departureIn } from '../sessions/departure.ts';
 import { parseMemberTls, tlsAnnotation } from '../tls/certificates.ts';
 import type { MadeWith, PodFact, Problem } from './facts.ts';
 import { ownedFact, timeOf } from './objects.ts';

@@ -1,7 +1,7 @@
-import { withDeparture } from '../sessions/departure.ts';
 import { labels } from '../../kube/object.ts';
 import type { Step } from '../../reconciler/contract.ts';
 import type { PodFact } from '../facts/facts.ts';
+import { withDeparture } from '../sessions/departure.ts';
 import { sharedStep } from '../steps/builder.ts';
 import type { SetLabels } from '../steps/objects.ts';
 import type { World } from '../world.ts';
@@ -22,7 +22,10 @@ export const leaveService = (world: World, role: string, pod: PodFact): Step[] =
   ...takeRole(world, role, [pod]),
   // Also if it was observed without the label, which an earlier step may have put back.
   removeRole(world, role, pod),
-  sharedStep('awaitService', { why: `waiting for kube-proxy to drop ${pod.name} from the ${role} Service`, args: {} }),
+  sharedStep('awaitService', {
+    why: `waiting for kube-proxy to drop ${pod.name} from the ${role} Service`,
+    args: {},
+  }),
 ];
 
 /** The same write records that its sessions must end, see sessions/plan.ts. */
@@ -36,7 +39,18 @@ function removeRole({ rules, template, nowMs }: World, role: string, pod: PodFac
 export const giveRole = (role: string, pod: PodFact): Step[] =>
   pod.role === role ? [] : [setRole(pod, role, `adding it to the ${role} Service`)];
 
-function setRole({ name, uid }: PodFact, role: string | null, why: string, annotations?: SetLabels['annotations']): Step {
-  const args: SetLabels = { type: 'pod', name, uid, labels: { [labels.role]: role }, ...(annotations && { annotations }) };
+function setRole(
+  { name, uid }: PodFact,
+  role: string | null,
+  why: string,
+  annotations?: SetLabels['annotations'],
+): Step {
+  const args: SetLabels = {
+    type: 'pod',
+    name,
+    uid,
+    labels: { [labels.role]: role },
+    ...(annotations && { annotations }),
+  };
   return sharedStep('setLabels', { subject: name, why: `pod ${name}: ${why}`, args });
 }

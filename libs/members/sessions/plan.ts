@@ -35,7 +35,9 @@ export const recordDeparture = ({ name, uid }: PodFact, departure: Departure | n
 
 /** One round. */
 export function endSessionsOf({ nowMs }: World, { name, uid, ip }: PodFact, departure: Departure): Step {
-  const cause = departure.isCutover ? 'the standby was promoted' : `it has left the ${departure.role} Service`;
+  const cause = departure.isCutover
+    ? 'the standby was promoted'
+    : `it has left the ${departure.role} Service`;
   const isLast = nowMs >= lastRoundMs(departure);
   return sharedStep('endSessions', {
     subject: name,
@@ -57,7 +59,9 @@ function nextFor(world: World, pod: PodFact, choice: Choice): Step | number {
   if (writes === 'standby' && role !== undefined && !departure?.isCutover)
     return recordDeparture(pod, { role, atMs: nowMs, isCutover: true }, 'the standby was promoted');
   if (!departure) return Infinity;
-  const servesAgain = departure.isCutover ? writes === 'member' : role === departure.role || leads(world, pod);
+  const servesAgain = departure.isCutover
+    ? writes === 'member'
+    : role === departure.role || leads(world, pod);
   // Until the cluster is idle, a member that reports itself as primary may only have missed its failover.
   if (servesAgain)
     return isIdle(choice) ? recordDeparture(pod, null, 'it serves again, and keeps its sessions') : Infinity;

@@ -14,10 +14,10 @@ export interface EndSessions {
 
 /**
  * The step of an engine with `Rules.sessions`. `end` closes the sessions of clients, but not those of replication or of
- * Quorate, and returns their number. It closes none on a member that takes writes by now.
+ * Quorate, and returns their number. It returns `undefined` if the member takes writes by now.
  */
 export const endSessions =
-  (end: (ip: string, context: ActContext) => Promise<number>): StepAction<EndSessions> =>
+  (end: (ip: string, context: ActContext) => Promise<number | undefined>): StepAction<EndSessions> =>
   async ({ name, uid, ip, departure, isLast }, context) => {
     const record = (value: Departure | null): Promise<StepOutcome> =>
       annotatePod({ name, uid, annotations: withDeparture(value) }, context);
@@ -25,6 +25,7 @@ export const endSessions =
     const recorded = await record(departure);
     if (recorded.outcome === 'moved') return recorded;
     const count = await end(ip, context);
+    if (count === undefined) return { outcome: 'nothing', detail: 'it takes writes again' };
     if (isLast) await record(departure.isCutover ? { ...departure, isOver: true } : null);
     return { outcome: 'done', detail: `${count} session(s)` };
   };

@@ -1,7 +1,7 @@
-import type { EndSessions } from '../sessions/steps.ts';
 import type { StepAction } from '../../reconciler/contract.ts';
 import { type ArgsOf, stepBuilder } from '../../reconciler/step.ts';
 import type { AccessChange } from '../auth/users.ts';
+import type { EndSessions } from '../sessions/steps.ts';
 import type { DriftFact } from '../situations/drift.ts';
 import type { ApplyConfig } from './config.ts';
 import type { SharedActions } from './table.ts';

@@ -179,7 +179,12 @@ export const annotatePod = ({ name, uid, annotations }: SetZone, context: ActCon
 export async function setLabels(args: SetLabels, context: ActContext): Promise<StepOutcome> {
   const { type, name, uid, labels, annotations } = args;
   try {
-    return await patchSeen(type, name, { metadata: { uid, labels, ...(annotations && { annotations }) } }, context);
+    return await patchSeen(
+      type,
+      name,
+      { metadata: { uid, labels, ...(annotations && { annotations }) } },
+      context,
+    );
   } catch (error) {
     // An evicted primary may go while its label is taken off. That must not hold up the failover.
     const isGone = isError(error, 'KUBE_REFUSED') && error.fields['status'] === 404;

@@ -31,6 +31,7 @@ export {
   type Signals,
 } from '../../members/monitoring/signals.ts';
 export type { MetricsSource } from '../../members/monitoring/source.ts';
+export { metricsUser } from '../../members/monitoring/source.ts';
 export { addressOf, type ClusterName } from '../../members/names.ts';
 export { partitionBy } from '../../members/nodes/partition.ts';
 export { type WhyIrreplaceable, whyNoMajority, whyPvcNeeded } from '../../members/nodes/replace.ts';
@@ -40,10 +41,12 @@ export { switchoverTargets } from '../../members/nodes/switchover.ts';
 export { ensureServices } from '../../members/objects/ensure.ts';
 export { externalAddressOf } from '../../members/objects/external-services.ts';
 export { readinessBy } from '../../members/objects/probe.ts';
+export { leaveService } from '../../members/objects/role-labels.ts';
 export { auxiliaryTarget, statelessVerdict } from '../../members/rollout/auxiliary.ts';
 export { fallenBack } from '../../members/rollout/target.ts';
 export { printFunction, script } from '../../members/scripts/load.ts';
 export { withoutVoters, withVoterConfig } from '../../members/scripts/voters.ts';
+export { endSessionsOf, recordDeparture } from '../../members/sessions/plan.ts';
 export { notBootstrappedWith } from '../../members/situations/bootstrap.ts';
 export { certificateFirst, certificateOverdue } from '../../members/situations/certificates.ts';
 export { configCorrected, hasExited } from '../../members/situations/config.ts';
@@ -136,6 +139,3 @@ export type {
   SourceSession,
 } from '../../reconciler/source.ts';
 export type { ActionTable } from '../../reconciler/step.ts';
-export { endSessionsOf, recordDeparture } from '../../members/sessions/plan.ts';
-export { leaveService } from '../../members/objects/role-labels.ts';
-export { metricsUser } from '../../members/monitoring/source.ts';

@@ -16,6 +16,7 @@ export { type Bounds, checksumOf, type Field, hashOf, splitByKey } from '../../m
 export { expiryHorizonMs } from '../../members/contents/expiry.ts';
 export { oneReplicaSet, primaryAmong, routeTo } from '../../members/contents/hosts.ts';
 export { queryUnlessUnresponsive } from '../../members/facts/silence.ts';
+export { endSessions } from '../../members/sessions/steps.ts';
 export type { SeededSimulator } from '../../members/simulator/forecast.ts';
 export { Network, reaches, type TakesPart } from '../../members/simulator/network.ts';
 export type { Disk } from '../../members/simulator/node.ts';
@@ -29,4 +30,3 @@ export { sharedSteps } from '../../members/steps/table.ts';
 export { coarse, ofFiles } from '../../members/storage/measure.ts';
 export { asFact, batchSize, hostOf, listResources, withMore } from '../../members/tenants/observe.ts';
 export { deleteData, unlessReported } from '../../members/tenants/status.ts';
-export { endSessions } from '../../members/sessions/steps.ts';

@@ -1,4 +1,3 @@
-import { endClientSessions } from './client-sessions.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RowDataPacket, Connection as Session } from 'mysql2/promise';
 import { messageOf } from '../../../errors/catalogue.ts';
@@ -17,6 +16,7 @@ import { countOf } from '../gtids.ts';
 import { membersUser } from '../pod/start.ts';
 import { channel } from '../source/settings.ts';
 import { isApplierDeadlocked } from './applier-deadlock.ts';
+import { endClientSessions } from './client-sessions.ts';
 import { diskProgressOf } from './disk-progress.ts';
 import { driftCheck } from './drift.ts';
 import { createConnection } from './driver.ts';
@@ -49,7 +49,7 @@ export interface MysqlServer extends Connection<ServerFact>, UserAdmin {
   takeEvents(): Promise<void>;
   /** Makes a primary writable whose group stays read-only. */
   allowWrites(): Promise<void>;
-  /** Ends the sessions of clients, unless the server is writable. Returns their number. */
+  /** Ends the sessions of clients, and returns their number. */
   endClientSessions(): Promise<number>;
   close(): void;
 }

@@ -1,9 +1,9 @@
-import type { MysqlStatus } from '../facts.ts';
 import { reportOf } from '../../../members/source/pod.ts';
 import { isFollowing } from '../../../members/source/state.ts';
 import type { Blocked } from '../../../reconciler/contract.ts';
 import type { World as AnyWorld, PodFact, Situation } from '../../../sdk/plan.ts';
 import { onlyIf } from '../../../sdk/plan.ts';
+import type { MysqlStatus } from '../facts.ts';
 import type { World } from '../topology.ts';
 import { isFenced } from '../topology.ts';
 
@@ -38,13 +38,17 @@ export const isDiscarding = (world: AnyWorld): boolean =>
   reportOf(world).isCopying === true;
 
 /** A demoted cluster keeps its sessions until the standby is promoted, because the standby compares through some of them. */
-export function writesAt(world: AnyWorld, { name, createdAtMs = 0 }: PodFact): 'member' | 'standby' | undefined {
+export function writesAt(
+  world: AnyWorld,
+  { name, createdAtMs = 0 }: PodFact,
+): 'member' | 'standby' | undefined {
   const answer: MysqlStatus | undefined = world.facts.members[name];
   if (!answer?.ok || !answer.value.isPrimary) return undefined;
   if (!answer.value.isReadOnly) return 'member';
   const { source } = world.notes ?? {};
   if (!isFollowing(source)) return 'standby';
-  const hadWriters = source?.phase === 'Following' && source.demotedAt !== undefined && createdAtMs < source.sinceMs;
+  const hadWriters =
+    source?.phase === 'Following' && source.demotedAt !== undefined && createdAtMs < source.sinceMs;
   return hadWriters && reportOf(world).isSourceWritable ? 'standby' : undefined;
 }
 

@@ -1,4 +1,3 @@
-import { endSessions } from '../../../sdk/engine.ts';
 import type { Passwords } from '../../../members/auth/password.ts';
 import type { AccessChange } from '../../../members/auth/users.ts';
 import { takeConfig } from '../../../members/steps/config.ts';
@@ -6,6 +5,7 @@ import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
 import type { ActionTable } from '../../../reconciler/step.ts';
 import { done, moved } from '../../../reconciler/step.ts';
+import { endSessions } from '../../../sdk/engine.ts';
 import type { Connect, MysqlServer } from '../client/client.ts';
 import { appliedExcept, changeBetween } from '../config.ts';
 import { mysqlError } from '../errors.ts';
@@ -136,9 +136,16 @@ export function mysqlSteps(connect: Connect, passwordsOf: (ip: string) => Passwo
 
     checkApplier,
 
-    endSessions: endSessions((ip, { signal }) => {
+    endSessions: endSessions(async (ip, { signal }) => {
       const server = connect(ip, { timeoutMs, signal });
-      return server.endClientSessions().finally(() => server.close());
+      try {
+        // A primary without its majority is not read-only: its commits hang.
+        const report = await server.look();
+        const takesWrites = report.isPrimary && isServing(report) && !report.isReadOnly;
+        return takesWrites ? undefined : await server.endClientSessions();
+      } finally {
+        server.close();
+      }
     }),
 
     changeMode: ({ isMultiPrimary, ...args }: ChangeMode, context) =>

@@ -1,8 +1,8 @@
-import { endSessionsOf, giveRole, leaveService } from '../../../sdk/plan.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { memberHost, recordState, type StoredState } from '../../../members/index.ts';
 import { isReadOnly } from '../../../members/source/state.ts';
 import type { Step } from '../../../reconciler/contract.ts';
+import { endSessionsOf, giveRole, leaveService } from '../../../sdk/plan.ts';
 import { clientPort } from '../pod/start.ts';
 import { namesOf, type Responding, roles, type Server, type World } from '../topology.ts';
 import { mysqlStep } from './builder.ts';

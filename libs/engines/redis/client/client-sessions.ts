@@ -8,7 +8,9 @@ const spared = new RegExp(` (name=${ownClientName}|user=health|cmd=replconf)( |$
 
 /** Ends the sessions of clients, including subscribers and blocked ones. Returns their number. */
 export async function endClientSessions(redis: Redis): Promise<number> {
-  const lines = String(await redis.call('CLIENT', 'LIST', 'TYPE', 'normal')).trim().split('\n');
+  const lines = String(await redis.call('CLIENT', 'LIST', 'TYPE', 'normal'))
+    .trim()
+    .split('\n');
   const clients = lines.filter((line) => !spared.test(line));
   // Each CLIENT KILL scans all connections, so one for each client is the exception. None ends its own caller.
   const filters =

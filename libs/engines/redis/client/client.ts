@@ -1,5 +1,3 @@
-import { endClientSessions } from './client-sessions.ts';
-import { switchOver, type Target } from './switchover.ts';
 import { createHash } from 'node:crypto';
 import { TLSSocket } from 'node:tls';
 import { Redis } from 'ioredis';
@@ -24,16 +22,12 @@ import {
   type Range,
 } from '../facts.ts';
 import { busPort, clientPort, portFor, tlsPort } from '../ports.ts';
-import {
-  isLoading,
-  noPrimary,
-  type Position,
-  positionOf,
-  serverFact,
-} from '../primary/facts.ts';
+import { isLoading, noPrimary, type Position, positionOf, serverFact } from '../primary/facts.ts';
 import { modulesIn } from '../source/info.ts';
 import { markerOf, userOfMarker, usersIn } from '../users.ts';
+import { endClientSessions } from './client-sessions.ts';
 import { driftCheck } from './drift.ts';
+import { switchOver, type Target } from './switchover.ts';
 
 /**
  * One Redis server. Every call finishes within the client's timeout. A failed call throws an error from errors.ts, or
@@ -73,7 +67,7 @@ export interface ReplicationCommands {
   needCopies(isNeeded: boolean): Promise<void>;
   position(): Promise<Position>;
   /** Switches over to the replica at that address. Writes pause while it catches up. On timeout, nothing changes. */
-  handOver(ip: string, replica: Target): Promise<void>;
+  handOver(ip: string, replica: Target, keepsSessions?: boolean): Promise<void>;
   /** Has a replica report its offset now, and not within a second. It must be the last call on this connection. */
   acknowledge?(): Promise<void>;
   /** Ends the sessions of clients, and returns their number. The simulator has none. */
@@ -257,7 +251,8 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
     },
     needCopies,
     position: async () => positionOf(await replication()),
-    handOver: (address, replica) => call('FAILOVER', () => switchOver(redis, replica, [address, port], signal)),
+    handOver: (address, replica, keepsSessions = false) =>
+      call('FAILOVER', () => switchOver(redis, replica, { address: [address, port], keepsSessions, signal })),
     async acknowledge() {
       // GETACK has no reply, so it gets that of QUIT. A refusal only costs time.
       await Promise.allSettled([redis.call('REPLCONF', 'GETACK', '*'), redis.quit()]);

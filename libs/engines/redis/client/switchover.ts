@@ -12,6 +12,12 @@ const failoverMs = 1500;
 
 export type Target = Pick<ReplicationCommands, 'position' | 'acknowledge'>;
 
+interface Options {
+  address: [ip: string, port: number];
+  keepsSessions: boolean;
+  signal: AbortSignal;
+}
+
 /**
  * FAILOVER alone would answer the writes that it has held with READONLY. So their sessions end before it, unanswered, and
  * a driver can resend them to the new primary. Only FAILOVER changes roles, and the pause expires if the worker dies.
@@ -19,8 +25,7 @@ export type Target = Pick<ReplicationCommands, 'position' | 'acknowledge'>;
 export async function switchOver(
   redis: Redis,
   target: Target,
-  address: [ip: string, port: number],
-  signal: AbortSignal,
+  { address, keepsSessions, signal }: Options,
 ): Promise<void> {
   async function holdsWithin(limitMs: number, holds: () => Promise<boolean>): Promise<boolean> {
     for (const endMs = performance.now() + limitMs; performance.now() < endMs; ) {
@@ -40,7 +45,7 @@ export async function switchOver(
       return history === last.history && offset >= last.offset;
     });
     if (!hasCaughtUp) return;
-    await endClientSessions(redis);
+    if (!keepsSessions) await endClientSessions(redis);
     await redis.call('FAILOVER', 'TO', ...address, 'TIMEOUT', failoverMs);
     await target.acknowledge?.();
     await holdsWithin(catchUpMs + failoverMs, async () => !isSwitchingOver(await redis.info('replication')));

@@ -25,7 +25,7 @@ export type Leader = NonNullable<StoredState['leader']>;
 export type Server = ReachableNode & { report: { copy: Replication } };
 
 export interface World extends RingWorld {
-  /** The stored primary. `undefined` if there is none, or its data is permanently lost. */
+  /** The stored primary, or its promoted `heir`. `undefined` if there is none, or its data is permanently lost. */
   primary: Node | undefined;
   replicas: Node[];
 }
@@ -72,9 +72,12 @@ export function groupOf(world: Seen): { ring: Ring; primary: Node | undefined; r
     }),
   );
   // A member without a PVC has only one pod, so its name is enough.
-  const primary = found.find(({ name, pod, claim }) =>
+  const stored = found.find(({ name, pod, claim }) =>
     claim ? claim.uid === leader?.claim : pod?.claimName === null && name === leader?.name,
   );
+  // The target of a switchover serves clients one reconcile before it is stored.
+  const target = found.find(({ name }) => name === leader?.heir);
+  const primary = !isActivePrimary(stored) && isActivePrimary(target) ? target : stored;
   const replicas = found.filter((node) => node !== primary);
   // Ignore the reported role: a member is only useful once it replicates from the stored primary.
   for (const node of replicas) node.of = primary?.id ?? '';

@@ -68,12 +68,12 @@ export const leaderOutdated: Situation<World> = {
   reason: 'PrimaryChanged',
   decide(world) {
     const { primary, replicas, notes } = world;
-    if (!notes?.formed || isActivePrimary(primary)) return undefined;
-    const candidate = replicas.find(
-      (node) =>
-        (isActivePrimary(node) && (node.pod.role === primaryRole || node.name === notes.leader?.heir)) ||
-        (primary !== undefined && follows(primary, node)),
-    );
+    const isHeir = primary !== undefined && primary.name === notes?.leader?.heir;
+    if (!notes?.formed || (isActivePrimary(primary) && !isHeir)) return undefined;
+    const isChosen = (node: Node): boolean =>
+      (isActivePrimary(node) && node.pod.role === primaryRole) ||
+      (primary !== undefined && follows(primary, node));
+    const candidate = isHeir ? primary : replicas.find(isChosen);
     if (!candidate) return undefined;
     const why = `${candidate.name} is now primary; updating the stored state`;
     const found = isActivePrimary(candidate)

@@ -3,7 +3,14 @@ import { isTerminating } from '../../../../members/facts/facts.ts';
 import type { Situation } from '../../../../members/index.ts';
 import { deleteMember } from '../../../../sdk/plan.ts';
 import { minNeeded, type Node } from '../../topology.ts';
-import { allowUnreplicatedWrites, aloneAs, copyPrimary, needCopies, recordDemotion, recordPrimary } from '../steps/plan.ts';
+import {
+  allowUnreplicatedWrites,
+  aloneAs,
+  copyPrimary,
+  needCopies,
+  recordDemotion,
+  recordPrimary,
+} from '../steps/plan.ts';
 import {
   connectedReplicas,
   follows,
@@ -41,7 +48,9 @@ export const joining: Situation<World> = {
       about: [primary.name],
       steps: [
         ...(isSame ? [] : recordPrimary(world, { ...aloneAs(leader), followers }, why)),
-        ...(node && !follows(node, primary) ? [...recordDemotion(world, node), copyPrimary(node, primary, why)] : []),
+        ...(node && !follows(node, primary)
+          ? [...recordDemotion(world, node), copyPrimary(node, primary, why)]
+          : []),
       ],
       requeueAfterMs: 200,
     };

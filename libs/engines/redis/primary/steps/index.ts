@@ -1,7 +1,7 @@
-import { endSessions } from '../../../../sdk/engine.ts';
 import type { ActContext, StepOutcome } from '../../../../reconciler/contract.ts';
 import type { ActionTable } from '../../../../reconciler/step.ts';
 import { done, moved } from '../../../../reconciler/step.ts';
+import { endSessions } from '../../../../sdk/engine.ts';
 import type { RedisNode } from '../../client/client.ts';
 import { isRedisError } from '../../errors.ts';
 import type { NodeFact } from '../../facts.ts';
@@ -31,6 +31,8 @@ export interface NeedCopies extends Process {
 
 export interface LetLead extends Process {
   to: Process;
+  /** An earlier attempt has failed. Only the first ends the sessions in advance, or that would have no limit. */
+  isRetry?: true;
 }
 
 type At = <Result>(
@@ -90,11 +92,11 @@ export function primarySteps(at: At) {
         return moved('no replica has caught up yet');
       }),
 
-    letLead: ({ to, ...args }: LetLead, context) =>
+    letLead: ({ to, isRetry, ...args }: LetLead, context) =>
       atSeen(args, context, async (node, { of }) => {
         if (of !== null) return moved('the server is no longer primary');
         try {
-          await at(to.ip, context, (replica) => node.handOver(to.ip, replica));
+          await at(to.ip, context, (replica) => node.handOver(to.ip, replica, isRetry));
         } catch (error) {
           if (isRedisError(error, 'REDIS_REFUSED')) return moved((error as Error).message);
           throw error;
@@ -106,7 +108,9 @@ export function primarySteps(at: At) {
       }),
 
     endSessions: endSessions((ip, context) =>
-      at(ip, context, async (node) => ((await node.look()).of === null ? 0 : (node.endClientSessions?.() ?? 0))),
+      at(ip, context, async (node) =>
+        (await node.look()).of === null ? undefined : (node.endClientSessions?.() ?? 0),
+      ),
     ),
   } satisfies ActionTable;
 }

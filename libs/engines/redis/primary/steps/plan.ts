@@ -1,7 +1,7 @@
-import { leaveService, recordDeparture } from '../../../../sdk/plan.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { giveRole, recordState, takeRole } from '../../../../members/index.ts';
 import type { Step } from '../../../../reconciler/contract.ts';
+import { leaveService, recordDeparture } from '../../../../sdk/plan.ts';
 import { redisStep } from '../../steps/builder.ts';
 import type { Node } from '../../topology.ts';
 import { connectedReplicas, type Leader, type Server, type World } from '../topology.ts';
@@ -82,7 +82,11 @@ export function letLead(
   leader: Leader,
   why: string,
 ): Step[] {
-  const args: LetLead = { ...processOf(primary), to: processOf(candidate) };
+  const args: LetLead = {
+    ...processOf(primary),
+    to: processOf(candidate),
+    ...(primary.pod.departure && { isRetry: true }),
+  };
   return [
     ...leaveService(world, primaryRole, primary.pod),
     ...recordPrimary(world, { ...aloneAs(leader), heir: candidate.name }, why),
