@@ -1,9 +1,9 @@
-import type { PodFact } from './facts/facts.ts';
 import type { z } from 'zod';
 import type { ReplicationLink, ResourceDefinition } from '../reconciler/contract.ts';
 import type { BindingDialect } from './auth/binding.ts';
 import type { Database, User } from './auth/users.ts';
 import type { ClusterBackup } from './backup/spec.ts';
+import type { PodFact } from './facts/facts.ts';
 import type { Effect } from './gate/effects.ts';
 import type { HealthReport, Observation } from './health/report.ts';
 import type { InertRules } from './inert/parts.ts';
@@ -52,6 +52,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   uid?: number;
   /** The start script sizes caches or heaps by the memory limit, so a new limit recreates the pod. */
   sizesMemory?: true;
+  /** The server enables TCP keepalive, and leaves its times to the kernel. See steps/keepalive.ts. */
+  usesKernelKeepalive?: true;
   /** The spec field that makes clients authenticate, if that is optional. It enables the condition Open. */
   authField?: string;
   /** Ordinal of the first member, which is named `<cluster>-<firstNumber>`. */

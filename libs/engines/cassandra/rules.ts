@@ -40,6 +40,7 @@ export const cassandraRules: Rules<CassandraSpec, CassandraMemberStatus, Start> 
     requires: 'at QUORUM, to keyspaces with several replicas,',
   },
   health,
+  usesKernelKeepalive: true,
   firstNumber: 1,
   podFields: ['racks', 'logging'],
   mostMembers: maxMembers,

@@ -17,7 +17,9 @@ const refusalOf = (config: object, pod = {}, version = '3.4.23') =>
 test('settings become environment variables, and auto-compaction defaults to one day', () => {
   const variablesOf = (spec: EtcdSpec) => {
     const { containers } = podFor(spec, 1)['spec'] as { containers: { env: object[] }[] };
-    return containers[0]?.env.filter((each) => !/ETCDCTL|FIRST_START|POD_IP/.test(JSON.stringify(each)));
+    return containers[0]?.env.filter(
+      (each) => !/ETCDCTL|FIRST_START|POD_IP|KEEPALIVE/.test(JSON.stringify(each)),
+    );
   };
   const name = 'ETCD_AUTO_COMPACTION_RETENTION';
   assert.deepEqual(variablesOf(specWith({})), [{ name, value: '24' }]);
@@ -31,6 +33,17 @@ test('settings become environment variables, and auto-compaction defaults to one
     { name: 'ETCD_AUTO_COMPACTION_RETENTION', value: '12h' },
     { name: 'ETCD_QUOTA_BACKEND_BYTES', value: '8589934592' },
   ]);
+});
+
+test('clients are pinged every 30 s, unless the spec has an interval', () => {
+  const intervalsOf = (spec: object) =>
+    JSON.stringify(podFor(specWith(spec), 1)).match(/(?<=KEEPALIVE_INTERVAL","value":")\w+/g);
+  assert.deepEqual(intervalsOf({}), ['30s']);
+  assert.deepEqual(intervalsOf({ config: { 'grpc-keepalive-interval': '2h' } }), ['2h']);
+  assert.deepEqual(
+    intervalsOf({ pod: { etcdEnv: [{ name: 'ETCD_GRPC_KEEPALIVE_INTERVAL', value: '0' }] } }),
+    ['0'],
+  );
 });
 
 test('a changed setting rolls out one member at a time, the leader last', () => {

@@ -101,13 +101,16 @@ export function conflicts({ config = {}, version, pod = {} }: Pick<EtcdSpec, 'co
 
 /**
  * Compacts after a day unless the spec configures compaction, or the database would fill up. Given in hours, which
- * every version accepts.
+ * every version accepts. A gRPC ping finds a dead client, by default only after two hours.
  */
 function defaultsFor({ config = {}, pod = {} }: Pick<EtcdSpec, 'config' | 'pod'>): Settings {
   const variables = [...(pod.env ?? []), ...(pod.etcdEnv ?? [])].map(({ name }) => name);
   const given = [...Object.keys(config).map(variableOf), ...variables];
-  const isGiven = given.some((name) => name.startsWith(variableOf('auto-compaction-')));
-  return isGiven ? {} : { 'auto-compaction-retention': 24 };
+  const isGiven = (prefix: string): boolean => given.some((name) => name.startsWith(variableOf(prefix)));
+  return {
+    ...(!isGiven('auto-compaction-') && { 'auto-compaction-retention': 24 }),
+    ...(!isGiven('grpc-keepalive-interval') && { 'grpc-keepalive-interval': '30s' }),
+  };
 }
 
 /** Variables instead of flags: after an invalid flag, the termination message has only etcd's usage text. */

@@ -51,6 +51,7 @@ export const kafkaRules: Rules<KafkaSpec, KafkaMemberStatus, Start> = {
     requires: 'with acks=all, to topics with a min.insync.replicas of 2 or more,',
   },
   health,
+  usesKernelKeepalive: true,
   firstNumber: 1,
   podFields: ['controllers', 'logging'],
   mostMembers: maxMembers,

@@ -32,6 +32,7 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   durability: { requires: 'with w=majority' },
   health,
   effects: { handOver: 'switchesOver', handOverTo: 'switchesOver' },
+  usesKernelKeepalive: true,
   firstNumber: 1,
   mostMembers: maxMembers,
   progress: (report) =>

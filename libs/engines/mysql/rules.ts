@@ -1,4 +1,3 @@
-import { writesAt } from './situations/source.ts';
 import { passwordSecretName } from '../../members/auth/password.ts';
 import { memberHost } from '../../members/names.ts';
 import { readinessBy } from '../../members/objects/probe.ts';
@@ -14,6 +13,7 @@ import { metrics } from './metrics.ts';
 import { clientFile, clientPort, dataFolder, restore, startScript, tlsFolder } from './pod/start.ts';
 import { tie } from './replication.ts';
 import { type MysqlSpec, maxMembers, mysqlResource } from './resource.ts';
+import { writesAt } from './situations/source.ts';
 import { settingsOf } from './source/settings.ts';
 import { tlsOptions } from './tls.ts';
 import { roles } from './topology.ts';
@@ -40,6 +40,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
   },
   health,
   effects: { leaveGroup: 'stops', handOver: 'switchesOver' },
+  usesKernelKeepalive: true,
   firstNumber: 1,
   podFields: [
     'repository',

@@ -2,12 +2,13 @@ import { brotliCompressSync, constants } from 'node:zlib';
 import { isError, messageOf } from '../../errors/catalogue.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import type { KubeObject } from '../../kube/object.ts';
-import type { ActContext, StepAction } from '../../reconciler/contract.ts';
+import type { ActContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
 import { sortedJson } from '../../reconciler/digest.ts';
 import { patchAsRead } from '../../reconciler/patch.ts';
 import { withoutSecrets } from '../../reconciler/quoted-secrets.ts';
 import { compressed, parseRollout, type RolloutState, rolloutAnnotation } from '../rollout/state.ts';
 import type { Rules } from '../rules.ts';
+import { withKeepalive } from './keepalive.ts';
 import { type CreateObject, createObject } from './objects.ts';
 
 /** The steps of a pod spec's trial, see rollout/trial.ts. */
@@ -87,10 +88,21 @@ export interface CreatePod extends CreateObject {
   ifRefused?: RolloutState;
 }
 
+/** A policy may refuse the sysctls in any words, so every failure gets a second attempt without them. */
+async function createWithKeepalive(
+  rules: Rules,
+  args: CreateObject,
+  context: ActContext,
+): Promise<StepOutcome> {
+  const object = rules.usesKernelKeepalive && (await withKeepalive(args.object, context));
+  if (!object) return createObject(args, context);
+  return createObject({ ...args, object }, context).catch(() => createObject(args, context));
+}
+
 export const createPod =
   (rules: Rules): StepAction<CreatePod> =>
   (args, context) =>
-    createObject(args, context).catch(async (error: unknown) => {
+    createWithKeepalive(rules, args, context).catch(async (error: unknown) => {
       if (!args.ifRefused || !(isRefusal(error) || isError(error, 'KUBE_QUOTA_EXCEEDED'))) throw error;
       await recordRollout(rules)({ state: quoting(args.ifRefused, error, args.object, context) }, context);
       return {

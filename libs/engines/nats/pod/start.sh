@@ -42,9 +42,11 @@ store=$(((free + ${used:-0} * 1024) / 4 * 3))
 # The lines of spec.config for one block. They come first, so that Quorate's own win.
 settings_of() { printf '%s\n' "${SETTINGS-}" | sed -n "s/^$1\\.//p"; }
 
+# A dead client is dropped at its third ping. Of two lines with one name the last counts, so spec.config overrides the interval.
 # Routes always log in, so that they reach members that still require it.
 rm -f /data/nats.conf
 (umask 077 && cat >/data/nats.conf) <<CONF
+ping_interval: "20s"
 $(printf '%s\n' "${SETTINGS-}" | grep -vE '^(jetstream|cluster)\.')
 accounts { \$SYS { users: [{ user: system, password: "$own" }] } }
 $([ -z "${REQUIRES_PASSWORD-}" ] || users)

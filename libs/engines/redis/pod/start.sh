@@ -63,6 +63,8 @@ hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
   printf 'client-output-buffer-limit replica %smb 0 0\n' $((${limit:-8192} > 2048 ? ${limit:-8192} / 8 : 256))
   # An unresponsive primary is marked as failed after this time. The election follows shortly.
   printf 'cluster-node-timeout 5000\n'
+  # A dead client is dropped after twice this time.
+  printf 'tcp-keepalive 30\n'
   cache_settings
   printf '%s' "$SETTINGS"
   # As the image's entrypoint does. A module that is loaded twice stops the server.
