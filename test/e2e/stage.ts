@@ -55,7 +55,7 @@ export async function openStage({
 }
 
 async function startStage(bench: Bench | undefined, servers: Servers[]): Promise<Stage> {
-  const file = basename(process.argv[1] ?? 'test').replace(/\.test\.ts$/, '');
+  const file = basename(process.argv[1] ?? 'test').replace(/(\.test)?\.ts$/, '');
   const place = await startPlace(bench, `e2e-${file}-${randomBytes(2).toString('hex')}`, servers);
   try {
     // An earlier release has fewer kinds, and Helm has waited for them.

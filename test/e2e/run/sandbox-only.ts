@@ -6,6 +6,6 @@ export const sandboxOnly: string[] = [
   ...['plan', 'waves', 'pages', 'settings', 'mishaps', 'recover'],
   ...['pitr', 'interrupted', 'initial-data', 'stores', 'etcd-full', 'redis-tls'],
   ...['images', 'major-version', 'pg-upgrade', 'postgres-cutover', 'postgres-workload', 'promotion'],
-  ...['mysql-settings', 'mysql-source-archive', 'mongodb', 'mongodb-physical'],
+  ...['sessions', 'dead-clients', 'mysql-settings', 'mysql-source-archive', 'mongodb', 'mongodb-physical'],
   ...['postgres', 'postgres-peers', 'kafka', 'cassandra', 'cassandra-backups'],
 ];
