@@ -8,7 +8,7 @@
 
 - why: New pods get today's start scripts, probes, placement and user. Running pods are left alone.
   7cd2b132:
-    createPod spec.containers.command: cassandra mysql postgres staging standby
+    createPod spec.containers.command: cassandra mysql nats postgres redis session staging standby
   18538203:
     createPod spec.containers.command: cassandra kafka mysql nats postgres redis session standby zookeeper
     createPod spec.containers.readinessProbe: postgres standby
@@ -45,6 +45,10 @@
     createPod spec.containers.volumeMounts: mongodb mysql postgres
     createPod spec.volumes: mongodb mysql postgres
   7cd2b132: *archiver
+
+- why: New etcd pods ping their clients.
+  7cd2b132: { createPod metadata.annotations: etcd, createPod spec.containers.env: etcd }
+  18538203: { createPod metadata.annotations: etcd, createPod spec.containers.env: etcd }
 
 - why: A new cluster that serves is Scaling until its last member is ready.
   18538203: { Scaling.status False to True: cassandra redis, Scaling.reason: cassandra redis }
