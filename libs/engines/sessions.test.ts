@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { resourceTypeOf } from '../kube/definition.ts';
-import type { Kube } from '../kube/kube.ts';
 import { labels } from '../kube/object.ts';
 import { commandAnnotations } from '../members/commands/annotations.ts';
 import { departureAnnotation } from '../members/sessions/departure.ts';
@@ -20,7 +19,7 @@ async function switchOver(name: Simulated, fatalPatch: number): Promise<boolean>
   const annotations = { [commandAnnotations.switchoverTo]: 'example-2' };
   await node.kube.patch(resourceTypeOf(engine.resource), 'default', 'example', { metadata: { annotations } });
   let [patches, isDead, leftMs] = [0, false, Infinity];
-  const patch: Kube['patch'] = async (...args) => {
+  const patch: typeof node.kube.patch = async (...args) => {
     isDead ||= patches++ === fatalPatch;
     if (isDead) throw new Error('the worker has died');
     const patched = await node.kube.patch(...args);
