@@ -9,6 +9,7 @@ import { observeCollations } from './observe-collations.ts';
 import { observeUpgrade } from './observe-upgrade.ts';
 import { planner } from './planner.ts';
 import { observePoolers } from './pooler/observe.ts';
+import { withPoolerPolls } from './pooler/poll.ts';
 import { postgresRules } from './rules.ts';
 import { postgresSimulator } from './simulator/simulator.ts';
 import { postgresSteps } from './steps/index.ts';
@@ -24,23 +25,17 @@ export const engine = defineEngine({
     // The gate needs only the members, and the other pods may be on the lost node.
     if (context.isRecheck) return observeMembers();
     const log = observeArchiver(isSimulated ? undefined : pollArchiver, context);
-    const facts = await observeMembers();
+    const members = observeMembers();
+    const [facts, poolers] = await Promise.all([members, observePoolers(context, members, isSimulated)]);
     return {
       ...facts,
-      ...(await observePoolers(context, facts, isSimulated)),
+      ...poolers,
       ...(await observeUpgrade(context, facts, connect, isSimulated)),
       ...(await observeCollations(facts, connect, context.signal)),
       log: await log,
     };
   },
-  look(defaults) {
-    const poll = pollMembers({ ...defaults, watchesPrimary: true });
-    // A paused pooler triggers no event, and the members' answers do not show it.
-    const isPaused = ({ poolers }: PostgresFacts): boolean =>
-      poolers !== undefined &&
-      (!poolers.ok || poolers.value.some(({ target }) => typeof target !== 'number'));
-    return { ...poll, answers: (facts) => (isPaused(facts) ? undefined : poll.answers(facts)) };
-  },
+  look: (defaults) => withPoolerPolls(pollMembers({ ...defaults, watchesPrimary: true })),
   steps: postgresSteps,
   simulator: ({ facts }) => postgresSimulator({ blockers: facts.upgradeBlockers }),
   copying: backupDriver,

@@ -32,27 +32,33 @@ export function whyFenced(world: World, pod: PodFact): string | undefined {
   return why && goesOnWithout(healthOf(world), pod.name) ? why : undefined;
 }
 
-export function fenceSteps(world: World): Step[] {
-  return world.pods.flatMap((pod) => {
-    const { name, uid, isFenced = false } = pod;
-    const why = whyFenced(world, pod);
-    if (isFenced === (why !== undefined)) return [];
-    const order: ResetOrder = {
-      untilMs: world.nowMs + resetForMs,
-      ports: clientPorts(world.template).map(([, port]) => port),
-    };
-    return sharedStep('setLabels', {
-      subject: name,
-      why: why ? `pod ${name}: fencing it from clients, because ${why}` : `pod ${name}: lifting its fence`,
-      args: {
-        ...{ type: 'pod', name, uid },
-        labels: { [labels.fenced]: why ? 'true' : null },
-        annotations: { [resetAnnotation]: why ? JSON.stringify(order) : null },
-      },
-      independent: true,
-    });
+/** Without `why`, it lifts the fence. */
+export function setFence(
+  { nowMs, template }: World,
+  { name, uid }: Pick<PodFact, 'name' | 'uid'>,
+  why: string | undefined,
+): Step {
+  const order: ResetOrder = {
+    untilMs: nowMs + resetForMs,
+    ports: clientPorts(template).map(([, port]) => port),
+  };
+  return sharedStep('setLabels', {
+    subject: name,
+    why: why ? `pod ${name}: fencing it from clients, because ${why}` : `pod ${name}: lifting its fence`,
+    args: {
+      ...{ type: 'pod', name, uid },
+      labels: { [labels.fenced]: why ? 'true' : null },
+      annotations: { [resetAnnotation]: why ? JSON.stringify(order) : null },
+    },
+    independent: true,
   });
 }
+
+export const fenceSteps = (world: World): Step[] =>
+  world.pods.flatMap((pod) => {
+    const why = whyFenced(world, pod);
+    return Boolean(pod.isFenced) === Boolean(why) ? [] : setFence(world, pod, why);
+  });
 
 /** Clients may be waiting on a member that has just fallen silent, and an election sends no event. */
 export const fenceDueMs = ({ pods, facts }: World): number =>

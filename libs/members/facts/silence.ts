@@ -6,7 +6,7 @@ import { RecentlyUsed } from '../client/expiring.ts';
  */
 
 /** A failure that took this long was a timeout, in milliseconds. */
-const timeoutMs = 1000;
+const timeoutMs = 900;
 const briefMs = 200;
 const rememberedMs = 5000;
 

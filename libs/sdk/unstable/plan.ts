@@ -11,6 +11,7 @@ export { passwordLine, passwordVariables } from '../../members/auth/password.ts'
 export { mountsBackup } from '../../members/backup/mounted.ts';
 export { originAnnotation } from '../../members/backup/origin.ts';
 export { backupWithoutQueries } from '../../members/backup/spec.ts';
+export { setFence } from '../../members/clients/fenced.ts';
 export { clientTimeouts, withParameters } from '../../members/clients/timeouts.ts';
 export { listed } from '../../members/contents/differences.ts';
 export { isFrozen, isStalling, whyUnfit, withDoubtfulDisks } from '../../members/disks/fence.ts';

@@ -11,11 +11,11 @@ export {
 } from '../../members/client/disk-probe.ts';
 export { type DriftCheck, refusesPassword } from '../../members/client/drift.ts';
 export { expiring, RecentlyUsed } from '../../members/client/expiring.ts';
-export { closeAfterEnd, framesOf, openSocket } from '../../members/client/socket.ts';
+export { closeAfterEnd, framesOf, knock, openSocket } from '../../members/client/socket.ts';
 export { type Bounds, checksumOf, type Field, hashOf, splitByKey } from '../../members/contents/checksum.ts';
 export { expiryHorizonMs } from '../../members/contents/expiry.ts';
 export { oneReplicaSet, primaryAmong, routeTo } from '../../members/contents/hosts.ts';
-export { queryUnlessUnresponsive } from '../../members/facts/silence.ts';
+export { isUnresponsive, queryUnlessUnresponsive } from '../../members/facts/silence.ts';
 export { endSessions } from '../../members/sessions/steps.ts';
 export type { SeededSimulator } from '../../members/simulator/forecast.ts';
 export { Network, reaches, type TakesPart } from '../../members/simulator/network.ts';

@@ -4,8 +4,15 @@ import { answer } from '../../../members/facts/answer.ts';
 import type { Facts } from '../../../members/facts/facts.ts';
 import { madeForAnnotation } from '../../../members/objects/made-with.ts';
 import type { Answer, ObserveContext } from '../../../reconciler/contract.ts';
-import { queryUnlessUnresponsive } from '../../../sdk/engine.ts';
-import { targetOf } from './console.ts';
+import {
+  addressOf,
+  isUnresponsive,
+  knock,
+  queryUnlessUnresponsive,
+  RecentlyUsed,
+} from '../../../sdk/engine.ts';
+import { clientPort } from '../pod/files.ts';
+import { type PoolerAddress, targetOf } from './console.ts';
 import { poolerLabels, poolerName } from './objects.ts';
 
 export interface PoolerFact {
@@ -19,6 +26,8 @@ export interface PoolerFact {
   deleting: boolean;
   hasEnded: boolean;
   isOnLostNode?: true;
+  /** It has answered before, and now not even its kernel does. */
+  isUnreachable?: true;
   /** Why it does not run. */
   trouble: string | null;
   /** See `targetOf`. */
@@ -28,6 +37,27 @@ export interface PoolerFact {
 interface PodShape {
   spec?: { volumes?: { name: string; secret?: { secretName: string } }[] };
   status?: { containerStatuses?: { state?: { waiting?: { reason?: string } } }[] };
+}
+
+export const isReachable = async (ip: string): Promise<boolean> =>
+  (await knock(addressOf(ip, clientPort), 500)) !== 'unreachable';
+
+/** By uid. A replacement that Quorate has never reached is not replaced in turn. */
+const hasAnswered = new RecentlyUsed<true>();
+
+function query(
+  uid: string,
+  address: PoolerAddress,
+  context: ObserveContext,
+): Promise<Pick<PoolerFact, 'target' | 'isUnreachable'>> {
+  const key = `${uid} ${address.ip}`;
+  async function ask(): ReturnType<typeof query> {
+    const [target, isThere] = await Promise.all([targetOf(address, context), isReachable(address.ip)]);
+    if (target !== null) hasAnswered.set(uid, true);
+    const isLost = target === null && !isThere && hasAnswered.has(uid) && isUnresponsive(key);
+    return { target, ...(isLost && { isUnreachable: true }) };
+  }
+  return queryUnlessUnresponsive(key, ask, ({ target }) => target !== null);
 }
 
 async function poolerFact(
@@ -47,27 +77,23 @@ async function poolerFact(
       trouble ??
       status?.containerStatuses?.find(({ state }) => state?.waiting)?.state?.waiting?.reason ??
       null,
-    target:
-      ready && ip !== null && !isSimulated
-        ? await queryUnlessUnresponsive(
-            `${uid} ${ip}`,
-            () => targetOf({ ip, tlsSecret }, context),
-            (target) => target !== null,
-          )
-        : null,
+    ...(ready && ip !== null && !isSimulated
+      ? await query(uid, { ip, tlsSecret }, context)
+      : { target: null }),
   };
 }
 
 /** The Service is created first and deleted last, so a cluster without it and without `spec.pooler` has no such pods. */
 export async function observePoolers(
   context: ObserveContext,
-  { services }: Facts,
+  members: Promise<Facts>,
   isSimulated: boolean,
 ): Promise<{ poolers?: Answer<PoolerFact[]> }> {
   const { key, kube, resource, signal } = context;
   const isAsked = (resource?.['spec'] as { pooler?: object } | undefined)?.pooler !== undefined;
-  const hasService = services.ok && services.value.some(({ name }) => name === poolerName(key.name));
-  if (!resource || (!isAsked && !hasService)) return {};
+  const hasService = ({ services }: Facts): boolean =>
+    services.ok && services.value.some(({ name }) => name === poolerName(key.name));
+  if (!resource || (!isAsked && !hasService(await members))) return {};
   const poolers = await answer(async () => {
     const { items } = await kube.list(resourceTypes.pod, {
       namespace: key.namespace,

@@ -57,6 +57,16 @@ test('an outdated pod serves until its replacements are ready, and a terminating
   assert.deepEqual(stepsOf(planFor([{ deleting: true }, {}])), ['createPod example-pooler-3']);
 });
 
+test('an unreachable pod is fenced and replaced, unless Quorate reaches none', () => {
+  const lost = { isUnreachable: true, target: null } as const;
+  assert.deepEqual(stepsOf(planFor([lost, {}])), [
+    'setLabels example-pooler-1',
+    'deletePod example-pooler-1',
+    'createPod example-pooler-3',
+  ]);
+  assert.deepEqual(stepsOf(planFor([lost, lost])), []);
+});
+
 test('a pooler that was left paused is resumed, even in a paused cluster', () => {
   for (const more of [{}, { paused: true }])
     assert.deepEqual(stepsOf(planFor([{ target: 'held' }, {}], more)), ['routePooler example-pooler-1']);

@@ -6,7 +6,7 @@ import { sharedStep } from '../../../members/steps/builder.ts';
 import type { ApplyObject, CreateObject, DeleteObject } from '../../../members/steps/objects.ts';
 import { amending, byName } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
-import { auxiliaryTarget, statelessVerdict } from '../../../sdk/plan.ts';
+import { auxiliaryTarget, setFence, statelessVerdict } from '../../../sdk/plan.ts';
 import type { PostgresFacts } from '../facts.ts';
 import { postgresStep } from '../steps/builder.ts';
 import { isRunningPrimary, type Responding, type World } from '../topology.ts';
@@ -75,6 +75,19 @@ function deletion(
   return sharedStep(step, { subject: name, why: `${kind} ${name}: ${because}`, args });
 }
 
+/** Kubernetes takes most of a minute to notice a lost node. If no pod answers, it may be Quorate that is cut off. */
+const lostPoolers = (world: World): PoolerFact[] =>
+  (poolersOf(world) ?? []).filter(
+    (pod) => !pod.deleting && (pod.isOnLostNode || (pod.isUnreachable && answering(world).length > 0)),
+  );
+
+/** The deletion takes it out of the Service. */
+const fenceSteps = (world: World): Step[] =>
+  lostPoolers(world).flatMap((pod) => [
+    setFence(world, pod, 'its node is lost'),
+    deletion('pod', pod, 'its node is lost'),
+  ]);
+
 /** New pods come first, under free names, so a pod that is stuck on a lost node delays nothing. */
 function objectSteps(world: World): Step[] {
   const { spec, cluster, services, notes } = world;
@@ -82,7 +95,7 @@ function objectSteps(world: World): Step[] {
   if (!pods) return [];
   const name = poolerName(cluster.name);
   const service = services.find((each) => each.name === name);
-  const present = pods.filter(({ deleting }) => !deleting);
+  const present = pods.filter((pod) => !pod.deleting && !lostPoolers(world).includes(pod));
   const { pooler: asked } = spec;
   if (!asked) {
     const because = 'spec.pooler was removed';
@@ -132,7 +145,10 @@ export const withPooler = (situations: Situation<World>[]): Situation<World>[] =
     if (!pods) return decided;
     const { steps = [], requeueAfterMs = Number.POSITIVE_INFINITY } = decided;
     if (steps.some(({ step }) => step === pauseStep || step === routeStep)) return decided;
-    const [first, last] = [routeSteps(world), world.template.paused ? [] : objectSteps(world)];
+    const [first, last] = [
+      routeSteps(world),
+      world.template.paused ? [] : [...fenceSteps(world), ...objectSteps(world)],
+    ];
     // A console that starts to answer triggers no event.
     const isUnsettled =
       first.length + last.length > 0 ||
