@@ -232,6 +232,8 @@ export interface Template {
   leadsToUnready?: boolean;
   /** The shared part sets it, see objects/serving-labels.ts. */
   selectsServing?: boolean;
+  /** The endings of further Services that use the cluster's certificate, as `pooler` for `<name>-pooler`. */
+  otherServices?: string[];
   /** External access and the port that members listen on for it, see objects/external-services.ts. */
   external?: (ExternalAccess & { port: number }) | undefined;
   /** `spec.externalAccess` of a database that advertises no external address. The shared part sets it. */

@@ -87,6 +87,7 @@ function template(spec: PostgresSpec): Template {
     replaceAfter: spec.replaceAfter,
     ...imageFor(image),
     ports: { client: clientPort },
+    ...(spec.pooler && { otherServices: ['pooler'] }),
     scheme: 'postgresql',
     user: 'app',
     database: 'app',

@@ -38,7 +38,7 @@ export async function findApplicationPod(cluster: Cluster): Promise<ApplicationP
     (each) => each.metadata.labels?.['app'] === labels.app && nodeOf(each) === node,
   );
   // After a boot, the status has the old IP for a while. The host name tells the pod for sure.
-  const find = `for pid in $(pgrep -x pause); do [ "$(nsenter -t $pid -u hostname)" != "$0" ] || echo $pid; done`;
+  const find = `for pid in $(pgrep -x pause); do [ "$(nsenter -t $pid -u hostname)" != "$0" ] || exec echo $pid; done`;
   const [program = '', ...args] = launcherOn(node);
   const pid = pod && (await execute(program, ...args, 'sh', '-c', find, pod.metadata.name));
   if (!pid) return undefined;
