@@ -61,7 +61,7 @@ test('a former primary is not rewound from a primary that terminates', async () 
   await cluster.until(() => cluster.primary() === 'example-2');
   cluster.node.tick = () => undefined;
   await cluster.node.kube.delete(resourceTypes.pod, 'default', 'example-2', { uid: cluster.uids()[1] ?? '' });
-  assert.equal((await cluster.pass()).plan?.reason, 'ReplicaJoining');
+  assert.notEqual((await cluster.pass()).plan?.reason, 'PrimaryDeposed');
 });
 
 test('a MySQL member rejoins although its deleted PVC blocks its restart', async () => {

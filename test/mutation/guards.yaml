@@ -44,7 +44,7 @@ failover:
       WAL replay has not finished: ["await server.turnAway()", "await server.turnAway(), true", 1]
       its source is no longer primary: ["moved(`${primary.name} is no longer primary`)", "run(server)"]
       a rival has more WAL: ["!isAhead(other, own)", true]
-      a rival has reattached: ["other && !isAhead", "!other || !isAhead"]
+      a rival has reattached: ["other && !isAhead(other, own)", "!other || !isAhead(other, own)"]
       the next timeline is in use: ["position.timeline < timeline", true]
   - file: libs/engines/redis/primary/situations/failover.ts
     tests: libs/engines/redis/guards.test.ts
