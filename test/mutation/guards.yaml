@@ -93,7 +93,7 @@ failover:
       the member has transactions that the group lacks: ["extra !== ''", false]
       the primary has lost its majority: ["!isServing({ isPrimary, ...leading })", false]
       the group has regained its majority: ["isLost === isAlive(report)", false]
-      the applier of the target is stuck: ["await target.isApplying()", true]
+      the applier of the target is stuck: ["await server.isApplying()", true]
   - file: libs/engines/mongodb/situations/membership.ts
     tests: libs/engines/mongodb/guards.test.ts
     guards:
