@@ -34,10 +34,9 @@ import { measureScale } from './scale/scale.ts';
  * `npm run bench -- price` measures idle usage for an hour, in both sizes with 1, 10 and 1,000 clusters in parallel,
  * and then the cost of an event. IDLE_SECONDS=60 CLUSTERS=10 SIZES=small measures less.
  *
- * `npm run bench -- failover` writes the table of docs/operations/high-availability.md. LIFE and FAULTS choose its cells.
+ * `npm run bench -- failover` writes the table of docs/operations/client-failover.md. LIFE and FAULTS choose its rows.
  *
- * `npm run bench -- nodes` prints how long writes pause when a node loses power or is drained, on the four nodes of
- * test/kubernetes. `npm run bench -- idle` prints the CPU of idle members there. LIFE names the engines.
+ * `npm run bench -- idle` prints the CPU of idle members on the four nodes of test/kubernetes. LIFE names the engines.
  *
  * `npm run bench -- scale` measures each dimension at a usual size and at ten times that. ONLY=kafka chooses some by name.
  *
@@ -71,10 +70,6 @@ try {
   else if (process.argv[2] === 'distance') await measureDistance(log);
   else if (process.argv[2] === 'round-trips') await countRoundTrips(log);
   else if (process.argv[2] === 'failover') onFourNodes(['--failover']);
-  else if (process.argv[2] === 'nodes')
-    onFourNodes(['--explore', '--scenario', 'nodes', '--engine', environment['LIFE'] ?? 'postgres,redis'], {
-      IMAGES: 'gate',
-    });
   else if (process.argv[2] === 'idle')
     onFourNodes(['--chart-defaults', 'idle'], { LIFE: 'postgres,redis,mysql,zookeeper', IMAGES: 'gate' });
   else await members();

@@ -42,7 +42,7 @@ run_tests() {
   case ${1:-} in
   --gate) images=(--only gate) options=() explore=(--running --parallel 3 --scenario smoke test/explore/histories/gate/*.yaml) ;;
   --explore) images=(--only explore) options=() explore=(--running "${@:2}") ;;
-  --failover) images=(--only explore) options=() ;;
+  --failover) images=(--only gate) options=() ;;
   --monitoring) images=(--only monitoring) options=(--chart-defaults monitoring) ;;
   --from-release) images=(--only "$2") options+=(release-upgrade) ;;
   --two-clusters) images=(--only gate) options=(--chart-defaults --set "clusterDomain=$CLUSTER_DOMAIN" "${@:2}") ;;

@@ -52,21 +52,19 @@ export class Contest {
     const [run, readyMs] = [this.#run, Date.now()];
     if (!(await run.until(() => this.#workSince(readyMs), 90_000, 200)))
       throw new Error('a client does not work');
-    await run.application.pause(true);
     // The phase of Quorate's health polls must not repeat.
     await run.sleep(500 + Math.random() * 2000);
     for (const client of this.#clients.values()) client.takePauses();
     const isPlanned = !['power-off', 'hang-disk'].includes(step.do);
     const [clusterMs] = await Promise.all([isPlanned ? 0 : run.application.timeOutage(), take(step)]);
     const resumedMs = Date.now();
-    if (isPlanned) await run.application.pause(false).then(() => take({ do: 'settle' }));
+    if (isPlanned) await take({ do: 'settle' });
     const recently = (): number => Math.max(resumedMs, Date.now() - steadyMs);
     // `timeOutage` has waited for some of it.
     await run.until(() => this.#workSince(recently()), patienceMs - steadyAfterMs, 200);
     const samples = new Map(
       [...this.#clients].map(([name, client]) => [name, this.#sample(name, client, recently())]),
     );
-    await run.application.pause(false);
     await this.start();
     if (!isPlanned) await take({ do: 'settle' });
     return { clusterMs, samples };

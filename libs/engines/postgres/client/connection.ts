@@ -30,7 +30,7 @@ const isLoginRefused = (error: unknown): boolean => /^(28|42501)/.test(codeOf(er
 export async function openClient(config: ClientConfig, signal: AbortSignal): Promise<Client> {
   async function as(user: string): Promise<Client> {
     signal.throwIfAborted();
-    // The timeout also hits a live client that reads nothing, such as a backup whose storage stalls.
+    // If spec.config sets this timeout, it also hits a live client that reads nothing, such as a backup whose storage stalls.
     const options = `-c tcp_user_timeout=0 ${config.options ?? ''}`;
     const client = createClient({ port: clientPort, ...config, options, user });
     const end = () => void client.end().catch(() => undefined);

@@ -58,11 +58,10 @@ wal_sender_timeout = 10s
 max_logical_replication_workers = 8
 # A container's /dev/shm has 64 MB, too little for parallel joins and index builds.
 dynamic_shared_memory_type = sysv
-# A dead client loses its session and locks after a minute, also in the middle of a query or of its result.
+# A dead client loses its session and locks after a minute, also in the middle of a query.
 tcp_keepalives_idle = 30
 tcp_keepalives_interval = 10
 tcp_keepalives_count = 3
-tcp_user_timeout = 60s
 include_if_exists '/data/running.conf'
 include '/data/settings.conf'
 listen_addresses = '$addresses'

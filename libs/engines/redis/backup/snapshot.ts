@@ -3,6 +3,7 @@ import { addAbortSignal } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
 import type { BackupAccess } from '../../../reconciler/backup.ts';
+import { ownClientName } from '../client/client-sessions.ts';
 import { redisError } from '../errors.ts';
 import { fieldOf } from '../facts.ts';
 import { portFor } from '../ports.ts';
@@ -35,6 +36,8 @@ export async function* snapshotOf(
       send('AUTH', password);
       await answers.line();
     }
+    send('CLIENT', 'SETNAME', ownClientName);
+    await answers.line();
     // With rdb-only, the server buffers no writes for this connection and does not count it as a replica.
     send('REPLCONF', 'rdb-only', '1');
     await answers.line();

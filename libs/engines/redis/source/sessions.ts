@@ -4,6 +4,7 @@ import { Redis, type RedisOptions } from 'ioredis';
 import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
 import type { SourceLink, SourceServer } from '../../../reconciler/source.ts';
 import { type BackupAccess, sourceTls } from '../../../sdk/engine.ts';
+import { ownClientName } from '../client/client-sessions.ts';
 import { errorOf, redisError } from '../errors.ts';
 import { portFor } from '../ports.ts';
 
@@ -42,7 +43,13 @@ export function sourceOptions(link: SourceLink): SessionOptions {
 export function memberOptions({ password, tls }: BackupAccess, host: string | undefined): SessionOptions {
   if (host === undefined) throw redisError('REDIS_UNREACHABLE', 'the cluster has no primary');
   const secure = tls && { tls: { ca: tls.authority, servername: host } };
-  return { host, port: portFor(tls !== undefined), ...secure, ...(password && { password }) };
+  return {
+    host,
+    port: portFor(tls !== undefined),
+    connectionName: ownClientName,
+    ...secure,
+    ...(password && { password }),
+  };
 }
 
 type Run<Result> = (session: Session) => Promise<Result>;
