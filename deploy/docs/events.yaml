@@ -117,7 +117,6 @@ steps:
   noteStorage: Records on a PVC the size and class in the spec.
   awaitReplay: Lets the candidate of a switchover catch up before writes are paused.
   detachCandidate: Detaches the candidate for a promotion, and checks that it has the highest LSN.
-  endSessions: Disconnects the clients of a former primary.
   pausePoolers: Makes PgBouncer hold new transactions before a switchover.
   promoteMember: Promotes a learner to a voter.
   promoteStandby: Ends the recovery of a standby's designated primary.

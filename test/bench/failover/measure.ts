@@ -14,7 +14,7 @@ export interface Contestant {
   hasAgent: boolean;
 }
 
-/** A client hangs if it is still stuck so long after the cluster's first write. */
+/** A client hangs if it is still stuck so long after the cluster's first write, and once those under an agent work. */
 const patienceMs = 15_000;
 const steadyMs = 1500;
 
@@ -28,8 +28,8 @@ export class Contest {
     [this.#run, this.#contestants] = [run, contestants];
   }
 
-  #workSince = (atMs: number): boolean =>
-    [...this.#clients.values()].every((client) => client.stuckSince(atMs).length === 0);
+  #workSince = (atMs: number, some = this.#contestants): boolean =>
+    some.every(({ name }) => this.#clients.get(name)?.stuckSince(atMs).length === 0);
 
   /** Starts those that do not run, as after they hung. */
   async start(): Promise<void> {
@@ -62,6 +62,8 @@ export class Contest {
     const recently = (): number => Math.max(resumedMs, Date.now() - steadyMs);
     // `timeOutage` has waited for some of it.
     await run.until(() => this.#workSince(recently()), patienceMs - steadyAfterMs, 200);
+    const underAgent = this.#contestants.filter(({ hasAgent }) => hasAgent);
+    await run.until(() => this.#workSince(recently(), underAgent), 30_000, 200);
     const samples = new Map(
       [...this.#clients].map(([name, client]) => [name, this.#sample(name, client, recently())]),
     );

@@ -37,16 +37,15 @@ export class DefaultClientProcess {
   #see(line: string, tell: (line: string) => void): void {
     const [name = '', outcome, ...rest] = line.split(' ');
     const [text, last, isWaiter] = [rest.join(' '), this.#last.get(name), name === 'waiter'];
-    const isTold = isWaiter || name === 'pool-0';
     if (outcome === 'started') this.#last.set(name, { atMs: Date.now() });
     else if (outcome === 'ok') {
       const field = isWaiter ? 'waiterMs' : 'writeMs';
       this.#pauses[field] = Math.max(this.#pauses[field], Number(text));
-      if (isTold && (last?.error || Number(text) > 3000)) tell(`${name} resumes after ${text} ms`);
+      if (Number(text) > 3000) tell(`${name} resumes after ${text} ms`);
       this.#last.set(name, { atMs: Date.now(), hasWorked: true });
     } else {
       if (name.startsWith('pool')) this.#pauses.errors++;
-      if (!last || (isTold && last.error === undefined)) tell(line);
+      if (![...this.#last.values()].some(({ error }) => error === text)) tell(line);
       if (last) last.error = text;
     }
   }

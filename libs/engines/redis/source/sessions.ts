@@ -31,7 +31,10 @@ export const tlsOf = ({ host, tls }: SourceServer): ConnectionOptions | undefine
 export const withoutPassword = (text: string, password: string | undefined): string =>
   password ? text.replaceAll(password, '***') : text;
 
-export type SessionOptions = Pick<RedisOptions, 'host' | 'port' | 'tls' | 'username' | 'password'>;
+export type SessionOptions = Pick<
+  RedisOptions,
+  'host' | 'port' | 'tls' | 'username' | 'password' | 'connectionName'
+>;
 
 export function sourceOptions(link: SourceLink): SessionOptions {
   const server = sourceServer(link);
