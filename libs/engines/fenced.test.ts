@@ -37,7 +37,9 @@ for (const engine of allSimulated.filter((name) => name !== 'app'))
 for (const engine of ['postgres', 'mysql', 'kafka'] as const)
   test(`${engine} does not fence a member that only Quorate cannot reach`, async () => {
     const cluster = await reconciled(engine);
-    Object.assign(cluster.node.running().findLast(({ name }) => name !== cluster.primary()) ?? {}, { hiddenTicks: 500 });
+    Object.assign(cluster.node.running().findLast(({ name }) => name !== cluster.primary()) ?? {}, {
+      hiddenTicks: 500,
+    });
     await neverFences(cluster);
   });
 

@@ -38,7 +38,10 @@ test('its peers and Quorate keep their connections, and the members of other clu
   await pod('db-2', '10.0.1.2', { labels: member });
   await pod('operator', '10.0.1.3', { labels: { 'app.kubernetes.io/part-of': 'quorate-services' } });
   await pod('db-2', '10.0.1.4', { labels: member, namespace: 'other' });
-  assert.deepEqual([await resets('10.0.1.2'), await resets('10.0.1.3'), await resets('10.0.1.4')], [false, false, true]);
+  assert.deepEqual(
+    [await resets('10.0.1.2'), await resets('10.0.1.3'), await resets('10.0.1.4')],
+    [false, false, true],
+  );
 });
 
 test('nothing is reset once another pod has the IP', async () => {

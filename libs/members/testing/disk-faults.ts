@@ -69,7 +69,9 @@ export const withDiskReadings = (engine: Engine, node: SimulatedNode): Engine =>
       if (badDisk && report && (report.ok || badDisk.kind === 'silent'))
         facts.members[name] = { ...report, disk: readingOf(badDisk, node.nowMs()) };
     }
-    const unresponsive = node.running().flatMap((each) => (each.frozenTicks + each.hiddenTicks > 0 ? each.name : []));
+    const unresponsive = node
+      .running()
+      .flatMap((each) => (each.frozenTicks + each.hiddenTicks > 0 ? each.name : []));
     return { ...facts, ...(unresponsive.length > 0 && { unresponsive }) };
   },
 });

@@ -125,7 +125,9 @@ export const ownCertificate = (cluster: string): CertificateFiles => ({
  */
 function namesFor({ cluster, template }: World, domain: string): string[] {
   const { name, namespace } = cluster;
-  const services = ['client', ...(template.roles ?? []), ...(template.otherServices ?? [])].map((role) => roleServiceName(name, role));
+  const services = ['client', ...(template.roles ?? []), ...(template.otherServices ?? [])].map((role) =>
+    roleServiceName(name, role),
+  );
   const short = [name, `*.${name}`, ...services];
   const ends = ['', `.${namespace}`, `.${namespace}.svc`, `.${namespace}.svc.${domain}`];
   const inside = short.flatMap((each) => ends.map((end) => `${each}${end}`));

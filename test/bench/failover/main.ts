@@ -48,13 +48,12 @@ function stepOf(event: string, { cluster }: Run): Step {
 
 const columns = ['defaults', 'timeouts', 'agent'];
 
-/** By the row that they fill. Each is named after its row and column. */
-async function contestantsOf(
-  row: string,
-  { cluster, application }: Run,
-): Promise<Record<string, Contestant[]>> {
+/** Each client is named after its row and column. */
+type Row = [title: string, Contestant[]];
+
+async function rowsOf(row: string, { cluster, application }: Run): Promise<Row[]> {
   const { binding } = application;
-  const inRow = (title: string, command: string[], to = binding): [string, Contestant[]] => [
+  const inRow = (title: string, command: string[], to = binding): Row => [
     title,
     columns
       .filter((column) => column !== 'timeouts' || 'node-options' in to || 'failover-uri' in to)
@@ -66,13 +65,13 @@ async function contestantsOf(
       })),
   ];
   const node = nodeClient(cluster.engine.name, everyMs);
-  return Object.fromEntries([
+  return [
     inRow(row, node),
     ...(cluster.resource?.spec?.['pooler'] ? [inRow(`${row}, pooler`, node, throughPooler(binding))] : []),
     ...(await otherDrivers(cluster.engine.name)).map(([driver, command]) =>
       inRow(`${row}, ${driver}`, command),
     ),
-  ]);
+  ];
 }
 
 function chosen<Value>(variable: string, all: Record<string, Value>): [string, Value][] {
@@ -84,36 +83,44 @@ function chosen<Value>(variable: string, all: Record<string, Value>): [string, V
 
 const [chosenClusters, chosenEvents] = [chosen('LIFE', clusters), chosen('FAULTS', events)];
 
-async function measureAll(row: string, run: Run, take: (step: Step) => Promise<void>): Promise<void> {
-  run.defaults.stop();
-  const rows = await contestantsOf(row, run);
-  using contest = new Contest(run, Object.values(rows).flat());
-  await contest.start();
-  for (const [event, title] of chosenEvents) {
-    const results: Awaited<ReturnType<Contest['measure']>>[] = [];
-    while (results.length < repeats) {
-      // Recent faults would lengthen the wait for the next fence, and spend the budget.
-      for (const key of ['disks', 'disruptions']) await run.cluster.annotate(`quorate.io/${key}`, null);
-      const result = await contest.measure(stepOf(event, run), take);
-      run.timeline.add('result', `cluster: ${secondsOf(result.clusterMs)}`);
-      for (const [name, sample] of result.samples) run.timeline.add('result', `${name}: ${cellOf([sample])}`);
-      results.push(result);
-    }
-    for (const each of Object.keys(rows)) {
-      const cells = [
-        ...[
-          each,
-          title,
-          event === 'planned' ? '-' : secondsOf(median(results.map(({ clusterMs }) => clusterMs))),
-        ],
-        ...columns.map((column) =>
-          cellOf(results.flatMap(({ samples }) => samples.get(`${each}, ${column}`) ?? [])),
-        ),
-      ];
-      console.log(cells.join(' | '));
-      if (repeats === 3) writeFileSync(page, withRow(readFileSync(page, 'utf8'), cells));
-    }
+type Take = (step: Step) => Promise<void>;
+
+async function measureRows(
+  rows: Row[],
+  [event, title]: [string, string],
+  run: Run,
+  take: Take,
+): Promise<void> {
+  using contest = new Contest(
+    run,
+    rows.flatMap(([, contestants]) => contestants),
+  );
+  const results: Awaited<ReturnType<Contest['measure']>>[] = [];
+  while (results.length < repeats) {
+    // Recent faults would lengthen the wait for the next fence, and spend the budget.
+    for (const key of ['disks', 'disruptions']) await run.cluster.annotate(`quorate.io/${key}`, null);
+    const result = await contest.measure(stepOf(event, run), take);
+    run.timeline.add('result', `cluster: ${secondsOf(result.clusterMs)}`);
+    for (const [name, sample] of result.samples) run.timeline.add('result', `${name}: ${cellOf([sample])}`);
+    results.push(result);
   }
+  const ofCluster = event === 'planned' ? '-' : secondsOf(median(results.map(({ clusterMs }) => clusterMs)));
+  for (const [row] of rows) {
+    const samplesOf = (column: string) =>
+      results.flatMap(({ samples }) => samples.get(`${row}, ${column}`) ?? []);
+    const cells = [row, title, ofCluster, ...columns.map((column) => cellOf(samplesOf(column)))];
+    console.log(cells.join(' | '));
+    if (repeats === 3) writeFileSync(page, withRow(readFileSync(page, 'utf8'), cells));
+  }
+}
+
+async function measureAll(row: string, run: Run, take: Take): Promise<void> {
+  run.defaults.stop();
+  const rows = await rowsOf(row, run);
+  // The logins of all rows at once would take longer than a switchover.
+  for (const event of chosenEvents)
+    for (const some of event[0] === 'planned' ? rows.map((each) => [each]) : [rows])
+      await measureRows(some, event, run, take);
 }
 
 const stop = new AbortController();

@@ -32,7 +32,7 @@ export class Contest {
     some.every(({ name }) => this.#clients.get(name)?.stuckSince(atMs).length === 0);
 
   /** Starts those that do not run, as after they hung. */
-  async start(): Promise<void> {
+  async #start(): Promise<void> {
     const run = this.#run;
     for (const { name, command, binding, hasAgent } of this.#contestants) {
       if (this.#clients.has(name)) continue;
@@ -49,6 +49,7 @@ export class Contest {
     step: Step,
     take: (step: Step) => Promise<void>,
   ): Promise<{ clusterMs: number; samples: Map<string, Sample> }> {
+    await this.#start();
     const [run, readyMs] = [this.#run, Date.now()];
     if (!(await run.until(() => this.#workSince(readyMs), 90_000, 200)))
       throw new Error('a client does not work');
@@ -67,7 +68,6 @@ export class Contest {
     const samples = new Map(
       [...this.#clients].map(([name, client]) => [name, this.#sample(name, client, recently())]),
     );
-    await this.start();
     if (!isPlanned) await take({ do: 'settle' });
     return { clusterMs, samples };
   }

@@ -51,7 +51,10 @@ export async function drawHistory(name: string, seed: number, reaches: Reach[]):
     start,
     reaches,
     edits: editsOf(engine).filter(
-      ({ spec }) => !isFinal(spec) && (hasPgBouncer || !('pooler' in spec)) && !isDeepStrictEqual(merged(base, spec), base),
+      ({ spec }) =>
+        !isFinal(spec) &&
+        (hasPgBouncer || !('pooler' in spec)) &&
+        !isDeepStrictEqual(merged(base, spec), base),
     ),
     byHand: Object.keys(driver.byHand),
     hasWorkload: 'changeSchema' in driver,

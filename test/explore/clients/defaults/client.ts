@@ -21,7 +21,7 @@ export function shared<Open>(
 ): () => Promise<Open> {
   let current: Promise<Open> | undefined;
   return () => {
-    if (current) return current;
+    if (current !== undefined) return current;
     current = open();
     void current
       .then(closed)
