@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { labels, resourceTypes } from '../kube/object.ts';
+import type { Facts } from '../members/facts/facts.ts';
+import { observeIsolation } from '../members/facts/isolation.ts';
 import { breakDisk } from '../members/testing/disk-faults.ts';
+import { mongodbRules } from './mongodb/rules.ts';
 import { reconciled } from './testing/reconciled.ts';
 import { allSimulated } from './testing/simulated.ts';
 
@@ -60,4 +63,17 @@ test('a primary whose disk hangs is fenced from clients, although it answers', a
   await cluster.until(() => labelled(cluster, labels.fenced).length > 0);
   assert.deepEqual(labelled(cluster, labels.fenced), [old]);
   assert.notEqual(cluster.primary() ?? old, old);
+});
+
+test('a member that is cut off is fenced only once that has outlasted an election', async () => {
+  const cluster = await reconciled('mongodb');
+  const apart = Object.assign(cluster.node.running().at(-1) ?? assert.fail(), { isCutOff: true });
+  await neverFences(cluster);
+  const [{ facts }, nowMs] = [await cluster.pass(), cluster.node.nowMs()];
+  const fencedAfter = (ms: number) => {
+    const seen = { ...(facts as Facts), ...observeIsolation(mongodbRules, facts as Facts, nowMs + ms) };
+    const { steps } = cluster.engine.plan(mongodbRules.resource.spec.parse({}), seen, nowMs);
+    return steps.filter(({ why }) => why.includes('fencing it')).map(({ subject }) => subject);
+  };
+  assert.deepEqual([0, 4000, 6000, 60_000].map(fencedAfter), [[], [], [apart.name], []]);
 });

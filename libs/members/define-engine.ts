@@ -7,6 +7,7 @@ import { driftWatch } from './client/drift.ts';
 import { RecentlyUsed } from './client/expiring.ts';
 import type { MemberClient } from './client/member-client.ts';
 import type { Facts } from './facts/facts.ts';
+import { observeIsolation } from './facts/isolation.ts';
 import { observe } from './facts/observe.ts';
 import { type PollOptions, pollMembers } from './facts/poll.ts';
 import { withRechecks } from './gate/recheck.ts';
@@ -124,7 +125,11 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
       nowMs,
     });
     const facts = await (own ?? (observeMembers() as Promise<All>));
-    return { ...facts, ...(await observeFinders(context, facts)) };
+    return {
+      ...facts,
+      ...(!isSimulated && observeIsolation(rules, facts, now())),
+      ...(await observeFinders(context, facts)),
+    };
   }
 
   const actions = {

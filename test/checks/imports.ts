@@ -58,6 +58,7 @@ const mayImport: Record<string, string[]> = {
   'services/observer': ['libs'],
   'services/operator': ['libs', 'services/watcher', 'services/worker', 'services/observer'],
   'services/backup': ['libs'],
+  'services/node-agent': ['libs'],
   'services/cli/commands/ui.ts': ['libs', 'services/cli', 'services/console/server'],
   'services/cli': ['libs'],
   // Browser code imports only the server's response types, which are in the model.
@@ -69,6 +70,7 @@ const mayImport: Record<string, string[]> = {
   'deploy/docs/metrics.ts': ['libs', 'deploy', 'services/watcher', 'services/worker', 'services/observer'],
   deploy: [
     'libs',
+    'services/node-agent/settings.ts',
     'services/cli/toolchain',
     ...['watcher', 'worker', 'console'].map((name) => `services/${name}/settings.ts`),
   ],

@@ -158,6 +158,15 @@ export const scenarios: Record<string, Scenario> = {
     return ['app', 'kafka'].includes(name) ? [] : [{ start, steps }];
   },
 
+  /** In each round a member keeps its connections open, and serves nobody. */
+  clients: ({ name }) => [
+    {
+      start: name === 'postgres' ? { pooler: {} } : {},
+      steps: ['isolate-from-peers', 'freeze'].flatMap((fault) =>
+        onLeader(fault, { do: 'watch', seconds: 25 }),
+      ),
+    },
+  ],
   nodes: ({ name }) => [
     {
       steps: [

@@ -34,6 +34,25 @@ describe('the values of the chart', () => {
     assert.deepEqual(urls, ['nats://127.0.0.1:4222', 'redis://127.0.0.1:6379']);
   });
 
+  test('has a node agent only on request, whose account can do no more than read pods', async () => {
+    const ofAgent = async (given: object) =>
+      (await render(given)).filter(({ metadata }) => metadata.name.endsWith('-node-agent'));
+    assert.deepEqual(await ofAgent({}), []);
+    const objects = await ofAgent({ nodeAgent: { enabled: true, namespace: 'kube-system' } });
+    const of = (wanted: string) => objects.find(({ kind }) => kind === wanted) ?? assert.fail(wanted);
+    assert.equal(of('DaemonSet').metadata.namespace, 'kube-system');
+    assert.deepEqual(of('ClusterRole')['rules'], [
+      { apiGroups: [''], resources: ['pods'], verbs: ['list', 'watch'] },
+    ]);
+    assert.deepEqual(of('ClusterRoleBinding')['subjects'], [
+      {
+        kind: 'ServiceAccount',
+        name: 'quorate-node-agent',
+        namespace: of('ServiceAccount').metadata.namespace,
+      },
+    ]);
+  });
+
   test('has a standby with its own servers, and a Lease that depends only on the bundled servers', async () => {
     const leaseOf = async (given: object) =>
       workloadsOf(await render(given)).flatMap(({ metadata, spec }) => {

@@ -27,7 +27,7 @@ export function longJobs(seed: number): Job[] {
       job(`history/${parse(path).name}`, ...explore('explore', path)),
     ),
     ...engineNames.flatMap((engine) => [
-      ...['daily', 'secrets', 'nodes', 'network-volumes'].map((name) =>
+      ...['daily', 'secrets', 'clients', 'nodes', 'network-volumes'].map((name) =>
         job(`${name}/${engine}`, ...explore('gate', '--scenario', name, '--engine', engine)),
       ),
       job(

@@ -23,3 +23,17 @@ export function health(seen: Observation<Answer<NatsMemberStatus>>): HealthRepor
   const needed = majorityOf(Math.max(members.length, ...answers.map(([, { voters }]) => voters)));
   return { working, sets: [{ members, needed, leader, heard }] };
 }
+
+/** Its subscribers hear nothing from the other servers. */
+export const isCutOff = (
+  { name }: { name: string },
+  all: Record<string, Answer<NatsMemberStatus>>,
+): boolean =>
+  all[name]?.ok === true &&
+  all[name].value.peers === undefined &&
+  // An isolated leader takes all others for silent, until it steps down.
+  answersIn({ members: all }).some(
+    ([, { peers }]) =>
+      peers?.some((peer) => peer.name === name && peer.silentSinceMs !== undefined) &&
+      peers.filter((peer) => peer.silentSinceMs === undefined).length >= majorityOf(peers.length),
+  );

@@ -12,7 +12,7 @@ import {
 } from '../../sdk/plan.ts';
 import { binding } from './binding.ts';
 import { configText } from './config.ts';
-import { health } from './health.ts';
+import { health, isCutOff } from './health.ts';
 import { metrics } from './metrics.ts';
 import { tie } from './replication.ts';
 import { type NatsSpec, natsResource } from './resource.ts';
@@ -78,6 +78,7 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
     since: '2.10.0',
   },
   health,
+  isCutOff,
   firstNumber: 1,
   mostMembers: 5,
   copiesSource: true,

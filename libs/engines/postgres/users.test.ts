@@ -23,7 +23,8 @@ test("each user has a binding while it is in the spec, and another's Secret of t
   const own = { type: 'postgresql', username: 'my_reports', password: 'one', database: 'sales' };
   assert.partialDeepStrictEqual(await read('my-reports-binding'), own);
   assert.equal((await read('app'))['type'], 'postgres');
-  assert.deepEqual(await read('app-binding'), { ...(await read('app')), type: 'postgresql' });
+  const { 'jdbc-url': _, ...forSpring } = await read('app');
+  assert.deepEqual(await read('app-binding'), { ...forSpring, type: 'postgresql' });
   const degraded = (await pass()).status?.conditions.find(({ type }) => type === 'Degraded');
   assert.equal(degraded?.reason, 'BindingNameTaken');
 

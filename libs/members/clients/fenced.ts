@@ -15,13 +15,19 @@ import { type ResetOrder, resetAnnotation, resetForMs } from './reset-order.ts';
  * them: no Service leads to it, and the node agents reset the connections to it. Pure.
  */
 
+/** It has been without its peers for longer than an election. A member that loses a role ends its sessions itself. */
+function hasDroppedOut(world: World, { name, unreadySinceMs, isFenced }: PodFact): boolean {
+  const state = healthOf(world).stateOf(name);
+  if (state === 'isolated') return Boolean(isFenced || world.facts.isolated?.includes(name));
+  return state === 'joining' && unreadySinceMs !== undefined && !world.template.roles;
+}
+
 function whyUseless(world: World, pod: PodFact): string | undefined {
   const health = healthOf(world);
   const unfit = diskFaultOf(world, pod.name)?.pod === pod.uid && whyUnfit(world, pod);
   if (unfit) return unfit;
-  if (health.stateOf(pod.name) === 'isolated' && (pod.ready || pod.isFenced))
-    return 'it is cut off from its peers';
-  if (answers(world, pod) || answersLate(world, pod) || isHeard(health, pod.name)) return undefined;
+  if (answersLate(world, pod) || isHeard(health, pod.name)) return undefined;
+  if (answers(world, pod)) return hasDroppedOut(world, pod) ? 'it is cut off from its peers' : undefined;
   return pod.isFenced || world.facts.unresponsive?.includes(pod.name) ? 'it does not answer' : undefined;
 }
 

@@ -55,6 +55,8 @@ export interface Role {
   leads: boolean;
   /** The same for all members of one shard. */
   shard?: string | undefined;
+  /** The database moves it at will, so it only helps to aim a fault. */
+  movesFreely?: true;
 }
 
 export interface Driver {

@@ -92,10 +92,11 @@ export class Run {
           roles[pod.metadata.name] = role ?? { leads: isPrimary(pod) };
       }),
     );
+    cluster.leaders = Object.keys(roles).filter((name) => roles[name]?.leads);
+    for (const [name, { movesFreely }] of Object.entries(roles)) if (movesFreely) delete roles[name];
     for (const [name, { leads }] of Object.entries(roles))
       if (leads && round.roles[name]?.leads === false && !round.calledFor.has('failover'))
         this.report([{ rule: 'needless-failover', evidence: `${name} became the leader` }]);
-    cluster.leaders = Object.keys(roles).filter((name) => roles[name]?.leads);
     this.round = new Round(cluster.members, roles);
     // A member without a volume cannot return.
     if (this.spec.current()['persistence'] === false) this.round.calledFor.add('replacement');

@@ -45,19 +45,20 @@ export const isReachable = async (ip: string): Promise<boolean> =>
 /** By uid. A replacement that Quorate has never reached is not replaced in turn. */
 const hasAnswered = new RecentlyUsed<true>();
 
-function query(
+async function query(
   uid: string,
   address: PoolerAddress,
   context: ObserveContext,
 ): Promise<Pick<PoolerFact, 'target' | 'isUnreachable'>> {
   const key = `${uid} ${address.ip}`;
-  async function ask(): ReturnType<typeof query> {
-    const [target, isThere] = await Promise.all([targetOf(address, context), isReachable(address.ip)]);
-    if (target !== null) hasAnswered.set(uid, true);
-    const isLost = target === null && !isThere && hasAnswered.has(uid) && isUnresponsive(key);
-    return { target, ...(isLost && { isUnreachable: true }) };
-  }
-  return queryUnlessUnresponsive(key, ask, ({ target }) => target !== null);
+  const [target, isThere] = await queryUnlessUnresponsive(
+    key,
+    () => Promise.all([targetOf(address, context), isReachable(address.ip)]),
+    ([answer]) => answer !== null,
+  );
+  if (target !== null) hasAnswered.set(uid, true);
+  const isLost = target === null && !isThere && hasAnswered.has(uid) && isUnresponsive(key);
+  return { target, ...(isLost && { isUnreachable: true }) };
 }
 
 async function poolerFact(

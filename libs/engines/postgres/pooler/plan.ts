@@ -144,18 +144,17 @@ export const withPooler = (situations: Situation<World>[]): Situation<World>[] =
     const pods = poolersOf(world);
     if (!pods) return decided;
     const { steps = [], requeueAfterMs = Number.POSITIVE_INFINITY } = decided;
-    if (steps.some(({ step }) => step === pauseStep || step === routeStep)) return decided;
-    const [first, last] = [
-      routeSteps(world),
-      world.template.paused ? [] : [...fenceSteps(world), ...objectSteps(world)],
-    ];
+    const fence = world.template.paused ? [] : fenceSteps(world).map(independent);
+    if (steps.some(({ step }) => step === pauseStep || step === routeStep))
+      return { ...decided, steps: [...steps, ...fence] };
+    const [first, last] = [routeSteps(world), world.template.paused ? [] : objectSteps(world)];
     // A console that starts to answer triggers no event.
     const isUnsettled =
       first.length + last.length > 0 ||
       pods.some(({ ready, target }) => ready && (target ?? 'held') === 'held');
     return {
       ...decided,
-      steps: [...first, ...steps, ...last.map(independent)],
+      steps: [...first, ...fence, ...steps, ...last.map(independent)],
       ...(isUnsettled && { requeueAfterMs: Math.min(requeueAfterMs, 1000) }),
     };
   });

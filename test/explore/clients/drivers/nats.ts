@@ -71,6 +71,14 @@ export const driver: Driver = {
       },
     };
   }),
+  role: ({ binding, member }) =>
+    briefly(async () => {
+      const { streams } = await jetstreamManager(await open(binding), { checkAPI: false });
+      return {
+        leads: (await streams.info(stream)).cluster?.leader === member.split('.')[0],
+        movesFreely: true,
+      };
+    }),
   async settings({ member }) {
     const varz = JSON.parse(await briefly(() => getText(`http://${member}:${monitoringPort}/varz`)));
     return settingsWithout(
