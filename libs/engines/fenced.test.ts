@@ -72,7 +72,7 @@ test('a member that is cut off is fenced only once that has outlasted an electio
   const [{ facts }, nowMs] = [await cluster.pass(), cluster.node.nowMs()];
   const fencedAfter = (ms: number) => {
     const seen = { ...(facts as Facts), ...observeIsolation(mongodbRules, facts as Facts, nowMs + ms) };
-    const { steps } = cluster.engine.plan(mongodbRules.resource.spec.parse({}), seen, nowMs);
+    const { steps } = cluster.engine.plan(mongodbRules.resource.spec.parse({}), seen, nowMs + ms);
     return steps.filter(({ why }) => why.includes('fencing it')).map(({ subject }) => subject);
   };
   assert.deepEqual([0, 4000, 6000, 60_000].map(fencedAfter), [[], [], [apart.name], []]);

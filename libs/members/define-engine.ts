@@ -127,7 +127,7 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
     const facts = await (own ?? (observeMembers() as Promise<All>));
     return {
       ...facts,
-      ...(!isSimulated && observeIsolation(rules, facts, now())),
+      ...(!isSimulated && observeIsolation(rules, facts, nowMs())),
       ...(await observeFinders(context, facts)),
     };
   }

@@ -17,7 +17,9 @@ export interface Agent extends ProcessContext {
 }
 
 /** A client may dial the member again, until its Service or its own list of members has changed. */
-const sweepEveryMs = 400;
+const sweepEveryMs = { first: 400, later: 2000 };
+/** Some drivers probe the member for good, and each reset costs requests to the API server. */
+const firstMs = 10_000;
 const requestMs = 3000;
 
 /** Resets a connection of its own. An agent that cannot must not look healthy until the first failover. */
@@ -63,9 +65,10 @@ export async function runAgent(agent: Agent): Promise<void> {
 
   const fenced = new Map<string | undefined, KubeObject>();
   const due = (): KubeObject[] => [...fenced.values()].filter((pod) => orderOf(pod, Date.now()));
-  let isSweeping = false;
+  let [isSweeping, changedMs] = [false, 0];
+  const pauseMs = (): number => sweepEveryMs[performance.now() - changedMs < firstMs ? 'first' : 'later'];
   async function keepSweeping(): Promise<void> {
-    for (isSweeping = true; due().length > 0 && !signal.aborted; await sleep(sweepEveryMs))
+    for (isSweeping = true; due().length > 0 && !signal.aborted; await sleep(pauseMs()))
       await sweep(agent, due()).catch((error) => log.warn({ reason: messageOf(error) }, 'sweep failed'));
     isSweeping = false;
   }
@@ -76,6 +79,7 @@ export async function runAgent(agent: Agent): Promise<void> {
     else if (change.type === 'listed') for (const pod of change.items) fenced.set(pod.metadata.uid, pod);
     else if (change.type === 'deleted') fenced.delete(change.object.metadata.uid);
     else fenced.set(change.object.metadata.uid, change.object);
+    changedMs = performance.now();
     if (!isSweeping) void keepSweeping();
   }
 }

@@ -72,7 +72,8 @@ function* connectionsIn(namespace: string, ports: Set<number>, conntrack: Netlin
   for (const family of [AF_INET, AF_INET6]) {
     const ids = diag
       ?.ask(SOCK_DIAG_BY_FAMILY, request(family), true)
-      .filter((socket) => ports.has(socket.readUInt16BE(6)))
+      // Without an inode, its process has closed it.
+      .filter((socket) => ports.has(socket.readUInt16BE(6)) && socket.readUInt32LE(68) !== 0)
       .map((socket) => Buffer.from(socket.subarray(4, 52)))
       .toArray();
     for (const id of ids ?? []) {

@@ -24,6 +24,8 @@ interface Traits {
   switchesOver?: true;
   /** `quorate verify` can compare its members. */
   verifiesMembers?: true;
+  /** By docs/operations/client-failover.md, its driver's waiter may take so much longer to leave a lost member. */
+  waiterLagMs?: number;
   /** The uid of the official image's user. */
   uid?: number;
 }
@@ -83,6 +85,7 @@ const traits: Record<string, Traits> = {
     syncsLater: true,
   },
   mongodb: {
+    waiterLagMs: 30_000,
     switchesOver: true,
     verifiesMembers: true,
     uid: 999,

@@ -1,12 +1,16 @@
 import { type BindingDialect, clientTimeouts, withParameters } from '../../sdk/plan.ts';
 
-const { connectMs, idleMs } = clientTimeouts;
+const { connectMs, answerMs, idleMs } = clientTimeouts;
 
 /** All users are in the database "app". Spring Cloud Bindings needs no more than the URI. */
 export const binding: BindingDialect = {
   loginOption: 'authSource',
-  // A driver that misses a heartbeat for the sum of both interrupts its operations on that member.
+  // A driver that misses a heartbeat for the sum of the first two interrupts its operations on that member.
   keys: ({ uri = '' }) => ({
-    'failover-uri': withParameters(uri, { connectTimeoutMS: connectMs, heartbeatFrequencyMS: idleMs }),
+    'failover-uri': withParameters(uri, {
+      connectTimeoutMS: connectMs,
+      heartbeatFrequencyMS: idleMs,
+      serverSelectionTimeoutMS: answerMs,
+    }),
   }),
 };

@@ -30,7 +30,6 @@ export const isCutOff = (
   all: Record<string, Answer<NatsMemberStatus>>,
 ): boolean =>
   all[name]?.ok === true &&
-  all[name].value.peers === undefined &&
   // An isolated leader takes all others for silent, until it steps down.
   answersIn({ members: all }).some(
     ([, { peers }]) =>

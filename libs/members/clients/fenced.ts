@@ -15,10 +15,16 @@ import { type ResetOrder, resetAnnotation, resetForMs } from './reset-order.ts';
  * them: no Service leads to it, and the node agents reset the connections to it. Pure.
  */
 
+/** Any election or restart makes a member look cut off for a moment. */
+const isolationMs = 5000;
+
+const untilIsolatedMs = ({ facts, nowMs }: World, name: string): number =>
+  (facts.isolatedSinceMs?.[name] ?? Infinity) + isolationMs - nowMs;
+
 /** It has been without its peers for longer than an election. A member that loses a role ends its sessions itself. */
 function hasDroppedOut(world: World, { name, unreadySinceMs, isFenced }: PodFact): boolean {
   const state = healthOf(world).stateOf(name);
-  if (state === 'isolated') return Boolean(isFenced || world.facts.isolated?.includes(name));
+  if (state === 'isolated') return isFenced ?? untilIsolatedMs(world, name) <= 0;
   return state === 'joining' && unreadySinceMs !== undefined && !world.template.roles;
 }
 
@@ -67,5 +73,9 @@ export const fenceSteps = (world: World): Step[] =>
   });
 
 /** Clients may be waiting on a member that has just fallen silent, and an election sends no event. */
-export const fenceDueMs = ({ pods, facts }: World): number =>
-  pods.some(({ name, isFenced }) => !isFenced && facts.slow?.includes(name)) ? 500 : Infinity;
+export function fenceDueMs(world: World): number {
+  const waits = world.pods
+    .filter(({ isFenced }) => !isFenced)
+    .map(({ name }) => (world.facts.slow?.includes(name) ? 500 : untilIsolatedMs(world, name)));
+  return Math.min(...waits.filter((waitMs) => waitMs > 0));
+}

@@ -77,8 +77,8 @@ export interface Facts<MemberStatus = unknown> {
   slow?: string[];
   /** Those from which nothing has come back for several seconds. */
   unresponsive?: string[];
-  /** Those that have been cut off from their peers for several seconds. */
-  isolated?: string[];
+  /** By member: since when it has been seen cut off from its peers, see isolation.ts. */
+  isolatedSinceMs?: Record<string, number>;
   /** The nodes of its pods and local volumes, by name. `null` if the node does not exist. */
   nodes: Record<string, Answer<NodeFact | null>>;
   /** By the name of an unschedulable pod: the node of its local volume. */

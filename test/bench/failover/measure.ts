@@ -16,6 +16,8 @@ export interface Contestant {
 
 /** A client hangs if it is still stuck so long after the cluster's first write, and once those under an agent work. */
 const patienceMs = 15_000;
+/** Some databases go on with a hung disk, and pause when its member is fenced. */
+const delaysMs: Record<string, number> = { 'power-off': 2000, 'hang-disk': 18_000 };
 const steadyMs = 1500;
 
 /** Clients that go through the same events side by side. */
@@ -56,8 +58,9 @@ export class Contest {
     // The phase of Quorate's health polls must not repeat.
     await run.sleep(500 + Math.random() * 2000);
     for (const client of this.#clients.values()) client.takePauses();
-    const isPlanned = !['power-off', 'hang-disk'].includes(step.do);
-    const [clusterMs] = await Promise.all([isPlanned ? 0 : run.application.timeOutage(), take(step)]);
+    const delayMs = delaysMs[step.do];
+    const isPlanned = delayMs === undefined;
+    const [clusterMs] = await Promise.all([isPlanned ? 0 : run.application.timeOutage(delayMs), take(step)]);
     const resumedMs = Date.now();
     if (isPlanned) await take({ do: 'settle' });
     const recently = (): number => Math.max(resumedMs, Date.now() - steadyMs);

@@ -33,6 +33,8 @@ export interface Connection {
   write(write: Write): Promise<Receipt | undefined>;
   /** Only where every connection must see all acknowledged writes. */
   read?(slot: string): Promise<string | undefined>;
+  /** The writes that follow stay in an open transaction. */
+  begin?(): Promise<unknown>;
   /** Deletes a write. A log cannot. */
   remove?(slot: string, value: string): Promise<unknown>;
   /** Every slot with its value, by a read that sees all acknowledged writes. Empty if the table is gone. */

@@ -56,12 +56,14 @@ const calls = {
     return Math.round(done / seconds);
   },
   /** These lanes reach each of three shards or partitions. */
-  timeOutage: () =>
-    timeOutage(() =>
-      connected(binding, async (connection) => {
-        for (const lane of [1, 5, 9])
-          await connection.write({ lane, key: `${loadPrefix}${randomUUID()}`, value: 'x' });
-      }),
+  timeOutage: (delayMs: number) =>
+    timeOutage(
+      () =>
+        connected(binding, async (connection) => {
+          for (const lane of [1, 5, 9])
+            await connection.write({ lane, key: `${loadPrefix}${randomUUID()}`, value: 'x' });
+        }),
+      delayMs,
     ),
   async pause(isPaused: boolean): Promise<void> {
     writing.isPaused = isPaused;
@@ -71,6 +73,13 @@ const calls = {
       for (const [index, [key, value]] of Object.entries(entries).entries())
         await connection.write({ lane: index % lanes, key, value });
     }),
+  /** The connection stays open, and holds the key's lock. */
+  async lock(key: string): Promise<void> {
+    const connection = await driver.connect(binding);
+    if (!connection.begin) throw new Error('this database has no transactions');
+    await connection.begin();
+    await connection.write({ lane: 0, key, value: 'x' });
+  },
   logIn: (as: Binding) => connected(as, async () => true),
   /** Returns whether the driver has `read`. */
   prepare: (replicas: number) =>

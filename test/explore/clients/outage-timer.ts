@@ -1,18 +1,21 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const everyMs = 500;
-/** An outage is over after so long with writes. A hung disk takes a moment to stop them. */
+/** An outage is over after so long with writes. */
 export const steadyAfterMs = 4000;
 const limitMs = 90_000;
 
-/** The longest time without a success of `attempt`, which starts twice a second whether or not the last one has ended. */
-export async function timeOutage(attempt: () => Promise<unknown>): Promise<number> {
+/**
+ * The longest time without a success of `attempt`, which starts twice a second whether or not the last one has ended.
+ * The outage may take `delayMs` to begin.
+ */
+export async function timeOutage(attempt: () => Promise<unknown>, delayMs: number): Promise<number> {
   const beganMs = Date.now();
-  let [lastMs, steadySinceMs, longestMs] = [beganMs, beganMs + steadyAfterMs, 0];
+  let [lastMs, steadySinceMs, longestMs] = [beganMs, beganMs + delayMs, 0];
   const succeeded = () => {
     const gapMs = Date.now() - lastMs;
     lastMs += gapMs;
-    if (gapMs > Math.max(longestMs, 4 * everyMs)) steadySinceMs = lastMs;
+    if (gapMs > Math.max(longestMs, 4 * everyMs)) steadySinceMs = Math.max(steadySinceMs, lastMs);
     longestMs = Math.max(longestMs, gapMs);
   };
   for (; lastMs - steadySinceMs < steadyAfterMs; await sleep(everyMs)) {

@@ -129,6 +129,10 @@ function drawRound(drawing: Drawing): Step[] {
     ],
     [2, () => [{ do: 'change', spec: random.pick(ofPod).spec }, { do: 'compare' }]],
     [1, () => [{ do: 'recreate' }, { do: 'compare' }]],
+    [
+      reaches.includes('nodes') && ['postgres', 'mysql'].includes(engine.name) && 1,
+      () => [{ do: 'dead-client' }, { do: 'compare' }],
+    ],
     [keepsPrimary && 1, () => [{ do: 'short-freezes' }, { do: 'compare' }]],
     [keepsPrimary && hasDisks && 2, () => [{ do: 'short-stalls' }, { do: 'compare' }]],
     [

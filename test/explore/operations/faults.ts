@@ -127,7 +127,7 @@ async function breakDisk(run: Run, verb: string, pod: Seen): Promise<void> {
 async function isolate(run: Run, pod: Seen, addresses?: string[]): Promise<boolean> {
   const reconnect = await run.attempt(run.cluster.place.node.cutOff(pod as unknown as KubeObject, addresses));
   // If the container has restarted, the agent cannot find the pod's firewall again.
-  if (reconnect) dropsPackets(run);
+  if (reconnect && !addresses) dropsPackets(run);
   if (reconnect) run.round.remedies.push(() => reconnect().catch(() => deletePod(run, pod)));
   return reconnect !== undefined;
 }

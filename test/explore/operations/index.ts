@@ -1,6 +1,7 @@
 import { backups } from './backups.ts';
 import { commands } from './commands.ts';
 import { contents } from './contents.ts';
+import { deadClient } from './dead-client.ts';
 import { edits } from './edits.ts';
 import { faults, shortFreezes, shortStalls, starve } from './faults.ts';
 import type { Operation } from './operation.ts';
@@ -22,6 +23,7 @@ export const operations: Record<string, Operation> = {
   ...faults,
   'change-user-password': changeUserPassword,
   'short-stalls': shortStalls,
+  'dead-client': deadClient,
   'short-freezes': shortFreezes,
   starve,
   ...waits,

@@ -118,14 +118,22 @@ export class Application {
     return client.stop;
   }
 
+  /** Locks a key from a node. Returns what stops that client. */
+  async lockOn(node: string, key: string): Promise<() => void> {
+    const client = this.#start(launcherOn(node));
+    await client.call('bind', this.binding);
+    await client.call('lock', key);
+    return client.stop;
+  }
+
   /** Writes without a pause for so long. Returns the writes per second. */
   saturate(seconds: number): Promise<number> {
     return this.#client.call('saturate', seconds);
   }
 
   /** See clients/outage-timer.ts. */
-  timeOutage(): Promise<number> {
-    return this.#client.call('timeOutage');
+  timeOutage(delayMs: number): Promise<number> {
+    return this.#client.call('timeOutage', delayMs);
   }
 
   pause(isPaused: boolean): Promise<void> {

@@ -51,10 +51,10 @@ export class DefaultClientProcess {
   }
 
   /** Those that have had no success since then. */
-  stuckSince(atMs: number): string[] {
+  stuckSince(atMs: number, waiterLagMs = 0): string[] {
     if (this.#last.size === 0) return [`it has not started within ${Date.now() - this.#startedMs} ms`];
     return [...this.#last]
-      .filter(([, last]) => !last.hasWorked || last.atMs < atMs)
+      .filter(([name, last]) => !last.hasWorked || last.atMs < atMs - (name === 'waiter' ? waiterLagMs : 0))
       .map(([name, { error = 'no answer' }]) => `${name}: ${error}`);
   }
 

@@ -67,9 +67,9 @@ export class DefaultClients {
   }
 
   /** What has had no success since then. */
-  stuck(sinceMs: number = Date.now() - idleMs): string[] {
+  stuck(sinceMs: number = Date.now() - idleMs, waiterLagMs = 0): string[] {
     return [...this.#running].flatMap(([name, { client }]) =>
-      client.stuckSince(sinceMs).map((each) => `${name} ${each}`),
+      client.stuckSince(sinceMs, waiterLagMs).map((each) => `${name} ${each}`),
     );
   }
 

@@ -45,7 +45,7 @@ export function momentOf(
     members: cluster.members,
     binding: application.binding,
     outage: application.pool.outage,
-    stuck: round.steps > 0 ? defaults.stuck() : [],
+    stuck: round.steps > 0 ? defaults.stuck(undefined, cluster.engine.waiterLagMs) : [],
     mustServe: faults <= 1 && !mayStopWrites,
     settings: { wanted: wantedSettings(cluster), running },
     ...{ undisturbed, badDisk, isolated, before, calledFor, hit },
@@ -81,7 +81,11 @@ export function observe(run: Run, hasDns: boolean): Promise<unknown> {
       for (const secret of cluster.secrets) secrets.learn(secret);
       run.report(secrets.search('the status', JSON.stringify(cluster.resource?.status ?? {})));
       run.report(judgeCopies(cluster.pods, String(sidecar['name']), [cluster.name, copyName]));
-      run.report(judgeReads(application.missed.splice(0), (write) => run.round.mayLose(write)));
+      // These writers have no node agent, and a member that wakes up answers before Quorate can end its sessions.
+      const missed = application.missed
+        .splice(0)
+        .filter(({ isLongLived }) => !(isLongLived && run.round.silence));
+      run.report(judgeReads(missed, (write) => run.round.mayLose(write)));
       run.report(run.monitor.judge({ ...momentOf(run, running), ...(!isRead && { resource: undefined }) }));
     }
   }

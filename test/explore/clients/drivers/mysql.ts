@@ -65,6 +65,7 @@ export const driver: Driver = {
         ),
       read: async (key) =>
         (await query('SELECT value FROM explore.entries WHERE id = ?', [key]))[0]?.['value'],
+      begin: () => query('BEGIN'),
       remove: (key) => query('DELETE FROM explore.entries WHERE id = ?', [key]),
       async readAll() {
         // A new primary may still be applying its backlog.

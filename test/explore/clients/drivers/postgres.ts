@@ -54,6 +54,7 @@ export const driver: Driver = {
       },
       read: async (key) =>
         (await client.query('SELECT value FROM explore WHERE key = $1', [key])).rows[0]?.value,
+      begin: () => client.query('BEGIN'),
       remove: (key) => client.query('DELETE FROM explore WHERE key = $1', [key]),
       async readAll() {
         const [state] = (await client.query("SELECT pg_is_in_recovery(), to_regclass('explore')")).rows;

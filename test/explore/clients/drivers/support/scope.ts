@@ -74,13 +74,14 @@ export function connector(
     const limitMs = timeoutMs + 300;
     try {
       const opened = await scope.run(limitMs, () => open(binding));
-      const { read, remove } = opened;
+      const { read, remove, begin } = opened;
       return {
         prepare: (replicas) => scope.run(longTimeoutMs, () => opened.prepare(replicas)),
         write: (write) => scope.run(limitMs, () => opened.write(write)),
         readAll: () => scope.run(longTimeoutMs, () => opened.readAll()),
         ...(read && { read: (slot) => scope.run(limitMs, () => read(slot)) }),
         ...(remove && { remove: (slot, value) => scope.run(limitMs, () => remove(slot, value)) }),
+        ...(begin && { begin: () => scope.run(limitMs, begin) }),
         isIntact: () =>
           scope.sockets.size > 0 &&
           !scope.hasLostSocket &&
