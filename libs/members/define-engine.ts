@@ -135,7 +135,7 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
   const actions = {
     ...sharedSteps(rules),
     ...(definition.checksDrift && { correctDrift: drifts.correct }),
-    ...(rules.sessions && { awaitService: awaitService(isSimulated) }),
+    ...(rules.switchesOver && { awaitService: awaitService(isSimulated) }),
     ...definition.steps?.(connect, (ip) => credentials.get(ip)?.passwords, now),
   };
 

@@ -54,9 +54,12 @@ export function recordState(resource: ResourceDefinition): StepAction<RecordStat
       if (!isAsSeen) return { outcome: 'moved', detail: 'the resource changed since it was read' };
       version = present.metadata.resourceVersion ?? '';
     }
-    for (const claim of claims) {
-      const taken = await takePvc(claim, context);
-      if (taken.outcome === 'moved') return { ...taken, detail: `PVC ${claim.name}: ${taken.detail}` };
+    // In parallel, because clients wait for this in a switchover. No write may outlast the step.
+    const results = await Promise.allSettled(claims.map((claim) => takePvc(claim, context)));
+    for (const [index, result] of results.entries()) {
+      if (result.status === 'rejected') throw result.reason;
+      const { outcome, detail } = result.value;
+      if (outcome === 'moved') return { ...result.value, detail: `PVC ${claims[index]?.name}: ${detail}` };
     }
     return { outcome: 'done', object: { kind: type.kind, name, uid } };
   };

@@ -42,7 +42,7 @@ const events: Record<string, string> = {
 function stepOf(event: string, { cluster }: Run): Step {
   if (event !== 'planned') return { do: event, member: 'leader' };
   return cluster.engine.switchesOver
-    ? { do: 'quorate', command: 'switchover KEY MEMBER --yes', member: 'follower' }
+    ? { do: 'switchover', member: 'follower' }
     : { do: 'delete-pod', member: 'leader' };
 }
 

@@ -41,6 +41,23 @@ export const commands: Record<string, Operation> = {
       if (verb === 'stop') round.stopWrites();
     },
   },
+  /** By the annotation, so that no CLI takes CPU from it. */
+  switchover: {
+    async run(run, { member }) {
+      const [{ cluster, round }, key] = [run, 'quorate.io/switchover-to'];
+      round.undisturbed = undefined;
+      round.callFor('restart');
+      await cluster.annotate(key, cluster.member(member)?.metadata.name ?? 'none');
+      const result = async () => {
+        const { annotations = {} } =
+          (await cluster.kube.get(cluster.engine.type, cluster.namespace, cluster.name))?.metadata ?? {};
+        return !annotations[key] && annotations['quorate.io/switchover-result'];
+      };
+      const ended = String(await run.until(result, 60_000));
+      if (!/^\w*done/i.test(ended))
+        run.report([{ rule: 'operation-fails', evidence: `the switchover: ${ended}` }]);
+    },
+  },
   /** Repeats a line of `kubectl` or `quorate` until it succeeds, and its output `matches`. */
   expect: {
     requires: 'command',

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Client } from 'pg';
 import { resourceTypes } from '../../../kube/object.ts';
 import { entriesOf, passwordSecretName } from '../../../members/auth/password.ts';
 import { clientServiceName } from '../../../members/names.ts';
@@ -24,11 +25,7 @@ type Command = (text: string) => Promise<Record<string, string>[]>;
 /** Also how long a switchover waits for open transactions. It must fit into the primary's preStop hook. */
 const timeoutMs = 3000;
 
-async function inConsole<Result>(
-  { ip, tlsSecret }: PoolerAddress,
-  { key, kube, signal }: Context,
-  run: (command: Command) => Promise<Result>,
-): Promise<Result> {
+async function logIn({ ip, tlsSecret }: PoolerAddress, { key, kube, signal }: Context): Promise<Client> {
   const read = async (name: string) =>
     entriesOf(await kube.get(resourceTypes.secret, key.namespace, name, signal));
   const { members: password = '' } = await read(passwordSecretName(key.name));
@@ -41,15 +38,44 @@ async function inConsole<Result>(
   });
   // A lost connection also rejects its pending queries.
   client.on('error', () => undefined);
-  try {
-    await client.connect();
-    return await run(async (text) => {
-      signal.throwIfAborted();
-      return (await client.query(text)).rows;
-    });
-  } finally {
-    void client.end().catch(() => undefined);
-  }
+  await client.connect().catch((error: unknown) => {
+    end(client);
+    throw error;
+  });
+  return client;
+}
+
+const end = (client: Client): void => void client.end().catch(() => undefined);
+
+/** By IP: the sessions that have paused a pooler. The same plan resumes it, and clients would wait for a new login. */
+const kept = new Map<string, { client: Client; context: Context; expiry: NodeJS.Timeout }>();
+const keptMs = 2000;
+
+async function inConsole<Result>(
+  address: PoolerAddress,
+  context: Context,
+  run: (command: Command) => Promise<Result>,
+  { keepsSession = false } = {},
+): Promise<Result> {
+  const { ip } = address;
+  const before = kept.get(ip)?.context === context ? kept.get(ip) : undefined;
+  clearTimeout(before?.expiry);
+  kept.delete(ip);
+  const client = before?.client ?? (await logIn(address, context));
+  const result = await run(async (text) => {
+    context.signal.throwIfAborted();
+    return (await client.query(text)).rows;
+  }).catch((error: unknown) => {
+    end(client);
+    throw error;
+  });
+  const expire = (): void => {
+    kept.delete(ip);
+    end(client);
+  };
+  if (keepsSession) kept.set(ip, { client, context, expiry: setTimeout(expire, keptMs) });
+  else end(client);
+  return result;
 }
 
 /**
@@ -111,7 +137,9 @@ export const poolerSteps = {
       await awaitLogins(command);
       await command('PAUSE');
     };
-    const results = await Promise.allSettled(poolers.map((each) => inConsole(each, context, pause)));
+    const results = await Promise.allSettled(
+      poolers.map((each) => inConsole(each, context, pause, { keepsSession: true })),
+    );
     const late = results.filter(({ status }) => status === 'rejected').length;
     return { outcome: 'done', ...(late > 0 && { detail: `${late} did not pause in time` }) };
   },

@@ -80,8 +80,14 @@ test('one plan pauses the poolers, switches over and resumes them', async () => 
   assert.deepEqual(
     stepsOf(planFor([{}], {}, seen)).filter((step) => !/^(apply|record)/.test(step)),
     [
-      ...['awaitReplay example-2', 'turnAway example-3', 'pausePoolers example-pooler'],
-      ...['detachCandidate example-2', 'setLabels example-1', 'lead example-2', 'setLabels example-2'],
+      ...[
+        'awaitReplay example-2',
+        'turnAway example-3',
+        'setLabels example-1',
+        'awaitService undefined',
+        'pausePoolers example-pooler',
+      ],
+      ...['detachCandidate example-2', 'lead example-2', 'setLabels example-2'],
       ...['follow example-3', 'routePooler example-pooler-1', 'endSessions example-1'],
     ],
   );

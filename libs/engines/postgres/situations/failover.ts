@@ -5,7 +5,7 @@ import { whyLeaving } from '../../../members/nodes/state.ts';
 import { roleCommands } from '../../../members/status/advice.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import type { Step } from '../../../sdk/plan.ts';
-import { isFrozen, isStrict, whyUnfit, withDoubtfulDisks } from '../../../sdk/plan.ts';
+import { isFrozen, isStrict, leaveService, whyUnfit, withDoubtfulDisks } from '../../../sdk/plan.ts';
 import { awaitedStandby, isAhead, type Position } from '../facts.ts';
 import { pausePoolers, routePoolers } from '../pooler/plan.ts';
 import { roles } from '../rules.ts';
@@ -176,10 +176,11 @@ function directSwitchover(world: World, candidates: Responding[]): Decided | und
   const steps = [
     awaitReplay(heir, primary),
     ...others.filter((each) => !needed.includes(each)).map(fence),
+    ...leaveService(world, roles.primary, primary.pod),
     ...pausePoolers(world),
     ...needed.map(fence),
     detachCandidate(heir, rivals, nextTimeline(world)),
-    ...promotionSteps(world, heir, others, why, { rivals }),
+    ...promotionSteps(world, heir, others, why, { rivals }, [primary.pod]),
     ...(primary.pod.deleting ? [] : [endSessions(primary)]),
   ];
   return { message: why, about: [primary.name], steps, requeueAfterMs: 50 };
@@ -243,6 +244,7 @@ function promotionSteps(
   others: Responding[],
   why: string,
   proof: Proof,
+  unlabelled: Responding['pod'][] = [],
 ): Step[] {
   const { notes, template } = world;
   const position = 'position' in proof ? proof.position : undefined;
@@ -259,7 +261,7 @@ function promotionSteps(
       ? awaitedStandby
       : { count: requiredAcks(template.members, names), names };
   return [
-    ...takeRole(world, roles.primary, [server.pod]),
+    ...takeRole(world, roles.primary, [server.pod, ...unlabelled]),
     ...recordPrimary(world, leaderAt(server, timeline), why),
     position && isStandby(world)
       ? designate(server, position, confirming, why)
