@@ -108,6 +108,7 @@ function drawRound(drawing: Drawing): Step[] {
   const { random, engine, start, reaches } = drawing;
   const hasDisks = reaches.includes('pod') && engine.name !== 'app';
   const keepsPrimary = engine.ridesOutStalls === true || start['shards'] === 1;
+  const isSingle = start['members'] === 1 || start['size'] === 1 || start['replicas'] === 0;
   const alone = (...names: string[]): Step[] => [
     ...(drawing.hasWorkload ? [{ do: 'change-schema', name: String(random.below(1e6)) }] : []),
     { do: random.pick(names), member: random.pick(['leader', 'other-follower'] as const) },
@@ -132,6 +133,10 @@ function drawRound(drawing: Drawing): Step[] {
     [
       reaches.includes('nodes') && ['postgres', 'mysql'].includes(engine.name) && 1,
       () => [{ do: 'dead-client' }, { do: 'compare' }],
+    ],
+    [
+      engine.switchesOver === true && !isSingle && 2,
+      () => [{ do: 'switchover', member: 'follower' }, ...end],
     ],
     [keepsPrimary && 1, () => [{ do: 'short-freezes' }, { do: 'compare' }]],
     [keepsPrimary && hasDisks && 2, () => [{ do: 'short-stalls' }, { do: 'compare' }]],
