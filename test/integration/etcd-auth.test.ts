@@ -6,7 +6,7 @@ import { buffer } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
 import { backupDriver } from '../../libs/engines/etcd/backup/index.ts';
 import { connectEtcd, type EtcdClient } from '../../libs/engines/etcd/client/client.ts';
-import { ownUser } from '../../libs/engines/etcd/client/login.ts';
+import { ownUser, says } from '../../libs/engines/etcd/client/login.ts';
 import { dataIn, restoredIn } from '../../libs/engines/etcd/names.ts';
 import { freshFolder } from '../support/command.ts';
 import { startEtcdProcesses } from '../support/etcd.ts';
@@ -85,7 +85,15 @@ test('a learner joins a cluster with authentication, and reports its status', as
       () => false,
     ),
   );
-  await assert.rejects(clientOf(t, (await joined).endpoint).get('key'), refused);
+  // The leader answers before the member has applied its promotion.
+  const anonymous = clientOf(t, (await joined).endpoint);
+  await until('it is no learner', () =>
+    anonymous.get('key').then(
+      () => true,
+      (error) => !says(error, 'rpc not supported for learner'),
+    ),
+  );
+  await assert.rejects(anonymous.get('key'), refused);
 });
 
 async function restoredFrom(t: TestContext, snapshot: Buffer): ReturnType<typeof startEtcdProcesses> {
