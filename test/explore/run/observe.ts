@@ -1,3 +1,4 @@
+import { messageOf } from '../../../libs/errors/catalogue.ts';
 import { resourceTypes } from '../../../libs/kube/object.ts';
 import { judgeCopies } from '../checks/copies.ts';
 import type { Moment } from '../checks/moments.ts';
@@ -93,21 +94,40 @@ export function observe(run: Run, hasDns: boolean): Promise<unknown> {
   return Promise.all([askMembers(), judge()]);
 }
 
+/** kubectl would wait half a minute for each container on a node that is down. */
+async function logsOf(
+  { cluster, round }: Run,
+  namespace: string,
+  [key, value]: [string, string],
+  ...flags: string[]
+): Promise<string> {
+  const logs = (...which: string[]): Promise<string> =>
+    cluster.place.kubectl.run(
+      ...['logs', '--all-containers', '--prefix', '--ignore-errors', '--tail=-1', '--namespace', namespace],
+      ...flags,
+      ...which,
+    );
+  if (round.nodesDown.size === 0) return logs('-l', `${key}=${value}`);
+  const reachable = (await cluster.list(resourceTypes.pod, namespace)).filter(
+    (pod) => pod.metadata.labels?.[key] === value && !round.nodesDown.has(nodeOf(pod)),
+  );
+  return (await Promise.all(reachable.map(({ metadata }) => logs(metadata.name).catch(messageOf)))).join('');
+}
+
 /** Searches Events, the status of requests, and the logs of Quorate and of the cluster's pods. Returns the latter. */
 export async function searchForSecrets(run: Run): Promise<string> {
   const { cluster } = run;
-  const { bench, kubectl, operator } = cluster.place;
-  const logs = (...args: string[]) =>
-    kubectl.run('logs', '--all-containers', '--prefix', '--ignore-errors', '--tail=-1', ...args);
+  const { bench, operator } = cluster.place;
   const ofQuorate = () =>
     bench.kubernetes === 'real'
-      ? logs('--since=30m', '--namespace', bench.operatorNamespace, '-l', 'app.kubernetes.io/name=quorate')
+      ? logsOf(run, bench.operatorNamespace, ['app.kubernetes.io/name', 'quorate'], '--since=30m')
       : Promise.all(
           (['watcher', 'worker', 'observer'] as const).map(async (each) => [...(await operator.logs(each))]),
         );
   const statuses = async (kind: 'Backup' | 'Restore') =>
     (await cluster.requests(kind)).map(({ status }) => status);
-  const ofPods = (await run.attempt(logs('-l', 'app.kubernetes.io/managed-by=quorate'))) ?? '';
+  const ofPods =
+    (await run.attempt(logsOf(run, cluster.namespace, ['app.kubernetes.io/managed-by', 'quorate']))) ?? '';
   const texts = {
     "a pod's log": ofPods,
     "Quorate's log": await run.attempt<unknown>(ofQuorate()),
