@@ -87,8 +87,8 @@ test('one plan pauses the poolers, switches over and resumes them', async () => 
         'awaitService undefined',
         'pausePoolers example-pooler',
       ],
-      ...['detachCandidate example-2', 'lead example-2', 'setLabels example-2'],
-      ...['follow example-3', 'routePooler example-pooler-1', 'endSessions example-1'],
+      ...['detachCandidate example-2', 'lead example-2', 'routePooler example-pooler-1'],
+      ...['setLabels example-2', 'follow example-3', 'endSessions example-1'],
     ],
   );
   const interrupted = planFor([{ target: 'held' }], { paused: true }, seen);

@@ -260,16 +260,20 @@ function promotionSteps(
     names.length === 0 && isStrict(world.spec)
       ? awaitedStandby
       : { count: requiredAcks(template.members, names), names };
+  const isSwitchover = isPlanned(world) && 'rivals' in proof;
+  const routes = routePoolers(world, server, isSwitchover);
   return [
     ...takeRole(world, roles.primary, [server.pod, ...unlabelled]),
     ...recordPrimary(world, leaderAt(server, timeline), why),
     position && isStandby(world)
       ? designate(server, position, confirming, why)
       : promote(server, proof, timeline, confirming, why),
+    // The poolers log in while the standbys connect. In a failover one of them may be lost, and hold that up.
+    ...(isSwitchover ? routes : []),
     ...giveRole(roles.primary, server.pod),
     // Later reconciles would do these too, but no client commits until then.
     ...others.map((each): Step => ({ ...follow(world, each, server), independent: true })),
-    ...routePoolers(world, server, isPlanned(world) && 'rivals' in proof),
+    ...(isSwitchover ? [] : routes),
   ];
 }
 
