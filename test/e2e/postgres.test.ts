@@ -244,9 +244,9 @@ describe('PostgreSQL', { concurrency: 1 }, () => {
       );
       const settings = async () =>
         (await query("SELECT setting FROM pg_settings WHERE name LIKE 'tcp%' ORDER BY name")).join();
-      assert.equal(await settings(), '3,30,10,60000');
+      assert.equal(await settings(), '3,30,10,0');
       await patch({ config: { tcp_keepalives_idle: 300 } });
-      await until('it is reloaded', async () => (await settings()) === '3,300,10,60000');
+      await until('it is reloaded', async () => (await settings()) === '3,300,10,0');
     },
   );
 
