@@ -41,6 +41,6 @@ test('Spring finds no jdbc-url, which would replace the URL of an application th
     entriesFor('mysql', mysqlRules.binding),
   ]) {
     assert.equal(entries['jdbc-url'], undefined);
-    assert.match(entries['jdbc-uri'] ?? '', /h:1\/a%3Fb\?.*socketTimeout=10/);
+    assert.match(entries['jdbc-uri'] ?? '', /h:1\/a%3Fb\?.*socketTimeout=5/);
   }
 });

@@ -1,13 +1,13 @@
 import { type BindingDialect, clientTimeouts, withParameters } from '../../sdk/plan.ts';
 
-const { connectMs, answerMs, idleMs } = clientTimeouts;
+const { connectMs, jdbcAnswerMs, idleMs } = clientTimeouts;
 
 export const binding: BindingDialect = {
   keys: ({ host, port, database = '', 'ca.crt': authority }) => ({
     // Not `jdbc-url`: Spring Cloud Bindings would replace the URL of applications that mount this Secret today.
     'jdbc-uri': withParameters(`jdbc:mysql://${host}:${port}/${encodeURIComponent(database)}`, {
       connectTimeout: connectMs,
-      socketTimeout: answerMs,
+      socketTimeout: jdbcAnswerMs,
       ...(authority && { sslMode: 'VERIFY_IDENTITY' }),
     }),
     'node-options': JSON.stringify({ connectTimeout: connectMs, keepAliveInitialDelay: idleMs }),

@@ -1,13 +1,13 @@
 import { type BindingDialect, clientTimeouts, withParameters } from '../../sdk/plan.ts';
 
-const { connectMs, answerMs, idleMs } = clientTimeouts;
+const { connectMs, answerMs, jdbcAnswerMs, idleMs } = clientTimeouts;
 
 export const binding: BindingDialect = {
   type: 'postgresql',
   keys({ type, host, port, uri = '', database = '', 'ca.crt': authority }) {
     const jdbc = withParameters(`jdbc:postgresql://${host}:${port}/${encodeURIComponent(database)}`, {
       connectTimeout: connectMs / 1000,
-      socketTimeout: answerMs / 1000,
+      socketTimeout: jdbcAnswerMs / 1000,
       tcpKeepAlive: true,
       ...(authority && { sslmode: 'verify-ca' }),
     });

@@ -4,6 +4,8 @@ export const clientTimeouts = {
   connectMs: 3000,
   /** About as long as a failover takes. */
   answerMs: 10_000,
+  /** With TLS, the JDK waits as long again when it closes the socket. */
+  jdbcAnswerMs: 5000,
   /** Before the first probe of an idle connection. */
   idleMs: 3000,
 };
