@@ -34,7 +34,8 @@ import { measureScale } from './scale/scale.ts';
  * `npm run bench -- price` measures idle usage for an hour, in both sizes with 1, 10 and 1,000 clusters in parallel,
  * and then the cost of an event. IDLE_SECONDS=60 CLUSTERS=10 SIZES=small measures less.
  *
- * `npm run bench -- failover` writes the table of docs/operations/client-failover.md. LIFE and FAULTS choose its rows.
+ * `npm run bench -- failover` writes the table of docs/operations/client-failover.md. LIFE, FAULTS and the pattern ROWS choose its rows.
+ * FAULTS=none prints only what the node agent costs.
  *
  * `npm run bench -- idle` prints the CPU of idle members on the four nodes of test/kubernetes. LIFE names the engines.
  *

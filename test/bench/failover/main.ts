@@ -9,6 +9,7 @@ import type { Run } from '../../explore/run/run.ts';
 import { openNodes } from '../../explore/run/site.ts';
 import type { Step } from '../../explore/step.ts';
 import { execute } from '../../kubernetes/nodes.ts';
+import { measureAgentCost } from './agent-cost.ts';
 import { Contest, type Contestant } from './measure.ts';
 import { otherDrivers } from './other-drivers.ts';
 import { cellOf, median, secondsOf, withRow } from './table.ts';
@@ -81,7 +82,9 @@ function chosen<Value>(variable: string, all: Record<string, Value>): [string, V
   });
 }
 
-const [chosenClusters, chosenEvents] = [chosen('LIFE', clusters), chosen('FAULTS', events)];
+const chosenClusters = chosen('LIFE', clusters);
+const chosenFaults = chosen('FAULTS', { ...events, none: 'The cost of the node agent' });
+const chosenEvents = chosenFaults.filter(([name]) => name in events);
 
 type Take = (step: Step) => Promise<void>;
 
@@ -116,7 +119,9 @@ async function measureRows(
 
 async function measureAll(row: string, run: Run, take: Take): Promise<void> {
   run.defaults.stop();
-  const rows = await rowsOf(row, run);
+  const rows = (await rowsOf(row, run)).filter(([title]) =>
+    new RegExp(process.env['ROWS'] ?? '').test(title),
+  );
   // The logins of all rows at once would take longer than a switchover.
   for (const event of chosenEvents)
     for (const some of event[0] === 'planned' ? rows.map((each) => [each]) : [rows])
@@ -127,23 +132,32 @@ const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => stop.abort());
 const site = await openNodes();
 const kubectl = (...args: string[]) => execute('kubectl', '--kubeconfig', site.bench.kubeconfig, ...args);
+
+async function onCluster(
+  name: string,
+  cluster: Omit<History, 'steps'>,
+  improvise: (run: Run, take: Take) => Promise<void>,
+): Promise<void> {
+  if (stop.signal.aborted) return;
+  const [history, folder] = [{ ...cluster, steps: [] }, `.quorate/explore/failover-${name}`];
+  const outcome = await play(history, { site, folder, signal: stop.signal, improvise });
+  console.log(summaryOf({ title: name, history, outcome, folder, flags: '' }));
+  if (!hasPassed({ history, outcome })) process.exitCode = 1;
+}
+
+// The value also makes Quorate poll etcd's members more often.
+if (chosenFaults.length > chosenEvents.length)
+  await onCluster('node-agent', { engine: 'etcd' }, async (run) => console.log(await measureAgentCost(run)));
+
 // Quorate and the applications have a node without members.
 const ownNode = await kubectl(
   ...['get', 'pods', '--namespace', operatorNamespace, '--selector', 'app.kubernetes.io/component=operator'],
-  '--output=jsonpath={..nodeName}',
+  '--output=jsonpath={.items[0].spec.nodeName}',
 );
 await kubectl('cordon', ownNode);
 try {
-  for (const [name, [row, cluster]] of chosenClusters) {
-    if (stop.signal.aborted) break;
-    const [history, folder] = [{ ...cluster, steps: [] }, `.quorate/explore/failover-${name}`];
-    const outcome = await play(history, {
-      ...{ site, folder, signal: stop.signal },
-      improvise: (run, take) => measureAll(row, run, take),
-    });
-    console.log(summaryOf({ title: name, history, outcome, folder, flags: '' }));
-    if (!hasPassed({ history, outcome })) process.exitCode = 1;
-  }
+  for (const [name, [row, cluster]] of chosenEvents.length > 0 ? chosenClusters : [])
+    await onCluster(name, cluster, (run, take) => measureAll(row, run, take));
 } finally {
   await kubectl('uncordon', ownNode);
 }
