@@ -86,15 +86,18 @@ const timeoutMs = 3000;
 /** Time limit for one migration step. It blocks all other work on the cluster, including recovery. */
 const moveForMs = 3000;
 
-/** Each CLUSTER FAILOVER pauses writes for up to 5 s. If the election fails, clients get as long again before the next. */
-const switchoverEveryMs = 10_000;
+/**
+ * A replica holds one election in four node timeouts, also if it has won the last. A CLUSTER FAILOVER within that time only
+ * pauses writes for 5 s.
+ */
+const switchoverEveryMs = 21_000;
 
 export function redisSteps(
   connect: Connect,
   now: () => number,
   passwordsOf: (ip: string) => Passwords | undefined,
 ) {
-  const switchovers = expiring<number>(switchoverEveryMs);
+  const switchovers = expiring<true>(switchoverEveryMs);
 
   async function at<Result>(
     ip: string,
@@ -278,12 +281,11 @@ export function redisSteps(
         if (!report.isLinked) return { outcome: 'moved', detail: 'the replica has not synced yet' };
         if (!(await isKnownAsReplica(node, report, context)))
           return { outcome: 'nothing', detail: 'not every primary knows it as a replica yet' };
-        // Each failover raises the epoch.
-        const epoch = (await node.epochs?.())?.own;
-        if (epoch !== undefined && switchovers.get(id, now()) === epoch)
-          return { outcome: 'nothing', detail: 'its last attempt has not succeeded yet' };
+        if (switchovers.get(id, now()))
+          return { outcome: 'nothing', detail: 'its last election is too recent' };
         await node.takeOver();
-        if (epoch !== undefined) switchovers.set(id, epoch, now());
+        // The simulator has no epochs, and so no elections.
+        if (node.epochs) switchovers.set(id, true, now());
         return { outcome: 'done' };
       }),
 

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { ActContext } from '../../../sdk/plan.ts';
 import type { RedisNode } from '../client/client.ts';
 import { scenarioOf } from '../testing/scenario.ts';
+import { redisSteps } from './index.ts';
 
 /** A rolling update, with servers that have this fault while `faulty.is`. It counts each CLUSTER FAILOVER. */
 async function rollingWith(fault: (node: RedisNode) => Partial<RedisNode>) {
@@ -40,7 +42,31 @@ test('a switchover whose election fails is not repeated at once, since each atte
   await scenario.live(10);
   assert.equal(faulty.attempts, 1);
   await scenario.live(15);
+  assert.equal(faulty.attempts, 1);
+  await scenario.live(20);
   assert.equal(faulty.attempts, 2);
   faulty.is = false;
   await scenario.settle();
+});
+
+test('a replica that has just won an election is not asked for another, which Redis would not hold', async () => {
+  let [nowMs, attempts] = [0, 0];
+  const replica = {
+    look: async () => ({ id: 'a', of: 'b', isLinked: true }),
+    peers: async () => [],
+    epochs: async () => ({ own: attempts, current: attempts }),
+    takeOver: async () => void attempts++,
+    close: () => undefined,
+  } as unknown as RedisNode;
+  const { handOver } = redisSteps(
+    () => replica,
+    () => nowMs,
+    () => undefined,
+  );
+  const seen = [];
+  for (nowMs of [0, 12_000, 20_000, 22_000]) {
+    await handOver({ ip: '127.0.0.1', id: 'a' }, {} as ActContext);
+    seen.push(attempts);
+  }
+  assert.deepEqual(seen, [1, 1, 1, 2]);
 });
