@@ -8,6 +8,7 @@ import { shell } from './shell.ts';
 import { natsSimulator } from './simulator/simulator.ts';
 import { natsSteps } from './steps/index.ts';
 import { observeStreams } from './streams.ts';
+import { withStuckLeaders } from './stuck-leader.ts';
 
 export const engine = defineEngine({
   planner,
@@ -18,6 +19,7 @@ export const engine = defineEngine({
     const facts = await observeMembers();
     return {
       ...facts,
+      members: await withStuckLeaders(facts, connect, context.signal),
       ...(await observeLoaders()(facts, context)),
       ...(await observeStreams(facts, context, connect)),
     };

@@ -2,6 +2,7 @@
 
 export type { TrustedName } from '../../members/auth/credentials.ts';
 export { answerTimeoutMs } from '../../members/client/answer-timeout.ts';
+export { hasCpu } from '../../members/client/cpu-probe.ts';
 export {
   type Progress,
   probedRarely,

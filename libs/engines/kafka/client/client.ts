@@ -1,7 +1,6 @@
-import { hasCpu } from '../../../members/client/cpu-probe.ts';
 import type { Connection, Connect as ConnectTo } from '../../../members/runtime.ts';
 import { ofFileSystem } from '../../../members/storage/measure.ts';
-import { addressOf, readingOfSilence } from '../../../sdk/engine.ts';
+import { addressOf, hasCpu, readingOfSilence } from '../../../sdk/engine.ts';
 import { type ControllerFact, isMoving, type MemberFact, type Partition } from '../facts.ts';
 import { ports, tlsPorts } from '../pod/start.ts';
 import { type Move, throttledReplicas } from '../reassignment.ts';

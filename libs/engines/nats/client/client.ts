@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Connection, Credentials } from '../../../sdk/engine.ts';
-import { addressOf, coarse, readingOfSilence } from '../../../sdk/engine.ts';
+import { addressOf, coarse, hasCpu, readingOfSilence } from '../../../sdk/engine.ts';
 import { natsError } from '../errors.ts';
 import { type NatsMemberStatus, ports } from '../rules.ts';
 import { connectAsClient, connectAsSystem } from './login.ts';
@@ -20,6 +20,9 @@ export interface Member extends Connection<NatsMemberStatus> {
   moveStreams(name: string): Promise<string[]>;
   /** The streams with a replica on this member, as `account.stream`. */
   streams(): Promise<string[]>;
+  /** The leaders of those streams and of their consumers. The simulator has none. */
+  leaders?(): Promise<string[]>;
+  hasCpu?(): Promise<boolean>;
   /** Counts all streams in the cluster, including those on members that are down. */
   countStreams(): Promise<number>;
   /** `undefined` if this member has no replica of the stream. */
@@ -27,6 +30,16 @@ export interface Member extends Connection<NatsMemberStatus> {
   updateStream(config: StreamConfig): Promise<void>;
   /** Waits for one heartbeat interval. */
   heartbeat(): Promise<void>;
+}
+
+interface Replicated {
+  cluster?: { leader?: string };
+}
+
+interface StreamDetail extends Replicated {
+  name: string;
+  config?: StreamConfig;
+  consumer_detail?: Replicated[];
 }
 
 /** The fields of `/jsz` that matter here. */
@@ -42,7 +55,7 @@ interface Monitored {
     /** The leader's peers. `active` is the time since last contact in nanoseconds, or 0 if there was none. */
     replicas?: { name: string; peer: string; active: number }[];
   };
-  account_details?: { name: string; stream_detail?: { name: string; config?: StreamConfig }[] }[];
+  account_details?: { name: string; stream_detail?: StreamDetail[] }[];
 }
 
 /** Error codes that mean the request has already taken effect. */
@@ -148,6 +161,14 @@ export function connectMember(ip: string, signal: AbortSignal, { passwords, tls 
     },
     removePeer: (id) => request('$JS.API.SERVER.REMOVE', { peer_id: id }, done.notMember),
     streams: listStreams,
+    async leaders() {
+      const { body } = await ask<Monitored>('jsz?streams=true&consumers=true');
+      return (body.account_details ?? [])
+        .flatMap(({ stream_detail: streams = [] }) => streams)
+        .flatMap((stream) => [stream, ...(stream.consumer_detail ?? [])])
+        .flatMap(({ cluster }) => cluster?.leader ?? []);
+    },
+    hasCpu: () => hasCpu(ip, [ports.monitor]),
     async countStreams() {
       const client = await connectAsClient(options, access);
       try {
