@@ -25,7 +25,7 @@ const muchLaterMs = 24 * 3_600_000;
  * an event never yields one: a later, timed reconcile must confirm the state first. Pure.
  */
 export function baselineOf(engine: Engine, decision: Decision): PollBaseline | undefined {
-  const { plan, error, approval, facts, nowMs, wokenBy } = decision;
+  const { plan, error, approval, nowMs, wokenBy } = decision;
   if (wokenBy.length > 0) return undefined;
   if (!engine.look || !plan || plan.steps.length > 0 || error || approval?.state === 'accepted')
     return undefined;
@@ -34,12 +34,17 @@ export function baselineOf(engine: Engine, decision: Decision): PollBaseline | u
     return undefined;
   const laterMs = Math.min(nowMs + muchLaterMs, (plan.dueAtMs ?? Number.POSITIVE_INFINITY) - 1);
   const later = replay(engine, { ...decision, nowMs: laterMs }, 'exactly');
-  const answers = later.outcome === 'equal' ? engine.look.answers(facts) : undefined;
+  return later.outcome === 'equal' ? answersOf(engine, decision) : undefined;
+}
+
+/** The same in any state. Polls against it can only come between reconciles, and replace none. Pure. */
+export function answersOf({ look }: Engine, { facts }: Decision): PollBaseline | undefined {
+  const answers = facts ? look?.answers(facts) : undefined;
   if (answers === undefined) return undefined;
   const members = Object.entries(answers).map(
     ([name, { address, answer }]) => [name, { address, said: digest(answer) }] as const,
   );
-  const critical = engine.look.critical?.(facts) ?? [];
+  const critical = look?.critical?.(facts) ?? [];
   return { members: Object.fromEntries(members), ...(critical.length > 0 && { critical }) };
 }
 

@@ -98,6 +98,15 @@ describe('looks', () => {
     assert.deepEqual(looks.after(engine, decision), { requeueAfterMs: 10_000 });
   });
 
+  test('come between the reconciles of such a cluster, if they are more frequent', async () => {
+    const watching = { ...engine, look: { ...engine.look, critical: () => ['a'] } } as typeof engine;
+    const ending = looks.after(watching, reconcile({ members: steady, dueAtMs: 60_000 }));
+    assert.deepEqual([ending.requeueAfterMs, ending.look?.everyMs], [10_000, 2000]);
+    assert.equal(await later(ending), 'same');
+    says.set('at a', 'gone');
+    assert.deepEqual(await later(ending), { eventId: 'look/a' });
+  });
+
   test('schedule a reconcile for the next due action', () => {
     const decision = reconcile({ members: steady, hidden: true });
     const after = (dueAtMs?: number) => {

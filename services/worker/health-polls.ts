@@ -3,7 +3,7 @@ import type { PollResult } from '../../libs/queue/health-polls.ts';
 import type { Ending } from '../../libs/queue/run.ts';
 import type { Engine } from '../../libs/reconciler/contract.ts';
 import type { Decision } from '../../libs/reconciler/decision.ts';
-import { baselineOf, changedSince, type PollBaseline } from '../../libs/reconciler/poll.ts';
+import { answersOf, baselineOf, changedSince, type PollBaseline } from '../../libs/reconciler/poll.ts';
 import { version } from '../../libs/service/version.ts';
 
 /** The baseline that a reconcile leaves for health polls. */
@@ -69,6 +69,7 @@ export function createPolls(options: {
   random?: () => number;
 }): Polls {
   const { periodMs, pollMs = longestMs, count, now = Date.now, random = Math.random } = options;
+  const intervalOf = ({ critical }: PollBaseline): number => (critical ? criticalMs : pollMs);
   return {
     async look(engine, given, signal) {
       const { data: note } = noteSchema.safeParse(given);
@@ -94,13 +95,18 @@ export function createPolls(options: {
           requeueAfterMs,
           decision.plan?.status ? untilRereadMs(engine, decision) : Infinity,
         );
-        return Number.isFinite(dueMs) ? { requeueAfterMs: dueMs } : {};
+        if (!Number.isFinite(dueMs)) return {};
+        // After a fault the status ages for a while, and the next fault must be noticed no later than the first.
+        const answers = decision.plan?.steps.length === 0 ? answersOf(engine, decision) : undefined;
+        if (!answers || intervalOf(answers) >= Math.min(dueMs, longestMs)) return { requeueAfterMs: dueMs };
+        const note = { by: byline(engine), sight: answers, passAtMs: now() + dueMs };
+        return { requeueAfterMs: dueMs, look: { everyMs: intervalOf(answers), note } };
       }
       const restMs = Math.min(periodMs, untilRereadMs(engine, decision));
       // Jitter, for clusters that were triggered together.
       const passAtMs = Math.min(dueAtMs, Math.round(now() + restMs * (0.75 + random() / 4)));
       const note: z.infer<typeof noteSchema> = { by: byline(engine), sight, passAtMs };
-      const look = { everyMs: Math.min(requeueAfterMs, sight.critical ? criticalMs : pollMs), note };
+      const look = { everyMs: Math.min(requeueAfterMs, intervalOf(sight)), note };
       return { requeueAfterMs: Math.max(0, passAtMs - now()), look };
     },
   };
