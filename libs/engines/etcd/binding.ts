@@ -8,6 +8,11 @@ export const binding: BindingDialect = {
         'grpc.keepalive_time_ms': 6000,
         'grpc.keepalive_timeout_ms': clientTimeouts.connectMs,
         'grpc.max_reconnect_backoff_ms': clientTimeouts.connectMs,
+        // gRPC has no timeout for connecting. After a deadline the driver opens another channel, which must dial again.
+        'grpc.service_config': JSON.stringify({
+          methodConfig: [{ name: [{ service: 'etcdserverpb.KV' }], timeout: '5s' }],
+        }),
+        'grpc.use_local_subchannel_pool': 1,
       },
     }),
   }),

@@ -14,6 +14,8 @@ export const start: StartClient = (binding, options) => {
   return {
     write: (lane) => client.put(`${loadPrefix}${lane}`).value('x').exec(),
     async wait(onHeard) {
+      // Events may have been missed. A read is also the only call in which this driver renews its token.
+      await client.getAll().prefix(loadPrefix).count();
       const watcher = await client.watch().prefix(loadPrefix).create();
       await once(watcher.on('put', onHeard), 'end');
     },
