@@ -6,18 +6,24 @@ import type { StartClient } from './client.ts';
 
 export const start: StartClient = (binding, options) => {
   const { host, port, auth, tls } = loginOf(binding);
-  const client = new Etcd3({
-    ...{ hosts: `${host}:${port}`, ...options },
-    ...(auth && { auth }),
-    ...(tls && { credentials: { rootCertificate: Buffer.from(tls.ca) } }),
-  });
+  const open = () =>
+    new Etcd3({
+      ...{ hosts: `${host}:${port}`, ...options },
+      ...(auth && { auth }),
+      ...(tls && { credentials: { rootCertificate: Buffer.from(tls.ca) } }),
+    });
+  const writer = open();
   return {
-    write: (lane) => client.put(`${loadPrefix}${lane}`).value('x').exec(),
+    write: (lane) => writer.put(`${loadPrefix}${lane}`).value('x').exec(),
     async wait(onHeard) {
-      // Events may have been missed. A read is also the only call in which this driver renews its token.
-      await client.getAll().prefix(loadPrefix).count();
-      const watcher = await client.watch().prefix(loadPrefix).create();
-      await once(watcher.on('put', onHeard), 'end');
+      // Once a member has refused its token, this driver creates no other watch on the same client.
+      const client = open();
+      try {
+        const watcher = await client.watch().prefix(loadPrefix).create();
+        await once(watcher.on('put', onHeard), 'end');
+      } finally {
+        client.close();
+      }
     },
   };
 };
