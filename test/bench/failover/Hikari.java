@@ -39,7 +39,10 @@ public class Hikari {
     trustCa();
     var pool = new HikariDataSource();
     pool.setJdbcUrl(args.length > 0 ? key("jdbc_uri") : key("jdbc_uri").split("\\?")[0]);
-    if (args.length > 0) pool.setValidationTimeout(250);
+    if (args.length > 0) {
+      pool.setValidationTimeout(250);
+      pool.setConnectionTestQuery("SELECT 1");
+    }
     pool.setUsername(key("username"));
     pool.setPassword(key("password"));
     pool.addDataSourceProperty("sslfactory", "org.postgresql.ssl.DefaultJavaSSLFactory");
