@@ -70,6 +70,11 @@ export function createPolls(options: {
 }): Polls {
   const { periodMs, pollMs = longestMs, count, now = Date.now, random = Math.random } = options;
   const intervalOf = ({ critical }: PollBaseline): number => (critical ? criticalMs : pollMs);
+  const noteOf = (engine: Engine, sight: PollBaseline, passAtMs: number): z.infer<typeof noteSchema> => ({
+    by: byline(engine),
+    sight,
+    passAtMs,
+  });
   return {
     async look(engine, given, signal) {
       const { data: note } = noteSchema.safeParse(given);
@@ -99,13 +104,13 @@ export function createPolls(options: {
         // After a fault the status ages for a while, and the next fault must be noticed no later than the first.
         const answers = decision.plan?.steps.length === 0 ? answersOf(engine, decision) : undefined;
         if (!answers || intervalOf(answers) >= Math.min(dueMs, longestMs)) return { requeueAfterMs: dueMs };
-        const note = { by: byline(engine), sight: answers, passAtMs: now() + dueMs };
+        const note = noteOf(engine, answers, now() + dueMs);
         return { requeueAfterMs: dueMs, look: { everyMs: intervalOf(answers), note } };
       }
       const restMs = Math.min(periodMs, untilRereadMs(engine, decision));
       // Jitter, for clusters that were triggered together.
       const passAtMs = Math.min(dueAtMs, Math.round(now() + restMs * (0.75 + random() / 4)));
-      const note: z.infer<typeof noteSchema> = { by: byline(engine), sight, passAtMs };
+      const note = noteOf(engine, sight, passAtMs);
       const look = { everyMs: Math.min(requeueAfterMs, intervalOf(sight)), note };
       return { requeueAfterMs: Math.max(0, passAtMs - now()), look };
     },

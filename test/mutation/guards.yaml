@@ -255,6 +255,10 @@ replacement:
     guards:
       the data does not fit: ["used > fittingShare * bytesOf(size)", false]
       the use of a volume is unknown: ["readingOf(world.facts, name) === undefined", false]
+  - file: libs/engines/nats/stuck-leader.ts
+    tests: libs/engines/nats/stuck-leader.test.ts
+    guards:
+      any other silent member is only hung, and so keeps its pod: ["leaders.includes(name)", true]
   - file: libs/engines/nats/nodes.ts
     tests: libs/engines/guards.test.ts
     guards:

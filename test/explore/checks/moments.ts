@@ -139,7 +139,8 @@ function readyThoughIsolated({ resource, members, isolated }: Moment): string | 
     // A new pod has an IP that the firewall lets through.
     members.every((each) => each === pod || isolated.peers.includes(each.status?.podIP ?? '')) &&
     isTrue(resource, 'Ready') &&
-    !isTrue(resource, 'Reconciling') &&
+    // MySQL's Ready only means Available, as with Oracle's operator.
+    !['Reconciling', 'Stalled'].some((type) => isTrue(resource, type)) &&
     `${pod.metadata.name} reaches no other member, but the cluster is Ready`
   );
 }
