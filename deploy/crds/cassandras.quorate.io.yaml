@@ -136,6 +136,22 @@ spec:
                         minimum: 0
                         maximum: 250
                         format: int32
+                      allow:
+                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        type: object
+                        properties:
+                          superuser:
+                            description: Gives it all rights in the whole cluster.
+                            type: boolean
+                          createDatabases:
+                            description: Lets it create databases, as Django's test runner does.
+                            type: boolean
+                          memberOf:
+                            description: Users and roles whose rights it has too.
+                            maxItems: 50
+                            type: array
+                            items:
+                              type: string
                     required:
                       - namespace
                 users:
@@ -147,13 +163,20 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: User name.
                       secret:
+                        description: Secret with the user's password. Changing the Secret changes the password in the database.
                         type: string
                         minLength: 1
-                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
-                          in the database.
+                      secretKey:
+                        description: The key of the password in that Secret. Defaults to "password".
+                        type: string
+                        pattern: ^[\w.-]{1,253}$
+                      externalPassword:
+                        description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
+                          and the binding has no password.
+                        type: boolean
                       grants:
                         description: Rights to all data of a keyspace, including what is created later. A grant that is removed is
                           revoked.
@@ -164,7 +187,7 @@ spec:
                             database:
                               type: string
                               maxLength: 63
-                              pattern: ^[a-z][a-z0-9_]*$
+                              pattern: ^[a-z][a-z0-9_-]*$
                               description: Name of the keyspace.
                             access:
                               type: string
@@ -175,9 +198,26 @@ spec:
                           required:
                             - database
                             - access
+                      database:
+                        description: The keyspace in its binding Secret. Defaults to the first that it owns, or else to that of its
+                          first grant.
+                        type: string
+                        maxLength: 63
+                        pattern: ^[a-z][a-z0-9_-]*$
+                      superuser:
+                        description: Gives it all rights in the whole cluster.
+                        type: boolean
+                      createDatabases:
+                        description: Lets it create databases, as Django's test runner does.
+                        type: boolean
+                      memberOf:
+                        description: Users and roles whose rights it has too.
+                        maxItems: 50
+                        type: array
+                        items:
+                          type: string
                     required:
                       - name
-                      - secret
                 repairEvery:
                   default: 7d
                   description: Interval between repairs of each member, e.g. "7d". 0 disables scheduled repairs. Deleted rows
@@ -210,6 +250,18 @@ spec:
                         renew it.
                       type: string
                       minLength: 1
+                    names:
+                      description: More DNS names or IPv4 addresses for the certificate, e.g. of an ExternalName Service or an
+                        ingress.
+                      maxItems: 50
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 253
+                        pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                    allowPlaintext:
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'

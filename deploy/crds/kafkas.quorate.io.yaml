@@ -345,6 +345,18 @@ spec:
                         renew it.
                       type: string
                       minLength: 1
+                    names:
+                      description: More DNS names or IPv4 addresses for the certificate, e.g. of an ExternalName Service or an
+                        ingress.
+                      maxItems: 50
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 253
+                        pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                    allowPlaintext:
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
@@ -451,6 +463,101 @@ spec:
                         type: integer
                         minimum: 1
                         format: int64
+                      allow:
+                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        type: object
+                        properties:
+                          superuser:
+                            description: Gives it all rights in the whole cluster.
+                            type: boolean
+                          monitoring:
+                            description: Lets it read the statistics and the sessions of the whole cluster.
+                            type: boolean
+                          manageTopics:
+                            description: Lets it create, change and delete the topics of "writes", as Kafka Streams and Kafka Connect do.
+                            type: boolean
+                          acls:
+                            description: Kafka's own ACLs.
+                            maxItems: 100
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                operation:
+                                  type: string
+                                  enum:
+                                    - All
+                                    - Read
+                                    - Write
+                                    - Create
+                                    - Delete
+                                    - Alter
+                                    - Describe
+                                    - AlterConfigs
+                                    - DescribeConfigs
+                                  description: The operation that is allowed.
+                                resource:
+                                  type: string
+                                  enum:
+                                    - Topic
+                                    - Group
+                                    - TransactionalId
+                                    - Cluster
+                                  description: The type of the resource.
+                                name:
+                                  description: Its name, with an optional trailing "*". Defaults to all.
+                                  type: string
+                                  pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                              required:
+                                - operation
+                                - resource
+                          reads:
+                            description: Topics that the user can read. "shop*" matches all names that start with "shop".
+                            type: array
+                            items:
+                              type: string
+                              pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                          writes:
+                            description: Topics that the user can write to and create. "shop*" matches all names that start with "shop".
+                            type: array
+                            items:
+                              type: string
+                              pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                          groups:
+                            description: The user's consumer groups and transactional IDs. Defaults to those that start with the user
+                              name. "shop*" matches all names that start with "shop".
+                            type: array
+                            items:
+                              type: string
+                              pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                      limits:
+                        description: Each of its Users gets these, unless it asks for less.
+                        type: object
+                        properties:
+                          quotas:
+                            description: Kafka throttles the user beyond these rates.
+                            type: object
+                            properties:
+                              producer_byte_rate:
+                                description: Bytes per second that it can write to each broker.
+                                type: integer
+                                minimum: 1
+                                format: int64
+                              consumer_byte_rate:
+                                description: Bytes per second that it can read from each broker.
+                                type: integer
+                                minimum: 1
+                                format: int64
+                              request_percentage:
+                                description: Its share of each broker's threads, in percent of one thread.
+                                type: integer
+                                minimum: 1
+                                format: int64
+                              controller_mutation_rate:
+                                description: Partitions per second that it can create or delete.
+                                type: integer
+                                minimum: 1
+                                format: int64
                     required:
                       - namespace
                 users:
@@ -461,13 +568,68 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: User name.
                       secret:
+                        description: Secret with the user's password. Changing the Secret changes the password in the database.
                         type: string
                         minLength: 1
-                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
-                          in the database.
+                      secretKey:
+                        description: The key of the password in that Secret. Defaults to "password".
+                        type: string
+                        pattern: ^[\w.-]{1,253}$
+                      externalPassword:
+                        description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
+                          and the binding has no password.
+                        type: boolean
+                      superuser:
+                        description: Gives it all rights in the whole cluster.
+                        type: boolean
+                      monitoring:
+                        description: Lets it read the statistics and the sessions of the whole cluster.
+                        type: boolean
+                      manageTopics:
+                        description: Lets it create, change and delete the topics of "writes", as Kafka Streams and Kafka Connect do.
+                        type: boolean
+                      acls:
+                        description: Kafka's own ACLs.
+                        maxItems: 100
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            operation:
+                              type: string
+                              enum:
+                                - All
+                                - Read
+                                - Write
+                                - Create
+                                - Delete
+                                - Alter
+                                - Describe
+                                - AlterConfigs
+                                - DescribeConfigs
+                              description: The operation that is allowed.
+                            resource:
+                              type: string
+                              enum:
+                                - Topic
+                                - Group
+                                - TransactionalId
+                                - Cluster
+                              description: The type of the resource.
+                            name:
+                              description: Its name, with an optional trailing "*". Defaults to all.
+                              type: string
+                              pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                          required:
+                            - operation
+                            - resource
+                      clientCertificate:
+                        description: It can also log in with the certificate CN=user:NAME. With Quorate's own CA, its binding Secret
+                          has one.
+                        type: boolean
                       reads:
                         description: Topics that the user can read. "shop*" matches all names that start with "shop".
                         type: array
@@ -513,7 +675,6 @@ spec:
                             format: int64
                     required:
                       - name
-                      - secret
                   description: Users in addition to "app", which has all permissions. Setting this field, even to an empty list,
                     makes all clients authenticate with a password. Requires spec.tls.
                 backup:

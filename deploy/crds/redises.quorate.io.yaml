@@ -64,6 +64,10 @@ spec:
                   minimum: 0
                   maximum: 5
                   format: int32
+                replicaService:
+                  description: "With one shard: adds the Service <name>-replica, which leads to the ready replicas. Reads may
+                    lag."
+                  type: boolean
                 storage:
                   default:
                     size: 10Gi
@@ -128,6 +132,29 @@ spec:
                         minimum: 0
                         maximum: 250
                         format: int32
+                      allow:
+                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        type: object
+                        properties:
+                          keys:
+                            description: Patterns of the keys that the user can access, e.g. "cart:*". Defaults to all.
+                            type: array
+                            items:
+                              type: string
+                              pattern: ^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$
+                          channels:
+                            description: Patterns of the Pub/Sub channels that the user can access. Defaults to all.
+                            type: array
+                            items:
+                              type: string
+                              pattern: ^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$
+                          rules:
+                            description: ACL rules for commands, which apply last, e.g. "+client|list". "+@all" makes it an administrator.
+                            maxItems: 100
+                            type: array
+                            items:
+                              type: string
+                              pattern: ^[+-]@?[a-z][a-z0-9_|.-]{0,62}$
                     required:
                       - namespace
                 users:
@@ -138,13 +165,16 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: User name.
                       secret:
+                        description: Secret with the user's password. Changing the Secret changes the password in the database.
                         type: string
                         minLength: 1
-                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
-                          in the database.
+                      secretKey:
+                        description: The key of the password in that Secret. Defaults to "password".
+                        type: string
+                        pattern: ^[\w.-]{1,253}$
                       access:
                         type: string
                         enum:
@@ -163,9 +193,15 @@ spec:
                         items:
                           type: string
                           pattern: ^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$
+                      rules:
+                        description: ACL rules for commands, which apply last, e.g. "+client|list". "+@all" makes it an administrator.
+                        maxItems: 100
+                        type: array
+                        items:
+                          type: string
+                          pattern: ^[+-]@?[a-z][a-z0-9_|.-]{0,62}$
                     required:
                       - name
-                      - secret
                       - access
                   description: ACL users in addition to "default". Requires spec.password.
                 tls:
@@ -195,6 +231,18 @@ spec:
                         renew it.
                       type: string
                       minLength: 1
+                    names:
+                      description: More DNS names or IPv4 addresses for the certificate, e.g. of an ExternalName Service or an
+                        ingress.
+                      maxItems: 50
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 253
+                        pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                    allowPlaintext:
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'

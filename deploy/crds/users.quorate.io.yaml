@@ -22,8 +22,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: A database user with a generated password, and the connection Secret <name>-binding in this
-            namespace.
+          description: A database user, and the connection Secret <name>-binding in this namespace.
           type: object
           required:
             - spec
@@ -77,6 +76,18 @@ spec:
                   default: 1h
                   description: How long the previous password still works, if the database can have two.
                   x-kubernetes-int-or-string: true
+                secret:
+                  description: Secret with the user's password. Changing the Secret changes the password in the database.
+                  type: string
+                  minLength: 1
+                secretKey:
+                  description: The key of the password in that Secret. Defaults to "password".
+                  type: string
+                  pattern: ^[\w.-]{1,253}$
+                externalPassword:
+                  description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
+                    and the binding has no password.
+                  type: boolean
                 grants:
                   description: Rights to all data of a database, including what is created later. A grant that is removed is
                     revoked.
@@ -87,7 +98,7 @@ spec:
                       database:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: Name of the database.
                       access:
                         type: string
@@ -98,6 +109,78 @@ spec:
                     required:
                       - database
                       - access
+                database:
+                  description: The database in its binding Secret. Defaults to the first that it owns, or else to that of its
+                    first grant.
+                  type: string
+                  maxLength: 63
+                  pattern: ^[a-z][a-z0-9_-]*$
+                superuser:
+                  description: Gives it all rights in the whole cluster.
+                  type: boolean
+                replication:
+                  description: Lets it read the changes of all databases, as Debezium does.
+                  type: boolean
+                createDatabases:
+                  description: Lets it create databases, as Django's test runner does.
+                  type: boolean
+                monitoring:
+                  description: Lets it read the statistics and the sessions of the whole cluster.
+                  type: boolean
+                connectionLimit:
+                  description: Its most connections to each member.
+                  type: integer
+                  minimum: 1
+                  maximum: 100000
+                  format: int32
+                memberOf:
+                  description: Users and roles whose rights it has too.
+                  maxItems: 50
+                  type: array
+                  items:
+                    type: string
+                actsAs:
+                  description: Another user, whose databases and objects it shares. Either login can then run the migrations.
+                  type: string
+                settings:
+                  description: "Defaults for its sessions, e.g. {search_path: shop, statement_timeout: 30s}."
+                  type: object
+                  additionalProperties:
+                    x-kubernetes-preserve-unknown-fields: true
+                privileges:
+                  description: MySQL's own privileges.
+                  maxItems: 50
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      privilege:
+                        type: string
+                        description: As in GRANT, e.g. ALL, RELOAD or CREATE VIEW.
+                      database:
+                        description: It need not exist. "test_*" matches all names that start with "test_". Without it, the privilege
+                          is global.
+                        type: string
+                        pattern: ^[\w-]{1,63}\*?$
+                    required:
+                      - privilege
+                roles:
+                  description: MongoDB's built-in roles, or roles that you have created.
+                  maxItems: 50
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      role:
+                        type: string
+                        pattern: ^[A-Za-z][\w-]{0,62}$
+                        description: Name of the role, e.g. dbAdmin.
+                      database:
+                        description: The database of the role. Defaults to admin.
+                        type: string
+                        pattern: ^[\w-]{1,63}$
+                    required:
+                      - role
                 access:
                   type: string
                   enum:
@@ -116,6 +199,55 @@ spec:
                   items:
                     type: string
                     pattern: ^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$
+                rules:
+                  description: ACL rules for commands, which apply last, e.g. "+client|list". "+@all" makes it an administrator.
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^[+-]@?[a-z][a-z0-9_|.-]{0,62}$
+                manageTopics:
+                  description: Lets it create, change and delete the topics of "writes", as Kafka Streams and Kafka Connect do.
+                  type: boolean
+                acls:
+                  description: Kafka's own ACLs.
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      operation:
+                        type: string
+                        enum:
+                          - All
+                          - Read
+                          - Write
+                          - Create
+                          - Delete
+                          - Alter
+                          - Describe
+                          - AlterConfigs
+                          - DescribeConfigs
+                        description: The operation that is allowed.
+                      resource:
+                        type: string
+                        enum:
+                          - Topic
+                          - Group
+                          - TransactionalId
+                          - Cluster
+                        description: The type of the resource.
+                      name:
+                        description: Its name, with an optional trailing "*". Defaults to all.
+                        type: string
+                        pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                    required:
+                      - operation
+                      - resource
+                clientCertificate:
+                  description: It can also log in with the certificate CN=user:NAME. With Quorate's own CA, its binding Secret
+                    has one.
+                  type: boolean
                 reads:
                   description: Topics that the user can read. "shop*" matches all names that start with "shop".
                   type: array

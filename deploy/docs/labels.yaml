@@ -39,6 +39,7 @@ Internal annotations on resources:
   disks: The members whose volumes take no writes, and since when.
   config-keys: On a Topic, the config keys that it has set.
   rotation: On a User's password Secret, the `spec.rotation` that it was generated for.
+  database: On a User's binding Secret, the first database that it has owned.
   tenants: The other namespaces that have Users, Databases or Topics in the cluster.
   user: On a Secret, the User that it belongs to.
   owns: "On a Database or Topic with `deletionPolicy: Delete`, the data that its deletion drops."

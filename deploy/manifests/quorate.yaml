@@ -1782,6 +1782,22 @@ spec:
                         minimum: 0
                         maximum: 250
                         format: int32
+                      allow:
+                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        type: object
+                        properties:
+                          superuser:
+                            description: Gives it all rights in the whole cluster.
+                            type: boolean
+                          createDatabases:
+                            description: Lets it create databases, as Django's test runner does.
+                            type: boolean
+                          memberOf:
+                            description: Users and roles whose rights it has too.
+                            maxItems: 50
+                            type: array
+                            items:
+                              type: string
                     required:
                       - namespace
                 users:
@@ -1793,13 +1809,20 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: User name.
                       secret:
+                        description: Secret with the user's password. Changing the Secret changes the password in the database.
                         type: string
                         minLength: 1
-                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
-                          in the database.
+                      secretKey:
+                        description: The key of the password in that Secret. Defaults to "password".
+                        type: string
+                        pattern: ^[\w.-]{1,253}$
+                      externalPassword:
+                        description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
+                          and the binding has no password.
+                        type: boolean
                       grants:
                         description: Rights to all data of a keyspace, including what is created later. A grant that is removed is
                           revoked.
@@ -1810,7 +1833,7 @@ spec:
                             database:
                               type: string
                               maxLength: 63
-                              pattern: ^[a-z][a-z0-9_]*$
+                              pattern: ^[a-z][a-z0-9_-]*$
                               description: Name of the keyspace.
                             access:
                               type: string
@@ -1821,9 +1844,26 @@ spec:
                           required:
                             - database
                             - access
+                      database:
+                        description: The keyspace in its binding Secret. Defaults to the first that it owns, or else to that of its
+                          first grant.
+                        type: string
+                        maxLength: 63
+                        pattern: ^[a-z][a-z0-9_-]*$
+                      superuser:
+                        description: Gives it all rights in the whole cluster.
+                        type: boolean
+                      createDatabases:
+                        description: Lets it create databases, as Django's test runner does.
+                        type: boolean
+                      memberOf:
+                        description: Users and roles whose rights it has too.
+                        maxItems: 50
+                        type: array
+                        items:
+                          type: string
                     required:
                       - name
-                      - secret
                 repairEvery:
                   default: 7d
                   description: Interval between repairs of each member, e.g. "7d". 0 disables scheduled repairs. Deleted rows
@@ -1856,6 +1896,18 @@ spec:
                         renew it.
                       type: string
                       minLength: 1
+                    names:
+                      description: More DNS names or IPv4 addresses for the certificate, e.g. of an ExternalName Service or an
+                        ingress.
+                      maxItems: 50
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 253
+                        pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                    allowPlaintext:
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
@@ -2916,6 +2968,44 @@ spec:
                   minLength: 1
                   maxLength: 63
                   description: The name in the database of a User in this namespace. It gets all privileges.
+                characterSet:
+                  description: Default character set of its new tables, e.g. utf8mb4.
+                  type: string
+                  pattern: ^[a-z0-9_]{1,64}$
+                collation:
+                  description: Default collation of its new tables, e.g. utf8mb4_bin.
+                  type: string
+                  pattern: ^[a-z0-9_]{1,64}$
+                initSql:
+                  description: SQL that runs once in this database, as its owner. Later changes have no effect.
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^[^\0]+$
+                extensions:
+                  description: Extensions to create in this database. The image must have them. Removing one from the list does
+                    not drop it.
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^[a-z0-9][a-z0-9_-]{0,62}$
+                locale:
+                  description: Locale of this database. Defaults to the cluster's. It is fixed when the database is created.
+                  type: object
+                  properties:
+                    provider:
+                      default: libc
+                      description: With libc, the image must have the locale. icu has every language, and needs PostgreSQL 15.
+                      type: string
+                      enum:
+                        - libc
+                        - icu
+                    name:
+                      type: string
+                      pattern: ^[A-Za-z][A-Za-z0-9_.@-]{0,84}$
+                      description: The locale, e.g. "en_US.UTF-8" for libc or "de-DE" for icu. The encoding is always UTF8.
+                  required:
+                    - name
                 deletionPolicy:
                   default: Retain
                   description: With Delete, deleting this resource deletes the data.
@@ -3625,6 +3715,18 @@ spec:
                         renew it.
                       type: string
                       minLength: 1
+                    names:
+                      description: More DNS names or IPv4 addresses for the certificate, e.g. of an ExternalName Service or an
+                        ingress.
+                      maxItems: 50
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 253
+                        pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                    allowPlaintext:
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
@@ -5001,6 +5103,18 @@ spec:
                         renew it.
                       type: string
                       minLength: 1
+                    names:
+                      description: More DNS names or IPv4 addresses for the certificate, e.g. of an ExternalName Service or an
+                        ingress.
+                      maxItems: 50
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 253
+                        pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                    allowPlaintext:
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
@@ -5107,6 +5221,101 @@ spec:
                         type: integer
                         minimum: 1
                         format: int64
+                      allow:
+                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        type: object
+                        properties:
+                          superuser:
+                            description: Gives it all rights in the whole cluster.
+                            type: boolean
+                          monitoring:
+                            description: Lets it read the statistics and the sessions of the whole cluster.
+                            type: boolean
+                          manageTopics:
+                            description: Lets it create, change and delete the topics of "writes", as Kafka Streams and Kafka Connect do.
+                            type: boolean
+                          acls:
+                            description: Kafka's own ACLs.
+                            maxItems: 100
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                operation:
+                                  type: string
+                                  enum:
+                                    - All
+                                    - Read
+                                    - Write
+                                    - Create
+                                    - Delete
+                                    - Alter
+                                    - Describe
+                                    - AlterConfigs
+                                    - DescribeConfigs
+                                  description: The operation that is allowed.
+                                resource:
+                                  type: string
+                                  enum:
+                                    - Topic
+                                    - Group
+                                    - TransactionalId
+                                    - Cluster
+                                  description: The type of the resource.
+                                name:
+                                  description: Its name, with an optional trailing "*". Defaults to all.
+                                  type: string
+                                  pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                              required:
+                                - operation
+                                - resource
+                          reads:
+                            description: Topics that the user can read. "shop*" matches all names that start with "shop".
+                            type: array
+                            items:
+                              type: string
+                              pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                          writes:
+                            description: Topics that the user can write to and create. "shop*" matches all names that start with "shop".
+                            type: array
+                            items:
+                              type: string
+                              pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                          groups:
+                            description: The user's consumer groups and transactional IDs. Defaults to those that start with the user
+                              name. "shop*" matches all names that start with "shop".
+                            type: array
+                            items:
+                              type: string
+                              pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                      limits:
+                        description: Each of its Users gets these, unless it asks for less.
+                        type: object
+                        properties:
+                          quotas:
+                            description: Kafka throttles the user beyond these rates.
+                            type: object
+                            properties:
+                              producer_byte_rate:
+                                description: Bytes per second that it can write to each broker.
+                                type: integer
+                                minimum: 1
+                                format: int64
+                              consumer_byte_rate:
+                                description: Bytes per second that it can read from each broker.
+                                type: integer
+                                minimum: 1
+                                format: int64
+                              request_percentage:
+                                description: Its share of each broker's threads, in percent of one thread.
+                                type: integer
+                                minimum: 1
+                                format: int64
+                              controller_mutation_rate:
+                                description: Partitions per second that it can create or delete.
+                                type: integer
+                                minimum: 1
+                                format: int64
                     required:
                       - namespace
                 users:
@@ -5117,13 +5326,68 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: User name.
                       secret:
+                        description: Secret with the user's password. Changing the Secret changes the password in the database.
                         type: string
                         minLength: 1
-                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
-                          in the database.
+                      secretKey:
+                        description: The key of the password in that Secret. Defaults to "password".
+                        type: string
+                        pattern: ^[\w.-]{1,253}$
+                      externalPassword:
+                        description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
+                          and the binding has no password.
+                        type: boolean
+                      superuser:
+                        description: Gives it all rights in the whole cluster.
+                        type: boolean
+                      monitoring:
+                        description: Lets it read the statistics and the sessions of the whole cluster.
+                        type: boolean
+                      manageTopics:
+                        description: Lets it create, change and delete the topics of "writes", as Kafka Streams and Kafka Connect do.
+                        type: boolean
+                      acls:
+                        description: Kafka's own ACLs.
+                        maxItems: 100
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            operation:
+                              type: string
+                              enum:
+                                - All
+                                - Read
+                                - Write
+                                - Create
+                                - Delete
+                                - Alter
+                                - Describe
+                                - AlterConfigs
+                                - DescribeConfigs
+                              description: The operation that is allowed.
+                            resource:
+                              type: string
+                              enum:
+                                - Topic
+                                - Group
+                                - TransactionalId
+                                - Cluster
+                              description: The type of the resource.
+                            name:
+                              description: Its name, with an optional trailing "*". Defaults to all.
+                              type: string
+                              pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                          required:
+                            - operation
+                            - resource
+                      clientCertificate:
+                        description: It can also log in with the certificate CN=user:NAME. With Quorate's own CA, its binding Secret
+                          has one.
+                        type: boolean
                       reads:
                         description: Topics that the user can read. "shop*" matches all names that start with "shop".
                         type: array
@@ -5169,7 +5433,6 @@ spec:
                             format: int64
                     required:
                       - name
-                      - secret
                   description: Users in addition to "app", which has all permissions. Setting this field, even to an empty list,
                     makes all clients authenticate with a password. Requires spec.tls.
                 backup:
@@ -6268,13 +6531,20 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: User name.
                       secret:
+                        description: Secret with the user's password. Changing the Secret changes the password in the database.
                         type: string
                         minLength: 1
-                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
-                          in the database.
+                      secretKey:
+                        description: The key of the password in that Secret. Defaults to "password".
+                        type: string
+                        pattern: ^[\w.-]{1,253}$
+                      externalPassword:
+                        description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
+                          and the binding has no password.
+                        type: boolean
                       grants:
                         description: Rights to all data of a database, including what is created later. A grant that is removed is
                           revoked.
@@ -6285,7 +6555,7 @@ spec:
                             database:
                               type: string
                               maxLength: 63
-                              pattern: ^[a-z][a-z0-9_]*$
+                              pattern: ^[a-z][a-z0-9_-]*$
                               description: Name of the database.
                             access:
                               type: string
@@ -6296,9 +6566,40 @@ spec:
                           required:
                             - database
                             - access
+                      database:
+                        description: The database in its binding Secret. Defaults to the first that it owns, or else to that of its
+                          first grant.
+                        type: string
+                        maxLength: 63
+                        pattern: ^[a-z][a-z0-9_-]*$
+                      superuser:
+                        description: Gives it all rights in the whole cluster.
+                        type: boolean
+                      replication:
+                        description: Lets it read the changes of all databases, as Debezium does.
+                        type: boolean
+                      monitoring:
+                        description: Lets it read the statistics and the sessions of the whole cluster.
+                        type: boolean
+                      roles:
+                        description: MongoDB's built-in roles, or roles that you have created.
+                        maxItems: 50
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            role:
+                              type: string
+                              pattern: ^[A-Za-z][\w-]{0,62}$
+                              description: Name of the role, e.g. dbAdmin.
+                            database:
+                              description: The database of the role. Defaults to admin.
+                              type: string
+                              pattern: ^[\w-]{1,63}$
+                          required:
+                            - role
                     required:
                       - name
-                      - secret
                 tenants:
                   description: Other namespaces that may have resources in this cluster. The cluster's own always may.
                   maxItems: 100
@@ -6327,6 +6628,36 @@ spec:
                         minimum: 0
                         maximum: 250
                         format: int32
+                      allow:
+                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        type: object
+                        properties:
+                          superuser:
+                            description: Gives it all rights in the whole cluster.
+                            type: boolean
+                          replication:
+                            description: Lets it read the changes of all databases, as Debezium does.
+                            type: boolean
+                          monitoring:
+                            description: Lets it read the statistics and the sessions of the whole cluster.
+                            type: boolean
+                          roles:
+                            description: MongoDB's built-in roles, or roles that you have created.
+                            maxItems: 50
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                role:
+                                  type: string
+                                  pattern: ^[A-Za-z][\w-]{0,62}$
+                                  description: Name of the role, e.g. dbAdmin.
+                                database:
+                                  description: The database of the role. Defaults to admin.
+                                  type: string
+                                  pattern: ^[\w-]{1,63}$
+                              required:
+                                - role
                     required:
                       - namespace
                 databases:
@@ -6338,14 +6669,14 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: Database name.
                       owner:
                         default: app
                         description: User with all privileges on the database.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                     required:
                       - name
                 tls:
@@ -6375,6 +6706,18 @@ spec:
                         renew it.
                       type: string
                       minLength: 1
+                    names:
+                      description: More DNS names or IPv4 addresses for the certificate, e.g. of an ExternalName Service or an
+                        ingress.
+                      maxItems: 50
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 253
+                        pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                    allowPlaintext:
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
@@ -7994,6 +8337,10 @@ spec:
                       description: Name of the referenced object.
                   required:
                     - name
+                innodbOnly:
+                  description: Refuses to create MyISAM, ARCHIVE, BLACKHOLE and CSV tables, also temporary ones. Group
+                    Replication takes no write to them.
+                  type: boolean
                 sslSecret:
                   description: "Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key. Unlike tls, it
                     admits plaintext clients too."
@@ -8032,6 +8379,18 @@ spec:
                         renew it.
                       type: string
                       minLength: 1
+                    names:
+                      description: More DNS names or IPv4 addresses for the certificate, e.g. of an ExternalName Service or an
+                        ingress.
+                      maxItems: 50
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 253
+                        pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                    allowPlaintext:
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
@@ -8059,13 +8418,20 @@ spec:
                       name:
                         type: string
                         maxLength: 32
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: User name.
                       secret:
+                        description: Secret with the user's password. Changing the Secret changes the password in the database.
                         type: string
                         minLength: 1
-                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
-                          in the database.
+                      secretKey:
+                        description: The key of the password in that Secret. Defaults to "password".
+                        type: string
+                        pattern: ^[\w.-]{1,253}$
+                      externalPassword:
+                        description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
+                          and the binding has no password.
+                        type: boolean
                       grants:
                         description: Rights to all data of a database, including what is created later. A grant that is removed is
                           revoked.
@@ -8076,7 +8442,7 @@ spec:
                             database:
                               type: string
                               maxLength: 63
-                              pattern: ^[a-z][a-z0-9_]*$
+                              pattern: ^[a-z][a-z0-9_-]*$
                               description: Name of the database.
                             access:
                               type: string
@@ -8087,9 +8453,55 @@ spec:
                           required:
                             - database
                             - access
+                      database:
+                        description: The database in its binding Secret. Defaults to the first that it owns, or else to that of its
+                          first grant.
+                        type: string
+                        maxLength: 63
+                        pattern: ^[a-z][a-z0-9_-]*$
+                      superuser:
+                        description: Gives it all rights in the whole cluster.
+                        type: boolean
+                      replication:
+                        description: Lets it read the changes of all databases, as Debezium does.
+                        type: boolean
+                      monitoring:
+                        description: Lets it read the statistics and the sessions of the whole cluster.
+                        type: boolean
+                      connectionLimit:
+                        description: Its most connections to each member.
+                        type: integer
+                        minimum: 1
+                        maximum: 100000
+                        format: int32
+                      memberOf:
+                        description: Users and roles whose rights it has too.
+                        maxItems: 50
+                        type: array
+                        items:
+                          type: string
+                      actsAs:
+                        description: Another user, whose databases and objects it shares. Either login can then run the migrations.
+                        type: string
+                      privileges:
+                        description: MySQL's own privileges.
+                        maxItems: 50
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            privilege:
+                              type: string
+                              description: As in GRANT, e.g. ALL, RELOAD or CREATE VIEW.
+                            database:
+                              description: It need not exist. "test_*" matches all names that start with "test_". Without it, the privilege
+                                is global.
+                              type: string
+                              pattern: ^[\w-]{1,63}\*?$
+                          required:
+                            - privilege
                     required:
                       - name
-                      - secret
                 tenants:
                   description: Other namespaces that may have resources in this cluster. The cluster's own always may.
                   maxItems: 100
@@ -8118,6 +8530,52 @@ spec:
                         minimum: 0
                         maximum: 250
                         format: int32
+                      allow:
+                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        type: object
+                        properties:
+                          superuser:
+                            description: Gives it all rights in the whole cluster.
+                            type: boolean
+                          replication:
+                            description: Lets it read the changes of all databases, as Debezium does.
+                            type: boolean
+                          monitoring:
+                            description: Lets it read the statistics and the sessions of the whole cluster.
+                            type: boolean
+                          memberOf:
+                            description: Users and roles whose rights it has too.
+                            maxItems: 50
+                            type: array
+                            items:
+                              type: string
+                          privileges:
+                            description: MySQL's own privileges.
+                            maxItems: 50
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                privilege:
+                                  type: string
+                                  description: As in GRANT, e.g. ALL, RELOAD or CREATE VIEW.
+                                database:
+                                  description: It need not exist. "test_*" matches all names that start with "test_". Without it, the privilege
+                                    is global.
+                                  type: string
+                                  pattern: ^[\w-]{1,63}\*?$
+                              required:
+                                - privilege
+                      limits:
+                        description: Each of its Users gets these, unless it asks for less.
+                        type: object
+                        properties:
+                          connectionLimit:
+                            description: Its most connections to each member.
+                            type: integer
+                            minimum: 1
+                            maximum: 100000
+                            format: int32
                     required:
                       - namespace
                 databases:
@@ -8129,14 +8587,29 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: Database name.
                       owner:
                         default: root
                         description: User with all privileges on the database.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
+                      characterSet:
+                        description: Default character set of its new tables, e.g. utf8mb4.
+                        type: string
+                        pattern: ^[a-z0-9_]{1,64}$
+                      collation:
+                        description: Default collation of its new tables, e.g. utf8mb4_bin.
+                        type: string
+                        pattern: ^[a-z0-9_]{1,64}$
+                      initSql:
+                        description: SQL that runs once in this database, as its owner. After an error it goes on with the entry that
+                          has failed.
+                        type: array
+                        items:
+                          type: string
+                          pattern: ^[^\0]+$
                     required:
                       - name
                 source:
@@ -9500,9 +9973,9 @@ spec:
                   type: string
                 members:
                   default: 3
-                  description: Number of members. 3 tolerate one failure, 5 tolerate two.
+                  description: Number of members. 3 tolerate one failure, 5 tolerate two. A single server cannot be scaled.
                   type: integer
-                  minimum: 3
+                  minimum: 1
                   maximum: 5
                   format: int32
                 storage:
@@ -9571,6 +10044,18 @@ spec:
                         renew it.
                       type: string
                       minLength: 1
+                    names:
+                      description: More DNS names or IPv4 addresses for the certificate, e.g. of an ExternalName Service or an
+                        ingress.
+                      maxItems: 50
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 253
+                        pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                    allowPlaintext:
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
@@ -10700,13 +11185,20 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: User name.
                       secret:
+                        description: Secret with the user's password. Changing the Secret changes the password in the database.
                         type: string
                         minLength: 1
-                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
-                          in the database.
+                      secretKey:
+                        description: The key of the password in that Secret. Defaults to "password".
+                        type: string
+                        pattern: ^[\w.-]{1,253}$
+                      externalPassword:
+                        description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
+                          and the binding has no password.
+                        type: boolean
                       grants:
                         description: Rights to all data of a database, including what is created later. A grant that is removed is
                           revoked.
@@ -10717,7 +11209,7 @@ spec:
                             database:
                               type: string
                               maxLength: 63
-                              pattern: ^[a-z][a-z0-9_]*$
+                              pattern: ^[a-z][a-z0-9_-]*$
                               description: Name of the database.
                             access:
                               type: string
@@ -10728,9 +11220,46 @@ spec:
                           required:
                             - database
                             - access
+                      database:
+                        description: The database in its binding Secret. Defaults to the first that it owns, or else to that of its
+                          first grant.
+                        type: string
+                        maxLength: 63
+                        pattern: ^[a-z][a-z0-9_-]*$
+                      superuser:
+                        description: Gives it all rights in the whole cluster.
+                        type: boolean
+                      replication:
+                        description: Lets it read the changes of all databases, as Debezium does.
+                        type: boolean
+                      createDatabases:
+                        description: Lets it create databases, as Django's test runner does.
+                        type: boolean
+                      monitoring:
+                        description: Lets it read the statistics and the sessions of the whole cluster.
+                        type: boolean
+                      connectionLimit:
+                        description: Its most connections to each member.
+                        type: integer
+                        minimum: 1
+                        maximum: 100000
+                        format: int32
+                      memberOf:
+                        description: Users and roles whose rights it has too.
+                        maxItems: 50
+                        type: array
+                        items:
+                          type: string
+                      actsAs:
+                        description: Another user, whose databases and objects it shares. Either login can then run the migrations.
+                        type: string
+                      settings:
+                        description: "Defaults for its sessions, e.g. {search_path: shop, statement_timeout: 30s}."
+                        type: object
+                        additionalProperties:
+                          x-kubernetes-preserve-unknown-fields: true
                     required:
                       - name
-                      - secret
                 tenants:
                   description: Other namespaces that may have resources in this cluster. The cluster's own always may.
                   maxItems: 100
@@ -10759,6 +11288,45 @@ spec:
                         minimum: 0
                         maximum: 250
                         format: int32
+                      allow:
+                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        type: object
+                        properties:
+                          superuser:
+                            description: Gives it all rights in the whole cluster.
+                            type: boolean
+                          replication:
+                            description: Lets it read the changes of all databases, as Debezium does.
+                            type: boolean
+                          createDatabases:
+                            description: Lets it create databases, as Django's test runner does.
+                            type: boolean
+                          monitoring:
+                            description: Lets it read the statistics and the sessions of the whole cluster.
+                            type: boolean
+                          memberOf:
+                            description: Users and roles whose rights it has too.
+                            maxItems: 50
+                            type: array
+                            items:
+                              type: string
+                          extensions:
+                            description: Extensions to create in its databases, by a superuser. The image must have them. Removing one
+                              from the list does not drop it.
+                            type: array
+                            items:
+                              type: string
+                              pattern: ^[a-z0-9][a-z0-9_-]{0,62}$
+                      limits:
+                        description: Each of its Users gets these, unless it asks for less.
+                        type: object
+                        properties:
+                          connectionLimit:
+                            description: Its most connections to each member.
+                            type: integer
+                            minimum: 1
+                            maximum: 100000
+                            format: int32
                     required:
                       - namespace
                 databases:
@@ -10770,14 +11338,14 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: Database name.
                       owner:
                         default: app
                         description: User with all privileges on the database.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                       extensions:
                         description: Extensions to create in this database. The image must have them. Removing one from the list does
                           not drop it.
@@ -10792,6 +11360,23 @@ spec:
                         items:
                           type: string
                           pattern: ^[^\0]+$
+                      locale:
+                        description: Locale of this database. Defaults to the cluster's. It is fixed when the database is created.
+                        type: object
+                        properties:
+                          provider:
+                            default: libc
+                            description: With libc, the image must have the locale. icu has every language, and needs PostgreSQL 15.
+                            type: string
+                            enum:
+                              - libc
+                              - icu
+                          name:
+                            type: string
+                            pattern: ^[A-Za-z][A-Za-z0-9_.@-]{0,84}$
+                            description: The locale, e.g. "en_US.UTF-8" for libc or "de-DE" for icu. The encoding is always UTF8.
+                        required:
+                          - name
                     required:
                       - name
                 extensions:
@@ -10852,6 +11437,11 @@ spec:
                       minimum: 1
                       maximum: 100000
                       format: int32
+                    config:
+                      description: "pgbouncer.ini settings, e.g. {max_prepared_statements: 200}."
+                      type: object
+                      additionalProperties:
+                        x-kubernetes-preserve-unknown-fields: true
                     resources:
                       description: Requests and limits of each pod, as in a container.
                       type: object
@@ -10891,6 +11481,18 @@ spec:
                         renew it.
                       type: string
                       minLength: 1
+                    names:
+                      description: More DNS names or IPv4 addresses for the certificate, e.g. of an ExternalName Service or an
+                        ingress.
+                      maxItems: 50
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 253
+                        pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                    allowPlaintext:
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
@@ -12275,6 +12877,10 @@ spec:
                   minimum: 0
                   maximum: 5
                   format: int32
+                replicaService:
+                  description: "With one shard: adds the Service <name>-replica, which leads to the ready replicas. Reads may
+                    lag."
+                  type: boolean
                 storage:
                   default:
                     size: 10Gi
@@ -12339,6 +12945,29 @@ spec:
                         minimum: 0
                         maximum: 250
                         format: int32
+                      allow:
+                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        type: object
+                        properties:
+                          keys:
+                            description: Patterns of the keys that the user can access, e.g. "cart:*". Defaults to all.
+                            type: array
+                            items:
+                              type: string
+                              pattern: ^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$
+                          channels:
+                            description: Patterns of the Pub/Sub channels that the user can access. Defaults to all.
+                            type: array
+                            items:
+                              type: string
+                              pattern: ^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$
+                          rules:
+                            description: ACL rules for commands, which apply last, e.g. "+client|list". "+@all" makes it an administrator.
+                            maxItems: 100
+                            type: array
+                            items:
+                              type: string
+                              pattern: ^[+-]@?[a-z][a-z0-9_|.-]{0,62}$
                     required:
                       - namespace
                 users:
@@ -12349,13 +12978,16 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: User name.
                       secret:
+                        description: Secret with the user's password. Changing the Secret changes the password in the database.
                         type: string
                         minLength: 1
-                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
-                          in the database.
+                      secretKey:
+                        description: The key of the password in that Secret. Defaults to "password".
+                        type: string
+                        pattern: ^[\w.-]{1,253}$
                       access:
                         type: string
                         enum:
@@ -12374,9 +13006,15 @@ spec:
                         items:
                           type: string
                           pattern: ^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$
+                      rules:
+                        description: ACL rules for commands, which apply last, e.g. "+client|list". "+@all" makes it an administrator.
+                        maxItems: 100
+                        type: array
+                        items:
+                          type: string
+                          pattern: ^[+-]@?[a-z][a-z0-9_|.-]{0,62}$
                     required:
                       - name
-                      - secret
                       - access
                   description: ACL users in addition to "default". Requires spec.password.
                 tls:
@@ -12406,6 +13044,18 @@ spec:
                         renew it.
                       type: string
                       minLength: 1
+                    names:
+                      description: More DNS names or IPv4 addresses for the certificate, e.g. of an ExternalName Service or an
+                        ingress.
+                      maxItems: 50
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 253
+                        pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                    allowPlaintext:
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
@@ -13995,6 +14645,13 @@ spec:
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
+                sharedWith:
+                  description: Other namespaces, whose Users may have this topic in "reads".
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                 deletionPolicy:
                   default: Retain
                   description: With Delete, deleting this resource deletes the data.
@@ -14322,8 +14979,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: A database user with a generated password, and the connection Secret <name>-binding in this
-            namespace.
+          description: A database user, and the connection Secret <name>-binding in this namespace.
           type: object
           required:
             - spec
@@ -14377,6 +15033,18 @@ spec:
                   default: 1h
                   description: How long the previous password still works, if the database can have two.
                   x-kubernetes-int-or-string: true
+                secret:
+                  description: Secret with the user's password. Changing the Secret changes the password in the database.
+                  type: string
+                  minLength: 1
+                secretKey:
+                  description: The key of the password in that Secret. Defaults to "password".
+                  type: string
+                  pattern: ^[\w.-]{1,253}$
+                externalPassword:
+                  description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
+                    and the binding has no password.
+                  type: boolean
                 grants:
                   description: Rights to all data of a database, including what is created later. A grant that is removed is
                     revoked.
@@ -14387,7 +15055,7 @@ spec:
                       database:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: Name of the database.
                       access:
                         type: string
@@ -14398,6 +15066,78 @@ spec:
                     required:
                       - database
                       - access
+                database:
+                  description: The database in its binding Secret. Defaults to the first that it owns, or else to that of its
+                    first grant.
+                  type: string
+                  maxLength: 63
+                  pattern: ^[a-z][a-z0-9_-]*$
+                superuser:
+                  description: Gives it all rights in the whole cluster.
+                  type: boolean
+                replication:
+                  description: Lets it read the changes of all databases, as Debezium does.
+                  type: boolean
+                createDatabases:
+                  description: Lets it create databases, as Django's test runner does.
+                  type: boolean
+                monitoring:
+                  description: Lets it read the statistics and the sessions of the whole cluster.
+                  type: boolean
+                connectionLimit:
+                  description: Its most connections to each member.
+                  type: integer
+                  minimum: 1
+                  maximum: 100000
+                  format: int32
+                memberOf:
+                  description: Users and roles whose rights it has too.
+                  maxItems: 50
+                  type: array
+                  items:
+                    type: string
+                actsAs:
+                  description: Another user, whose databases and objects it shares. Either login can then run the migrations.
+                  type: string
+                settings:
+                  description: "Defaults for its sessions, e.g. {search_path: shop, statement_timeout: 30s}."
+                  type: object
+                  additionalProperties:
+                    x-kubernetes-preserve-unknown-fields: true
+                privileges:
+                  description: MySQL's own privileges.
+                  maxItems: 50
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      privilege:
+                        type: string
+                        description: As in GRANT, e.g. ALL, RELOAD or CREATE VIEW.
+                      database:
+                        description: It need not exist. "test_*" matches all names that start with "test_". Without it, the privilege
+                          is global.
+                        type: string
+                        pattern: ^[\w-]{1,63}\*?$
+                    required:
+                      - privilege
+                roles:
+                  description: MongoDB's built-in roles, or roles that you have created.
+                  maxItems: 50
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      role:
+                        type: string
+                        pattern: ^[A-Za-z][\w-]{0,62}$
+                        description: Name of the role, e.g. dbAdmin.
+                      database:
+                        description: The database of the role. Defaults to admin.
+                        type: string
+                        pattern: ^[\w-]{1,63}$
+                    required:
+                      - role
                 access:
                   type: string
                   enum:
@@ -14416,6 +15156,55 @@ spec:
                   items:
                     type: string
                     pattern: ^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$
+                rules:
+                  description: ACL rules for commands, which apply last, e.g. "+client|list". "+@all" makes it an administrator.
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^[+-]@?[a-z][a-z0-9_|.-]{0,62}$
+                manageTopics:
+                  description: Lets it create, change and delete the topics of "writes", as Kafka Streams and Kafka Connect do.
+                  type: boolean
+                acls:
+                  description: Kafka's own ACLs.
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      operation:
+                        type: string
+                        enum:
+                          - All
+                          - Read
+                          - Write
+                          - Create
+                          - Delete
+                          - Alter
+                          - Describe
+                          - AlterConfigs
+                          - DescribeConfigs
+                        description: The operation that is allowed.
+                      resource:
+                        type: string
+                        enum:
+                          - Topic
+                          - Group
+                          - TransactionalId
+                          - Cluster
+                        description: The type of the resource.
+                      name:
+                        description: Its name, with an optional trailing "*". Defaults to all.
+                        type: string
+                        pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                    required:
+                      - operation
+                      - resource
+                clientCertificate:
+                  description: It can also log in with the certificate CN=user:NAME. With Quorate's own CA, its binding Secret
+                    has one.
+                  type: boolean
                 reads:
                   description: Topics that the user can read. "shop*" matches all names that start with "shop".
                   type: array
@@ -14668,6 +15457,18 @@ spec:
                         renew it.
                       type: string
                       minLength: 1
+                    names:
+                      description: More DNS names or IPv4 addresses for the certificate, e.g. of an ExternalName Service or an
+                        ingress.
+                      maxItems: 50
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 253
+                        pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                    allowPlaintext:
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'

@@ -37,7 +37,7 @@ run('node_modules/.bin/tsc', '--project', 'deploy/package');
 run(process.execPath, 'services/console/server/page.ts', 'dist/services/console/page.html');
 
 const isAsset = (path: string): boolean => statSync(path).isFile() && !/\.ts$|\/testing\//.test(path);
-for (const path of globSync(['libs/**', 'deploy/examples/*']).filter(isAsset))
+for (const path of globSync(['libs/**', 'deploy/examples/**']).filter(isAsset))
   cpSync(path, join('dist', path));
 
 for (const [old, current] of Object.entries(movedModules)) {

@@ -66,6 +66,9 @@ export async function caOf(identity: Identity): Promise<Ca> {
     async issue({ commonName, usages, names }, validity = own) {
       const keys = await newKeys();
       const { notBefore, notAfter } = validity;
+      const alternatives = new x509.SubjectAlternativeNameExtension(
+        names.map((value) => ({ type: isIP(value) === 0 ? 'dns' : 'ip', value })),
+      );
       const certificate = await x509.X509CertificateGenerator.create({
         notBefore,
         notAfter,
@@ -77,9 +80,8 @@ export async function caOf(identity: Identity): Promise<Ca> {
         signingAlgorithm: algorithm,
         extensions: [
           new x509.ExtendedKeyUsageExtension(usages.map((usage) => x509.ExtendedKeyUsage[`${usage}Auth`])),
-          new x509.SubjectAlternativeNameExtension(
-            names.map((value) => ({ type: isIP(value) === 0 ? 'dns' : 'ip', value })),
-          ),
+          // Java refuses an empty list.
+          ...(names.length > 0 ? [alternatives] : []),
           await x509.AuthorityKeyIdentifierExtension.create(ownKeys.publicKey),
         ],
       });

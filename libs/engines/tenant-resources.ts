@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { initSql } from '../members/auth/setup.ts';
 import { usersWithGrants } from '../members/auth/users.ts';
 import {
   clusterNamedIn,
@@ -6,17 +7,22 @@ import {
   passwordFields,
   tenantResource,
 } from '../members/tenants/resources.ts';
+import { objectName } from '../members/tenants/spec.ts';
 import type { Engine, Related } from '../reconciler/contract.ts';
 import { topicOfResource } from './kafka/topics.ts';
 import { user as kafkaUser } from './kafka/users.ts';
+import { roleOptions as mongodbOptions } from './mongodb/users.ts';
+import { accountOptions, databaseFields } from './mysql/users.ts';
+import { databaseLocale } from './postgres/locale.ts';
+import { setupFields } from './postgres/setup.ts';
+import { roleOptions } from './postgres/users.ts';
 import { user as redisUser } from './redis/users.ts';
 
 /** The kinds User, Database and Topic. Their fields are those of the lists in the clusters' specs. */
 
 const withDatabases = ['Postgres', 'Cluster', 'MongoDB'];
 
-const rightsIn = (user: z.ZodObject): z.ZodRawShape =>
-  user.omit({ name: true, secret: true }).partial().shape;
+const rightsIn = (user: z.ZodObject): z.ZodRawShape => user.omit({ name: true }).partial().shape;
 
 const define = (...given: Parameters<typeof tenantResource>) => ({
   resource: tenantResource(...given),
@@ -26,11 +32,14 @@ const define = (...given: Parameters<typeof tenantResource>) => ({
 const kinds = [
   define(
     'User',
-    'A database user with a generated password, and the connection Secret <name>-binding in this namespace.',
+    'A database user, and the connection Secret <name>-binding in this namespace.',
     [...withDatabases, 'Cassandra', 'Redis', 'Kafka'],
     {
       ...passwordFields,
       ...rightsIn(usersWithGrants().element),
+      ...roleOptions.shape,
+      ...accountOptions.shape,
+      ...mongodbOptions.shape,
       ...rightsIn(redisUser),
       ...rightsIn(kafkaUser),
     },
@@ -41,10 +50,21 @@ const kinds = [
       .min(1)
       .max(63)
       .describe('The name in the database of a User in this namespace. It gets all privileges.'),
+    ...databaseFields.shape,
+    ...setupFields('this database'),
+    initSql: initSql.describe(
+      'SQL that runs once in this database, as its owner. Later changes have no effect.',
+    ),
+    locale: databaseLocale,
     deletionPolicy,
   }),
   define('Topic', 'A topic in a Kafka cluster.', ['Kafka'], {
     ...topicOfResource.omit({ name: true }).shape,
+    sharedWith: z
+      .array(objectName)
+      .max(100)
+      .optional()
+      .describe('Other namespaces, whose Users may have this topic in "reads".'),
     deletionPolicy,
   }),
 ];

@@ -183,6 +183,10 @@ export interface Template {
   tlsOption?: string;
   /** The TLS client port, if `client` is plaintext only. */
   tlsPort?: number;
+  /** Where clients without TLS connect, if `tls.allowPlaintext` keeps a port of its own open. */
+  plaintextPort?: number;
+  /** Where clients with a certificate connect, if that is another port than `tlsPort`. */
+  mutualTlsPort?: number;
   /**
    * The old port, still open while clients migrate to `tlsPort`. Applications get the new port once the members
    * `areReady`.
@@ -232,6 +236,8 @@ export interface Template {
   leadsToUnready?: boolean;
   /** The shared part sets it, see objects/serving-labels.ts. */
   selectsServing?: boolean;
+  /** The certificate has the short names of the first members, and not `*.NAME`. */
+  listsShortNames?: true;
   /** The endings of further Services that use the cluster's certificate, as `pooler` for `<name>-pooler`. */
   otherServices?: string[];
   /** External access and the port that members listen on for it, see objects/external-services.ts. */

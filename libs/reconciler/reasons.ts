@@ -229,6 +229,9 @@ export const sharedReasons = {
     VersionRefused: 'The version change is not a supported upgrade path.',
   },
   'TLS, users and hooks': {
+    DatabaseSetup: "A database's extensions are being created, or its init SQL is running.",
+    DatabaseSetupFailed:
+      "A database's extensions, init SQL or locale could not be applied. The message quotes the error.",
     AuthenticationChanging: 'Users or ACLs in the database are being changed to match `spec.password`.',
     BindingNameTaken: "Another Secret has the name of a user's binding Secret.",
     CertificateExpiring: 'A certificate in use expires soon or has expired.',

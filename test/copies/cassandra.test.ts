@@ -170,6 +170,23 @@ test('tenancy: only a role within the prefix is adopted, and a revocation reache
   );
   const read = (): Promise<string> => own.query('SELECT * FROM shop_old.t').then(() => 'read', String);
   assert.equal(await read(), 'read');
+  const may = (cql: string, is: boolean) =>
+    until(
+      `${cql}: ${is}`,
+      async () =>
+        (await own.query(cql).then(
+          () => true,
+          () => false,
+        )) === is,
+    );
+  const create =
+    "CREATE KEYSPACE IF NOT EXISTS shop_new WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}";
+  await admin.keepOptions('shop_api', { superuser: true });
+  await may('LIST ROLES OF quorate', true);
+  await admin.keepOptions('shop_api', { createDatabases: true });
+  await Promise.all([may('LIST ROLES OF quorate', false), may(create, true)]);
+  await admin.keepOptions('shop_api', {});
+  await may(create, false);
   await admin.endUser('shop_api');
   await until('it is refused', async () => /permission|Unauthorized|exist/i.test(await read()), 60_000);
 });

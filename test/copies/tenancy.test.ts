@@ -1,53 +1,26 @@
 import assert from 'node:assert/strict';
-import { type TestContext, test } from 'node:test';
+import { test } from 'node:test';
 import { Redis } from 'ioredis';
 import { MongoClient } from 'mongodb';
 import { createConnection } from 'mysql2/promise';
-import { Client } from 'pg';
 import { connectMongodb } from '../../libs/engines/mongodb/client/client.ts';
 import { connectMysql } from '../../libs/engines/mysql/client/client.ts';
-import { connectPostgres } from '../../libs/engines/postgres/client/client.ts';
-import { sqlRunner } from '../../libs/engines/postgres/client/connection.ts';
 import { servers } from '../../libs/engines/postgres/local-programs.ts';
-import { startScript } from '../../libs/engines/postgres/pod/start.ts';
 import { rightsIn, withAclRules } from '../../libs/engines/redis/users.ts';
 import { installForTests } from '../support/install.ts';
 import { startRedis } from '../support/servers.ts';
-import { loopbackHosts, scriptedMember } from '../support/start-script.ts';
 import { until } from '../support/wait.ts';
 import { adopted, assertAdoptions, refusalOf } from './adoption.ts';
 import { newFolder, startSet } from './mongodb-servers.ts';
 import { password, primaryFor } from './mysql/servers.ts';
+import { optionsOf, postgresFor } from './postgres-server.ts';
 
 /** Adoption and revocation on real servers. Kafka and Cassandra have theirs in their own files. */
 
 await installForTests([servers]);
 
 const expected = { name: 'member', config: '', password: undefined };
-const optionsOf = ({ signal }: TestContext) => ({ timeoutMs: 60_000, signal, password });
 const isOwn = (name: string): boolean => name.startsWith('shop_');
-
-async function postgresFor(t: TestContext, primary?: string) {
-  // A kill would leave the script's server running, so this hook comes first.
-  t.after(() => member.stop());
-  const member = scriptedMember(t, loopbackHosts(1).join(), servers.user);
-  const { host, folder } = member;
-  const ask = sqlRunner(host, optionsOf(t));
-  const login = { PASSWORD: password, MEMBERS_PASSWORD: password, PGPASSFILE: `${folder}/passwords` };
-  await member.start(startScript, [primary ? 'later' : 'first'], {
-    ...login,
-    PGHOST: folder,
-    SETTINGS: '',
-    ...(primary && { PRIMARY: primary }),
-  });
-  await until('it serves', () => ask('SELECT 1').catch(() => false), 120_000);
-  async function logIn(user: string, database: string): Promise<Client> {
-    const client = new Client({ host, user, password, database }).on('error', () => undefined);
-    await client.connect();
-    return client;
-  }
-  return { host, ask, logIn, admin: connectPostgres(host, optionsOf(t)) };
-}
 
 test('PostgreSQL', async (t) => {
   const { host, ask, admin, logIn } = await postgresFor(t);

@@ -59,7 +59,7 @@ async function inventoryAt({ query }: Session): Promise<Inventory> {
     const [role, resource] = [textOf(who), textOf(what)];
     const isOwn =
       [ownUser, defaultSuperuser.name].includes(role) ||
-      role.endsWith(':grants') ||
+      /:(grants|options)$/.test(role) ||
       (role === app && resource === 'data');
     if (!isOwn && permissions) objects[`grant on ${resource} to ${role}`] = textsOf(permissions).join();
   }

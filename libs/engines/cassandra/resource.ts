@@ -13,7 +13,9 @@ import {
   imageField,
   logging,
   membersField,
+  tenantsAllowing,
   tenantsWithUsers,
+  userOptions,
 } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
@@ -26,6 +28,8 @@ export const app = 'app';
 /** The system keyspaces. User keyspaces may also start with `system`. */
 export const systemKeyspace =
   /^system(_(schema|auth|distributed|traces|views|virtual_schema|cluster_metadata))?$/;
+
+export const roleOptions = userOptions.pick({ superuser: true, createDatabases: true, memberOf: true });
 
 const rack = z.object({
   name: z
@@ -74,8 +78,9 @@ const fields = z.object({
     .describe(
       'Password of the user "app", which can create keyspaces. It is published in the Secret <name>-app.',
     ),
-  tenants: tenantsWithUsers,
-  users: usersWithGrants('keyspace')
+  tenants: tenantsAllowing(tenantsWithUsers, roleOptions.shape),
+  users: z
+    .array(usersWithGrants('keyspace').element.extend(roleOptions.shape))
     .optional()
     .describe(
       'Users in addition to "app". They have their grants, and the permissions that "app" gives them.',
@@ -98,7 +103,8 @@ const fields = z.object({
 export const cassandraSpec = fields
   .superRefine(checkTenants)
   .superRefine(checkAccess(app, /^(cassandra|quorate)$/))
-  .superRefine(checkGrants((name) => !systemKeyspace.test(name), 'is a system keyspace'));
+  .superRefine(checkGrants((name) => !systemKeyspace.test(name), 'is a system keyspace'))
+  .superRefine(checkGrants((name) => !name.includes('-'), 'is no keyspace: their names have no hyphen'));
 
 export type CassandraSpec = z.infer<typeof cassandraSpec>;
 

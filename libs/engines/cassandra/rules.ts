@@ -1,7 +1,7 @@
 import { passwordSecretName, withoutPassword } from '../../members/auth/password.ts';
 import { memberHost, ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
 import type { Groups, MemberProcess, NewMember } from '../../members/rules.ts';
-import { imageFor, isStrict, loggingSettings, loggingVariables } from '../../sdk/plan.ts';
+import { imageFor, isStrict, loggingSettings, loggingVariables, withOptions } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { agent } from './backup/agent.ts';
 import { binding } from './binding.ts';
@@ -10,7 +10,7 @@ import { type CassandraMemberStatus, isCutOff } from './facts.ts';
 import { health } from './health.ts';
 import { metrics } from './metrics.ts';
 import { dataFolder, ports, startScript, tlsFolder } from './pod/start.ts';
-import { app, type CassandraSpec, cassandraResource, maxMembers } from './resource.ts';
+import { app, type CassandraSpec, cassandraResource, maxMembers, roleOptions } from './resource.ts';
 import { cassandraState, type State } from './state.ts';
 
 /** The numbers of its seed members. If they include its own, it bootstraps the cluster. */
@@ -22,7 +22,10 @@ export type Start =
 export const cassandraRules: Rules<CassandraSpec, CassandraMemberStatus, Start> = {
   name: 'cassandra',
   resource: cassandraResource,
-  tenants: { userFields: ['grants'] },
+  tenants: {
+    userFields: ['grants', 'database', 'externalPassword'],
+    restrictedFields: roleOptions.keyof().options,
+  },
   binding,
   inert: { settings: /^(audit|full_query)_logging_options\.archive_command$/ },
   state: cassandraState,
@@ -64,7 +67,7 @@ function template(spec: CassandraSpec): Template {
     paused,
     pod,
     ports,
-    users,
+    users: users?.map(withOptions),
     backup,
     groups: groupsOf(spec),
     password: { ...password, members: true },

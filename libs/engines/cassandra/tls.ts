@@ -1,6 +1,6 @@
 import type { World } from '../../members/index.ts';
 import { migrateTls } from '../../members/tls/certificates.ts';
-import { modeInTime, onlyTls, tlsIn } from '../../members/tls/modes.ts';
+import { lastModeOf, modeInTime, onlyTls, tlsIn } from '../../members/tls/modes.ts';
 import type { CassandraMemberStatus } from './facts.ts';
 import { tlsFolder, tlsPair } from './pod/start.ts';
 import type { CassandraSpec } from './resource.ts';
@@ -42,7 +42,7 @@ export function withTls(
 ): World<CassandraSpec, CassandraMemberStatus> {
   const { spec, template, pods } = world;
   const present = pods.map(({ config = '' }) => modeIn(config));
-  const turn = migrateTls(world, spec.tls !== undefined, onlyTls, present);
+  const turn = migrateTls(world, spec.tls !== undefined, lastModeOf(world), present);
   const mode = modeInTime(world, turn.mode);
   const { files, issuesFor } = turn;
   const { config } = template;

@@ -1,7 +1,10 @@
 import { type BindingDialect, clientTimeouts } from '../../sdk/plan.ts';
 
 export const binding: BindingDialect = {
-  keys: () => ({
+  keys: ({ uri = '', username, password }) => ({
+    // etcd's clients ignore a login in an endpoint, and log it.
+    endpoints: uri.replace(/\/\/.*@/, '//'),
+    ...(password !== undefined && { user: `${username}:${password}` }),
     'node-options': JSON.stringify({
       grpcOptions: {
         // etcd disconnects a client that pings more often than every 5 s.

@@ -136,6 +136,8 @@ export const etcdSpec = fields.superRefine((spec, context) => {
       ['password'],
       'needs etcd 3.4 or later: earlier versions also serve the v2 API, which it does not protect',
     );
+  if (made?.allowPlaintext)
+    problem(['tls', 'allowPlaintext'], "etcd's client port serves either TLS or plaintext: remove it");
   if (made && given?.static)
     problem(['TLS'], 'certificates are either issued (tls) or provided (TLS): remove one');
   const { member: { serverSecret } = {}, operatorSecret } = given?.static ?? {};

@@ -13,12 +13,13 @@ import {
   imageField,
   logging,
   membersField,
+  tenantsAllowing,
   tenantsWithTopics,
 } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { checkLogging, checkSettings, checkTlsSettings } from './config.ts';
 import { checkTopics, topics } from './topics.ts';
-import { app, checkUsers, users } from './users.ts';
+import { app, checkUsers, restrictedOptions, user, users } from './users.ts';
 
 const maxBrokers = 50;
 export const maxMembers = maxBrokers + 5;
@@ -87,7 +88,11 @@ const fields = z.object({
     .describe(
       `Password of the user "${app}", if spec.users is set. It is published in the Secret <name>-app.`,
     ),
-  tenants: tenantsWithTopics,
+  tenants: tenantsAllowing(
+    tenantsWithTopics,
+    { ...restrictedOptions.shape, ...user.pick({ reads: true, writes: true, groups: true }).shape },
+    { quotas: user.shape.quotas },
+  ),
   users: users.optional(),
   backup: backupWithoutQueries.optional(),
   source: copiedSource.optional(),

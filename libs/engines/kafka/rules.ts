@@ -17,7 +17,7 @@ import { groups, type KafkaSpec, kafkaResource, maxMembers } from './resource.ts
 import { kafkaState } from './state.ts';
 import { listenerSettings, portsOf } from './tls.ts';
 import { app, tenantRules } from './users.ts';
-import { usersOption, usersPort } from './users-listener.ts';
+import { plaintextUsersPort, usersOption, usersPort } from './users-listener.ts';
 import { authModeOf } from './users-migration.ts';
 
 /** The IDs of the controllers to contact. If they include the member's own, they are the initial voters. */
@@ -86,6 +86,7 @@ function groupsOf({ controllers, members, storage, pod }: KafkaSpec): Groups | u
 
 function template(spec: KafkaSpec): Template {
   const { version, image, members, storage, externalAccess, password, users, backup, paused } = spec;
+  const allowsPlaintext = spec.tls?.allowPlaintext;
   return {
     version,
     paused,
@@ -103,7 +104,8 @@ function template(spec: KafkaSpec): Template {
       ? { users, password: { ...password, members: true }, tlsOption: usersOption, tlsPort: usersPort }
       : { tlsOption: 'security.protocol=SSL', tlsPort: tlsPorts.client }),
     external: externalAccess && { ...externalAccess, port: externalPort },
-    ...loggingSettings(spec.logging),
+    ...(allowsPlaintext && { plaintextPort: users ? plaintextUsersPort : ports.client }),
+    settings: { ...loggingSettings(spec.logging).settings, 'spec.tls.allowPlaintext': allowsPlaintext },
     paths: ownPaths,
   };
 }

@@ -14,11 +14,11 @@ import { type AuthMode, listenerForUsers, noListener } from './users-listener.ts
  */
 export function withTls(world: World<KafkaSpec, KafkaMemberStatus>): World<KafkaSpec, KafkaMemberStatus> {
   const { notes } = world;
-  if (!hasBootstrapped(notes)) return withTlsMode(world, []);
+  if (!hasBootstrapped(notes)) return withTlsMode(world, [], onlyTls);
   const modes = modesOf(world);
   // The stored state may be lost or stale. Members in the first or last mode imply its value.
   const isNoted = modes.includes(onlyTls) || (notes?.tls !== undefined && !modes.includes(0));
-  return withTlsMode(world, [...modes, isNoted ? onlyTls : 0]);
+  return withTlsMode(world, [...modes, isNoted ? onlyTls : 0], onlyTls);
 }
 
 /** Plaintext or TLS. */
@@ -57,14 +57,17 @@ export const listenerFor = (isTls: boolean): string => controllerName(isTls ? se
 
 /** The listener and TLS lines of server.properties. The start script expands `$host`. */
 export function listenerSettings(
-  { tls, external, externalAddress, group }: Template,
+  { tls, external, externalAddress, group, plaintextPort }: Template,
   taken: AuthMode | undefined,
 ): string[] {
   const ways = transportsOf(tls);
-  const more = taken && tls?.members ? listenerForUsers(tls.members, taken) : noListener;
+  const allowsPlaintext = plaintextPort !== undefined;
+  const more = taken && tls?.members ? listenerForUsers(tls.members, taken, allowsPlaintext) : noListener;
+  // The members keep to TLS. Once clients must log in, this listener has no rights.
+  const forClients = allowsPlaintext && taken !== 'users' && !ways.includes(plain) ? [...ways, plain] : ways;
   const at = (host: string, address = `${host}:${externalPort}`) => {
     const ofBroker = [
-      ...ways.map(({ ending, ports: { client } }) => `CLIENT${ending}://${host}:${client}`),
+      ...forClients.map(({ ending, ports: { client } }) => `CLIENT${ending}://${host}:${client}`),
       // External clients always need a password. They can bootstrap from a member that has no external address yet.
       ...(external && more !== noListener ? [`EXTERNAL://${address}`] : []),
       ...more.at(host),

@@ -5,7 +5,10 @@ import { app, certificateUser } from './users.ts';
 
 export const usersPort = 9096;
 
-const mechanism = 'SCRAM-SHA-512';
+/** With `tls.allowPlaintext`. */
+export const plaintextUsersPort = 9098;
+
+export const mechanism = 'SCRAM-SHA-512';
 
 /** The options in the published connection URI. */
 export const usersOption = `security.protocol=SASL_SSL&sasl.mechanism=${mechanism}`;
@@ -24,14 +27,18 @@ export type AuthMode = 'users' | 'everybody';
 export function listenerForUsers(
   { files }: NonNullable<MemberTls['members']>,
   taken: AuthMode,
+  allowsPlaintext: boolean,
 ): MoreListeners {
   const superUsers = [certificateUser(files), app, ...(taken === 'users' ? [] : ['ANONYMOUS'])];
   return {
-    at: (host) => [`USERS://${host}:${usersPort}`],
-    protocols: ['USERS:SASL_SSL'],
+    at: (host) => [
+      `USERS://${host}:${usersPort}`,
+      ...(allowsPlaintext ? [`SCRAM://${host}:${plaintextUsersPort}`] : []),
+    ],
+    protocols: ['USERS:SASL_SSL', ...(allowsPlaintext ? ['SCRAM:SASL_PLAINTEXT'] : [])],
     settings: [
       // External clients use SCRAM too.
-      ...['users', 'external'].flatMap((name) => [
+      ...['users', 'external', ...(allowsPlaintext ? ['scram'] : [])].flatMap((name) => [
         `listener.name.${name}.sasl.enabled.mechanisms=${mechanism}`,
         `listener.name.${name}.${mechanism.toLowerCase()}.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;`,
       ]),

@@ -62,6 +62,9 @@ export function withUsers<Where extends World>(world: Where): Where {
       ...template,
       ...(config && { config: { ...config, text: withoutPassword(config.text) } }),
       ...(taken && { settings: { ...settings, [setting]: taken } }),
+      ...(template.users?.some(({ clientCertificate }) => clientCertificate) && {
+        mutualTlsPort: tlsPorts.client,
+      }),
       ...(taken === 'everybody' && { portBefore: { port: portBefore(spec), areReady } }),
     },
   };

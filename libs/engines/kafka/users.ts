@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { type AccessFact, checkAccess, type User, usersNamed } from '../../members/auth/users.ts';
-import type { TenantRules } from '../../sdk/plan.ts';
+import { clientNameOf, type TenantRules, userOptions } from '../../sdk/plan.ts';
 
 /** `spec.users`: Kafka users and their ACLs. */
 
@@ -11,18 +11,15 @@ export const app = 'app';
 /** The principal of the certificate that members and Quorate use. */
 export const certificateUser = ({ secret }: { secret: string }): string => `CN=${secret}`;
 
+const pattern = z
+  .string()
+  .regex(
+    /^(\*|[A-Za-z0-9._-]{1,249}\*?)$/,
+    'may contain only letters, digits, ".", "_" and "-"; a trailing "*" matches a prefix',
+  );
+
 const names = (what: string) =>
-  z
-    .array(
-      z
-        .string()
-        .regex(
-          /^(\*|[A-Za-z0-9._-]{1,249}\*?)$/,
-          'may contain only letters, digits, ".", "_" and "-"; a trailing "*" matches a prefix',
-        ),
-    )
-    .optional()
-    .describe(`${what} "shop*" matches all names that start with "shop".`);
+  z.array(pattern).optional().describe(`${what} "shop*" matches all names that start with "shop".`);
 
 const rate = (what: string) => z.number().int().min(1).optional().describe(what);
 
@@ -36,7 +33,42 @@ export const quotas = z.object({
 
 export type Quotas = z.infer<typeof quotas>;
 
+const acl = z.object({
+  operation: z
+    .enum([
+      'All',
+      'Read',
+      'Write',
+      'Create',
+      'Delete',
+      'Alter',
+      'Describe',
+      'AlterConfigs',
+      'DescribeConfigs',
+    ])
+    .describe('The operation that is allowed.'),
+  resource: z.enum(['Topic', 'Group', 'TransactionalId', 'Cluster']).describe('The type of the resource.'),
+  name: pattern.optional().describe('Its name, with an optional trailing "*". Defaults to all.'),
+});
+
+export const restrictedOptions = userOptions.pick({ superuser: true, monitoring: true }).extend({
+  manageTopics: z
+    .boolean()
+    .optional()
+    .describe(
+      'Lets it create, change and delete the topics of "writes", as Kafka Streams and Kafka Connect do.',
+    ),
+  acls: z.array(acl).max(100).optional().describe("Kafka's own ACLs."),
+});
+
 export const user = usersNamed().element.extend({
+  ...restrictedOptions.shape,
+  clientCertificate: z
+    .boolean()
+    .optional()
+    .describe(
+      "It can also log in with the certificate CN=user:NAME. With Quorate's own CA, its binding Secret has one.",
+    ),
   reads: names('Topics that the user can read.'),
   writes: names('Topics that the user can write to and create.'),
   groups: names(
@@ -48,7 +80,9 @@ export const user = usersNamed().element.extend({
 export type KafkaUser = z.infer<typeof user> & Pick<User, 'origin'>;
 
 export const tenantRules: TenantRules = {
-  userFields: ['reads', 'writes', 'groups', 'quotas'],
+  userFields: ['reads', 'writes', 'groups', 'quotas', 'externalPassword', 'clientCertificate'],
+  restrictedFields: restrictedOptions.keyof().options,
+  sharing: { kind: 'Topic', field: 'reads' },
   userDefaults: (name) => ({ groups: [`${name}*`] }),
 };
 
@@ -61,7 +95,7 @@ export const users = z
 
 /** Managed by Quorate when users are enabled. */
 const own =
-  /^(authorizer\..*|super\.users|allow\.everyone\..*|(listener\.name\.[^.]+\.)?(ssl\.)?principal\..*|(listener\.name\.users\.)?sasl\..*)$/;
+  /^(authorizer\..*|super\.users|allow\.everyone\..*|(listener\.name\.[^.]+\.)?(ssl\.)?principal\..*|(listener\.name\.(users|scram)\.)?sasl\..*)$/;
 
 interface Asked {
   users?: KafkaUser[] | undefined;
@@ -74,7 +108,11 @@ const checkNames = checkAccess(app, /^$/);
 export function checkUsers(spec: Asked, context: z.RefinementCtx): void {
   if (!spec.users) return;
   const refuse = (path: string[], message: string) => context.addIssue({ code: 'custom', path, message });
-  if (!spec.tls) refuse(['users'], 'password authentication requires TLS: add "tls: {}"');
+  if (!spec.tls)
+    refuse(
+      ['users'],
+      'the members log in with certificates: add "tls: {}", or "tls: {allowPlaintext: true}" for clients without TLS',
+    );
   for (const name of Object.keys(spec.config ?? {}).filter((each) => own.test(each)))
     refuse(['config', name], 'with spec.users, Quorate sets this itself: remove it');
   checkNames({ users: spec.users }, context);
@@ -96,11 +134,33 @@ const isPrefix = (name: string): boolean => name.length > 1 && name.endsWith('*'
 const patternOf = (name: string): string =>
   isPrefix(name) ? `PREFIXED ${name.slice(0, -1)}` : `LITERAL ${name}`;
 
+export const subjectOf = (name: string): string => `CN=${clientNameOf(name)}`;
+
+/** The user that a principal or an ACL belongs to. */
+export const userIn = (acl: string): string => acl.replace(/ .*/, '').replace(subjectOf(''), '');
+
 /** READ and WRITE imply DESCRIBE. */
-function aclsOf({ name, reads = [], writes = [], groups = [`${name}*`], origin }: KafkaUser): string[] {
+function aclsOf(asked: KafkaUser): string[] {
+  const { name, reads = [], writes = [], groups = [`${name}*`], acls = [], origin } = asked;
+  const principals = [name, ...(asked.clientCertificate ? [subjectOf(name)] : [])];
   const may = (what: string, some: string[]) =>
-    some.map((each) => `${name} ALLOW ${what} ${patternOf(each)}`);
+    principals.flatMap((who) => some.map((each) => `${who} ALLOW ${what} ${patternOf(each)}`));
+  const onAll = (operation: string, ...types: string[]) =>
+    types.flatMap((type) => may(`${operation} ${type}`, [type === 'CLUSTER' ? 'kafka-cluster' : '*']));
+  const wordOf = (text: string) => text.replace(/(?<=.)[A-Z]/g, '_$&').toUpperCase();
   return [
+    ...(asked.superuser ? onAll('ALL', 'CLUSTER', 'TOPIC', 'GROUP', 'TRANSACTIONAL_ID') : []),
+    ...(asked.monitoring ? onAll('DESCRIBE', 'CLUSTER', 'TOPIC', 'GROUP') : []),
+    ...(asked.monitoring ? onAll('DESCRIBE_CONFIGS', 'CLUSTER', 'TOPIC') : []),
+    ...['CREATE', 'DELETE', 'ALTER', 'ALTER_CONFIGS'].flatMap((each) =>
+      may(`${each} TOPIC`, asked.manageTopics ? writes : []),
+    ),
+    ...may('DELETE GROUP', asked.manageTopics ? groups : []),
+    ...acls.flatMap(({ operation, resource, name: target = '*' }) =>
+      may(`${wordOf(operation)} ${wordOf(resource)}`, [resource === 'Cluster' ? 'kafka-cluster' : target]),
+    ),
+    // Kafka's tools and Kafka Streams read the config of each topic that they use.
+    ...may('DESCRIBE_CONFIGS TOPIC', [...reads, ...writes]),
     ...may('READ TOPIC', reads),
     ...may('WRITE TOPIC', writes),
     // A User's topics are Topics, which `spec.tenants` limits.
@@ -126,7 +186,7 @@ export function aclChange(
   const [present, names] = [new Set(rights), new Set(asked.map(({ name }) => name))];
   const isKnown = (name: string) => names.has(name) || mayRevoke(name);
   const given = [...wanted.difference(present)].sort();
-  const taken = rights.filter((right) => !wanted.has(right) && isKnown(right.replace(/ .*/, ''))).sort();
+  const taken = rights.filter((right) => !wanted.has(right) && isKnown(userIn(right))).sort();
   return given.length + taken.length === 0 ? undefined : { given, taken };
 }
 

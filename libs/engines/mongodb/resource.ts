@@ -13,11 +13,13 @@ import {
   configField,
   imageField,
   membersField,
+  tenantsAllowing,
   tenantsWithDatabases,
 } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { checkOplogSize, checkSettings } from './config.ts';
 import { whyNoPhysicalBackup } from './facts.ts';
+import { roleOptions } from './users.ts';
 
 /** The MongoDB resource: a replica set. */
 
@@ -63,12 +65,13 @@ const fields = z.object({
     .describe(
       'Password of the user "app", which owns the database "app". It is published in the Secret <name>-app.',
     ),
-  users: usersWithGrants()
+  users: z
+    .array(usersWithGrants().element.extend(roleOptions.shape))
     .optional()
     .describe(
       'Users in addition to "app". They authenticate against the database "app" and can write to the databases they own.',
     ),
-  tenants: tenantsWithDatabases,
+  tenants: tenantsAllowing(tenantsWithDatabases, roleOptions.shape),
   databases: databasesOf('app')
     .optional()
     .describe('Databases in addition to "app". Removing one from the list does not drop it.'),

@@ -1,7 +1,7 @@
 import { passwordSecretName } from '../../members/auth/password.ts';
 import { memberHost, ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
 import type { MemberProcess, NewMember } from '../../members/rules.ts';
-import { imageFor } from '../../sdk/plan.ts';
+import { imageFor, withOptions } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { binding } from './binding.ts';
 import { configText, layoutFlags, startOnlyIn } from './config.ts';
@@ -13,11 +13,12 @@ import { clientPort, setName } from './ports.ts';
 import { isCutOff, tie } from './replication.ts';
 import { type MongodbSpec, maxMembers, mongodbResource } from './resource.ts';
 import { canSwitchOnline, modeIn } from './tls.ts';
+import { tenantRules } from './users.ts';
 
 export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   name: 'mongodb',
   resource: mongodbResource,
-  tenants: { hasDatabases: true, userFields: ['grants'] },
+  tenants: tenantRules,
   binding,
   inert: {
     settings: /^setParameter\.(mongotHost|searchIndexManagementHostAndPort)$/,
@@ -67,7 +68,7 @@ function template(spec: MongodbSpec): Template {
     paused,
     pod,
     backup,
-    users,
+    users: users?.map(withOptions),
     databases,
     password: { ...password, members: true },
     replaceAfter: spec.replaceAfter,
@@ -81,6 +82,8 @@ function template(spec: MongodbSpec): Template {
     tlsOption: 'tls=true',
     tellsTlsLast: true,
     hasMemberAddresses: true,
+    // PyMongo with pyOpenSSL rejects a certificate that has `*.NAME`.
+    listsShortNames: true,
     ...pvcFor(storage),
     config: { path: 'spec.config', text: configText(config) },
     paths: ownPaths,

@@ -1,6 +1,6 @@
 import type { World } from '../../members/index.ts';
 import { type MemberTls, memberTls, migrateTls } from '../../members/tls/certificates.ts';
-import { isKnown, onlyTls } from '../../members/tls/modes.ts';
+import { isKnown, lastModeOf, onlyTls } from '../../members/tls/modes.ts';
 import { settingsIn, withSetting } from './config.ts';
 import type { MongodbMemberStatus } from './facts.ts';
 import { tlsFolder, tlsPair } from './pod/start.ts';
@@ -27,7 +27,7 @@ export function withTls(
 ): World<MongodbSpec, MongodbMemberStatus> {
   const { spec, template, pods } = world;
   const present = pods.map(({ config = '' }) => modes.indexOf(modeIn(config)));
-  const turn = migrateTls(world, spec.tls !== undefined, onlyTls, present);
+  const turn = migrateTls(world, spec.tls !== undefined, lastModeOf(world), present);
   // Applications must see the new Secret before TLS is required, and Secret updates reach pods late.
   const isEarly = world.notes?.formed && !present.includes(onlyTls) && !isKnown(world);
   const mode = isEarly ? Math.min(turn.mode, onlyTls - 1) : turn.mode;

@@ -9,6 +9,8 @@ import { digest } from '../../reconciler/digest.ts';
 export const defaults = {
   // The default of 30 days fills the volume. A member that was down for longer is cloned.
   binlog_expire_logs_seconds: '259200',
+  // Only a superuser could create triggers and functions. The binlog has rows, so they need not be deterministic.
+  log_bin_trust_function_creators: 'ON',
   // By default 100 broken handshakes in a row block a host, and one address may be a whole node or a load balancer.
   max_connect_errors: '4294967295',
   // Group Replication rejects writes to tables without a primary key.

@@ -45,6 +45,8 @@ export interface ServerFact {
   clonedPercent?: number;
   /** Primary: the managed users and databases. */
   access: AccessFact;
+  /** Primary: the last outcome of each database's setup. */
+  setups?: Record<string, string>;
   /** Primary: has not yet enabled the previous primary's scheduled events. */
   areEventsLate: boolean;
   /** Primary: the group stays read-only, see client/read-only.ts. */

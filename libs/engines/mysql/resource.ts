@@ -10,8 +10,15 @@ import { partsOf } from '../../members/spec/versions.ts';
 import { memberColumns, memberScale, memberStatus } from '../../members/status/status.ts';
 import { tls } from '../../members/tls/certificates.ts';
 import type { ResourceDefinition } from '../../reconciler/contract.ts';
-import { checkTenants, imageField, membersField, tenantsWithDatabases } from '../../sdk/plan.ts';
+import {
+  checkTenants,
+  imageField,
+  membersField,
+  tenantsAllowing,
+  tenantsWithDatabases,
+} from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
+import { accountOptions, databaseFields, restrictedOptions } from './users.ts';
 
 /**
  * The Cluster resource of Oracle's archived MySQL operator (`mysql.oracle.com/v1alpha1`), so its users can migrate
@@ -87,6 +94,12 @@ const fields = z.looseObject({
     'ConfigMap with MySQL settings in the key "my.cnf". Changes are applied online, or by restarts where MySQL ' +
       'requires them. Switching to another ConfigMap restarts the members.',
   ),
+  innodbOnly: z
+    .boolean()
+    .optional()
+    .describe(
+      'Refuses to create MyISAM, ARCHIVE, BLACKHOLE and CSV tables, also temporary ones. Group Replication takes no write to them.',
+    ),
   sslSecret: reference(
     'Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key. Unlike tls, it admits plaintext clients too.',
   ),
@@ -98,13 +111,17 @@ const fields = z.looseObject({
     })
     .optional()
     .describe('Compute resources of the members.'),
-  users: usersWithGrants('database', longestUserName)
+  users: z
+    .array(usersWithGrants('database', longestUserName).element.extend(accountOptions.shape))
     .optional()
     .describe(
       'Users in addition to "root". A user removed from the list can no longer log in. Its data is kept.',
     ),
-  tenants: tenantsWithDatabases,
-  databases: databasesOf('root')
+  tenants: tenantsAllowing(tenantsWithDatabases, restrictedOptions.shape, {
+    connectionLimit: accountOptions.shape.connectionLimit,
+  }),
+  databases: z
+    .array(databasesOf('root').element.extend(databaseFields.shape))
     .optional()
     .describe('Databases to create. Removing one from the list does not drop it.'),
   source: standbySource.optional(),

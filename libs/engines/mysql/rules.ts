@@ -3,7 +3,7 @@ import { memberHost } from '../../members/names.ts';
 import { readinessBy } from '../../members/objects/probe.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
 import { script } from '../../members/scripts/load.ts';
-import { imageFor } from '../../sdk/plan.ts';
+import { imageFor, withOptions } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { binding } from './binding.ts';
 import { canApplyOnline } from './config.ts';
@@ -17,6 +17,7 @@ import { writesAt } from './situations/source.ts';
 import { settingsOf } from './source/settings.ts';
 import { tlsOptions } from './tls.ts';
 import { roles } from './topology.ts';
+import { tenantRules, withLocale } from './users.ts';
 
 export { roles };
 
@@ -24,7 +25,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
   name: 'mysql',
   binding,
   resource: mysqlResource,
-  tenants: { hasDatabases: true, userFields: ['grants'] },
+  tenants: tenantRules,
   versions: () => versions.mysql,
   versionCheck: { command: "mysqld --version | grep -o 'Ver .*'", seriesParts: 2 },
   inert: { server: 'the event scheduler and FEDERATED tables' },
@@ -52,6 +53,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
     'imagePullSecret',
     'sslSecret',
     'hostNetwork',
+    'innodbOnly',
   ],
   mostMembers: maxMembers,
   progress: (report) =>
@@ -98,8 +100,8 @@ function template(spec: MysqlSpec): Template {
     members,
     version,
     paused,
-    users,
-    databases,
+    users: users?.map(withOptions),
+    databases: databases?.map(withLocale),
     backup,
     pod: { ...asked, ...pod },
     replaceAfter: spec.replaceAfter,
@@ -118,6 +120,7 @@ function template(spec: MysqlSpec): Template {
       'spec.sslSecret': spec.sslSecret?.name,
       'spec.baseServerId': spec.baseServerId,
       'spec.hostNetwork': spec.hostNetwork,
+      'spec.innodbOnly': spec.innodbOnly,
       'spec.source.tls': spec.source?.tls ? (spec.source.secret ?? true) : undefined,
     },
     roles: Object.values(roles),
@@ -176,6 +179,7 @@ function process({ cluster, spec, number, template: { tls } }: NewMember<MysqlSp
       { name: 'MY_CNF', ...settings },
       { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
       ...(tls ? [{ name: 'TLS_OPTIONS', value: tlsOptions(tls).join('\n') }] : []),
+      ...(spec.innodbOnly ? [{ name: 'INNODB_ONLY', value: 'yes' }] : []),
       ...sourceAuthority(spec),
     ],
     dataFolder,

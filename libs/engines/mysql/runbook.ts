@@ -45,6 +45,7 @@ import {
 } from './situations/config.ts';
 import { groupLost, splitBrain } from './situations/recovery.ts';
 import { rolling, scalingIn, unready, versionRefused } from './situations/rolling-update.ts';
+import { setups } from './situations/setup.ts';
 import {
   fenced,
   firstCopy,
@@ -141,6 +142,7 @@ const runbook: Situation<World>[] = [
     change(whileWritable(usersChanged)),
     change(settingsApplied),
     change(whileRotatable(passwordChanging)),
+    change(setups.situation),
     change(settingsMissing),
     repair(unready),
     plannedUpdate(rolling),
@@ -154,7 +156,8 @@ const runbook: Situation<World>[] = [
 
 const planWithLines = planBy<MysqlSpec, MysqlStatus, World>({
   rules: mysqlRules,
-  access: accessAt(usersAt),
+  access: setups.withSetups(accessAt(usersAt)),
+  causes: setups.causes,
   see(plain) {
     const world = withoutUnusedTlsOption(withTlsMode(plain));
     const { version, refusal } = versionToRun(world);

@@ -8,6 +8,9 @@ export const natsReasons = {
     StreamStuck: "A stream's replica does not catch up. `quorate recover` copies it again.",
     Voiceless: "A member's peers do not hear it, so it is restarted.",
   },
+  'Spec and Kubernetes API': {
+    MembersRefused: '`spec.members` would turn a single NATS server into a cluster, or the reverse.',
+  },
   'TLS, users and hooks': {
     TlsNeedsRestart: 'A change of `spec.tls` needs a restart of all members at once.',
   },

@@ -25,7 +25,12 @@ export const natsSpec = z.object({
     .default(versions.nats.default)
     .describe('NATS version, e.g. "2.14.5".'),
   image: imageField('docker.io/library/nats', '<version>-alpine'),
-  members: membersField(3, 5).describe('Number of members. 3 tolerate one failure, 5 tolerate two.'),
+  members: membersField(1, 5)
+    .refine(
+      (count) => count !== 2,
+      'must be 1, or at least 3: JetStream on two servers stops when either does',
+    )
+    .describe('Number of members. 3 tolerate one failure, 5 tolerate two. A single server cannot be scaled.'),
   storage: storage.default({ size: '10Gi' }).describe('The PVC of each member, which stores its streams.'),
   config: configField(
     checkSettings,

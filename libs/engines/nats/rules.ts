@@ -16,6 +16,7 @@ import { health, isCutOff } from './health.ts';
 import { metrics } from './metrics.ts';
 import { tie } from './replication.ts';
 import { type NatsSpec, natsResource } from './resource.ts';
+import { singleLine, singleSetting } from './single-server.ts';
 
 export const ports = { client: 4222, cluster: 6222, monitor: 8222 };
 
@@ -97,6 +98,7 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
   }) => ({
     settings: {
       'spec.durability': isStrict(spec),
+      'spec.tls.allowPlaintext': spec.tls?.allowPlaintext,
       // The start script of an earlier release would ignore the settings, so a pod that merely restarts must not count as updated.
       'spec.config': configText(spec.config) !== '',
     },
@@ -123,7 +125,7 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
     command: [
       'sh',
       '-c',
-      startScript,
+      template.settings?.[singleSetting] ? `${singleLine}\n${startScript}` : startScript,
       'nats-server',
       name,
       cluster.name,
@@ -132,6 +134,7 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
     variables: [
       ...passwordVariables(cluster.name, template),
       ...(template.settings?.['spec.durability'] ? [{ name: 'SYNC_INTERVAL', value: 'always' }] : []),
+      ...(template.settings?.['spec.tls.allowPlaintext'] ? [{ name: 'ALLOWS_PLAINTEXT', value: 'yes' }] : []),
       ...(template.tls ? [{ name: 'TLS_FOLDER', value: tlsFolder }] : []),
     ],
     ...(template.tls?.members && { secrets: { [tlsFolder]: template.tls.members.files.secret } }),

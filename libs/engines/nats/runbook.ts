@@ -45,6 +45,7 @@ import { whyIrreplaceable } from './nodes.ts';
 import type { NatsSpec } from './resource.ts';
 import { type NatsMemberStatus, natsRules } from './rules.ts';
 import { tlsNeedsRestart, withEarlierPods, withTls } from './security.ts';
+import { modeChangeRefused, withCurrentMode } from './single-server.ts';
 import { natsStep } from './steps/builder.ts';
 import { storeLimitOutgrown } from './store-limit.ts';
 import { streamStuck, stuckCauses } from './stuck-stream.ts';
@@ -165,7 +166,8 @@ const storeFull = ({ facts }: World<NatsSpec, Answer<NatsMemberStatus>>): Cause[
 
 export const plan = planBy<NatsSpec, Answer<NatsMemberStatus>>({
   rules: natsRules,
-  see: (world) => withEarlierPods(withoutUnusedTlsOption(withTls(withClientPassword(world)))),
+  see: (world) =>
+    withEarlierPods(withoutUnusedTlsOption(withTls(withClientPassword(withCurrentMode(world))))),
   whyIrreplaceable,
   surge: 'drain',
   causes: (world) => [...storeFull(world), ...stuckCauses(world)],
@@ -195,6 +197,7 @@ export const plan = planBy<NatsSpec, Answer<NatsMemberStatus>>({
       change(passwordReplaced),
       plannedUpdate(rollingUpdate),
       change(tlsNeedsRestart),
+      change(modeChangeRefused),
       idle(healthy),
     ]),
   ],

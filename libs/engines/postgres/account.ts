@@ -1,6 +1,6 @@
 /**
- * Quorate, replication and backups use their own role, so a DBA is free to change `postgres`. It cannot collide with
- * `spec.users`, whose names have no hyphen.
+ * Quorate, replication and backups use their own role, so a DBA is free to change `postgres`. No name in
+ * `spec.users` starts with `quorate-`.
  */
 export const ownRole = 'quorate-admin';
 

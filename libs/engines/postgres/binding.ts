@@ -9,15 +9,18 @@ export const binding: BindingDialect = {
       connectTimeout: connectMs / 1000,
       socketTimeout: jdbcAnswerMs / 1000,
       tcpKeepAlive: true,
-      ...(authority && { sslmode: 'verify-ca' }),
+      ...(authority && { sslmode: 'verify-full' }),
     });
+    const base = uri.replace(/\?.*/, '');
     return {
       // Spring Cloud Bindings reads the type `postgresql`. It would prefer `jdbc-url`, and so cut off long queries unasked.
       ...(type === 'postgresql'
         ? authority && { sslmode: 'verify-ca', sslrootcert: 'ca.crt' }
         : { 'jdbc-url': jdbc }),
+      'base-uri': base,
       'jdbc-uri': jdbc,
-      'libpq-uri': withParameters(uri, {
+      'libpq-uri': withParameters(base, {
+        ...(authority && { sslmode: 'verify-full' }),
         connect_timeout: connectMs / 1000,
         tcp_user_timeout: answerMs,
         keepalives_idle: idleMs / 1000,
@@ -28,6 +31,7 @@ export const binding: BindingDialect = {
         query_timeout: answerMs,
         keepAlive: true,
         keepAliveInitialDelayMillis: idleMs,
+        ...(authority && { ssl: { ca: authority } }),
       }),
     };
   },

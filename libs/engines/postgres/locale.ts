@@ -46,7 +46,15 @@ export const localeIn = (config = ''): string | undefined =>
     .find((line) => line.startsWith(linePrefix))
     ?.slice(linePrefix.length);
 
-/** The columns differ between versions. pod/locale.sh asks the same. */
-export const localeQuery = `(SELECT CASE entry ->> 'datlocprovider' WHEN 'i' THEN 'icu ' WHEN 'b' THEN 'builtin ' ELSE 'libc ' END
+/** The columns differ between versions. pod/locale.sh asks the same. `database` is an SQL expression. */
+export const localeOf = (
+  database: string,
+): string => `(SELECT CASE entry ->> 'datlocprovider' WHEN 'i' THEN 'icu ' WHEN 'b' THEN 'builtin ' ELSE 'libc ' END
     || coalesce(entry ->> 'datlocale', entry ->> 'daticulocale', entry ->> 'datcollate')
-  FROM pg_database, to_jsonb(pg_database) AS entry WHERE datname = 'template0')`;
+  FROM pg_database, to_jsonb(pg_database) AS entry WHERE datname = ${database})`;
+
+export const localeQuery = localeOf("'template0'");
+
+export const databaseLocale = locale
+  .optional()
+  .describe("Locale of this database. Defaults to the cluster's. It is fixed when the database is created.");

@@ -18,8 +18,5 @@ export const postgresReasons = {
   },
   'TLS, users and hooks': {
     AccountRestored: "Quorate's own role is missing on a member, and is created.",
-    DatabaseSetup: "A database's extensions are being created, or its init SQL is running.",
-    DatabaseSetupFailed:
-      "A database's extensions or init SQL failed, and were rolled back. The message quotes the error.",
   },
 } satisfies ReasonList;

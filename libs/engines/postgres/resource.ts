@@ -14,16 +14,18 @@ import {
   isFullReference,
   logging,
   membersField,
+  tenantsAllowing,
   tenantsWithDatabases,
 } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
 import { pgHba } from './hba.ts';
-import { locale } from './locale.ts';
+import { databaseLocale, locale } from './locale.ts';
 import { upgradeMethods } from './pod/major-upgrade.ts';
 import { pooler } from './pooler/spec.ts';
 import { setupFields } from './setup.ts';
 import { excluded } from './source/settings.ts';
+import { restrictedOptions, roleOptions } from './users.ts';
 
 /** More replicas only slow down commits, which wait for a share of them. */
 export const maxMembers = 9;
@@ -60,14 +62,19 @@ const fields = z.object({
     .describe(
       'Password of the user "app", which owns the database "app". It is published in the Secret <name>-app.',
     ),
-  users: usersWithGrants()
+  users: z
+    .array(usersWithGrants().element.extend(roleOptions.shape))
     .optional()
     .describe(
       'Users in addition to "app". A user removed from the list is set to NOLOGIN. The objects it owns are kept.',
     ),
-  tenants: tenantsWithDatabases,
+  tenants: tenantsAllowing(
+    tenantsWithDatabases,
+    { ...restrictedOptions.shape, extensions: setupFields('its databases, by a superuser').extensions },
+    { connectionLimit: roleOptions.shape.connectionLimit },
+  ),
   databases: z
-    .array(databasesOf('app').element.extend(setupFields('this database')))
+    .array(databasesOf('app').element.extend({ ...setupFields('this database'), locale: databaseLocale }))
     .optional()
     .describe('Databases in addition to "app". Removing one from the list does not drop it.'),
   ...setupFields('the database "app"'),
@@ -96,11 +103,13 @@ export const postgresSpec = fields
   .superRefine(checkTenants)
   .superRefine(checkAccess('app', reserved))
   .superRefine(checkGrants((name) => name === 'app'))
-  .superRefine(({ version, locale: asked, logging: log }, context) => {
-    const refuse = (...path: string[]) =>
+  .superRefine(({ version, locale: asked, logging: log, databases = [] }, context) => {
+    const refuse = (...path: PropertyKey[]) =>
       context.addIssue({ code: 'custom', path, message: 'needs PostgreSQL 15 or later' });
     if (partsOf(version).major >= 15) return;
     if (asked?.provider === 'icu') refuse('locale', 'provider');
+    for (const [index, each] of databases.entries())
+      if (each.locale?.provider === 'icu') refuse('databases', index, 'locale', 'provider');
     if (log?.format === 'json') refuse('logging', 'format');
   })
   .superRefine(({ version, image }, context) => {

@@ -2,7 +2,7 @@ import { passwordSecretName } from '../../members/auth/password.ts';
 import { ownPaths, pvcFor, type Rules, type Template } from '../../members/index.ts';
 import { roleServiceName } from '../../members/names.ts';
 import type { MemberProcess, NewMember } from '../../members/rules.ts';
-import { imageFor, loggingSettings, loggingVariables } from '../../sdk/plan.ts';
+import { imageFor, loggingSettings, loggingVariables, withOptions } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { ownRole } from './account.ts';
 import { binding } from './binding.ts';
@@ -35,10 +35,12 @@ export type Start = 'first' | 'later' | 'successor' | 'standby' | { oldImage: st
 const isMember = (report: PostgresStatus): report is Extract<PostgresStatus, { ok: true }> =>
   report.ok && report.value.uncopied === undefined;
 
+import { tenantRules } from './users.ts';
+
 export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   name: 'postgres',
   resource: postgresResource,
-  tenants: { hasDatabases: true, userFields: ['grants'] },
+  tenants: tenantRules,
   binding,
   inert: { server: 'subscriptions, foreign tables, dblink, and the jobs of pg_cron, TimescaleDB and pg_net' },
   state: postgresState,
@@ -81,7 +83,7 @@ function template(spec: PostgresSpec): Template {
     paused,
     pod,
     backup,
-    users,
+    users: users?.map(withOptions),
     databases,
     password: { ...password, members: true },
     replaceAfter: spec.replaceAfter,

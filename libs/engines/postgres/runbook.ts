@@ -55,7 +55,7 @@ import { failingOver, leaderOutdated, switchingOver } from './situations/failove
 import { collationCauses, localeCorrected, localeRefused } from './situations/locale.ts';
 import { accountMissing, deposed, joining, syncStandbysChanged, unready } from './situations/replication.ts';
 import { limitsKept, rolling, scalingIn } from './situations/rolling-update.ts';
-import { settingUp, setupCauses } from './situations/setup.ts';
+import { setups } from './situations/setup.ts';
 import { withSlots } from './situations/slots.ts';
 import {
   demoting,
@@ -170,7 +170,7 @@ const runbook: Situation<World>[] = [
     repairOrChange(scalingOut),
     change(scalingIn),
     change(settingsReloaded),
-    ...[passwordChanging, usersChanged, settingUp].map((each) =>
+    ...[passwordChanging, usersChanged, setups.situation].map((each) =>
       change(onlyIf<World>((world) => !awaitsReplica(world), each)),
     ),
     change(upgradeTargetOutdated),
@@ -214,7 +214,7 @@ function withOwnLines(world: Omit<World, 'keptLimits'>): Pick<World, 'template' 
 
 export const plan = planBy<PostgresSpec, PostgresStatus, World>({
   rules: postgresRules,
-  access: accessAt(usersAt),
+  access: setups.withSetups(accessAt(usersAt)),
   see(seen) {
     const world = withTls(seen);
     const { wantedVersion, template } = world;
@@ -236,7 +236,7 @@ export const plan = planBy<PostgresSpec, PostgresStatus, World>({
   causes: (world) => [
     ...partition.causes(world),
     ...supersededCauses(world),
-    ...setupCauses(world),
+    ...setups.causes(world),
     ...poolerCauses(world),
     ...collationCauses(world),
   ],

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { initSql } from '../../sdk/plan.ts';
 
 /** A database's extensions and init SQL. Pure. */
 
@@ -9,20 +10,7 @@ export const setupFields = (database: string) => ({
     .describe(
       `Extensions to create in ${database}. The image must have them. Removing one from the list does not drop it.`,
     ),
-  initSql: z
-    .array(z.string().regex(/^[^\0]+$/, 'must be SQL text'))
-    .optional()
-    .describe(
-      `SQL that runs once in ${database}, as its owner and in one transaction. Later changes have no effect.`,
-    ),
+  initSql: initSql.describe(
+    `SQL that runs once in ${database}, as its owner and in one transaction. Later changes have no effect.`,
+  ),
 });
-
-export interface Setup {
-  database: string;
-  extensions: string[];
-  initSql: string[];
-  /** Stored with the database after a success. */
-  version: string;
-  /** Stored with the error after a failure. */
-  attempt: string;
-}

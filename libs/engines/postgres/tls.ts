@@ -1,6 +1,6 @@
 import type { World } from '../../members/index.ts';
 import { migrateTls } from '../../members/tls/certificates.ts';
-import { isKnown, modesOf, onlyTls, tlsIn } from '../../members/tls/modes.ts';
+import { isKnown, lastModeOf, modesOf, onlyTls, tlsIn } from '../../members/tls/modes.ts';
 import type { PostgresStatus } from './facts.ts';
 import { onlyTlsLine } from './pod/files.ts';
 import type { PostgresSpec } from './resource.ts';
@@ -17,7 +17,7 @@ const clientsLine = '# clients come with TLS';
 export function withTls(world: World<PostgresSpec, PostgresStatus>): World<PostgresSpec, PostgresStatus> {
   const { spec, template, notes } = world;
   const present = modesOf(world);
-  const turn = migrateTls(world, spec.tls !== undefined, onlyTls, present);
+  const turn = migrateTls(world, spec.tls !== undefined, lastModeOf(world), present);
   // If all members are down, they return in a mode that accepts every client.
   const [first = Math.min(turn.mode, onlyTls - 1)] = present;
   // The first and last modes each reject some clients.

@@ -13,12 +13,13 @@ import {
   configField,
   imageField,
   isFullReference,
+  tenantsAllowing,
   tenantsWithUsers,
 } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { ownUser } from './account.ts';
 import { checkForCache, checkForPrimary, checkForTls, checkSettings } from './config.ts';
-import { users } from './users.ts';
+import { user, users } from './users.ts';
 
 /** The Redis resource: a sharded Redis Cluster, or a single primary with replicas. */
 
@@ -60,6 +61,12 @@ const fields = z.object({
     .describe(
       'Number of replicas per shard, in addition to the primary. With 0, losing a node makes its keys unavailable.',
     ),
+  replicaService: z
+    .boolean()
+    .optional()
+    .describe(
+      'With one shard: adds the Service <name>-replica, which leads to the ready replicas. Reads may lag.',
+    ),
   storage: storage
     .default({ size: '10Gi' })
     .describe('The PVC of each member. The data survives the loss of the pod.'),
@@ -76,7 +83,7 @@ const fields = z.object({
       'Requires clients to authenticate with a password, which is published in the Secret <name>-app. Once ' +
         'enabled, it cannot be disabled.',
     ),
-  tenants: tenantsWithUsers,
+  tenants: tenantsAllowing(tenantsWithUsers, user.pick({ keys: true, channels: true, rules: true }).shape),
   users: users.optional(),
   tls,
   backup: clusterBackup.optional(),
@@ -107,30 +114,38 @@ export const redisSpec = fields
         : undefined;
     }),
   )
-  .superRefine(({ version, image, shards, config = {}, tls: isAsked, source, persistence }, context) => {
-    // Redis 6 lacks cluster-port and cluster-announce-hostname, and would not start. Other images may number their tags
-    // differently.
-    if (shards > 1 && (image === officialImage || isFullReference(image)) && partsOf(version).major < 7)
-      context.addIssue({
-        code: 'custom',
-        path: ['version'],
-        message: 'a Redis Cluster needs 7.0.0 or later',
-      });
-    if (shards > 1 && source) {
-      const message =
-        'needs shards: 1. For a Redis Cluster, restore a backup of the promoted cluster into one';
-      context.addIssue({ code: 'custom', path: ['source'], message });
-    }
-    if (persistence === false && source)
-      context.addIssue({
-        code: 'custom',
-        path: ['source'],
-        message: 'needs persistence: a promotion waits for the AOF',
-      });
-    if (persistence === false) checkForCache(config, context);
-    if (shards === 1) checkForPrimary(config, context);
-    if (isAsked) checkForTls(config, context);
-  });
+  .superRefine(
+    ({ version, image, shards, config = {}, tls: isAsked, source, persistence, replicaService }, context) => {
+      if (shards > 1 && replicaService)
+        context.addIssue({
+          code: 'custom',
+          path: ['replicaService'],
+          message: "needs shards: 1. A Redis Cluster's clients find its replicas themselves",
+        });
+      // Redis 6 lacks cluster-port and cluster-announce-hostname, and would not start. Other images may number their tags
+      // differently.
+      if (shards > 1 && (image === officialImage || isFullReference(image)) && partsOf(version).major < 7)
+        context.addIssue({
+          code: 'custom',
+          path: ['version'],
+          message: 'a Redis Cluster needs 7.0.0 or later',
+        });
+      if (shards > 1 && source) {
+        const message =
+          'needs shards: 1. For a Redis Cluster, restore a backup of the promoted cluster into one';
+        context.addIssue({ code: 'custom', path: ['source'], message });
+      }
+      if (persistence === false && source)
+        context.addIssue({
+          code: 'custom',
+          path: ['source'],
+          message: 'needs persistence: a promotion waits for the AOF',
+        });
+      if (persistence === false) checkForCache(config, context);
+      if (shards === 1) checkForPrimary(config, context);
+      if (isAsked) checkForTls(config, context);
+    },
+  );
 
 export type RedisSpec = z.infer<typeof redisSpec>;
 

@@ -14,7 +14,7 @@ import { health } from './health.ts';
 import { metrics } from './metrics.ts';
 import { busPort, clientPort, tlsPort } from './ports.ts';
 import { missedAfterSeconds, noPrimary } from './primary/facts.ts';
-import { primaryRole } from './primary/steps/plan.ts';
+import { primaryRole, replicaRole } from './primary/steps/plan.ts';
 import { maxMembers, type RedisSpec, redisResource } from './resource.ts';
 import { settingsOf as sourceSettingsOf } from './source/settings.ts';
 import { cacheMembersIn, redisState } from './state.ts';
@@ -82,6 +82,7 @@ function template(spec: RedisSpec): Template {
     ...imageFor(image),
     ports: { client: clientPort, bus: busPort },
     tlsPort,
+    ...(spec.tls?.allowPlaintext && { plaintextPort: clientPort }),
     leavesTls: spec.tls === undefined,
     user: 'default',
     ...(!isCache(spec) && pvcFor(storage)),
@@ -89,7 +90,9 @@ function template(spec: RedisSpec): Template {
       path: 'spec.config',
       text: configText({ ...config, ...(isStrict(spec) && { appendfsync: 'always' }) }),
     },
-    ...(spec.shards === 1 ? { roles: [primaryRole] } : { hasMemberAddresses: true }),
+    ...(spec.shards === 1
+      ? { roles: [primaryRole, ...(spec.replicaService ? [replicaRole] : [])] }
+      : { hasMemberAddresses: true }),
     paths: ownPaths,
   };
 }

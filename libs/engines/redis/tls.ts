@@ -1,6 +1,6 @@
 import type { World as AnyWorld, PodFact } from '../../members/index.ts';
 import { certificateIn, type MemberTls, migrateTls, ownCertificate } from '../../members/tls/certificates.ts';
-import { isKnown, modeInTime, modeOf, modesOf, onlyTls, tlsIn } from '../../members/tls/modes.ts';
+import { isKnown, lastModeOf, modeInTime, modeOf, modesOf, onlyTls, tlsIn } from '../../members/tls/modes.ts';
 import type { Step } from '../../reconciler/contract.ts';
 import { forTls } from './config.ts';
 import type { RedisMemberStatus } from './facts.ts';
@@ -23,7 +23,7 @@ const secure = 2;
 export const isSecure = (tls: MemberTls | undefined): boolean => modeOf(tls) >= secure;
 
 const turnOf = (world: AnyWorld<RedisSpec, RedisMemberStatus>) =>
-  migrateTls(world, world.spec.tls !== undefined, onlyTls, modesOf(world));
+  migrateTls(world, world.spec.tls !== undefined, lastModeOf(world), modesOf(world));
 
 /** Whether this mode change is applied at runtime instead of by a restart. */
 const isRuntimeSwitch = (mode: number, before: number): boolean =>

@@ -9,22 +9,39 @@ const patterns = z.array(
   z.string().regex(/^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$/, 'may contain only letters, digits and _.:/@{}*?=+-'),
 );
 
-export const user = usersNamed().element.extend({
-  access: accessLevel.describe(
-    'Whether the user can only read and subscribe, or also write, publish and run scripts.',
-  ),
-  keys: patterns
-    .optional()
-    .describe('Patterns of the keys that the user can access, e.g. "cart:*". Defaults to all.'),
-  channels: patterns
-    .optional()
-    .describe('Patterns of the Pub/Sub channels that the user can access. Defaults to all.'),
-});
+export const user = usersNamed()
+  .element.omit({ externalPassword: true })
+  .extend({
+    access: accessLevel.describe(
+      'Whether the user can only read and subscribe, or also write, publish and run scripts.',
+    ),
+    keys: patterns
+      .optional()
+      .describe('Patterns of the keys that the user can access, e.g. "cart:*". Defaults to all.'),
+    channels: patterns
+      .optional()
+      .describe('Patterns of the Pub/Sub channels that the user can access. Defaults to all.'),
+    rules: z
+      .array(
+        z
+          .string()
+          .regex(
+            /^[+-]@?[a-z][a-z0-9_|.-]{0,62}$/,
+            'must add or remove a command or a category, e.g. +scan or -@scripting',
+          ),
+      )
+      .max(100)
+      .optional()
+      .describe(
+        'ACL rules for commands, which apply last, e.g. "+client|list". "+@all" makes it an administrator.',
+      ),
+  });
 
 export const users = z.array(user).describe('ACL users in addition to "default". Requires spec.password.');
 
 export const tenantRules: TenantRules = {
   userFields: ['access', 'keys', 'channels'],
+  restrictedFields: ['rules'],
   userDefaults(_name, prefix) {
     const own = [prefix === undefined ? '*' : `${prefix}:*`];
     return { keys: own, channels: own };
@@ -46,13 +63,19 @@ const forAll =
 const selecting = (sign: string, some: string[] = ['*']): string[] =>
   (some.includes('*') ? ['*'] : some).map((pattern) => sign + pattern);
 
-export const withAclRules = ({ name, secret, access, keys, channels }: z.infer<typeof user>): User => ({
-  name,
-  secret,
+export const withAclRules = ({
+  access,
+  keys,
+  channels,
+  rules = [],
+  ...login
+}: z.infer<typeof user>): User => ({
+  ...login,
   rules: [
     ...selecting('~', keys),
     ...selecting('&', channels),
     ...`${commands[access]} ${forAll}`.split(' '),
+    ...rules,
   ],
 });
 
@@ -77,7 +100,7 @@ export function rightsIn(list: string[], name: string): Right[] {
 export const markerOf = (name: string, version: string): string => `${name}:${version}`;
 
 export const userOfMarker = (marker: string): string | undefined =>
-  /^([a-z][a-z0-9_]*):[0-9a-f]{12}$/.exec(marker)?.[1];
+  /^([a-z][a-z0-9_-]*):[0-9a-f]{12}$/.exec(marker)?.[1];
 
 /** The version of each managed user, from ACL USERS. A user that was deleted by hand has an empty one. */
 export function usersIn(names: string[]): { users?: Record<string, string> } {

@@ -49,6 +49,12 @@ export interface Address {
   port: number;
   scheme: string;
   user?: string;
+  /** Another tool publishes the user's password. */
+  lacksPassword?: true;
+  /** The common name of the user's client certificate. */
+  clientName?: string;
+  /** The hosts of other Services that lead to the same database, by their role. */
+  otherHosts?: Record<string, string>;
   database?: string;
   /** Query string of the URI. */
   options?: string;
@@ -56,14 +62,17 @@ export interface Address {
   tlsOption?: string;
   /** With TLS, this is the port. */
   tlsPort?: number;
+  plaintextPort?: number;
 }
 
 export function addressFor(rules: Rules, cluster: ClusterName, template: Template): Address {
   const { ports, roles, scheme = rules.name, user, database, options, tlsOption, tlsPort } = template;
-  const service = roleServiceName(cluster.name, roles?.[0] ?? 'client');
+  const hostOf = (role: string): string => `${roleServiceName(cluster.name, role)}.${cluster.namespace}.svc`;
+  const others = template.otherServices?.map((role) => [role, hostOf(role)]);
   return {
     type: rules.name,
-    host: `${service}.${cluster.namespace}.svc`,
+    host: hostOf(roles?.[0] ?? 'client'),
+    ...(others && { otherHosts: Object.fromEntries(others) }),
     port: ports.client,
     scheme,
     ...(user !== undefined && { user }),
@@ -71,6 +80,7 @@ export function addressFor(rules: Rules, cluster: ClusterName, template: Templat
     ...(options !== undefined && { options }),
     ...(tlsOption !== undefined && { tlsOption }),
     ...(tlsPort !== undefined && { tlsPort }),
+    ...(template.plaintextPort !== undefined && { plaintextPort: template.plaintextPort }),
   };
 }
 
@@ -79,16 +89,18 @@ export interface ClientAccess {
   password?: string | undefined;
   /** The CA certificate in PEM, if clients use TLS. */
   authority?: string | undefined;
+  pair?: { certificate: string; key: string } | undefined;
 }
 
 /** The entries of the Secret, under the names that the specification gives them. */
 export function bindingEntries(
   address: Address,
-  { password: given, authority }: ClientAccess,
+  { password: given, authority, pair }: ClientAccess,
   dialect: BindingDialect = {},
 ): Record<string, string> {
   const { type, host, port: plainPort, scheme, user = '', database, options, tlsOption, tlsPort } = address;
-  const password = dialect.loginNeedsTls && authority === undefined ? undefined : given;
+  const { lacksPassword, otherHosts = {} } = address;
+  const password = lacksPassword || (dialect.loginNeedsTls && authority === undefined) ? undefined : given;
   const login = password === undefined ? '' : `${user}:${encodeURIComponent(password)}@`;
   // A TLS scheme is derived from the plaintext one, like `https`.
   const isSecure = authority !== undefined;
@@ -97,16 +109,24 @@ export function bindingEntries(
   const ending = [options, isSecure ? tlsOption : undefined].filter(Boolean).join('&');
   const query = ending && `?${ending}`;
   const path = database === undefined && query === '' ? '' : `/${database ?? ''}${query}`;
+  const uriOf = (to: string): string => `${scheme}${secure}://${login}${to}:${port}${path}`;
   const entries = {
     type,
     host,
     port: String(port),
-    uri: `${scheme}${secure}://${login}${host}:${port}${path}`,
+    uri: uriOf(host),
     ...(database !== undefined && { database }),
     ...(authority !== undefined && { 'ca.crt': authority }),
+    ...(address.plaintextPort !== undefined && { 'plaintext-port': String(address.plaintextPort) }),
+    ...(pair && { 'tls.crt': pair.certificate, 'tls.key': pair.key }),
+    ...(lacksPassword && { username: user }),
     ...(password !== undefined && { username: user, password }),
   };
-  return { ...entries, ...dialect.keys?.(entries) };
+  const others = Object.entries(otherHosts).flatMap(([role, other]) => [
+    [`${role}-host`, other],
+    [`${role}-uri`, uriOf(other)],
+  ]);
+  return { ...entries, ...Object.fromEntries(others), ...dialect.keys?.(entries) };
 }
 
 /** `null` if the content cannot be determined: the resource is gone, or its spec is invalid. */

@@ -4,11 +4,14 @@ import { RecentlyUsed } from '../client/expiring.ts';
 import { answer } from '../facts/answer.ts';
 import type { Facts } from '../facts/facts.ts';
 import type { Rules, Template } from '../rules.ts';
+import { bindingSecretOf } from '../tenants/access.ts';
 import { tenantsIn, type UserClaim, withTenants } from '../tenants/facts.ts';
 import { readSecrets, textOf } from '../tenants/secrets.ts';
-import { bindingEntries } from './binding.ts';
-import { type Passwords, passwordSecretName } from './password.ts';
+import { clientPairOf } from '../tls/client-certificate.ts';
+import { type Address, bindingEntries } from './binding.ts';
+import type { Passwords } from './password.ts';
 import { addressOfUser, readUserBindings } from './user-bindings.ts';
+import { givenPasswordOf } from './user-password.ts';
 import { passwordVersion, readUserPasswords, usersFact } from './users.ts';
 
 /** Keys the versions of the users' passwords. */
@@ -28,6 +31,14 @@ function nextUsers<Each>({ key, isForForecast }: ObserveContext, asked: Each[], 
   return asked.slice(turn * maxRead, (turn + 1) * maxRead);
 }
 
+/** What the binding Secrets of a namespace must have. */
+const entriesIn =
+  (rules: Rules, context: ObserveContext, namespace: string, authority: string | undefined) =>
+  async (address: Address, password: string, name: string): Promise<Record<string, string>> => {
+    const pair = await clientPairOf(context, { address, authority, binding: { namespace, name } });
+    return bindingEntries(address, { password, authority, pair }, rules.binding);
+  };
+
 /** Reads the Secrets of some Users, and first of those that wait. A failure concerns only its User. */
 async function readResources(
   rules: Rules,
@@ -39,9 +50,17 @@ async function readResources(
   const waiting = claims.filter(({ claim }) => (claim.shown?.reason ?? 'Pending') === 'Pending');
   const some = new Set([...nextUsers(context, waiting, ' waiting'), ...nextUsers(context, claims, ' all')]);
   const read = [...some].map(async ({ claim: { origin }, user, rotation }) => {
-    const address = addressOfUser(rules, context.key, template, user);
-    const entriesFor = (password: string) => bindingEntries(address, { password, authority }, rules.binding);
-    return [user.name, await answer(() => readSecrets(context, { origin, rotation }, entriesFor))] as const;
+    function entriesFor(password: string, preferred: string | undefined): Promise<Record<string, string>> {
+      const address = addressOfUser(rules, context.key, template, user, preferred);
+      return entriesIn(
+        rules,
+        context,
+        origin.namespace,
+        authority,
+      )(address, password, bindingSecretOf(origin.name));
+    }
+    const asked = { origin, rotation, from: givenPasswordOf(user) };
+    return [user.name, await answer(() => readSecrets(context, asked, entriesFor))] as const;
   });
   return new Map(await Promise.all(read));
 }
@@ -67,18 +86,23 @@ export async function observeUsers(
   const generated = [...(secrets ?? [])].flatMap(([name, read]) =>
     read.ok && read.value.login ? { name, ...read.value.login } : [],
   );
+  const external = new Set(
+    withTenants(template, found).users?.flatMap(({ name, externalPassword }) =>
+      externalPassword ? name : [],
+    ),
+  );
   const read = await answer(async () => {
     const some = nextUsers(context, users ?? []);
     const passwords = await readUserPasswords(context, some);
-    const all = new Map([...passwords, [passwordSecretName(context.key.name), own.password]]);
-    const logins = some.flatMap(({ name, secret }) => {
-      const password = passwords.get(secret);
+    const all = new Map([...passwords, [template.user ?? '', own.password]]);
+    const logins = some.flatMap(({ name }) => {
+      const password = passwords.get(name);
       return password === undefined ? [] : { name, password };
     });
     return {
-      refused: new Set(await refusedOf([...logins, ...generated])),
+      refused: new Set(await refusedOf([...logins, ...generated].filter(({ name }) => !external.has(name)))),
       versions: {
-        ...usersFact(users ?? [], passwords, versionKeyOf(own)),
+        ...usersFact(passwords, versionKeyOf(own)),
         ...Object.fromEntries(
           generated.map((each) => [each.name, passwordVersion(textOf(each), versionKeyOf(own))]),
         ),
@@ -88,7 +112,7 @@ export async function observeUsers(
         context,
         { ...template, users: some },
         all,
-        await authority(),
+        entriesIn(rules, context, context.key.namespace, await authority()),
       ),
     };
   });

@@ -7,15 +7,17 @@ import type { ApplyBinding } from '../steps/binding.ts';
 import { sharedStep } from '../steps/builder.ts';
 import { publishedFiles } from '../tls/certificates.ts';
 import type { World } from '../world.ts';
-import { type Address, addressFor, type BindingFact, bindingEntries, readBindingNamed } from './binding.ts';
+import { type Address, addressFor, type BindingFact, readBindingNamed } from './binding.ts';
 import { passwordSecretName } from './password.ts';
 import type { User } from './users.ts';
 
 /** A binding Secret for each user, beside `<name>-app`. */
 
-/** User names have no hyphen, so no two of them share a Secret. */
 export const userBindingName = (cluster: string, user: string): string =>
   `${cluster}-${user.replaceAll('_', '-')}-binding`;
+
+/** No Secret has a colon in its name, so this is never the common name of the members' certificate. */
+export const clientNameOf = (user: string): string => `user:${user}`;
 
 /** The bindings that are not current, by user. It covers only the users whose passwords were read. */
 export type UserBindingsFact = Record<string, Exclude<BindingFact['state'], 'current'>>;
@@ -27,11 +29,26 @@ function boundUsers(rules: Rules, cluster: ClusterName, { users: all = [], user 
   return isRenamed ? [{ name: user, secret: passwordSecretName(cluster.name) }, ...users] : users;
 }
 
-/** The database is the first that the user owns, or else the first of its grants. */
-export function addressOfUser(rules: Rules, cluster: ClusterName, template: Template, user: User): Address {
+/** The first database that the user owns or shares. `preferred` comes before the others. */
+export function ownedDatabaseOf(template: Template, user: User, preferred?: string): string | undefined {
+  const owned = (template.databases ?? [])
+    .filter(({ owner }) => owner === user.name || owner === user.options?.actsAs)
+    .map(({ name }) => name);
+  return owned.find((name) => name === preferred) ?? owned[0];
+}
+
+export function addressOfUser(
+  rules: Rules,
+  cluster: ClusterName,
+  template: Template,
+  user: User,
+  preferred?: string,
+): Address {
   const address = addressFor(rules, cluster, template);
-  const owned = template.databases?.find(({ owner }) => owner === user.name)?.name;
-  const database = user.name === template.user ? undefined : (owned ?? user.grants?.[0]?.database);
+  const database =
+    user.name === template.user
+      ? undefined
+      : (user.database ?? ownedDatabaseOf(template, user, preferred) ?? user.grants?.[0]?.database);
   const { type = address.type, loginOption } = rules.binding ?? {};
   const source = loginOption && {
     options: [address.options ?? [], `${loginOption}=${address.database}`].flat().join('&'),
@@ -40,28 +57,27 @@ export function addressOfUser(rules: Rules, cluster: ClusterName, template: Temp
     ...address,
     type,
     user: user.name,
+    ...(user.clientCertificate && { clientName: clientNameOf(user.name) }),
+    ...(user.externalPassword && { lacksPassword: true }),
     ...(database !== undefined && { database, ...source }),
   };
 }
 
-/** `passwords`: by the name of their Secret. */
+/** `passwords`: by the name of their user. */
 export async function readUserBindings(
   rules: Rules,
   context: ObserveContext,
   template: Template,
   passwords: Map<string, string | undefined>,
-  authority: string | undefined,
+  entriesFor: (address: Address, password: string, binding: string) => Promise<Record<string, string>>,
 ): Promise<UserBindingsFact> {
   const { key } = context;
   const read = boundUsers(rules, key, template).map(async (user) => {
-    const password = passwords.get(user.secret);
+    const password = passwords.get(user.name);
     if (password === undefined) return [];
-    const entries = bindingEntries(
-      addressOfUser(rules, key, template, user),
-      { password, authority },
-      rules.binding,
-    );
-    const { state } = await readBindingNamed(rules, context, userBindingName(key.name, user.name), entries);
+    const name = userBindingName(key.name, user.name);
+    const entries = await entriesFor(addressOfUser(rules, key, template, user), password, name);
+    const { state } = await readBindingNamed(rules, context, name, entries);
     return state === 'current' ? [] : [[user.name, state] as const];
   });
   return Object.fromEntries((await Promise.all(read)).flat());
@@ -88,7 +104,8 @@ export function userBindingSteps(
       metadata: metadata(rules, cluster, name),
       address: addressOfUser(rules, cluster, asked, user),
       passwordVersion: null,
-      passwordFrom: user.secret,
+      ...(user.secret !== undefined && { passwordFrom: user.secret }),
+      ...(user.secretKey !== undefined && { passwordKey: user.secretKey }),
       authority: publishedFiles(pods, template.tls?.clients?.own, template) ?? null,
     };
     const why = `Secret ${name}: holds the connection details of user ${user.name}`;
@@ -99,7 +116,10 @@ export function userBindingSteps(
 /** Only for users with rights: other clusters were healthy with such a Secret in earlier releases. */
 export const userBindingCauses = ({ cluster, template, facts }: World): Cause[] =>
   (template.users ?? [])
-    .filter(({ name, grants, rules }) => (grants ?? rules) && facts.userBindings?.[name] === 'foreign')
+    .filter(
+      ({ name, grants, rules, options }) =>
+        (grants ?? rules ?? options) && facts.userBindings?.[name] === 'foreign',
+    )
     .map(({ name }) => ({
       reason: 'BindingNameTaken',
       object: `user ${name}`,

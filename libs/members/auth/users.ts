@@ -1,6 +1,5 @@
 import { createHmac } from 'node:crypto';
 import { z } from 'zod';
-import { resourceTypes } from '../../kube/object.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
 import type { Cause } from '../status/degraded.ts';
@@ -16,22 +15,23 @@ import {
 import { tenancyChange } from '../tenants/revocation.ts';
 import { hasPrefix } from '../tenants/spec.ts';
 import type { World } from '../world.ts';
-import { entriesOf } from './password.ts';
-import { userBindingCauses } from './user-bindings.ts';
+import { userBindingCauses, userBindingName } from './user-bindings.ts';
+import { type UserOptions, withRolesThat } from './user-options.ts';
+import { keyOf, passwordSource, readPasswordFrom } from './user-password.ts';
 
 /**
  * Additional users and their databases. What was last applied is stored in the database itself, so it matches the data
  * even after a restore.
  */
 
-/** Names that need no quotes anywhere. */
+/** Names that need no escapes anywhere. */
 const accessName = (longest: number) =>
   z
     .string()
     .max(longest)
     .regex(
-      /^[a-z][a-z0-9_]*$/,
-      'must start with a lower-case letter, and contain only lower-case letters, digits and _',
+      /^[a-z][a-z0-9_-]*$/,
+      'must start with a lower-case letter, and contain only lower-case letters, digits, _ and -',
     );
 
 /** `longestName`: the database's length limit. */
@@ -39,12 +39,7 @@ export const usersNamed = (longestName = 63) =>
   z.array(
     z.object({
       name: accessName(longestName).describe('User name.'),
-      secret: z
-        .string()
-        .min(1)
-        .describe(
-          'Secret with the user\'s password in the key "password". Changing the Secret changes the password in the database.',
-        ),
+      ...passwordSource.shape,
     }),
   );
 
@@ -66,6 +61,11 @@ export const usersWithGrants = (what = 'database', longestName = 63) =>
         .describe(
           `Rights to all data of a ${what}, including what is created later. A grant that is removed is revoked.`,
         ),
+      database: accessName(63)
+        .optional()
+        .describe(
+          `The ${what} in its binding Secret. Defaults to the first that it owns, or else to that of its first grant.`,
+        ),
     }),
   );
 
@@ -81,22 +81,49 @@ export const databasesOf = (user: string) =>
 export type Grant = z.infer<ReturnType<typeof grant>>;
 export type User = z.infer<ReturnType<typeof usersWithGrants>>[number] & {
   /** Rights in the database's own syntax, where they do not apply to databases. */
-  rules?: string[];
+  rules?: string[] | undefined;
+  options?: UserOptions;
+  /** Its binding gets one, see tls/client-certificate.ts. */
+  clientCertificate?: boolean | undefined;
   /** Quorate added this user, and creates its Secret. It gets no binding. */
   isOwn?: true;
   /** The resource that asks for this user. `secret` is in its namespace. */
   origin?: Origin;
+  /** That resource names the source of its password. */
+  hasGivenPassword?: true;
   /** Set for a tenant's resource. A change has it only if it may take over what exists. */
   tenantPrefix?: string;
   /** That resource has had this login before. */
   isBound?: true;
 };
 export type Database = z.infer<ReturnType<typeof databasesOf>>[number] &
-  Pick<User, 'origin' | 'tenantPrefix'>;
+  Pick<User, 'origin' | 'tenantPrefix'> & {
+    /** In the engine's own terms. It is given when the database is created. */
+    locale?: Record<string, string | undefined> | undefined;
+    extensions?: string[] | undefined;
+    /** Those that a tenant may not have a superuser create. Its owner tries. */
+    ownExtensions?: string[];
+    initSql?: string[] | undefined;
+  };
 
 interface Asked {
   users?: User[] | undefined;
   databases?: Database[] | undefined;
+}
+
+function checkLogins(users: User[], context: z.RefinementCtx): void {
+  const byBinding = new Map<string, string>();
+  for (const [index, { name, secret, secretKey, externalPassword }] of users.entries()) {
+    const refuse = (field: string, message: string) =>
+      context.addIssue({ code: 'custom', path: ['users', index, field], message });
+    const other = byBinding.get(userBindingName('', name)) ?? name;
+    byBinding.set(userBindingName('', name), other);
+    if (other !== name) refuse('name', `${name} would share its binding Secret with ${other}`);
+    if (externalPassword && (secret ?? secretKey))
+      refuse('externalPassword', 'conflicts with secret and secretKey');
+    if (!externalPassword && secret === undefined)
+      refuse('secret', 'is required: name the Secret with the password');
+  }
 }
 
 /** Rejects duplicate or reserved names, and unknown owners. */
@@ -108,10 +135,12 @@ export const checkAccess =
       const refuse = (index: number, message: string) =>
         context.addIssue({ code: 'custom', path: [field, index, 'name'], message });
       for (const [index, name] of names.entries()) {
-        if (name === user || reserved.test(name)) refuse(index, `${name} is reserved: choose another name`);
+        if (name === user || reserved.test(name) || name.startsWith('quorate-'))
+          refuse(index, `${name} is reserved: choose another name`);
         if (names.indexOf(name) < index) refuse(index, `${name} is listed twice`);
       }
     }
+    checkLogins(some, context);
     for (const [index, { owner }] of others.entries()) {
       if (owner === user || some.some(({ name }) => name === owner)) continue;
       const message = `${owner} is not in spec.users`;
@@ -144,6 +173,8 @@ export interface AccessFact {
   databases: Record<string, string>;
   /** The namespace that has owned each database. Only with `UserAdmin.assignDatabase`. */
   tenantDatabases?: Record<string, string>;
+  /** The databases whose setup has not succeeded, each with its error or `null`. See setup.ts. */
+  unfinished?: Record<string, string | null>;
 }
 
 export const noAccess: AccessFact = { users: {}, databases: {} };
@@ -152,31 +183,23 @@ export const noAccess: AccessFact = { users: {}, databases: {} };
 export const passwordVersion = (password: string, secret: string): string =>
   createHmac('sha256', secret).update(password).digest('hex').slice(0, 12);
 
-/** Returns the passwords by the name of their Secret. */
+/** Returns the passwords by the name of their user. */
 export async function readUserPasswords(
-  { key, kube, signal }: ObserveContext,
+  context: ObserveContext,
   asked: User[],
 ): Promise<Map<string, string | undefined>> {
-  const names = [...new Set(asked.map(({ secret: name }) => name))];
-  const read = names.map(async (name) => {
-    const { password } = entriesOf(await kube.get(resourceTypes.secret, key.namespace, name, signal));
-    return [name, password] as const;
-  });
+  const read = asked.map(
+    async (user) => [user.name, await readPasswordFrom(context, context.key.namespace, user)] as const,
+  );
   return new Map(await Promise.all(read));
 }
 
-export const usersFact = (
-  asked: User[],
-  passwords: Map<string, string | undefined>,
-  secret: string,
-): UsersFact =>
+export const usersFact = (passwords: Map<string, string | undefined>, secret: string): UsersFact =>
   Object.fromEntries(
-    asked
-      .filter(({ secret: from }) => passwords.has(from))
-      .map(({ name, secret: from }) => {
-        const password = passwords.get(from);
-        return [name, password === undefined ? null : passwordVersion(password, secret)];
-      }),
+    [...passwords].map(([name, password]) => [
+      name,
+      password === undefined ? null : passwordVersion(password, secret),
+    ]),
   );
 
 /** The changes to apply, in this order. */
@@ -208,18 +231,24 @@ export function outdatedUsers(
     ...Object.entries(present.databases),
     ...created.map(({ name, owner }) => [name, owner] as const),
   ]);
-  return (template.users ?? []).flatMap(({ grants: asked = [], isBound, ...user }): AccessChange['users'] => {
+  const listed = new Set(template.users?.map(({ name }) => name));
+  const exists = (role: string): boolean => !listed.has(role) || Object.hasOwn(present.users, role);
+  return (template.users ?? []).flatMap((entry): AccessChange['users'] => {
+    const { grants: asked = [], options: all, isBound, ...user } = entry;
     const version = versions[user.name];
     if (typeof version !== 'string') return [];
     // A grant waits for its database. It is renewed for a new owner, whose future tables it must cover.
     const grants = asked.filter(({ database }) => owners.has(database) || database === template.database);
     const rights = user.rules ?? grants.map((each) => ({ ...each, owner: owners.get(each.database) }));
-    const withRights = rights.length > 0 ? digest([version, rights]).slice(0, 12) : undefined;
+    const options = withRolesThat(exists, all);
+    const parts = options ? [rights, options] : rights.length > 0 && [rights];
+    const withRights = parts ? digest([version, ...parts]).slice(0, 12) : undefined;
     if ((withRights ?? version) === present.users[user.name] && !facts.refusedUsers?.includes(user.name))
       return [];
     // Rights that were granted by hand since then were meant for the tenant.
     if (isBound && Object.hasOwn(present.users, user.name)) delete user.tenantPrefix;
-    return [{ ...user, version, ...(grants.length > 0 && { grants }), ...(withRights && { withRights }) }];
+    const given = { ...(grants.length > 0 && { grants }), ...(options && { options }) };
+    return [{ ...user, version, ...given, ...(withRights && { withRights }) }];
   });
 }
 
@@ -242,9 +271,10 @@ export function accessChange(
     owner === template.user || Object.hasOwn(present.users, owner) || isComing(asked.get(owner));
   const databases = others
     .filter((each) => present.databases[each.name] !== each.owner && isThere(each.owner) && isDue(each))
-    .map(({ name, owner, origin, tenantPrefix }) => ({
+    .map(({ name, owner, locale, origin, tenantPrefix }) => ({
       name,
       owner,
+      ...(locale && { locale }),
       ...(origin && { origin }),
       ...(tenantPrefix && !hasPrefix(tenantPrefix, present.databases[name] ?? '') && { tenantPrefix }),
     }));
@@ -281,21 +311,21 @@ export function accessChange(
 export function accessCauses(world: World): Cause[] {
   const { template, facts } = world;
   const versions = versionsIn(world);
-  const cause = (name: string, secret: string, otherwise: string): Cause => ({
+  const cause = ({ name, secret, ...source }: User, otherwise: string): Cause => ({
     reason: 'PasswordMissing',
     object: `user ${name}`,
     sinceMs: 0,
-    problem: `Secret ${secret} has no key "password"`,
-    action: `kubectl create secret generic ${secret} --from-literal=password=...; or ${otherwise}`,
+    problem: `Secret ${secret} has no key "${keyOf(source)}"`,
+    action: `kubectl create secret generic ${secret} --from-literal=${keyOf(source)}=...; or ${otherwise}`,
   });
   const { missingSecret } = facts;
   return [
     ...(missingSecret
-      ? [cause(template.user ?? 'default', missingSecret, 'correct its name in the spec')]
+      ? [cause({ name: template.user ?? 'default', secret: missingSecret }, 'correct its name in the spec')]
       : []),
     ...(template.users ?? [])
       .filter(({ name, isOwn, origin }) => versions[name] === null && !isOwn && !origin)
-      .map(({ name, secret }) => cause(name, secret, 'remove the user from spec.users')),
+      .map((user) => cause(user, 'remove the user from spec.users')),
     ...userBindingCauses(world),
   ];
 }

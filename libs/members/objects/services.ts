@@ -15,11 +15,15 @@ import { metadata, selector } from './owned.ts';
 const portsOf = (ports: [name: string, port: number][]) =>
   ports.map(([name, port]) => ({ name, port, targetPort: port, protocol: 'TCP' }));
 
-export const clientPorts = ({ ports, tls, tlsPort, portBefore }: Template): [string, number][] => [
-  ['client', ports.client],
-  ...(tls && tlsPort !== undefined ? [['tls', tlsPort] as [string, number]] : []),
-  ...(portBefore ? [['before', portBefore.port] as [string, number]] : []),
-];
+export function clientPorts(template: Template): [string, number][] {
+  const { ports, tls, tlsPort, portBefore, plaintextPort, mutualTlsPort } = template;
+  const named = { client: ports.client, tls: tls && tlsPort, before: portBefore?.port };
+  const all = Object.entries({ ...named, plaintext: plaintextPort, mtls: mutualTlsPort });
+  return all.filter(
+    (entry, index): entry is [string, number] =>
+      entry[1] !== undefined && all.findIndex(([, port]) => port === entry[1]) === index,
+  );
+}
 
 /**
  * On the headless Service: the highest ordinal ever assigned. The persisted state has it too, but reapplying a saved

@@ -1,10 +1,11 @@
-import { modeOf, onlyTls } from '../tls/modes.ts';
+import { lastModeOf, modeOf, onlyTls } from '../tls/modes.ts';
 import type { Situation, World } from '../world.ts';
 
 /** Which clients the members still admit, although the spec does not. */
 export function clientGraceOf({ template, spec }: World): string | undefined {
   const mode = modeOf(template.tls);
-  const isTurning = template.admitsPlaintext ?? (mode !== 0 && mode !== onlyTls);
+  const isTurning =
+    lastModeOf({ spec }) === onlyTls && (template.admitsPlaintext ?? (mode !== 0 && mode !== onlyTls));
   const { portBefore } = template;
   if (!isTurning && !portBefore) return undefined;
   const clients = isTurning

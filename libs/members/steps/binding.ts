@@ -8,8 +8,10 @@ import {
   portChangedAtAnnotation,
 } from '../auth/binding.ts';
 import { dataOf, entriesOf, passwordSecretName, versionOf } from '../auth/password.ts';
+import { readPasswordFrom } from '../auth/user-password.ts';
 import type { Rules } from '../rules.ts';
 import type { CertificateFiles } from '../tls/certificates.ts';
+import { clientPairOf } from '../tls/client-certificate.ts';
 import { createObject, patchSeen } from './objects.ts';
 
 export interface ApplyBinding {
@@ -20,6 +22,7 @@ export interface ApplyBinding {
   passwordVersion: string | null;
   /** For a user's binding: the Secret with its password. */
   passwordFrom?: string;
+  passwordKey?: string;
   /** Where to find the CA certificate, if clients use TLS. */
   authority: CertificateFiles | null;
   /** Recorded when the connection method changes. Members wait for applications to pick that up. */
@@ -48,13 +51,21 @@ export const applyBinding =
     const secret = passwordVersion === null ? undefined : await read(passwordSecretName(key.name));
     if (passwordVersion !== null && versionOf(secret) !== passwordVersion)
       return { outcome: 'moved', detail: 'the password has changed meanwhile' };
-    const { password } = entriesOf(passwordFrom === undefined ? secret : await read(passwordFrom));
+    const password =
+      passwordFrom === undefined
+        ? entriesOf(secret)['password']
+        : await readPasswordFrom(context, key.namespace, {
+            secret: passwordFrom,
+            secretKey: args.passwordKey,
+          });
     if (passwordFrom !== undefined && password === undefined)
       return { outcome: 'moved', detail: `Secret ${passwordFrom} has no password` };
     const authority = files ? entriesOf(await read(files.secret))[files.authority] : undefined;
     if (files && authority === undefined)
       return { outcome: 'moved', detail: `Secret ${files.secret} has no CA certificate` };
-    const entries = bindingEntries(address, { password, authority }, rules.binding);
+    const binding = { namespace: key.namespace, name: metadata.name };
+    const pair = await clientPairOf(context, { address, authority, binding }, true);
+    const entries = bindingEntries(address, { password, authority, pair }, rules.binding);
     const data = dataOf(entries);
     const present = await read(metadata.name);
     if (!present) {

@@ -1,13 +1,14 @@
 import { z } from 'zod';
 import type { KubeObject } from '../../kube/object.ts';
-import type { User } from '../auth/users.ts';
+import type { Database, User } from '../auth/users.ts';
 import { metricsUser } from '../monitoring/source.ts';
 import type { Rules } from '../rules.ts';
 import { durationMs } from '../spec/duration.ts';
 import { admit, type Holder, type Host, isBound } from './claims.ts';
+import { type Bounds, confined } from './confinement.ts';
 import { noTenants, reportFor, type TenantsFact, type UserClaim, type Verdict } from './facts.ts';
 import { passwordFields } from './resources.ts';
-import { owns, prefixOf, reaches, type WithTenants } from './spec.ts';
+import { prefixOf, type TenantKind, type WithTenants } from './spec.ts';
 
 /** Turns Users and Databases into entries of `spec.users` and `spec.databases`, which the cluster's own schema validates. Pure. */
 
@@ -16,9 +17,15 @@ export interface TenantRules {
   hasDatabases?: true;
   /** The fields of its `spec.users` that a User may set. Each entry of a list names data, or is a pattern of names. */
   userFields: string[];
+  /** More such fields. A tenant gets a value of these only if its `allow` has it too. */
+  restrictedFields?: string[];
+  /** The fields of its `spec.databases` that a Database may set. */
+  databaseFields?: string[];
+  /** Resources of this kind have `spec.sharedWith`. Those namespaces may have their names in that field of a User. */
+  sharing?: { kind: TenantKind; field: string };
   /** Values for those fields, if the defaults of `spec.users` reach too far. `prefix` is absent in the cluster's namespace. */
   userDefaults?(name: string, prefix: string | undefined): Record<string, string[]>;
-  /** Added to the `rules` of a user from another namespace. */
+  /** Added to the `rules` of a user from another namespace. Only those of its own field `rules` come later. */
   extraRules?: string[];
 }
 
@@ -32,33 +39,14 @@ const maxResourceName = 240;
 export const problemsIn = ({ issues }: z.ZodError, depth = 0): string =>
   issues.map(({ path, message }) => `${['spec', ...path.slice(depth)].join('.')}: ${message}`).join('; ');
 
-type Entry = string | { database?: unknown };
-
-const nameIn = (entry: Entry): string => String(typeof entry === 'string' ? entry : entry?.database);
-
-/** A right that is not allowed is left out, and the others apply. So a later edit of `spec.tenants` always takes effect. */
-function confined(host: Host, { tenant }: Holder, fields: Record<string, unknown>) {
-  const denied: string[] = [];
-  function isAllowed(entry: Entry): boolean {
-    const name = nameIn(entry);
-    const may = tenant ? owns(tenant, name) : !host.tenants?.some((each) => reaches(name, each));
-    if (!may) denied.push(name);
-    return may;
-  }
-  const kept = Object.entries(fields).map(([field, value]) => [
-    field,
-    Array.isArray(value) ? value.filter(isAllowed) : value,
-  ]);
-  return { fields: Object.fromEntries(kept) as Record<string, unknown>, denied };
-}
-
 /** `base`: the cluster's spec without its lists. A string is the problem. */
-function userOf(rules: Rules, host: Host, base: object, holder: Holder): UserClaim | string {
+function userOf(rules: Rules, host: Host, base: object, holder: Holder, bounds: Bounds): UserClaim | string {
   const { claim, tenant, problem } = holder;
   const { userFields = [], userDefaults, extraRules = [] } = rules.tenants ?? {};
   const { cluster: _cluster, name: _name, rotation: _a, keepPreviousPassword: _b, ...asked } = holder.spec;
   const { name, origin } = claim;
-  const unknown = Object.keys(asked).find((field) => !userFields.includes(field));
+  const known = [...userFields, ...bounds.restricted, 'secret', 'secretKey'];
+  const unknown = Object.keys(asked).find((field) => !known.includes(field));
   const timing = z.object(passwordFields).safeParse(holder.spec);
   if (problem) return problem;
   if (!timing.success) return problemsIn(timing.error);
@@ -66,12 +54,14 @@ function userOf(rules: Rules, host: Host, base: object, holder: Holder): UserCla
   if (origin.name.length > maxResourceName) return `metadata.name: is longer than ${maxResourceName}`;
   if (name.startsWith('quorate')) return `spec.name: ${name} is reserved: choose another name`;
   const defaults = userDefaults?.(name, tenant && prefixOf(tenant));
-  const { fields, denied } = confined(host, holder, { ...defaults, ...asked });
+  const { fields, denied } = confined(host, holder, { ...defaults, ...asked }, bounds);
   const { database: standard } = rules.template(base);
-  const granted = new Set((Array.isArray(fields['grants']) ? fields['grants'] : []).map(nameIn));
+  const granted = new Set([fields['grants'] ?? []].flat().map((grant) => String(Object(grant).database)));
+  const hasGivenPassword = Boolean(asked['secret'] ?? asked['externalPassword']);
+  if (asked['secretKey'] && !asked['secret']) return 'spec.secretKey: needs spec.secret';
   const read = rules.resource.spec.safeParse({
     ...base,
-    users: [{ ...fields, name, secret: passwordSecretOf(origin.name) }],
+    users: [{ ...fields, name, ...(!hasGivenPassword && { secret: passwordSecretOf(origin.name) }) }],
     databases: [...granted].filter((each) => each !== standard).map((each) => ({ name: each })),
   });
   if (!read.success) return problemsIn(read.error, 2);
@@ -81,9 +71,11 @@ function userOf(rules: Rules, host: Host, base: object, holder: Holder): UserCla
     user: {
       ...user,
       origin,
+      ...(hasGivenPassword && { hasGivenPassword }),
       ...(tenant && { tenantPrefix: prefixOf(tenant) }),
       ...(tenant && isBound(holder) && { isBound: true }),
-      ...(tenant && user.rules && { rules: [...user.rules, ...extraRules] }),
+      ...(tenant &&
+        user.rules && { rules: [...user.rules, ...extraRules, ...((fields['rules'] ?? []) as string[])] }),
     },
     ...(denied.length > 0 && { denied }),
     rotation: timing.data.rotation ?? '',
@@ -91,12 +83,37 @@ function userOf(rules: Rules, host: Host, base: object, holder: Holder): UserCla
   };
 }
 
-/** `spec` is `undefined` if the cluster is gone. */
+/** A string is the problem. */
+function databaseOf(rules: Rules, base: object, { claim, spec, tenant, problem }: Holder): Database | string {
+  const { cluster: _cluster, name: _name, owner, deletionPolicy: _policy, ...asked } = spec;
+  const unknown = Object.keys(asked).find((field) => !rules.tenants?.databaseFields?.includes(field));
+  if (problem) return problem;
+  if (unknown) return `spec.${unknown}: does not apply to the kind ${rules.resource.kind}`;
+  const read = rules.resource.spec.safeParse({ ...base, databases: [{ ...asked, name: claim.name }] });
+  if (!read.success) return problemsIn(read.error, 2);
+  const [{ extensions = [], ...database }] = rules.template(read.data).databases as [Database];
+  const allowed = tenant ? [tenant.allow?.['extensions']].flat() : extensions;
+  const { true: given, false: own } = Object.groupBy(extensions, (name) => `${allowed.includes(name)}`);
+  return {
+    ...{ ...database, owner: String(owner), origin: claim.origin },
+    ...(given && { extensions: given }),
+    ...(own && { ownExtensions: own }),
+    ...(tenant && { tenantPrefix: prefixOf(tenant) }),
+  };
+}
+
+/** The names that these resources share with the namespace. */
+const sharedBy = (holders: Holder[], namespace: string): string[] =>
+  holders
+    .filter(({ spec }) => [spec['sharedWith']].flat().includes(namespace))
+    .map(({ claim }) => claim.name);
+
+/** `spec` is `undefined` if the cluster is gone. `sharing`: the resources of `TenantRules.sharing`. */
 export function admitAccess(
   rules: Rules,
   cluster: Omit<Host, 'listed'>,
   spec: WithTenants | undefined,
-  objects: { users: KubeObject[]; databases: KubeObject[] },
+  objects: { users: KubeObject[]; databases: KubeObject[]; sharing?: KubeObject[] },
 ): TenantsFact {
   const template = spec && rules.template(spec);
   const namesOf = (some: { name: string }[] = []): string[] => some.map(({ name }) => name);
@@ -122,6 +139,16 @@ export function admitAccess(
     const report = reportFor(claim, { reason, message });
     if (report) found.reports.push(report);
   }
+  const { restrictedFields: restricted = [], sharing } = rules.tenants ?? {};
+  const sharers = sharing
+    ? admit({ ...cluster, listed: [] }, sharing.kind, objects.sharing ?? []).holders
+    : [];
+  const bound = users.holders.filter(isBound).map(({ claim }) => claim);
+  const boundsIn = (namespace: string): Bounds => ({
+    restricted,
+    peers: bound.filter(({ origin }) => origin.namespace === namespace).map(({ name }) => name),
+    shared: sharing ? { [sharing.field]: sharedBy(sharers, namespace) } : {},
+  });
   for (const holder of users.holders) {
     if (rules.authField && !template?.password) {
       refuse(
@@ -131,7 +158,7 @@ export function admitAccess(
       );
       continue;
     }
-    const user = userOf(rules, host, base, holder);
+    const user = userOf(rules, host, base, holder, boundsIn(holder.claim.origin.namespace));
     if (typeof user !== 'string') found.users.push(user);
     else {
       found.kept.push(holder.claim.name);
@@ -140,15 +167,13 @@ export function admitAccess(
   }
   const namespaceOf = new Map(users.holders.map(({ claim }) => [claim.name, claim.origin.namespace]));
   for (const holder of databases.holders) {
-    const { claim, tenant, problem } = holder;
-    const [{ name, origin }, owner] = [claim, String(holder.spec['owner'])];
+    const { claim, tenant } = holder;
+    const [{ origin }, owner] = [claim, String(holder.spec['owner'])];
+    const database = databaseOf(rules, base, holder);
     const isOfCluster = !tenant && (owner === template?.user || host.listed.includes(owner));
-    if (problem) refuse(holder, 'InvalidSpec', problem);
+    if (typeof database === 'string') refuse(holder, 'InvalidSpec', database);
     else if (isOfCluster || namespaceOf.get(owner) === origin.namespace)
-      found.databases.push({
-        claim,
-        database: { name, owner, origin, ...(tenant && { tenantPrefix: prefixOf(tenant) }) },
-      });
+      found.databases.push({ claim, database });
     else
       refuse(
         holder,

@@ -62,8 +62,10 @@ export interface UserClaim {
 }
 
 export interface SecretsFact {
-  /** `stale`: it is missing or damaged, or a rotation is due. */
-  password: 'stale' | 'current' | 'foreign';
+  /** `stale`: it is missing or damaged, or a rotation is due. `missing`: the User's own Secret has none. */
+  password: 'stale' | 'current' | 'foreign' | 'missing';
+  /** The first database that it has owned. */
+  database?: string;
   binding: 'outdated' | 'current' | 'foreign';
   /** Since when the binding has the new password, while the previous one still works. */
   rotatedAtMs?: number;

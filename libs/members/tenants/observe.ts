@@ -100,14 +100,20 @@ export async function observeTenants(
 ): Promise<Pick<Facts, 'tenants'>> {
   if (!rules.tenants) return {};
   if (!isCalm) return { tenants: { ok: false, error: 'not read while a ready member does not answer' } };
-  const { hasDatabases } = rules.tenants;
+  const { hasDatabases, sharing } = rules.tenants;
   const read = await answer(async () => {
     const { host, spec } = hostOf(rules, context);
     const [users, databases] = await Promise.all([
       listResources(rules, context, host, 'User'),
       hasDatabases ? listResources(rules, context, host, 'Database') : [],
     ]);
-    const found = admitAccess(rules, host, spec, { users, databases });
+    const alone = admitAccess(rules, host, spec, { users, databases });
+    // There can be thousands, so they are listed here only if a User asks for another's name.
+    const shared =
+      sharing &&
+      alone.users.some(({ denied }) => denied) &&
+      (await listResources(rules, context, host, sharing.kind));
+    const found = shared ? admitAccess(rules, host, spec, { users, databases, sharing: shared }) : alone;
     const namespaces = { recorded: recordedOn(context.resource), needed: [] };
     // A resource that is refused for its spec keeps its login or finalizer, so it counts too.
     const holding = [...users, ...databases]

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Step } from '../../reconciler/contract.ts';
-import { addressOfUser } from '../auth/user-bindings.ts';
+import { addressOfUser, ownedDatabaseOf } from '../auth/user-bindings.ts';
+import { givenPasswordOf, keyOf } from '../auth/user-password.ts';
 import { type AccessFact, outdatedUsers } from '../auth/users.ts';
 import type { Facts } from '../facts/facts.ts';
 import type { Cause } from '../status/degraded.ts';
@@ -29,6 +30,9 @@ export const pending = (message: string): Verdict => ({ reason: 'Pending', messa
 /** While the database cannot be asked, the last verdict stands. */
 const unknown = ({ shown }: Claim): Verdict => shown ?? pending('waiting for the cluster to be available');
 
+/** Secrets are not watched, and one that another tool writes may follow its User closely. */
+const missingSecretMs = 10_000;
+
 interface Progress {
   verdict: Verdict;
   steps?: Step[];
@@ -54,6 +58,10 @@ function progressOf(
     const message = `Secret ${taken(origin.name)} exists and does not belong to this User: delete it, or rename the User`;
     return { verdict: { reason: 'BindingNameTaken', message } };
   }
+  if (secrets.password === 'missing') {
+    const message = `Secret ${user.secret} has no password in the key "${keyOf(user)}"`;
+    return { verdict: { reason: 'PasswordMissing', message }, dueAtMs: nowMs + missingSecretMs };
+  }
   const applying = failureOf(claim) ?? pending('applying it to the database');
   if (secrets.password === 'stale') {
     const why = `User ${subject}: generating a password`;
@@ -70,9 +78,14 @@ function progressOf(
     };
   if (secrets.binding === 'outdated') {
     const why = `User ${subject}: writing Secret ${bindingSecretOf(origin.name)}`;
-    const address = addressOfUser(rules, cluster, template, user);
+    const address = addressOfUser(rules, cluster, template, user, secrets.database);
     const authority = publishedFiles(pods, template.tls?.clients?.own, template) ?? null;
-    const step = sharedStep('bindUser', { ...common, why, args: { ...target, address, authority } });
+    const [from, owned] = [givenPasswordOf(user), ownedDatabaseOf(template, user, secrets.database)];
+    const more = {
+      ...(from && { from }),
+      ...(owned && owned === address.database && { isOwner: true as const }),
+    };
+    const step = sharedStep('bindUser', { ...common, why, args: { ...target, address, authority, ...more } });
     return { verdict: applying, steps: [step] };
   }
   // The cluster's owner may have meant it, so it is not undone.
@@ -84,7 +97,7 @@ function progressOf(
   const verdict: Verdict = denied
     ? {
         reason: 'NotAllowed',
-        message: `it gets no rights to ${denied.join(', ')}: the namespace does not own all of that`,
+        message: `it gets no rights to ${denied.join(', ')}: the namespace does not own that, and the cluster's spec.tenants does not allow it`,
       }
     : missing === undefined
       ? ready
@@ -94,6 +107,12 @@ function progressOf(
   if (nowMs < dueAtMs) return { verdict, dueAtMs };
   const why = `User ${subject}: the previous password has expired`;
   return { verdict, steps: [sharedStep('expireUserPassword', { ...common, why, args: target })] };
+}
+
+function setupVerdict({ unfinished = {} }: AccessFact, database: string): Verdict {
+  if (!Object.hasOwn(unfinished, database)) return ready;
+  const message = unfinished[database];
+  return message ? { reason: 'DatabaseSetupFailed', message } : pending('running its init SQL');
 }
 
 const reportSteps = (reports: Report[], nowMs: number): Step[] =>
@@ -121,7 +140,7 @@ export function tenantSteps(world: World, present: AccessFact[]): { steps: Step[
   const ofDatabases = databases.map(({ claim, database: { name, owner } }) => {
     const waiting = failureOf(claim) ?? pending(`waiting for its owner ${owner}, or for the cluster`);
     const isUsable = first?.databases[name] === owner && !refused.has(owner);
-    return { claim, verdict: !first ? unknown(claim) : isUsable ? ready : waiting };
+    return { claim, verdict: !first ? unknown(claim) : isUsable ? setupVerdict(first, name) : waiting };
   });
   const all = [...ofUsers, ...ofDatabases];
   const due = all.flatMap(

@@ -4,8 +4,10 @@ import { apiVersionOf, controllerOf, type KubeObject, labels, resourceTypes } fr
 import type { ActContext, ObserveContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
 import { type Address, bindingEntries, changedAtAnnotation } from '../auth/binding.ts';
 import { dataOf, entriesOf } from '../auth/password.ts';
+import { type PasswordSource, readPasswordFrom } from '../auth/user-password.ts';
 import type { Rules } from '../rules.ts';
 import type { CertificateFiles } from '../tls/certificates.ts';
+import { clientPairOf } from '../tls/client-certificate.ts';
 import { bindingSecretOf, passwordSecretOf } from './access.ts';
 import type { Origin, SecretsFact } from './facts.ts';
 import { typeOf } from './resources.ts';
@@ -17,6 +19,9 @@ import { typeOf } from './resources.ts';
 
 /** On the password Secret: the `spec.rotation` that it was generated for. */
 export const rotationAnnotation = 'quorate.io/rotation';
+
+/** On the binding: the first database that the User has owned. Resources that are applied again have another order. */
+const databaseAnnotation = 'quorate.io/database';
 
 export interface Login {
   password: string;
@@ -47,32 +52,45 @@ function loginIn(origin: Origin, secret: KubeObject | undefined): Login | undefi
 const read = ({ kube, signal }: Reading, { namespace }: Origin, name: string) =>
   kube.get(resourceTypes.secret, namespace, name, signal);
 
-export const readLogin = async (context: Reading, origin: Origin): Promise<Login | undefined> =>
-  loginIn(origin, await read(context, origin, passwordSecretOf(origin.name)));
+export async function readLogin(
+  context: Reading,
+  origin: Origin,
+  from?: PasswordSource,
+): Promise<Login | undefined> {
+  if (!from) return loginIn(origin, await read(context, origin, passwordSecretOf(origin.name)));
+  // With an empty password, a database may let everybody in.
+  const password = await readPasswordFrom(context, origin.namespace, from);
+  return password ? { password } : undefined;
+}
 
 /** The text whose version the database stores. */
 export const textOf = ({ password, previous }: Login): string =>
   previous === undefined ? password : `${password} ${previous}`;
 
-/** `entriesFor`: the binding's content for a password. */
+/** `entriesFor`: the binding's content for a password and a preferred database. */
 export async function readSecrets(
   context: Reading,
-  { origin, rotation }: { origin: Origin; rotation: string },
-  entriesFor: (password: string) => Record<string, string>,
+  { origin, rotation, from }: { origin: Origin; rotation: string; from?: PasswordSource | undefined },
+  entriesFor: (password: string, database: string | undefined) => Promise<Record<string, string>>,
 ): Promise<{ fact: SecretsFact; login: Login | undefined }> {
   const [secret, binding] = await Promise.all([
-    read(context, origin, passwordSecretOf(origin.name)),
+    from ? undefined : read(context, origin, passwordSecretOf(origin.name)),
     read(context, origin, bindingSecretOf(origin.name)),
   ]);
-  const login = loginIn(origin, secret);
+  const login = from ? await readLogin(context, origin, from) : loginIn(origin, secret);
+  const database = binding?.metadata.annotations?.[databaseAnnotation] ?? entriesOf(binding)['database'];
   const isOwned = (some: KubeObject | undefined) => some && controllerOf(some)?.uid === origin.uid;
   const isFresh =
     login && isOwned(secret) && (secret?.metadata.annotations?.[rotationAnnotation] ?? '') === rotation;
   const isBound =
-    login && isOwned(binding) && isDeepStrictEqual(entriesOf(binding), entriesFor(login.password));
+    login &&
+    isOwned(binding) &&
+    isDeepStrictEqual(entriesOf(binding), await entriesFor(login.password, database));
   const rotatedAtMs = Date.parse(binding?.metadata.annotations?.[changedAtAnnotation] ?? '') || 0;
+  const generated = secret && !isOf(origin, secret) ? 'foreign' : isFresh ? 'current' : 'stale';
   const fact: SecretsFact = {
-    password: secret && !isOf(origin, secret) ? 'foreign' : isFresh ? 'current' : 'stale',
+    password: !from ? generated : login ? 'current' : 'missing',
+    ...(!isBound && database !== undefined && { database }),
     binding: binding && !isOf(origin, binding) ? 'foreign' : isBound ? 'current' : 'outdated',
     ...(isBound && login.previous !== undefined && { rotatedAtMs }),
   };
@@ -158,6 +176,9 @@ export async function expireUserPassword(
 export interface BindUser {
   origin: Origin;
   address: Address;
+  from?: PasswordSource;
+  /** The address has a database that the User owns. */
+  isOwner?: true;
   /** Where to find the CA certificate, if clients use TLS. */
   authority: CertificateFiles | null;
   nowMs: number;
@@ -165,17 +186,23 @@ export interface BindUser {
 
 export const bindUser =
   (rules: Rules): StepAction<BindUser> =>
-  async ({ origin, address, authority: files, nowMs }, context) => {
+  async ({ origin, address, from, isOwner, authority: files, nowMs }, context) => {
     const { key, kube, signal } = context;
-    const login = await readLogin(context, origin);
+    const login = await readLogin(context, origin, from);
     const certificate = files && (await kube.get(resourceTypes.secret, key.namespace, files.secret, signal));
     const authority = files ? entriesOf(certificate ?? undefined)[files.authority] : undefined;
     if (!login || (files && authority === undefined))
       return { outcome: 'nothing', detail: 'its password or the CA certificate is gone' };
     const name = bindingSecretOf(origin.name);
-    return write(context, origin, await read(context, origin, name), {
+    const pair = await clientPairOf(context, { address, authority, binding: { ...origin, name } }, true);
+    const present = await read(context, origin, name);
+    const database = present?.metadata.annotations?.[databaseAnnotation] ?? (isOwner && address.database);
+    return write(context, origin, present, {
       ...{ name, type: `servicebinding.io/${address.type}` },
-      annotations: { [changedAtAnnotation]: new Date(nowMs).toISOString() },
-      entries: bindingEntries(address, { password: login.password, authority }, rules.binding),
+      annotations: {
+        [changedAtAnnotation]: new Date(nowMs).toISOString(),
+        ...(database && { [databaseAnnotation]: database }),
+      },
+      entries: bindingEntries(address, { password: login.password, authority, pair }, rules.binding),
     });
   };

@@ -45,7 +45,10 @@ const tenant = ofUsers.extend({
     .describe('The most partitions of one Topic. Defaults to 100.'),
 });
 
-export type Tenant = z.infer<typeof tenant>;
+export type Tenant = z.infer<typeof tenant> & {
+  allow?: Record<string, unknown> | undefined;
+  limits?: Record<string, unknown> | undefined;
+};
 
 const listOf = <Entry extends z.ZodType>(entry: Entry) =>
   z
@@ -57,6 +60,29 @@ const listOf = <Entry extends z.ZodType>(entry: Entry) =>
 export const tenantsWithUsers = listOf(ofUsers);
 export const tenantsWithDatabases = listOf(tenant.omit({ maxTopics: true, maxPartitions: true }));
 export const tenantsWithTopics = listOf(tenant.omit({ maxDatabases: true }));
+
+/** Adds `allow` and `limits` to one of those lists. Both have fields of the engine's users and databases. */
+export const tenantsAllowing = <Shape extends z.ZodRawShape>(
+  list: z.ZodOptional<z.ZodArray<z.ZodObject<Shape>>>,
+  allow: z.ZodRawShape,
+  limits?: z.ZodRawShape,
+): z.ZodOptional<z.ZodArray<z.ZodType<z.infer<z.ZodObject<Shape>> & Pick<Tenant, 'allow' | 'limits'>>>> =>
+  listOf(
+    list.unwrap().element.extend({
+      allow: z
+        .object(allow)
+        .optional()
+        .describe(
+          'What its resources may ask for beyond their own names: these flags, and these entries of lists.',
+        ),
+      ...(limits && {
+        limits: z
+          .object(limits)
+          .optional()
+          .describe('Each of its Users gets these, unless it asks for less.'),
+      }),
+    }),
+  ) as never;
 
 export const prefixOf = ({ namespace, prefix }: Tenant): string => prefix ?? namespace.replaceAll('-', '_');
 

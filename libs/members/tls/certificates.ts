@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { BackupAccess } from '../../reconciler/backup.ts';
 import type { Step } from '../../reconciler/contract.ts';
 import type { CertificateFact, PeriodFact, PodFact } from '../facts/facts.ts';
-import { roleServiceName } from '../names.ts';
+import { memberName, roleServiceName } from '../names.ts';
 import { metadata } from '../objects/owned.ts';
 import type { Template } from '../rules.ts';
 import { duration } from '../spec/duration.ts';
@@ -12,7 +12,7 @@ import type { Cause } from '../status/degraded.ts';
 import { sharedStep } from '../steps/builder.ts';
 import type { IssueCertificate } from '../steps/certificate.ts';
 import type { World } from '../world.ts';
-import { whyNotCopied } from './given.ts';
+import { covers, whyNotCopied } from './given.ts';
 import { isGiven, isIssuerChanged, issuerRef, issuerSteps, refusedIssuer, whyUnissued } from './issuer.ts';
 
 /**
@@ -33,6 +33,25 @@ export const tls = z
       .describe(
         'Secret with your own certificate for all members, in the keys ca.crt, tls.crt and tls.key. You renew it.',
       ),
+    names: z
+      .array(
+        z
+          .string()
+          .max(253)
+          .regex(
+            /^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/,
+            'must be a DNS name or an IPv4 address',
+          ),
+      )
+      .max(50)
+      .optional()
+      .describe(
+        'More DNS names or IPv4 addresses for the certificate, e.g. of an ExternalName Service or an ingress.',
+      ),
+    allowPlaintext: z
+      .boolean()
+      .optional()
+      .describe('Also accepts clients without TLS. The binding Secrets still direct applications to TLS.'),
     clientGracePeriod: duration
       .optional()
       .describe(
@@ -119,19 +138,26 @@ export const ownCertificate = (cluster: string): CertificateFiles => ({
   authority: 'ca.crt',
 });
 
+/** A fixed list, so that scaling needs no new certificate. */
+const shortNamesOf = (cluster: string): string[] =>
+  Array.from({ length: 50 }, (_, index) => `${memberName(cluster, index + 1)}.${cluster}`);
+
 /**
  * The names of all members and Services. A member verifies a peer through the headless Service's name, because not
  * every Kubernetes cluster has reverse DNS.
  */
-function namesFor({ cluster, template }: World, domain: string): string[] {
+function namesFor({ cluster, template, spec }: World, domain: string): string[] {
   const { name, namespace } = cluster;
   const services = ['client', ...(template.roles ?? []), ...(template.otherServices ?? [])].map((role) =>
     roleServiceName(name, role),
   );
   const short = [name, `*.${name}`, ...services];
   const ends = ['', `.${namespace}`, `.${namespace}.svc`, `.${namespace}.svc.${domain}`];
-  const inside = short.flatMap((each) => ends.map((end) => `${each}${end}`));
-  return [...inside, 'localhost', '127.0.0.1', ...externalNames(template)];
+  const inside = short
+    .flatMap((each) => ends.map((end) => `${each}${end}`))
+    .flatMap((each) => (template.listsShortNames && each === `*.${name}` ? shortNamesOf(name) : each));
+  const all = [...inside, 'localhost', '127.0.0.1', ...externalNames(template)];
+  return [...all, ...new Set<string>(spec.tls?.names).difference(new Set(all))];
 }
 
 const dayMs = 24 * 3_600_000;
@@ -187,7 +213,7 @@ export function certificateSteps(world: World): Step[] {
       ? 'its CA is gone, and no member trusts that CA yet'
       : renewsAuthority || isDue(certificate.own, nowMs)
         ? `it expires on ${dateOf(certificate.own.untilMs)}, and is renewed`
-        : names.some((name) => !certificate.names.includes(name))
+        : names.some((name) => !covers(certificate.names, name))
           ? 'its DNS names have changed'
           : undefined;
   if (why === undefined) return [];

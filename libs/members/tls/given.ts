@@ -10,17 +10,25 @@ import type { World } from '../world.ts';
 
 /** Decides whether the Secret in `spec.tls.secret` is copied into the members' Secret, see source.ts. Pure. */
 
+export const covers = (names: string[], name: string): boolean =>
+  names.includes(name) || (!isAddress(name) && names.includes(name.replace(/^[^.]+/, '*')));
+
+export const isAddress = (name: string): boolean => /^[\d.]+$/.test(name);
+
 /** The names that members, Quorate and clients verify, and that the certificate does not cover. */
-function uncovered({ cluster: { name, namespace }, template }: World, has: string[]): string[] {
+function uncovered({ cluster: { name, namespace }, template, spec }: World, has: string[]): string[] {
   const domain = `${namespace}.svc`;
   const services = [
     name,
     ...['client', ...(template.roles ?? [])].map((role) => roleServiceName(name, role)),
   ];
   const ofServices = has.includes(`*.${domain}`) ? [] : services.map((service) => `${service}.${domain}`);
-  return [`*.${name}.${domain}`, ...ofServices, ...externalNames(template)].filter(
-    (each) => !has.includes(each),
-  );
+  return [
+    ...[`*.${name}.${domain}`, ...ofServices, ...externalNames(template)].filter(
+      (each) => !has.includes(each),
+    ),
+    ...((spec.tls?.names ?? []) as string[]).filter((each) => !covers(has, each)),
+  ];
 }
 
 const hasExpired = ({ nowMs }: World, copy?: CertificateFact | null): boolean =>

@@ -9,7 +9,7 @@ import { sharedStep } from '../steps/builder.ts';
 import type { ChangeIssuer } from '../steps/certificate.ts';
 import type { ApplyObject } from '../steps/objects.ts';
 import type { World } from '../world.ts';
-import { copySteps, whyNotCopied } from './given.ts';
+import { copySteps, covers, isAddress, whyNotCopied } from './given.ts';
 
 /**
  * Certificates from cert-manager. Quorate creates a Certificate, which fills the Secret that Quorate's own CA would.
@@ -55,8 +55,6 @@ export const isIssuerChanged = (world: World): boolean =>
 /** The current issuer, as long as members use its certificate. `undefined` means Quorate. */
 const issuerOf = (world: World, isUsed: boolean): IssuerRef | undefined =>
   isUsed ? world.resource.issuer : askedOf(world);
-
-const isAddress = (name: string): boolean => /^[\d.]+$/.test(name);
 
 function certificateBy(issuer: IssuerRef, world: World, name: string, names: string[]): KubeObject {
   return {
@@ -111,7 +109,13 @@ export function issuerSteps(
   if (!issuer) return undefined;
   if (isGiven(issuer)) return copySteps(world, known, name, isUsed);
   const object = certificateBy(issuer, world, name, names);
-  if (own && (own.deleting || asksFor(own, object))) return [];
+  // An earlier release asked for a wildcard in place of the members' short names. A new certificate would restart them.
+  const asked: string[] = Object(own?.shape).dnsNames ?? [];
+  const isEarlier = asked.includes(`*.${cluster.name}`) && !names.includes(`*.${cluster.name}`);
+  const same = isEarlier &&
+    names.every((each) => isAddress(each) || covers(asked, each)) && [...asked, ...names.filter(isAddress)];
+  if (own && (own.deleting || asksFor(own, same ? certificateBy(issuer, world, name, same) : object)))
+    return [];
   const args: ApplyObject = { type: 'certificate', object };
   const why = `Certificate ${name}: requested from ${titleOf(issuer)}`;
   return [sharedStep('applyCertificate', { subject: name, why, args, independent: true })];

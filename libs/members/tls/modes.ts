@@ -9,6 +9,10 @@ import { type MemberTls, migrateTls, type TlsMigration } from './certificates.ts
 
 export const onlyTls = 3;
 
+/** The mode in which a cluster with `spec.tls` stays. */
+export const lastModeOf = ({ spec }: Pick<World, 'spec'>): number =>
+  spec.tls?.allowPlaintext ? onlyTls - 1 : onlyTls;
+
 export const modeOf = ({ members, clients }: MemberTls = {}): number =>
   !members ? 0 : members.isOnly ? onlyTls : clients ? 2 : 1;
 
@@ -24,10 +28,14 @@ export const tlsIn = (
 });
 
 /** Advances the template's TLS mode as far as is safe now. `present`: the modes in use. */
-export function withTlsMode<Where extends World>(world: Where, present: number[] = modesOf(world)): Where {
+export function withTlsMode<Where extends World>(
+  world: Where,
+  present: number[] = modesOf(world),
+  last: number = lastModeOf(world),
+): Where {
   const { spec, template } = world;
   const isAsked = spec.tls !== undefined;
-  const turn = migrateTls(world, isAsked, onlyTls, present);
+  const turn = migrateTls(world, isAsked, last, present);
   const mode = modeInTime(world, turn.mode);
   const { issuesFor } = turn;
   if (mode === 0) return { ...world, template: { ...template, issuesFor } };

@@ -8,6 +8,9 @@ export {
 } from '../../members/arbiter/classes.ts';
 export type { BindingDialect } from '../../members/auth/binding.ts';
 export { passwordLine, passwordVariables } from '../../members/auth/password.ts';
+export { databaseSetup, initSql, type Setup, setupLimitMs } from '../../members/auth/setup.ts';
+export { clientNameOf } from '../../members/auth/user-bindings.ts';
+export { rolesIn, type UserOptions, userOptions, withOptions } from '../../members/auth/user-options.ts';
 export { mountsBackup } from '../../members/backup/mounted.ts';
 export { originAnnotation } from '../../members/backup/origin.ts';
 export { backupWithoutQueries } from '../../members/backup/spec.ts';
@@ -33,7 +36,7 @@ export {
 } from '../../members/monitoring/signals.ts';
 export type { MetricsSource } from '../../members/monitoring/source.ts';
 export { metricsUser } from '../../members/monitoring/source.ts';
-export { addressOf, type ClusterName } from '../../members/names.ts';
+export { addressOf, type ClusterName, roleServiceName } from '../../members/names.ts';
 export { partitionBy } from '../../members/nodes/partition.ts';
 export { type WhyIrreplaceable, whyNoMajority, whyPvcNeeded } from '../../members/nodes/replace.ts';
 export { endsSoon, staying } from '../../members/nodes/state.ts';
@@ -66,6 +69,7 @@ export {
   configField,
   membersField,
   password,
+  refuseSettings,
   replaceAfter,
   repository,
 } from '../../members/spec/fields.ts';
@@ -100,6 +104,7 @@ export {
 export { pending, ready } from '../../members/tenants/plan.ts';
 export {
   checkTenants,
+  tenantsAllowing,
   tenantsWithDatabases,
   tenantsWithTopics,
   tenantsWithUsers,

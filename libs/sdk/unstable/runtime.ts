@@ -28,6 +28,7 @@ export { type ClaimToken, whyNotCurrent } from '../../members/source/handover.ts
 export { observeSourcePod } from '../../members/source/observe.ts';
 export { sourceTls } from '../../members/source/tls.ts';
 export { sharedSteps } from '../../members/steps/table.ts';
+export { loginOf } from '../../members/steps/users.ts';
 export { coarse, ofFiles } from '../../members/storage/measure.ts';
 export { asFact, batchSize, hostOf, listResources, withMore } from '../../members/tenants/observe.ts';
 export { deleteData, unlessReported } from '../../members/tenants/status.ts';

@@ -130,7 +130,9 @@ export function valuesFor(engine: Engine): Record<string, Values> {
   const images = imageValues(engine);
   const ofPod = Object.entries(podValues(Object(spec['pod']))).map(([field, each]) => [`pod.${field}`, each]);
   const count: Values = { good: [4], bad: [-1, '3'] };
-  const user = (secret: string) => [{ name: 'reports', secret, ...(name === 'redis' && { access: 'read' }) }];
+  const user = (secret: string, options = {}) => [
+    { name: 'reports', secret, ...(name === 'redis' && { access: 'read' }), ...options },
+  ];
   return {
     ...Object.fromEntries(ofPod),
     ...placement,
@@ -154,10 +156,15 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     password: name === 'redis' ? { good: [{}], bad: [null] } : { good: [{}, null] },
     'password.secret': password,
     'rootPasswordSecret.name': password,
-    users: { good: [user('other-password')], bad: [user('missing')] },
+    users: {
+      good: [user('other-password'), user('other-password', userOptions[name])],
+      bad: [user('missing'), user('other-password', { secretKey: 'missing' })],
+    },
     // Kafka's users need TLS.
     tls: name === 'kafka' ? { good: [{}], bad: [null] } : { good: [{}, null] },
     'tls.secret': { bad: ['missing', 'own-tls'] },
+    'tls.names': { good: [['db.example.com']], bad: [['not a name']] },
+    'tls.allowPlaintext': name === 'etcd' ? { bad: [true] } : { good: [true] },
     'tls.clientGracePeriod': { good: ['5s'] },
     'tls.issuerRef.name': missing,
     'sslSecret.name': missing,
@@ -200,7 +207,10 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     preset: missing,
     failoverAfter: { good: ['5s', '20s'], bad: ['soon'] },
     replaceAfter: { good: ['1m', 'never'], bad: ['soon'] },
-    databases: { good: [[{ name: 'sales' }]], bad: [[{ name: 'sales', owner: 'missing' }]] },
+    databases: {
+      good: [[{ name: 'sales' }], [{ name: 'sales-eu', ...databaseOptions[name] }]],
+      bad: [[{ name: 'sales', owner: 'missing' }]],
+    },
     tenants: {
       good: [[{ namespace: 'shop', maxUsers: 1 }]],
       bad: [[{ namespace: 'shop', prefix: 'quorate' }]],
@@ -216,6 +226,8 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     'logging.level': { good: ['warn', 'error'] },
     'logging.format': name === 'kafka' ? { bad: ['json'] } : { good: ['json', 'text'] },
     'pooler.image': { bad: [`${missingImage}:1`] },
+    'pooler.config': { good: [{ query_wait_timeout: 100 }], bad: [{ listen_port: 6432 }] },
+    replicaService: { bad: [true] },
     'pooler.resources': resources,
     'pooler.securityContext': placement['securityContext'],
     imagePullSecret: pullSecrets,
@@ -247,6 +259,20 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     load: { bad: [['missing']] },
   };
 }
+
+const userOptions: Record<string, Fields> = {
+  postgres: { createDatabases: true, monitoring: true, connectionLimit: 50, settings: { work_mem: '8MB' } },
+  mysql: { replication: true, connectionLimit: 50, privileges: [{ privilege: 'ALL', database: 'test_*' }] },
+  mongodb: { monitoring: true, roles: [{ role: 'dbOwner', database: 'reports' }] },
+  cassandra: { createDatabases: true },
+  redis: { rules: ['+client|list'] },
+  kafka: { monitoring: true, manageTopics: true, writes: ['reports-*'] },
+};
+
+const databaseOptions: Record<string, Fields> = {
+  postgres: { locale: { name: 'C' }, initSql: ['SELECT 1'] },
+  mysql: { collation: 'utf8mb4_bin', initSql: ['SELECT 1'] },
+};
 
 const trueQueries: Record<string, string> = {
   postgres: 'SELECT true',

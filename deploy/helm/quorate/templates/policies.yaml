@@ -2,6 +2,7 @@
 {{- $refusals := list }}
 {{- if $policies.requireTls }}
 {{- $refusals = append $refusals (list "object.kind != 'App' && !has(SPEC.tls) && !has(SPEC.sslSecret) && !SPEC.?TLS.?static.?member.?serverSecret.hasValue()" "policies.requireTls: clusters must use TLS. Set spec.tls: {}") }}
+{{- $refusals = append $refusals (list "SPEC.?tls.?allowPlaintext.orValue(false)" "policies.requireTls: clients must use TLS. Remove spec.tls.allowPlaintext") }}
 {{- end }}
 {{- if $policies.requireAuthentication }}
 {{- range include "quorate.clusterKinds" . | fromYamlArray }}

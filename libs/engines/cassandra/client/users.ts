@@ -1,6 +1,6 @@
 import type { Grant } from '../../../members/auth/users.ts';
 import type { UserAdmin } from '../../../members/steps/users.ts';
-import type { Right } from '../../../sdk/plan.ts';
+import type { Right, UserOptions } from '../../../sdk/plan.ts';
 import { app } from '../resource.ts';
 import { quoted, textIn } from './cql.ts';
 import { type Login, type Session, textOf, textsOf } from './session.ts';
@@ -30,7 +30,7 @@ const rolesIn = async ({ query }: Session): Promise<string[]> =>
 
 /** The user and the version of its password, if this role is Quorate's marker. A DBA's own roles may have a colon too. */
 const markerIn = (role: string): string[] | undefined =>
-  /^([a-z][a-z0-9_]*):([0-9a-f]{12})$/.exec(role)?.slice(1);
+  /^([a-z][a-z0-9_-]*):([0-9a-f]{12})$/.exec(role)?.slice(1);
 
 /** The password version of each user. */
 export const usersIn = async (session: Session): Promise<Record<string, string>> =>
@@ -61,7 +61,8 @@ const grantsRole = (user: string): string => `${user}:grants`;
 
 const permissions: Record<Grant['access'], string[]> = { read: ['SELECT'], readWrite: ['SELECT', 'MODIFY'] };
 
-async function replaceGrants({ query }: Session, user: string, grants: Grant[]): Promise<void> {
+async function replaceGrants(session: Session, user: string, grants: Grant[]): Promise<void> {
+  const { query } = session;
   const role = quoted(grantsRole(user));
   if (grants.length === 0) return void (await query(`DROP ROLE IF EXISTS ${role}`));
   await query(`CREATE ROLE IF NOT EXISTS ${role}`);
@@ -77,9 +78,38 @@ async function replaceGrants({ query }: Session, user: string, grants: Grant[]):
   });
   for (const each of present) if (!wanted.includes(each)) await query(`REVOKE ${each} FROM ${role}`);
   for (const each of wanted) await query(`GRANT ${each} TO ${role}`);
-  // Granting a role twice is an error.
-  const [[memberOf] = []] = await query('SELECT member_of FROM system_auth.roles WHERE role = ?', [user]);
-  if (!textsOf(memberOf).includes(grantsRole(user))) await query(`GRANT ${role} TO ${quoted(user)}`);
+  await addRoles(session, user, [grantsRole(user)]);
+}
+
+async function rolesOf({ query }: Session, name: string): Promise<string[]> {
+  const [[memberOf] = []] = await query('SELECT member_of FROM system_auth.roles WHERE role = ?', [name]);
+  return textsOf(memberOf);
+}
+
+/** Granting a role twice is an error. */
+async function addRoles(session: Session, name: string, roles: string[]): Promise<void> {
+  const present = await rolesOf(session, name);
+  for (const role of new Set(roles))
+    if (!present.includes(role)) await session.query(`GRANT ${quoted(role)} TO ${quoted(name)}`);
+}
+
+/** The user inherits them from a role of its own, even SUPERUSER. */
+async function replaceOptions(session: Session, user: string, options: UserOptions): Promise<void> {
+  const [{ query }, { superuser = false, createDatabases, memberOf = [] }] = [session, options];
+  const name = `${user}:options`;
+  const role = quoted(name);
+  if (Object.keys(options).length === 0) return void (await query(`DROP ROLE IF EXISTS ${role}`));
+  await query(`CREATE ROLE IF NOT EXISTS ${role}`);
+  await query(`ALTER ROLE ${role} WITH SUPERUSER = ${superuser}`);
+  await query(
+    createDatabases
+      ? `GRANT CREATE ON ALL KEYSPACES TO ${role}`
+      : `REVOKE CREATE ON ALL KEYSPACES FROM ${role}`,
+  );
+  for (const each of await rolesOf(session, name))
+    if (!memberOf.includes(each)) await query(`REVOKE ${quoted(each)} FROM ${role}`);
+  await addRoles(session, name, memberOf);
+  await addRoles(session, user, [name]);
 }
 
 async function rightsOf({ query }: Session, name: string): Promise<Right[]> {
@@ -124,10 +154,12 @@ export function accessKeeper(inSession: (run: (session: Session) => Promise<void
       inSession(async (session) => {
         const { query } = session;
         await query(`CREATE ROLE IF NOT EXISTS ${quoted(name)} WITH LOGIN = true`);
-        await query(`ALTER ROLE ${quoted(name)} WITH PASSWORD = ${textIn(password)} AND LOGIN = true`);
+        const login = password === null ? '' : `PASSWORD = ${textIn(password)} AND`;
+        await query(`ALTER ROLE ${quoted(name)} WITH ${login} LOGIN = true`);
         if (name === app) await query(`GRANT CREATE ON ALL KEYSPACES TO ${quoted(name)}`);
         await mark(session, name, version);
       }),
+    keepOptions: (name, options) => inSession((session) => replaceOptions(session, name, options)),
     keepGrants: (name, grants, version) =>
       inSession(async (session) => {
         await replaceGrants(session, name, grants);

@@ -1,7 +1,7 @@
 import { pbkdf2Sync, randomBytes } from 'node:crypto';
 import type * as Kafka from '@platformatic/kafka';
 import type { UserAdmin } from '../../../members/steps/users.ts';
-import { type AclChange, app, type Quotas, quotas, type UsersStatus } from '../users.ts';
+import { type AclChange, app, type Quotas, quotas, subjectOf, type UsersStatus, userIn } from '../users.ts';
 import { isRefusal } from './refusals.ts';
 
 /**
@@ -88,8 +88,12 @@ export function userKeeper(at: At): UserKeeper {
     });
     const hasAny = ops.some(({ remove }) => !remove);
     if (hasAny) await kafka.createAclsV3.api.async(connection, marks);
-    const entities = [{ entityType: 'user' as const, entityName: name }];
-    await kafka.alterClientQuotasV1.api.async(connection, [{ entities, ops }], false);
+    // A certificate must not be a way around them.
+    const entries = [subjectOf(name), name].map((entityName) => ({
+      entities: [{ entityType: 'user' as const, entityName }],
+      ops,
+    }));
+    await kafka.alterClientQuotasV1.api.async(connection, entries, false);
     if (!hasAny) await kafka.deleteAclsV3.api.async(connection, marks);
   }
 
@@ -118,7 +122,9 @@ export function userKeeper(at: At): UserKeeper {
           ]),
         );
         const { [app]: ofApp = null, ...users } = Object.fromEntries([...versions].sort());
-        const rights = found.filter((each) => each.host === anyHost && nameOf(each) in users);
+        const rights = found.filter(
+          (each) => each.host === anyHost && Object.hasOwn(users, userIn(nameOf(each))),
+        );
         const limited = found.filter(({ host }) => host === quotaHost).map(nameOf);
         return {
           ...(limited.length > 0 && { quotas: await quotasOf(connection, kafka, limited.sort()) }),
@@ -131,7 +137,7 @@ export function userKeeper(at: At): UserKeeper {
       at(async (connection, kafka) => {
         // After a crash, this marker causes a retry.
         await kafka.createAclsV3.api.async(connection, [mark(kafka, name, changing)]);
-        await setPassword(connection, kafka, name, password);
+        if (password !== null) await setPassword(connection, kafka, name, password);
         await kafka.createAclsV3.api.async(connection, [mark(kafka, name, version)]);
         const marks = (await present(connection, kafka)).filter(
           (each) => isMark(each) && nameOf(each) === name && each.host !== `${markStart}${version}`,
@@ -151,7 +157,10 @@ export function userKeeper(at: At): UserKeeper {
         )
           await setQuotas(connection, kafka, name, {});
         // Open connections survive, but lose all permissions.
-        await kafka.deleteAclsV3.api.async(connection, [all(kafka, principalOf(name))]);
+        await kafka.deleteAclsV3.api.async(
+          connection,
+          [subjectOf(name), name].map((who) => all(kafka, principalOf(who))),
+        );
       }),
     changeRights: ({ given, taken }) =>
       at(async (connection, kafka) => {

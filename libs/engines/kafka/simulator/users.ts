@@ -1,13 +1,13 @@
 import type { Process } from '../../../members/simulator/node.ts';
 import type { UserKeeper } from '../client/users.ts';
 import { kafkaError } from '../errors.ts';
-import { app, type UsersStatus } from '../users.ts';
+import { app, type UsersStatus, userIn } from '../users.ts';
 
 /** Simulated users, shared by all members. */
 export function usersSimulator(
   report: UsersStatus = { app: null, access: { users: {}, databases: {} }, rights: [] },
 ) {
-  const isOf = (name: string) => (right: string) => right.startsWith(`${name} `);
+  const isOf = (name: string) => (right: string) => userIn(right) === name;
   return {
     report: () => report,
     keeperAt(find: () => Process): UserKeeper {

@@ -7,7 +7,15 @@ import { mayRevoke, tenantsIn } from '../../../sdk/plan.ts';
 import { type KafkaActions, kafkaStep } from '../steps/builder.ts';
 import type { ChangeRights, SetPassword } from '../steps/index.ts';
 import type { World } from '../topology.ts';
-import { aclChange, app, certificateUser, type KafkaUser, quotaChange, type UsersStatus } from '../users.ts';
+import {
+  aclChange,
+  app,
+  certificateUser,
+  type KafkaUser,
+  quotaChange,
+  type UsersStatus,
+  userIn,
+} from '../users.ts';
 import { authModeOf } from '../users-migration.ts';
 
 /** Users are stored in Kafka, and can be read once the leading member has authentication enabled. */
@@ -67,7 +75,7 @@ export function access(world: World): UsersStatus['access'][] {
   if (!report) return [];
   const { given = [], taken = [] } = aclChangeIn(world, report) ?? {};
   const incomplete = new Set([
-    ...[...given, ...taken].map((right) => right.replace(/ .*/, '')),
+    ...[...given, ...taken].map(userIn),
     ...quotaChange(askedIn(world), report).map(([name]) => name),
   ]);
   const users = Object.entries(report.access.users).filter(([name]) => !incomplete.has(name));
@@ -103,7 +111,7 @@ export const aclsChanged: Situation<World> = {
     const report = usersIn(world);
     const change = report && aclChangeIn(world, report);
     if (!overview || !change) return undefined;
-    const names = [...change.given, ...change.taken].map((right) => right.replace(/ .*/, ''));
+    const names = [...change.given, ...change.taken].map(userIn);
     const why = `updating the ACLs of ${[...new Set(names)].sort().join(', ')} to match the spec`;
     const args: ChangeRights = { ...overview.place, ...change };
     return { message: why, steps: [kafkaStep('changeRights', { why, args })], requeueAfterMs: 200 };

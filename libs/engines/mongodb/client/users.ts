@@ -3,6 +3,7 @@ import type { Document } from 'mongodb';
 import type { AccessFact } from '../../../members/auth/users.ts';
 import type { UserAdmin } from '../../../members/steps/users.ts';
 import type { Right } from '../../../sdk/plan.ts';
+import { rolesFor } from '../users.ts';
 
 /**
  * User management. All users live in the application database, with their password version in `customData`. A
@@ -28,6 +29,8 @@ export interface KnownUser {
     password?: string;
     /** The roles that came from the spec's grants. */
     granted?: Role[];
+    /** Those that came from its other fields. */
+    options?: Role[];
     tenantDatabases?: Record<string, string>;
     /** On a user in a former tenant's database: the roles that it had. A team can write anything here. */
     quorateRevoked?: { namespace?: unknown; roles?: unknown };
@@ -39,15 +42,15 @@ export interface KnownUser {
 const owns = ({ roles }: KnownUser): string[] =>
   roles.flatMap(({ role, db }) => (role === ownerRole && db !== app ? db : []));
 
+const without = (roles: Role[], ...others: (Role[] | undefined)[]): Role[] =>
+  roles.filter(({ role, db }) => !others.flat().some((each) => each?.role === role && each.db === db));
+
 /** Whether Quorate created the user. */
 export const isManaged = ({ customData }: KnownUser): boolean => customData?.password !== undefined;
 
 /** The roles of a user of Quorate's that cannot have come from the spec. */
 export const grantedByHand = ({ roles, customData }: KnownUser): Role[] =>
-  roles.filter(
-    ({ role, db }) =>
-      role !== ownerRole && !customData?.granted?.some((each) => each.role === role && each.db === db),
-  );
+  without(roles, customData?.granted, customData?.options).filter(({ role }) => role !== ownerRole);
 
 const tenantDatabasesIn = (known: KnownUser[]): Record<string, string> | undefined =>
   known.find(({ user }) => user === tenantsUser)?.customData?.tenantDatabases;
@@ -85,6 +88,23 @@ export function accessKeeper(
     if (known.some(({ user }) => user === tenantsUser)) await ask({ updateUser: tenantsUser, customData });
     else if (entries.length > 0)
       await ask({ createUser: tenantsUser, pwd: randomUUID(), roles: [], customData });
+  }
+
+  /** Replaces the roles that one field of `customData` lists. The other field may list them too. */
+  async function replaceRoles(
+    name: string,
+    field: 'granted' | 'options',
+    wanted: Role[],
+    more = {},
+  ): Promise<void> {
+    const { roles = [], customData } = (await users()).find((each) => each.user === name) ?? {};
+    const { [field]: before = [], ...rest } = customData ?? {};
+    const lost = without(before, customData?.[field === 'granted' ? 'options' : 'granted']);
+    await ask({
+      updateUser: name,
+      roles: [...without(roles, lost, wanted), ...wanted],
+      customData: { ...rest, ...more, ...(wanted.length > 0 && { [field]: wanted }) },
+    });
   }
 
   /** Open sessions lose the roles too. Resolves with the number of users that it has changed. */
@@ -147,7 +167,11 @@ export function accessKeeper(
 
     async keepUser(name, password, version, adminRoles = []) {
       const present = (await users()).find((each) => each.user === name);
-      const user = { pwd: password, customData: { ...present?.customData, password: version } };
+      const pwd = password ?? (present ? undefined : randomUUID());
+      const user = {
+        ...(pwd !== undefined && { pwd }),
+        customData: { ...present?.customData, password: version },
+      };
       const owned = name === app ? [{ role: ownerRole, db: app }] : [];
       // A source may have had a user of that name.
       if (present && !isManaged(present) && name === app) await ask({ grantRolesToUser: name, roles: owned });
@@ -183,18 +207,17 @@ export function accessKeeper(
     },
 
     async keepGrants(name, grants, version) {
-      const { roles = [], customData } = (await users()).find((each) => each.user === name) ?? {};
-      const { granted: before = [], ...rest } = customData ?? {};
       // The levels have the names of MongoDB's built-in roles.
       const granted = grants.map(({ database, access }): Role => ({ role: access, db: database }));
-      const others = roles.filter(
-        ({ role, db }) => !before.some((each) => each.role === role && each.db === db),
-      );
-      await ask({
-        updateUser: name,
-        roles: [...others, ...granted],
-        customData: { ...rest, password: version, ...(granted.length > 0 && { granted }) },
-      });
+      await replaceRoles(name, 'granted', granted, { password: version });
+    },
+
+    async keepOptions(name, options) {
+      const { options: before = [] } = (await users()).find((each) => each.user === name)?.customData ?? {};
+      const wanted = rolesFor(options);
+      const lost = without(before, wanted);
+      if (lost.length > 0) await replaceRoles(name, 'options', without(before, lost));
+      if (wanted.length > 0) await replaceRoles(name, 'options', wanted);
     },
 
     async endUser(name) {

@@ -81,10 +81,13 @@ const blockingDdl = [
 export function dumpAll(host: string, access: BackupAccess): Readable {
   async function* blocks() {
     yield await unlistedOf(host, access);
+    const unopened = await unopenedTablesOf(host, access);
+    if (unopened.length > 0)
+      console.error(`left out, because MySQL cannot open them: ${unopened.join(', ')}`);
     yield* dump(host, access, [
       ...blockingDdl,
       '--all-databases',
-      ...(await unopenedTablesOf(host, access)).map((name) => `--ignore-table=${name}`),
+      ...unopened.map((name) => `--ignore-table=${name}`),
       '--events',
       '--set-gtid-purged=ON',
       '--source-data=2',

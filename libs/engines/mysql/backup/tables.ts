@@ -27,10 +27,14 @@ export async function tablesOf(host: string, { password }: BackupAccess): Promis
   }
 }
 
-/** The FEDERATED tables of a server that has this engine off, as an inert copy does. It cannot even show their definition. */
+/**
+ * What mysqldump cannot open, and would fail at: views whose table is gone, and the FEDERATED tables of a server that has
+ * this engine off, as an inert copy does.
+ */
 export async function unopenedTablesOf(host: string, { password }: BackupAccess): Promise<string[]> {
   const sql = `SELECT CONCAT(table_schema, '.', table_name) AS name FROM information_schema.tables WHERE engine = 'FEDERATED'
-    AND NOT EXISTS (SELECT * FROM information_schema.engines WHERE engine = 'FEDERATED' AND support = 'YES')`;
+    AND NOT EXISTS (SELECT * FROM information_schema.engines WHERE engine = 'FEDERATED' AND support = 'YES')
+    OR table_type = 'VIEW' AND table_schema NOT IN ${own} AND table_comment <> 'VIEW'`;
   const session = await createConnection(sessionWith({ host, password }));
   try {
     return (await session.query<RowDataPacket[]>(sql))[0].map(({ name }) => name);

@@ -7,7 +7,7 @@ import { noAccess } from '../../../members/auth/users.ts';
 import type { Connection } from '../../../members/client/member-client.ts';
 import type { UserAdmin } from '../../../members/steps/users.ts';
 import { behindBy } from '../../../reconciler/lag.ts';
-import { type DiskReading, readingOfProgress } from '../../../sdk/engine.ts';
+import { type DiskReading, readingOfProgress, type Setup } from '../../../sdk/engine.ts';
 import type { SettingsChange } from '../config.ts';
 import { isMysqlError, mysqlError } from '../errors.ts';
 import { areEventsLate, enableEvents } from '../events.ts';
@@ -23,6 +23,7 @@ import { createConnection } from './driver.ts';
 import { allowWrites, keepReadOnly, staysReadOnly } from './read-only.ts';
 import { codeOf, openSession, safeMessageOf, sessionWith } from './session.ts';
 import { setVariables } from './set-variables.ts';
+import { setUpDatabase, setups } from './setup.ts';
 import { managedDatabases, managedUsers, tenantDatabases, userAdmin } from './users.ts';
 import { volumeOf } from './volume.ts';
 
@@ -45,6 +46,7 @@ export interface MysqlServer extends Connection<ServerFact>, UserAdmin {
   lacks(transactions: string): Promise<string>;
   /** Sets the root passwords on a writable server. On any other, fails until they have replicated. */
   takePassword(passwords: Passwords): Promise<void>;
+  setUp(setup: Setup, ownersPassword: string): Promise<void>;
   /** Enables the scheduled events that ran on the previous primary. */
   takeEvents(): Promise<void>;
   /** Makes a primary writable whose group stays read-only. */
@@ -103,6 +105,7 @@ const statusQuery = (isDiskWaiting: boolean): string => `SELECT JSON_OBJECT(
   'users', ${managedUsers},
   'databases', ${managedDatabases},
   'tenantDatabases', ${tenantDatabases},
+  'setups', ${setups},
   'areEventsLate', ${areEventsLate},
   'staysReadOnly', ${staysReadOnly},
   'fullSecondsAgo', ${fullSecondsAgo},
@@ -123,6 +126,7 @@ interface MemberStatus
     | 'isPrimary'
     | 'isMultiPrimary'
     | 'access'
+    | 'setups'
     | 'areEventsLate'
     | 'lacksRoom'
     | 'refusesWrites'
@@ -136,6 +140,7 @@ interface MemberStatus
   users: Record<string, string> | null;
   databases: Record<string, string> | null;
   tenantDatabases?: Record<string, string> | null;
+  setups?: Record<string, string> | null;
   areEventsLate: number | boolean;
   staysReadOnly: number | boolean;
   fullSecondsAgo: number | null;
@@ -175,6 +180,7 @@ function factOf(answer: MemberStatus): ServerFact {
     access: isPrimary
       ? { users: users ?? {}, databases: databases ?? {}, tenantDatabases: answer.tenantDatabases ?? {} }
       : noAccess,
+    ...(isPrimary && answer.setups && { setups: answer.setups }),
     areEventsLate: isPrimary && Boolean(late),
     ...(isPrimary && Boolean(answer.staysReadOnly) && { isReadOnly: true }),
     ...(fullAgo !== null && { lacksRoom: true }),
@@ -334,6 +340,15 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
     },
 
     ...userAdmin(ask),
+
+    setUp: (setup, ownersPassword) =>
+      setUpDatabase(ask, setup, () =>
+        createConnection({
+          ...sessionWith({ host, user: setup.owner?.name ?? 'root', password: ownersPassword, timeoutMs }),
+          // LOAD DATA LOCAL would read the worker's files.
+          ...{ database: setup.database, multipleStatements: true, flags: ['-LOCAL_FILES'] },
+        }),
+      ),
 
     allowWrites: () => allowWrites(ask),
 

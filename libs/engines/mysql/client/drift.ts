@@ -1,11 +1,12 @@
 import { type DriftCheck, refusesPassword } from '../../../sdk/engine.ts';
 import { variablesIn } from '../config.ts';
 import { isMysqlError } from '../errors.ts';
+import { endSessions } from './accounts.ts';
 import { createConnection } from './driver.ts';
 import { staysReadOnly } from './read-only.ts';
 import { sessionWith } from './session.ts';
 import { literalOf, setVariables } from './set-variables.ts';
-import { endSessions, userDrift } from './users.ts';
+import { userDrift } from './users.ts';
 
 type Ask = <Row extends object>(sql: string, values?: string[]) => Promise<Row[]>;
 

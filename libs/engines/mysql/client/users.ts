@@ -1,7 +1,11 @@
+import { randomUUID } from 'node:crypto';
 import type { Grant } from '../../../members/auth/users.ts';
 import type { UserAdmin } from '../../../members/steps/users.ts';
 import { membersUser } from '../pod/start.ts';
+import { keepOptions } from './account-options.ts';
+import { allOf, endSessions, isPlainName, attributesOf as storedAttributes } from './accounts.ts';
 import { type Ask, rightsOf, rightsThrough } from './rights.ts';
+import { localeClause } from './setup.ts';
 
 /**
  * The last applied state is stored in user attributes, which MySQL ignores: the version and the grants on each user, and the
@@ -19,12 +23,6 @@ export const managedDatabases = `(SELECT JSON_OBJECTAGG(schema_name, JSON_UNQUOT
 export const tenantDatabases = `(SELECT JSON_EXTRACT(attribute, '$.tenantDatabases')
   FROM information_schema.user_attributes WHERE user = '${membersUser}' AND host = '%')`;
 
-/** `_` and `%` are wildcards in GRANT. With partial_revokes they are not, and a backslash is part of the name. */
-async function allOf(ask: Ask, database: string): Promise<string> {
-  const [row] = await ask<{ isLiteral: number }>('SELECT @@partial_revokes AS isLiteral');
-  return `\`${Number(row?.isLiteral) ? database : database.replace(/[_%]/g, '\\$&')}\`.*`;
-}
-
 const privileges: Record<Grant['access'], string[]> = {
   read: ['SELECT', 'SHOW VIEW'],
   readWrite: [
@@ -39,21 +37,12 @@ const privileges: Record<Grant['access'], string[]> = {
   ],
 };
 
-async function attributesOf(
-  ask: Ask,
-  user: string,
-): Promise<{
-  quorate?: string;
-  quorateRevoked?: true;
-  grants?: Grant[];
-  databases?: Record<string, string>;
-}> {
-  const [row] = await ask<{ text: string | null }>(
-    "SELECT CAST(attribute AS CHAR) AS text FROM information_schema.user_attributes WHERE user = ? AND host = '%'",
-    [user],
-  );
-  return JSON.parse(row?.text ?? '{}');
-}
+const attributesOf = storedAttributes<{
+  quorate: string;
+  quorateRevoked: true;
+  grants: Grant[];
+  databases: Record<string, string>;
+}>;
 
 /** While an event or another user's session runs a stored program, it is listed under the definer's user and host. */
 const sessions = "information_schema.processlist WHERE command <> 'Connect' AND LEFT(host, 1) <> '%'";
@@ -78,15 +67,6 @@ export async function userDrift(ask: Ask): Promise<{ lockedUsers?: string[]; rev
   return { ...(lockedUsers.length > 0 && { lockedUsers }), ...(revokedUsers.length > 0 && { revokedUsers }) };
 }
 
-export async function endSessions(ask: Ask, user: string): Promise<void> {
-  const found = await ask<{ id: number }>(
-    'SELECT id AS id FROM information_schema.processlist WHERE user = ?',
-    [user],
-  );
-  // The session may already have ended.
-  for (const { id } of found) await ask(`KILL ${Number(id)}`).catch(() => undefined);
-}
-
 /** Replaces the privileges that the user's attribute `grants` lists. */
 async function replaceGrants(ask: Ask, name: string, grants: Grant[]): Promise<void> {
   const { grants: before = [] } = await attributesOf(ask, name);
@@ -95,8 +75,8 @@ async function replaceGrants(ask: Ask, name: string, grants: Grant[]): Promise<v
   const revocations = before.flatMap(({ database, access }) => {
     const kept = grants.find((each) => each.database === database);
     const lost = privileges[access].filter((each) => !kept || !privileges[kept.access].includes(each));
-    // The user may have become the owner. The name is read from the server, where it can be edited.
-    const isRevoked = lost.length > 0 && owners[database] !== name && /^\w+$/.test(database);
+    // The user may have become the owner.
+    const isRevoked = lost.length > 0 && owners[database] !== name && isPlainName(database);
     return isRevoked ? { lost, database } : [];
   });
   for (const { lost, database } of revocations)
@@ -112,8 +92,7 @@ async function replaceGrants(ask: Ask, name: string, grants: Grant[]): Promise<v
 /** An event runs although its definer is locked, but not without the privilege EVENT. */
 async function setTenant(ask: Ask, name: string, namespace: string | null): Promise<void> {
   const { databases: { [name]: owner = 'root' } = {} } = await attributesOf(ask, membersUser);
-  // The name is read from the server, where it can be edited.
-  if (owner !== 'root' && /^\w+$/.test(name)) {
+  if (owner !== 'root' && isPlainName(name)) {
     const { quorate, quorateRevoked } = await attributesOf(ask, owner);
     if (namespace !== null && (quorate || quorateRevoked))
       await ask(`GRANT EVENT ON ${await allOf(ask, name)} TO ?`, [owner]);
@@ -137,9 +116,10 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
   },
 
   async keepUser(name, password, version, rights = [], previous = undefined) {
-    await ask('CREATE USER IF NOT EXISTS ? IDENTIFIED BY ?', [name, password]);
+    await ask('CREATE USER IF NOT EXISTS ? IDENTIFIED BY ?', [name, password ?? `Q-${randomUUID()}`]);
     for (const each of rights) await ask(`GRANT ${each} TO ?`, [name]);
     const kept = JSON.stringify({ quorate: version, quorateRevoked: null });
+    if (password === null) return void (await ask('ALTER USER ? ACCOUNT UNLOCK ATTRIBUTE ?', [name, kept]));
     const retain = previous ? 'RETAIN CURRENT PASSWORD' : '';
     // Only the current password can be retained. After an interruption that is the new one already.
     if (previous) await ask(`ALTER USER ? IDENTIFIED BY ? ${retain}`, [name, previous]);
@@ -147,8 +127,12 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
     await ask(`ALTER USER ? IDENTIFIED BY ? ${retain} ACCOUNT UNLOCK ATTRIBUTE ?`, [name, password, kept]);
   },
 
-  async keepDatabase(name, owner) {
-    await ask(`CREATE DATABASE IF NOT EXISTS \`${name}\``);
+  keepOptions: (name, options) => keepOptions(ask, name, options),
+
+  async keepDatabase(name, owner, _isPrivate, locale) {
+    // A name that cannot be granted is refused before it exists.
+    if (owner !== 'root') await allOf(ask, name);
+    await ask(`CREATE DATABASE IF NOT EXISTS \`${name}\` ${localeClause(locale)}`);
     const [before] = await ask<{ owner: string | null }>(
       `SELECT JSON_UNQUOTE(JSON_EXTRACT(attribute, ${jsonPathOf('?')})) AS owner
         FROM information_schema.user_attributes WHERE user = ?`,
@@ -170,7 +154,12 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
       await ask(`REVOKE IF EXISTS ALL ON ${await allOf(ask, name)} FROM ? IGNORE UNKNOWN USER`, [owner]);
     await ask('ALTER USER ? ATTRIBUTE ?', [
       membersUser,
-      JSON.stringify({ databases: { [name]: null }, tenantDatabases: { [name]: null } }),
+      JSON.stringify({
+        databases: { [name]: null },
+        tenantDatabases: { [name]: null },
+        setups: { [name]: null },
+        initSql: { [name]: null },
+      }),
     ]);
   },
 

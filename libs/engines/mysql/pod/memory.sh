@@ -4,6 +4,9 @@
 . libs/members/scripts/container-limits.sh
 memory_options() {
   limit=$(memory_limit_mib)
+  # Each member holds a transaction several times in memory. A replica takes at most 1 GiB, and the default is 143 MiB.
+  largest=$((${limit:-8000} / 8))
+  [ "$largest" -le 143 ] || echo "loose_group_replication_transaction_size_limit=$((largest > 1000 ? 1000 : largest))M"
   [ -n "$limit" ] || return 0
   # The default of 1 GiB fills up with writes, and would exceed a small limit. 128 MiB is the minimum.
   [ "$limit" -ge 16384 ] || echo "loose_group_replication_message_cache_size=$((limit < 2048 ? 128 : limit / 16))M"

@@ -28,8 +28,10 @@ cat >my.cnf <<CONF
 $(memory_options "$(cat given.cnf)")
 [mysqld]
 binlog_expire_logs_seconds=259200
+loose_log_bin_trust_function_creators=ON
 max_connect_errors=4294967295
 sql_generate_invisible_primary_key=ON
+${INNODB_ONLY:+disabled_storage_engines=MyISAM,ARCHIVE,BLACKHOLE,CSV}
 !include /data/given.cnf
 [mysqld]
 $(if [ -n "$user" ]; then echo "user=$user"; fi)
@@ -112,5 +114,6 @@ $([ -z "$other" ] || printf %s "ALTER USER IF EXISTS root@'%' IDENTIFIED BY '$(q
 $account_sql
 SQL
 owned passwords.sql
+. libs/engines/mysql/pod/time-zones.sh
 # A copy must not act for its source. Unlike OFF, DISABLED cannot be changed while the server runs.
 exec mysqld --defaults-file=/data/my.cnf --init-file=/data/passwords.sql ${INERT:+--event-scheduler=DISABLED --loose-federated=OFF}

@@ -54,6 +54,7 @@ export function mysqlSimulator({
   const servers = new Network<Server>();
   const confirmed = new Set<number>();
   const violations: string[] = [];
+  const setups: Record<string, string> = {};
   let given = 0;
 
   const { all } = servers;
@@ -187,6 +188,7 @@ export function mysqlSimulator({
       group: peers.sort((a, b) => (a.name < b.name ? -1 : 1)),
       has: group === undefined ? setOf(data.writes) : null,
       access: leads(process.name) ? structuredClone(data.access) : noAccess,
+      ...(leads(process.name) && Object.keys(setups).length > 0 && { setups: { ...setups } }),
       areEventsLate: false,
       ...(group && recovering === Number.POSITIVE_INFINITY && { isDeadlocked: true }),
     };
@@ -255,6 +257,10 @@ export function mysqlSimulator({
         (await access()).users[name] = version;
       },
       ...simulatedTenancy(access),
+      async setUp({ database, version }) {
+        await access();
+        setups[database] = version;
+      },
       async keepDatabase(name, owner) {
         (await access()).databases[name] = owner;
       },
@@ -307,6 +313,7 @@ export function mysqlSimulator({
       const answer = answers[name];
       if (!answer?.ok) return undefined;
       const { id, version, group, access } = answer.value;
+      Object.assign(setups, answer.value.setups);
       const data: Data = { id, version, access, writes: answer.value.has === '' ? [] : [1] };
       return { data, ...(isServing(answer.value) && { group }) };
     },

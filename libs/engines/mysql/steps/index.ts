@@ -5,7 +5,7 @@ import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
 import type { ActionTable } from '../../../reconciler/step.ts';
 import { done, moved } from '../../../reconciler/step.ts';
-import { endSessions } from '../../../sdk/engine.ts';
+import { endSessions, loginOf, type Setup } from '../../../sdk/engine.ts';
 import type { Connect, MysqlServer } from '../client/client.ts';
 import { appliedExcept, changeBetween } from '../config.ts';
 import { mysqlError } from '../errors.ts';
@@ -169,6 +169,14 @@ export function mysqlSteps(connect: Connect, passwordsOf: (ip: string) => Passwo
       at(args, context, async (server, { isPrimary }) => {
         if (!isPrimary) return moved('the member is no longer primary');
         await server.allowWrites();
+        return done;
+      }),
+
+    setUpDatabase: ({ setup, ...args }: Process & { setup: Setup }, context) =>
+      at(args, context, async (server, { isPrimary }) => {
+        if (!isPrimary) return moved('the member is no longer primary');
+        const login = setup.owner ? await loginOf(setup.owner, context) : passwordsOf(args.ip);
+        await server.setUp(setup, login?.password ?? '');
         return done;
       }),
 

@@ -121,9 +121,13 @@ export function connectMember(ip: string, signal: AbortSignal, { passwords, tls 
       const [health, { body }, server] = await Promise.all([
         ask<{ error?: string }>('healthz'),
         ask<Monitored>('jsz'),
-        ask<{ start: string }>('varz'),
+        ask<{ start: string; server_name: string; cluster?: { name?: string } }>('varz'),
       ]);
-      const { meta_cluster: group, storage = 0, config } = body;
+      const { server_name: own, cluster } = server.body;
+      // A single server has no meta group, and leads itself.
+      const alone = !cluster?.name &&
+        body.config && { cluster_size: 1, leader: own, peer: own, replicas: [] };
+      const { meta_cluster: group = alone, storage = 0, config } = body;
       if (!group) throw new Error('JetStream has not started yet');
       const { cluster_size: voters, leader = '', peer = '', replicas } = group;
       const others = replicas?.map(({ name, peer: id, active }) => {

@@ -51,10 +51,13 @@ $(printf '%s\n' "${SETTINGS-}" | grep -vE '^(jetstream|cluster)\.')
 accounts { \$SYS { users: [{ user: system, password: "$own" }] } }
 $([ -z "${REQUIRES_PASSWORD-}" ] || users)
 $tls
+${ALLOWS_PLAINTEXT:+allow_non_tls: true}
 jetstream {
   $(settings_of jetstream)
   max_file_store: $store${SYNC_INTERVAL:+, sync_interval: $SYNC_INTERVAL}
 }
+CONF
+[ -n "${IS_SINGLE-}" ] || cat >>/data/nats.conf <<CONF
 cluster {
   $(settings_of cluster)
   name: "$cluster"

@@ -1,5 +1,6 @@
 import { type Process, reaches, type TakesPart } from '../../../sdk/engine.ts';
 import type { Member } from '../client/client.ts';
+import { singleLine } from '../single-server.ts';
 
 /** Processes whose Raft messages never reach their peers. See unheard-members.ts. */
 export const unheardProcesses = new WeakSet<Process>();
@@ -11,6 +12,7 @@ const votersOf = (side: Process[]): string[] => [
 
 /** A server with routes never elects itself alone. */
 const hasQuorum = (side: Process[]): boolean =>
+  side.some(({ command }) => command[2]?.startsWith(singleLine)) ||
   side.filter(isHeard).length * 2 > Math.max(2, votersOf(side).length);
 
 /** Streams are not simulated. They count as replicated on all members of the meta group. */

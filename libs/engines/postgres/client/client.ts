@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Connection } from '../../../members/client/member-client.ts';
 import type { UserAdmin } from '../../../members/steps/users.ts';
 import { probedRarely } from '../../../sdk/engine.ts';
+import type { Setup } from '../../../sdk/plan.ts';
 import { script } from '../../../sdk/plan.ts';
 import { forAnyRole, ownRole, restoreRole } from '../account.ts';
 import { segmentBytes } from '../backup/wal-files.ts';
@@ -30,9 +31,8 @@ import {
   settingsFile,
   targetRules,
 } from '../pod/files.ts';
-import type { Setup } from '../setup.ts';
 import { recentStaleDatabases } from './collations.ts';
-import { type SessionOptions, sqlSessions } from './connection.ts';
+import { logInAs, type SessionOptions, sqlSessions } from './connection.ts';
 import { diskOf } from './disk-probe.ts';
 import { hasFreeSpace, volumeOf } from './disk-space.ts';
 import { driftCheck } from './drift.ts';
@@ -92,7 +92,7 @@ export interface PostgresServer
   beginAnew(how: 'rewind' | 'copy', isRestarted: boolean): Promise<void>;
   restart(): Promise<void>;
   /** Creates the extensions, runs the init SQL if it has never run, and records the outcome. */
-  setUp(setup: Setup): Promise<void>;
+  setUp(setup: Setup, ownersPassword?: string): Promise<void>;
   /** Reloads the settings. On the primary, also sets the application password. */
   configure(text: string, password: string | undefined): Promise<void>;
 }
@@ -347,7 +347,10 @@ export const connectPostgres: Connect = (ip, options) => {
         await ask(`ALTER ROLE app PASSWORD ${verifier}`);
     },
 
-    setUp: (setup) => setUpDatabase(ask, setup),
+    setUp: (setup, password = '') =>
+      setUpDatabase(ask, setup, () =>
+        logInAs(ip, options, { user: setup.owner?.name ?? '', password, database: setup.database }),
+      ),
 
     ...userAdmin(ask, queryValue<boolean>),
     ...slotAdmin(ask, awaitTrue),

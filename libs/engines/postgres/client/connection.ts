@@ -121,3 +121,15 @@ export function sqlSessions(
 }
 
 export const sqlRunner = (host: string, options: MemberOptions): RunSql => sqlSessions(host, options).run;
+
+/** A session of one of the users. */
+export async function logInAs(
+  host: string,
+  { timeoutMs, tls }: MemberOptions,
+  login: { user: string; password: string; database: string },
+): Promise<Client> {
+  const limits = { connectionTimeoutMillis: timeoutMs, query_timeout: timeoutMs };
+  const client = createClient({ host, port: clientPort, ...login, ...limits, ...tlsOptions(tls) });
+  await client.on('error', () => undefined).connect();
+  return client;
+}

@@ -1,5 +1,6 @@
 import type { Grant } from '../../../members/auth/users.ts';
 import { digest } from '../../../reconciler/digest.ts';
+import { ownRole } from '../account.ts';
 import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
 
@@ -18,13 +19,23 @@ const privileges: Record<Grant['access'], { tables: string; sequences: string }>
 
 const isUserSchema = `nspname !~ '^pg_' AND nspname <> 'information_schema'`;
 
-/** Default privileges are per creating role: the database's owner, `postgres`, and every role that owns something there. */
+/** Marks a database that was created for a Database resource. */
+export const privateSetting = 'quorate.private';
+
+const isPrivate = `EXISTS (SELECT FROM pg_db_role_setting JOIN pg_database ON pg_database.oid = setdatabase
+  WHERE datname = current_database() AND '${privateSetting}=yes' = ANY (setconfig))`;
+
+/**
+ * Default privileges are per creating role: the database's owner, `postgres`, and every role that owns something there. A
+ * team cannot restore a dump that has those of a superuser, so its database gets none.
+ */
 function privilegesFor(grant: Grant): string {
   const { tables, sequences } = privileges[grant.access];
   const block = `DECLARE grantee name := ${escapeLiteral(groupOf(grant))}; found_name name; BEGIN
     IF NOT EXISTS (SELECT FROM pg_roles WHERE rolname = grantee) THEN EXECUTE format('CREATE ROLE %I', grantee); END IF;
     EXECUTE format('GRANT CONNECT ON DATABASE %I TO %I', current_database(), grantee);
-    FOR found_name IN SELECT rolname FROM pg_roles WHERE rolname !~ '^pg_' AND (rolname = 'postgres' OR oid IN (
+    FOR found_name IN SELECT rolname FROM pg_roles WHERE rolname !~ '^pg_'
+      AND NOT (rolname IN ('postgres', '${ownRole}') AND ${isPrivate}) AND (rolname = 'postgres' OR oid IN (
       SELECT datdba FROM pg_database WHERE datname = current_database()
       UNION SELECT nspowner FROM pg_namespace WHERE ${isUserSchema}
       UNION SELECT relowner FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace WHERE ${isUserSchema}))

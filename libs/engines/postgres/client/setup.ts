@@ -1,6 +1,7 @@
-import { messageOf } from '../../../errors/catalogue.ts';
-import { isPostgresError } from '../errors.ts';
-import type { Setup } from '../setup.ts';
+import type { Client } from 'pg';
+import { messageOf, type Setup, setupLimitMs } from '../../../sdk/plan.ts';
+import { isPostgresError, postgresError } from '../errors.ts';
+import { isSameLocale, localeOf } from '../locale.ts';
 import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
 
@@ -11,9 +12,6 @@ const [outcomeSetting, initSetting] = ['quorate.setup', 'quorate.initialized'];
 export const setups = `(SELECT json_object_agg(datname, substr(line, ${outcomeSetting.length + 2})) FROM pg_db_role_setting
   JOIN pg_database ON pg_database.oid = setdatabase, unnest(setconfig) AS line
   WHERE setrole = 0 AND starts_with(line, '${outcomeSetting}='))`;
-
-/** No failover starts while the step runs. */
-export const setupLimitMs = 20_000;
 
 /** In a SECURITY DEFINER function, SQL can neither return to the superuser nor end the transaction. */
 const runAsOwner = `BEGIN
@@ -34,23 +32,79 @@ function initBlock({ database, initSql }: Setup): string {
   return `DO ${escapeLiteral(block)}`;
 }
 
+/** Opens a session of the database's owner. */
+export type LogIn = () => Promise<Client>;
+
+const createExtension = (name: string): string =>
+  `CREATE EXTENSION IF NOT EXISTS ${escapeIdentifier(name)} CASCADE`;
+
+/**
+ * A tenant's SQL gets no session of a superuser, which a cursor WITH HOLD could use at the commit. Its owner cannot write the
+ * mark, so that holds the transaction's id until the outcome is known.
+ */
+async function runAsTenant(run: RunSql, setup: Setup, logIn: LogIn): Promise<void> {
+  const { database, initSql, ownExtensions = [] } = setup;
+  const mark = (value: string) =>
+    run(`ALTER DATABASE ${escapeIdentifier(database)} SET ${initSetting} = '${value}'`);
+  const [found] = await run<{ state: string }>(
+    `SELECT CASE WHEN value ~ '^[0-9]+$' THEN txid_status(value::bigint) ELSE 'committed' END AS state
+      FROM pg_db_role_setting JOIN pg_database ON pg_database.oid = setdatabase, unnest(setconfig) AS line, split_part(line, '=', 2) AS value
+      WHERE datname = ${escapeLiteral(database)} AND setrole = 0 AND starts_with(line, '${initSetting}=')`,
+  );
+  if (found?.state === 'in progress')
+    throw postgresError('POSTGRES_REFUSED', 'an earlier attempt is still running');
+  const scripts = found?.state === 'committed' ? [] : initSql;
+  if (scripts.length + ownExtensions.length === 0) return;
+  const client = await logIn().catch(refused);
+  try {
+    const begun = await client.query('BEGIN; SELECT pg_catalog.txid_current() AS id');
+    if (scripts.length > 0) await mark(String(BigInt([begun].flat().at(-1)?.rows[0].id)));
+    const timer = AbortSignal.timeout(setupLimitMs(setup));
+    // The SQL can turn statement_timeout off. The server notices the end of the connection within seconds.
+    timer.addEventListener('abort', () => client.end().catch(() => undefined));
+    for (const sql of [...ownExtensions.map(createExtension), ...scripts, 'COMMIT'])
+      await client.query(sql).catch((error: unknown) => refused(timer.aborted ? 'statement timeout' : error));
+    if (scripts.length > 0) await mark('yes');
+  } finally {
+    client.end().catch(() => undefined);
+  }
+}
+
+/** The record of a failure needs the server, so a lost connection is still thrown. */
+function refused(error: unknown): never {
+  throw postgresError('POSTGRES_REFUSED', messageOf(error));
+}
+
+async function checkLocale(run: RunSql, { database, locale }: Setup): Promise<void> {
+  if (!locale) return;
+  const [{ has = '' } = {}] = await run<{ has: string }>(
+    `SELECT ${localeOf(escapeLiteral(database))} AS has`,
+  );
+  if (!isSameLocale(has, `${locale['provider']} ${locale['name']}`))
+    refused(`it was created with the locale ${has}, which cannot be changed`);
+}
+
 /** Records a refusal instead of throwing it. */
-export async function setUpDatabase(run: RunSql, setup: Setup): Promise<void> {
-  const { database, extensions, initSql, version, attempt } = setup;
+export async function setUpDatabase(run: RunSql, setup: Setup, logIn: LogIn): Promise<void> {
+  const { database, extensions, initSql, owner, version, attempt } = setup;
   const record = (outcome: string): string =>
     `ALTER DATABASE ${escapeIdentifier(database)} SET ${outcomeSetting} = ${escapeLiteral(outcome)}`;
   const transaction = [
-    `SET statement_timeout = ${setupLimitMs}`,
+    `SET statement_timeout = ${setupLimitMs(setup)}`,
     // An attempt whose worker has died may still be running.
     `SELECT pg_catalog.pg_advisory_xact_lock(pg_catalog.hashtext('${outcomeSetting}'))`,
-    record(version),
+    ...(owner ? [] : [record(version)]),
     'SET search_path = public',
-    ...extensions.map((name) => `CREATE EXTENSION IF NOT EXISTS ${escapeIdentifier(name)} CASCADE`),
+    ...extensions.map(createExtension),
     'SET search_path = pg_catalog, pg_temp',
-    ...(initSql.length > 0 ? [initBlock(setup)] : []),
+    ...(initSql.length > 0 && !owner ? [initBlock(setup)] : []),
   ];
   try {
+    await checkLocale(run, setup);
     await run(transaction.join('; '), database);
+    if (!owner) return;
+    await runAsTenant(run, setup, logIn);
+    await run(record(version));
   } catch (error) {
     const message = messageOf(error);
     if (!isPostgresError(error, 'POSTGRES_REFUSED') && !message.includes('statement timeout')) throw error;

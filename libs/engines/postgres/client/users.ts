@@ -3,8 +3,9 @@ import type { UserAdmin } from '../../../members/steps/users.ts';
 import { progressSetting } from '../source/copy.ts';
 import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
-import { grantContents, renewGrants, replaceGrants } from './grants.ts';
+import { grantContents, privateSetting, renewGrants, replaceGrants } from './grants.ts';
 import { hasOtherOwner, rightsOf, rightsThrough } from './rights.ts';
+import { keepOptions } from './role-options.ts';
 
 /** A custom setting that marks the roles and databases managed by Quorate. */
 export const managedSetting = 'quorate.kept';
@@ -45,6 +46,15 @@ export async function verifierFor(run: RunSql, name: string, password: string): 
   return same && same === role?.stored ? same : verifierOf(password);
 }
 
+/** `hasProviders`: from version 15 on. The template may have another provider. */
+function localeClause(
+  { provider, name = '' }: Record<string, string | undefined>,
+  hasProviders: boolean,
+): string {
+  if (provider === 'icu') return `TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE ${escapeLiteral(name)}`;
+  return `TEMPLATE template0 LOCALE ${escapeLiteral(name)} ${hasProviders ? 'LOCALE_PROVIDER libc' : ''}`;
+}
+
 export const userAdmin = (run: RunSql, isTrue: (expression: string) => Promise<boolean>): UserAdmin => ({
   rightsOf: (name) => rightsOf(run, name),
   rightsThrough: (name, owner) => rightsThrough(run, name, owner),
@@ -52,20 +62,23 @@ export const userAdmin = (run: RunSql, isTrue: (expression: string) => Promise<b
   async keepUser(name, password, version, roles = []) {
     const role = escapeIdentifier(name);
     const isThere = await isTrue(`EXISTS (SELECT FROM pg_roles WHERE rolname = ${escapeLiteral(name)})`);
-    const verifier = escapeLiteral(await verifierFor(run, name, password));
+    const login =
+      password === null ? '' : `PASSWORD ${escapeLiteral(await verifierFor(run, name, password))}`;
     await run(
-      `${isThere ? 'ALTER' : 'CREATE'} ROLE ${role} LOGIN PASSWORD ${verifier}; ALTER ROLE ${role} RESET ${revokedSetting}`,
+      `${isThere ? 'ALTER' : 'CREATE'} ROLE ${role} LOGIN ${login}; ALTER ROLE ${role} RESET ${revokedSetting}`,
     );
     for (const each of roles) await run(`GRANT ${escapeIdentifier(each)} TO ${role}`);
     await run(`ALTER ROLE ${role} SET ${managedSetting} = ${escapeLiteral(version)}`);
   },
+
+  keepOptions: (name, options, isTenant) => keepOptions(run, name, options, isTenant),
 
   async keepGrants(name, grants, version) {
     await replaceGrants(run, name, grants);
     await run(`ALTER ROLE ${escapeIdentifier(name)} SET ${managedSetting} = ${escapeLiteral(version)}`);
   },
 
-  async keepDatabase(name, owner, isPrivate) {
+  async keepDatabase(name, owner, isPrivate, locale) {
     const [database, role] = [escapeIdentifier(name), escapeIdentifier(owner)];
     const isThere = await isTrue(`EXISTS (SELECT FROM pg_database WHERE datname = ${escapeLiteral(name)})`);
     // A database is listed for its grants too, and app is only the default owner.
@@ -75,10 +88,16 @@ export const userAdmin = (run: RunSql, isTrue: (expression: string) => Promise<b
       return void (await run(`ALTER DATABASE ${database} SET ${managedSetting} = 'migrated'`));
     if (isPrivate && isThere && (await hasOtherOwner(run, name, owner)))
       await grantContents(run, name, owner);
+    const clause = locale
+      ? localeClause(locale, await isTrue("current_setting('server_version_num')::int >= 150000"))
+      : '';
     await run(
-      isThere ? `ALTER DATABASE ${database} OWNER TO ${role}` : `CREATE DATABASE ${database} OWNER ${role}`,
+      isThere
+        ? `ALTER DATABASE ${database} OWNER TO ${role}`
+        : `CREATE DATABASE ${database} OWNER ${role} ${clause}`,
     );
     if (isPrivate) await run(`REVOKE ALL ON DATABASE ${database} FROM PUBLIC`);
+    if (isPrivate && !isThere) await run(`ALTER DATABASE ${database} SET ${privateSetting} = 'yes'`);
     await renewGrants(run, name);
     await run(`ALTER DATABASE ${database} SET ${managedSetting} = 'yes'`);
   },

@@ -46,7 +46,7 @@ const authQuery =
   'AND (valuntil IS NULL OR valuntil OPERATOR(pg_catalog.>) pg_catalog.now())';
 
 function settingsOf(
-  { mode = 'transaction', poolSize, maxClients }: PoolerSpec,
+  { mode = 'transaction', poolSize, maxClients, config }: PoolerSpec,
   tls: World['template']['tls'],
 ): string {
   const isOnly = tls?.members?.isOnly === true;
@@ -86,8 +86,8 @@ function settingsOf(
       client_tls_key_file: `${tlsFolder}/tls.key`,
     }),
   };
-  return Object.entries(settings)
-    .map(([name, value]) => `${name} = ${value}`)
+  return Object.entries({ ...settings, ...config })
+    .map(([name, value]) => `${name} = ${typeof value === 'boolean' ? Number(value) : value}`)
     .join('\n');
 }
 

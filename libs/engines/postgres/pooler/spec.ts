@@ -1,5 +1,17 @@
 import { z } from 'zod';
 import { passedOn } from '../../../members/spec/pod.ts';
+import { configField, refuseSettings } from '../../../sdk/plan.ts';
+
+/** Quorate's logins, TLS and switchovers depend on these, or a field sets them. */
+const own =
+  /^(listen_.*|unix_socket_.*|auth_.*|admin_users|stats_users|(client|server)_tls_(sslmode|.*_file)|dns_.*|(conf|log|pid)file|user|peer_id|so_reuseport|pool_mode|default_pool_size|max_client_conn)$/;
+
+const checkSettings = refuseSettings((name, value) => {
+  if (!/^[a-z][a-z0-9_]*$/.test(name)) return 'is not a PgBouncer setting';
+  if (own.test(name)) return 'Quorate sets this itself: remove it';
+  const isScalar = typeof value !== 'object' && !/[\p{Cc}$]/u.test(String(value));
+  return isScalar ? undefined : 'must be a number, a boolean, or a single line without $';
+});
 
 export const pooler = z
   .object({
@@ -30,6 +42,7 @@ export const pooler = z
       .max(100_000)
       .default(1000)
       .describe('Client connections of each pod.'),
+    config: configField(checkSettings, 'pgbouncer.ini settings, e.g. {max_prepared_statements: 200}.'),
     resources: passedOn.optional().describe('Requests and limits of each pod, as in a container.'),
     securityContext: passedOn
       .optional()

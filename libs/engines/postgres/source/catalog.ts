@@ -81,7 +81,28 @@ export const isUnpublishable = `(${lacksIdentity} OR ${hasGeneratedIdentity})`;
 const reachesOut = `EXISTS (SELECT FROM pg_foreign_server UNION ALL SELECT FROM pg_extension WHERE extname IN ('dblink', 'http', 'pg_net'))`;
 
 /** What prevents the logical copy of a database, each with its remedy. */
-export const obstaclesIn = (database: Pick<Database, 'run'>): Promise<string[]> =>
+export const obstaclesIn = async (database: Pick<Database, 'run'>): Promise<string[]> => [
+  ...(await obstaclesInCatalog(database)),
+  ...(await violatedChecks(database)),
+];
+
+/** The copy has each constraint before it gets the rows, so it refuses those from before a NOT VALID. */
+async function violatedChecks(database: Pick<Database, 'run'>): Promise<string[]> {
+  const searches = await database.run<{ query: string; problem: string }>(
+    `SELECT format('SELECT FROM ONLY %s WHERE NOT (%s) LIMIT 1', ${relationName}, pg_get_expr(conbin, conrelid)) AS query,
+        format('%s has rows that break its NOT VALID constraint %I: correct them, or run ALTER TABLE %1$s DROP CONSTRAINT %2$I and add it again after the copy', ${relationName}, conname) AS problem
+      FROM ${relations} JOIN pg_constraint ON conrelid = pg_class.oid
+      WHERE contype = 'c' AND NOT convalidated AND to_jsonb(pg_constraint) ->> 'conenforced' IS DISTINCT FROM 'false'
+        AND ${isReplicated} AND has_table_privilege(pg_class.oid, 'SELECT') AND has_schema_privilege(relnamespace, 'USAGE')
+        AND NOT row_security_active(pg_class.oid)`,
+  );
+  const problems: string[] = [];
+  for (const { query, problem } of searches)
+    if ((await database.run(query)).length > 0) problems.push(problem);
+  return problems;
+}
+
+const obstaclesInCatalog = (database: Pick<Database, 'run'>): Promise<string[]> =>
   textsOf(
     database,
     [

@@ -141,6 +141,9 @@ async function closing({ source, target }: Copy, name: string): Promise<string[]
   ];
 }
 
+/** DDL fires the source's event triggers, which expect the database's own search_path. */
+const onSource = (statement: string): string => `SET LOCAL search_path TO DEFAULT; ${statement}`;
+
 /** Takes the tables that have lost their replica identity out of the publication. Returns whether there were any. */
 export async function withdrawKeyless({ link, source }: Copy, name: string): Promise<boolean> {
   const tables = await textsOf(
@@ -150,18 +153,20 @@ export async function withdrawKeyless({ link, source }: Copy, name: string): Pro
     [publicationOf(link)],
   );
   for (const table of tables)
-    await source(name).ask(`ALTER PUBLICATION ${publicationOf(link)} DROP TABLE ONLY ${table}`);
+    await source(name).ask(onSource(`ALTER PUBLICATION ${publicationOf(link)} DROP TABLE ONLY ${table}`));
   return tables.length > 0;
 }
 
 /** FOR ALL TABLES would need a superuser, and would break the UPDATEs of a later table without a key. */
 async function publish(database: Database, publication: string): Promise<void> {
   if ((await database.ask('SELECT FROM pg_publication WHERE pubname = $1', [publication])).length === 0)
-    await database.ask(`CREATE PUBLICATION ${publication}`);
+    await database.ask(onSource(`CREATE PUBLICATION ${publication}`));
   const tables = (await unpublishedIn(database, publication)).map((table) => `ONLY ${table}`);
   // One lock at a time cannot deadlock with the users' DDL.
   for (const table of tables)
-    await database.run(`SET LOCAL lock_timeout = '10s'; ALTER PUBLICATION ${publication} ADD TABLE ${table}`);
+    await database.run(
+      onSource(`SET LOCAL lock_timeout = '10s'; ALTER PUBLICATION ${publication} ADD TABLE ${table}`),
+    );
 }
 
 export async function subscribe(copy: Copy, name: string, progress: Progress): Promise<void> {

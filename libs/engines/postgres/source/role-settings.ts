@@ -1,23 +1,11 @@
-import { escapeIdentifier, escapeLiteral } from '../client/driver.ts';
+import { escapeIdentifier } from '../client/driver.ts';
+import { settingName, settingValue } from '../client/settings.ts';
 import { isListedRole, settingsQuery } from '../contents/inventory.ts';
 import { textsOf } from './catalog.ts';
 import { codeOf, type Database } from './connections.ts';
 import { type Copy, progressSetting } from './copy.ts';
 
 /** Makes the settings of roles and databases equal. */
-
-/** Their values are lists, whose elements are quoted one by one. */
-const listSettings = /^(search_path|temp_tablespaces|(session|local)_preload_libraries)$/i;
-
-function settingValue(name: string, value: string): string {
-  if (!listSettings.test(name)) return escapeLiteral(value);
-  const elements = value.match(/"(?:[^"]|"")*"|[^,\s]+/g) ?? [''];
-  return elements
-    .map((element) =>
-      escapeLiteral(element.startsWith('"') ? element.slice(1, -1).replaceAll('""', '"') : element),
-    )
-    .join(', ');
-}
 
 interface Setting {
   role?: string | null;
@@ -83,7 +71,7 @@ export async function copySettings(copy: Copy, database: string | null): Promise
   for (const [key, { role, name, value }] of new Map([...present, ...wanted])) {
     if (wanted.get(key)?.value === present.get(key)?.value) continue;
     const subject = `ROLE ${role ? escapeIdentifier(role) : 'ALL'} ${database === null ? '' : `IN DATABASE ${escapeIdentifier(database)}`}`;
-    const setting = name.split('.').map(escapeIdentifier).join('.');
+    const setting = settingName(name);
     await target()
       .ask(
         `ALTER ${subject} ${wanted.has(key) ? `SET ${setting} = ${settingValue(name, value)}` : `RESET ${setting}`}`,

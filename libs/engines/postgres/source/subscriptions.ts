@@ -22,7 +22,7 @@ export function subscriptionWatch(): Watch {
   let [workedMs, isFailing] = [Date.now(), false];
   let errors: number | undefined;
   return async (copy, names, onFailure) => {
-    const { isWorking, errorCount, ...copying } = await subscriptionsOf(copy, names);
+    const { isWorking, errorCount, failing, ...copying } = await subscriptionsOf(copy, names);
     // A worker that fails is running for most of each second, so only its last error tells.
     const [{ words = '' } = {}] = await copy
       .target()
@@ -38,7 +38,7 @@ export function subscriptionWatch(): Watch {
     if (error && !/could not (connect|receive)/.test(error))
       return {
         ...copying,
-        problem: `logical replication fails: ${error}. Remove the cause on the source; then, ${startOver(copy, names.length === 1 ? names[0] : undefined)}`,
+        problem: `logical replication fails: ${error}. Remove the cause on the source; then, ${startOver(copy, failing ?? names[0])}`,
       };
     return {
       ...copying,
@@ -72,6 +72,7 @@ async function subscriptionsOf(copy: Copy, names: string[]) {
   const errors = hasStatistics
     ? '(SELECT (apply_error_count + sync_error_count)::int FROM pg_stat_subscription_stats WHERE subid = pg_subscription.oid)'
     : '0';
+  let [uncopied, stopped]: (string | undefined)[] = [];
   for (const name of names) {
     const slot = slotOf(link, name);
     const [found] = await target(name).ask<typeof total & { conninfo: string }>(
@@ -89,9 +90,15 @@ async function subscriptionsOf(copy: Copy, names: string[]) {
       await target(name).ask(`ALTER SUBSCRIPTION ${slot} CONNECTION ${escapeLiteral(conninfo)}`);
     for (const field of ['tables', 'copied', 'errorCount'] as const) total[field] += found[field];
     total.isWorking &&= found.isWorking;
+    if (found.copied < found.tables) uncopied ??= name;
+    if (!found.isWorking) stopped ??= name;
   }
   const { tables, copied, ...workers } = total;
-  return { ...workers, ...(copied < tables && { copying: `${copied} of ${tables} tables copied` }) };
+  return {
+    ...workers,
+    failing: stopped ?? uncopied,
+    ...(copied < tables && { copying: `${copied} of ${tables} tables copied` }),
+  };
 }
 
 /** How long the subscribers get to confirm the source's LSN. */

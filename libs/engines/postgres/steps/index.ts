@@ -6,9 +6,8 @@ import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
 import type { ActionTable } from '../../../reconciler/step.ts';
 import { done, moved } from '../../../reconciler/step.ts';
-import { messageOf } from '../../../sdk/engine.ts';
+import { loginOf, messageOf, type Setup, setupLimitMs } from '../../../sdk/engine.ts';
 import type { Connect, PostgresServer } from '../client/client.ts';
-import { setupLimitMs } from '../client/setup.ts';
 import {
   fencingStandbys,
   hasAllData,
@@ -19,7 +18,6 @@ import {
   type SyncStandbys,
 } from '../facts.ts';
 import { poolerSteps } from '../pooler/console.ts';
-import type { Setup } from '../setup.ts';
 import { standbySteps } from './standby.ts';
 
 /** Steps that act on the servers. Each rechecks its preconditions first. */
@@ -259,7 +257,12 @@ export function postgresSteps(connect: Connect, passwordsOf: (ip: string) => Pas
 
     setUpDatabase: ({ setup, ...args }: Process & { setup: Setup }, context) =>
       atPrimary(args, context, async () => {
-        await connect(args.ip, { timeoutMs: setupLimitMs + timeoutMs, signal: context.signal }).setUp(setup);
+        const login = setup.owner && (await loginOf(setup.owner, context));
+        const server = connect(args.ip, {
+          timeoutMs: setupLimitMs(setup) + timeoutMs,
+          signal: context.signal,
+        });
+        await server.setUp(setup, login?.password);
         return done;
       }),
 

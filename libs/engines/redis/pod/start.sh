@@ -34,7 +34,7 @@ case $POD_IP in *:*) set -- "$@" --bind :: 0.0.0.0 ;; esac
 limit=$(memory_limit_mib)
 # The users from spec.users are kept, so that they can log in while Quorate is down. Each has a marker NAME:VERSION.
 managed_users() {
-  sed -n 's/^user \([a-z][a-z0-9_]*\):[0-9a-f]\{12\} .*/\1/p' /data/redis.conf 2>/dev/null | sort -u | while read -r name; do
+  sed -n 's/^user \([a-z][a-z0-9_-]*\):[0-9a-f]\{12\} .*/\1/p' /data/redis.conf 2>/dev/null | sort -u | while read -r name; do
     grep -E "^user $name(:[0-9a-f]{12})? " /data/redis.conf
   done
 }
@@ -65,6 +65,8 @@ hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
   printf 'cluster-node-timeout 5000\n'
   # A dead client is dropped after twice this time.
   printf 'tcp-keepalive 30\n'
+  # From 9 on, Valkey can load the snapshot of a later Redis than 7.2. It fails at a type that it does not know.
+  case $(redis-server --version) in Valkey*' v='[78].*) ;; Valkey*) printf 'rdb-version-check relaxed\n' ;; esac
   cache_settings
   printf '%s' "$SETTINGS"
   # As the image's entrypoint does. A module that is loaded twice stops the server.

@@ -3,10 +3,12 @@ import { passwordChanging } from '../../../members/situations/password.ts';
 import { amending, meanwhile } from '../../../members/world.ts';
 import {
   change,
+  deletions,
   finish,
   giveRole,
   guard,
   idle,
+  type PodFact,
   planBy,
   planned,
   plannedUpdate,
@@ -14,7 +16,9 @@ import {
   repair,
   repairOrChange,
   repairOrRequest,
+  roleServiceName,
   type Situation,
+  type Step,
   takeRole,
 } from '../../../sdk/plan.ts';
 import { withEnsured } from '../ensure.ts';
@@ -36,8 +40,8 @@ import { bootstrapping, formed, leaderOutdated, primaryLost } from './situations
 import { alone, joining, leaving, replicated } from './situations/replication.ts';
 import { rolling } from './situations/rolling-update.ts';
 import { following } from './situations/source.ts';
-import { primaryRole } from './steps/plan.ts';
-import { groupOf, isActivePrimary, partition, type World } from './topology.ts';
+import { primaryRole, replicaRole } from './steps/plan.ts';
+import { connectedReplicas, groupOf, isActivePrimary, partition, type World } from './topology.ts';
 
 /**
  * The runbook for single-primary mode. Redis holds no election here, so Quorate chooses the primary, attaches replicas
@@ -52,13 +56,34 @@ const healthy: Situation<World> = {
   }),
 };
 
+function withoutReplicaService(world: World, primary: PodFact): Step[] {
+  const objects = world.services.filter(
+    ({ name }) => name === roleServiceName(world.cluster.name, replicaRole),
+  );
+  return [
+    ...takeRole(world, replicaRole, [primary]),
+    ...deletions({ type: 'service', objects }, 'spec.replicaService is off'),
+  ];
+}
+
 /** Labels the primary as soon as it is promoted, so that clients find it. */
 const withPrimaryLabel = (situations: Situation<World>[]): Situation<World>[] =>
   amending(situations, (world, decided) => {
     const { primary } = world;
     if (!world.notes?.formed || !isActivePrimary(primary)) return decided;
     const { pod } = primary;
-    const steps = [...takeRole(world, primaryRole, [pod]), ...giveRole(primaryRole, pod)];
+    // A replica that has lost its primary is unready, and keeps its label.
+    const readers = world.spec.replicaService
+      ? connectedReplicas(world).flatMap((each) => each.pod ?? [])
+      : [];
+    const steps = [
+      ...takeRole(world, primaryRole, [pod]),
+      ...giveRole(primaryRole, pod),
+      ...(world.spec.replicaService ? [] : withoutReplicaService(world, pod)),
+      ...readers.flatMap((each) =>
+        each.role === undefined && !each.departure ? giveRole(replicaRole, each) : [],
+      ),
+    ];
     return steps.length === 0 ? decided : { ...decided, steps: [...steps, ...(decided.steps ?? [])] };
   });
 

@@ -50,14 +50,14 @@ export function checkSource(link: SourceLink): Promise<SourceCheck> {
   });
 }
 
-/** A server loads the snapshots of its own and of earlier versions. Valkey forked from Redis 7.2. */
+/** A server loads the snapshots of its own and of earlier versions. Valkey forked from Redis 7.2, see pod/start.sh. */
 function versionProblem(info: string, own: string, isValkey: boolean): string | undefined {
   const [ofRedis = '0', ofValkey] = [fieldOf(info, 'redis_version'), fieldOf(info, 'valkey_version')];
   if (compareMinors(ofRedis, '4.0') < 0) return `the source runs ${ofRedis}: upgrade it to 4.0 or later`;
   if (isValkey && ofValkey === undefined)
-    return compareMinors(ofRedis, '7.2') > 0
-      ? `Valkey cannot load the snapshot of Redis ${ofRedis}: set spec.image to Redis`
-      : undefined;
+    return compareMinors(ofRedis, '7.2') <= 0 || compareMinors(own, '9.0') >= 0
+      ? undefined
+      : `Valkey cannot load the snapshot of Redis ${ofRedis}: set spec.version to 9.0 or later`;
   if (!isValkey && compareMinors(ofValkey ?? '0', '9.0') >= 0)
     return `Redis cannot load the snapshot of Valkey ${ofValkey}: set spec.image to Valkey`;
   const version = (isValkey && ofValkey) || ofRedis;

@@ -73,6 +73,44 @@ spec:
                   minLength: 1
                   maxLength: 63
                   description: The name in the database of a User in this namespace. It gets all privileges.
+                characterSet:
+                  description: Default character set of its new tables, e.g. utf8mb4.
+                  type: string
+                  pattern: ^[a-z0-9_]{1,64}$
+                collation:
+                  description: Default collation of its new tables, e.g. utf8mb4_bin.
+                  type: string
+                  pattern: ^[a-z0-9_]{1,64}$
+                initSql:
+                  description: SQL that runs once in this database, as its owner. Later changes have no effect.
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^[^\0]+$
+                extensions:
+                  description: Extensions to create in this database. The image must have them. Removing one from the list does
+                    not drop it.
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^[a-z0-9][a-z0-9_-]{0,62}$
+                locale:
+                  description: Locale of this database. Defaults to the cluster's. It is fixed when the database is created.
+                  type: object
+                  properties:
+                    provider:
+                      default: libc
+                      description: With libc, the image must have the locale. icu has every language, and needs PostgreSQL 15.
+                      type: string
+                      enum:
+                        - libc
+                        - icu
+                    name:
+                      type: string
+                      pattern: ^[A-Za-z][A-Za-z0-9_.@-]{0,84}$
+                      description: The locale, e.g. "en_US.UTF-8" for libc or "de-DE" for icu. The encoding is always UTF8.
+                  required:
+                    - name
                 deletionPolicy:
                   default: Retain
                   description: With Delete, deleting this resource deletes the data.

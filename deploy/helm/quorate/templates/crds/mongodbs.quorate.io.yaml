@@ -112,13 +112,20 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: User name.
                       secret:
+                        description: Secret with the user's password. Changing the Secret changes the password in the database.
                         type: string
                         minLength: 1
-                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
-                          in the database.
+                      secretKey:
+                        description: The key of the password in that Secret. Defaults to "password".
+                        type: string
+                        pattern: ^[\w.-]{1,253}$
+                      externalPassword:
+                        description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
+                          and the binding has no password.
+                        type: boolean
                       grants:
                         description: Rights to all data of a database, including what is created later. A grant that is removed is
                           revoked.
@@ -129,7 +136,7 @@ spec:
                             database:
                               type: string
                               maxLength: 63
-                              pattern: ^[a-z][a-z0-9_]*$
+                              pattern: ^[a-z][a-z0-9_-]*$
                               description: Name of the database.
                             access:
                               type: string
@@ -140,9 +147,40 @@ spec:
                           required:
                             - database
                             - access
+                      database:
+                        description: The database in its binding Secret. Defaults to the first that it owns, or else to that of its
+                          first grant.
+                        type: string
+                        maxLength: 63
+                        pattern: ^[a-z][a-z0-9_-]*$
+                      superuser:
+                        description: Gives it all rights in the whole cluster.
+                        type: boolean
+                      replication:
+                        description: Lets it read the changes of all databases, as Debezium does.
+                        type: boolean
+                      monitoring:
+                        description: Lets it read the statistics and the sessions of the whole cluster.
+                        type: boolean
+                      roles:
+                        description: MongoDB's built-in roles, or roles that you have created.
+                        maxItems: 50
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            role:
+                              type: string
+                              pattern: ^[A-Za-z][\w-]{0,62}$
+                              description: Name of the role, e.g. dbAdmin.
+                            database:
+                              description: The database of the role. Defaults to admin.
+                              type: string
+                              pattern: ^[\w-]{1,63}$
+                          required:
+                            - role
                     required:
                       - name
-                      - secret
                 tenants:
                   description: Other namespaces that may have resources in this cluster. The cluster's own always may.
                   maxItems: 100
@@ -171,6 +209,36 @@ spec:
                         minimum: 0
                         maximum: 250
                         format: int32
+                      allow:
+                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        type: object
+                        properties:
+                          superuser:
+                            description: Gives it all rights in the whole cluster.
+                            type: boolean
+                          replication:
+                            description: Lets it read the changes of all databases, as Debezium does.
+                            type: boolean
+                          monitoring:
+                            description: Lets it read the statistics and the sessions of the whole cluster.
+                            type: boolean
+                          roles:
+                            description: MongoDB's built-in roles, or roles that you have created.
+                            maxItems: 50
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                role:
+                                  type: string
+                                  pattern: ^[A-Za-z][\w-]{0,62}$
+                                  description: Name of the role, e.g. dbAdmin.
+                                database:
+                                  description: The database of the role. Defaults to admin.
+                                  type: string
+                                  pattern: ^[\w-]{1,63}$
+                              required:
+                                - role
                     required:
                       - namespace
                 databases:
@@ -182,14 +250,14 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: Database name.
                       owner:
                         default: app
                         description: User with all privileges on the database.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                     required:
                       - name
                 tls:
@@ -219,6 +287,18 @@ spec:
                         renew it.
                       type: string
                       minLength: 1
+                    names:
+                      description: More DNS names or IPv4 addresses for the certificate, e.g. of an ExternalName Service or an
+                        ingress.
+                      maxItems: 50
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 253
+                        pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                    allowPlaintext:
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'

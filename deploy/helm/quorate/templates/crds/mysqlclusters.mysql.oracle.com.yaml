@@ -151,6 +151,10 @@ spec:
                       description: Name of the referenced object.
                   required:
                     - name
+                innodbOnly:
+                  description: Refuses to create MyISAM, ARCHIVE, BLACKHOLE and CSV tables, also temporary ones. Group
+                    Replication takes no write to them.
+                  type: boolean
                 sslSecret:
                   description: "Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key. Unlike tls, it
                     admits plaintext clients too."
@@ -189,6 +193,18 @@ spec:
                         renew it.
                       type: string
                       minLength: 1
+                    names:
+                      description: More DNS names or IPv4 addresses for the certificate, e.g. of an ExternalName Service or an
+                        ingress.
+                      maxItems: 50
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 253
+                        pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                    allowPlaintext:
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
@@ -216,13 +232,20 @@ spec:
                       name:
                         type: string
                         maxLength: 32
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: User name.
                       secret:
+                        description: Secret with the user's password. Changing the Secret changes the password in the database.
                         type: string
                         minLength: 1
-                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
-                          in the database.
+                      secretKey:
+                        description: The key of the password in that Secret. Defaults to "password".
+                        type: string
+                        pattern: ^[\w.-]{1,253}$
+                      externalPassword:
+                        description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
+                          and the binding has no password.
+                        type: boolean
                       grants:
                         description: Rights to all data of a database, including what is created later. A grant that is removed is
                           revoked.
@@ -233,7 +256,7 @@ spec:
                             database:
                               type: string
                               maxLength: 63
-                              pattern: ^[a-z][a-z0-9_]*$
+                              pattern: ^[a-z][a-z0-9_-]*$
                               description: Name of the database.
                             access:
                               type: string
@@ -244,9 +267,55 @@ spec:
                           required:
                             - database
                             - access
+                      database:
+                        description: The database in its binding Secret. Defaults to the first that it owns, or else to that of its
+                          first grant.
+                        type: string
+                        maxLength: 63
+                        pattern: ^[a-z][a-z0-9_-]*$
+                      superuser:
+                        description: Gives it all rights in the whole cluster.
+                        type: boolean
+                      replication:
+                        description: Lets it read the changes of all databases, as Debezium does.
+                        type: boolean
+                      monitoring:
+                        description: Lets it read the statistics and the sessions of the whole cluster.
+                        type: boolean
+                      connectionLimit:
+                        description: Its most connections to each member.
+                        type: integer
+                        minimum: 1
+                        maximum: 100000
+                        format: int32
+                      memberOf:
+                        description: Users and roles whose rights it has too.
+                        maxItems: 50
+                        type: array
+                        items:
+                          type: string
+                      actsAs:
+                        description: Another user, whose databases and objects it shares. Either login can then run the migrations.
+                        type: string
+                      privileges:
+                        description: MySQL's own privileges.
+                        maxItems: 50
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            privilege:
+                              type: string
+                              description: As in GRANT, e.g. ALL, RELOAD or CREATE VIEW.
+                            database:
+                              description: It need not exist. "test_*" matches all names that start with "test_". Without it, the privilege
+                                is global.
+                              type: string
+                              pattern: ^[\w-]{1,63}\*?$
+                          required:
+                            - privilege
                     required:
                       - name
-                      - secret
                 tenants:
                   description: Other namespaces that may have resources in this cluster. The cluster's own always may.
                   maxItems: 100
@@ -275,6 +344,52 @@ spec:
                         minimum: 0
                         maximum: 250
                         format: int32
+                      allow:
+                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        type: object
+                        properties:
+                          superuser:
+                            description: Gives it all rights in the whole cluster.
+                            type: boolean
+                          replication:
+                            description: Lets it read the changes of all databases, as Debezium does.
+                            type: boolean
+                          monitoring:
+                            description: Lets it read the statistics and the sessions of the whole cluster.
+                            type: boolean
+                          memberOf:
+                            description: Users and roles whose rights it has too.
+                            maxItems: 50
+                            type: array
+                            items:
+                              type: string
+                          privileges:
+                            description: MySQL's own privileges.
+                            maxItems: 50
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                privilege:
+                                  type: string
+                                  description: As in GRANT, e.g. ALL, RELOAD or CREATE VIEW.
+                                database:
+                                  description: It need not exist. "test_*" matches all names that start with "test_". Without it, the privilege
+                                    is global.
+                                  type: string
+                                  pattern: ^[\w-]{1,63}\*?$
+                              required:
+                                - privilege
+                      limits:
+                        description: Each of its Users gets these, unless it asks for less.
+                        type: object
+                        properties:
+                          connectionLimit:
+                            description: Its most connections to each member.
+                            type: integer
+                            minimum: 1
+                            maximum: 100000
+                            format: int32
                     required:
                       - namespace
                 databases:
@@ -286,14 +401,29 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: Database name.
                       owner:
                         default: root
                         description: User with all privileges on the database.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
+                      characterSet:
+                        description: Default character set of its new tables, e.g. utf8mb4.
+                        type: string
+                        pattern: ^[a-z0-9_]{1,64}$
+                      collation:
+                        description: Default collation of its new tables, e.g. utf8mb4_bin.
+                        type: string
+                        pattern: ^[a-z0-9_]{1,64}$
+                      initSql:
+                        description: SQL that runs once in this database, as its owner. After an error it goes on with the entry that
+                          has failed.
+                        type: array
+                        items:
+                          type: string
+                          pattern: ^[^\0]+$
                     required:
                       - name
                 source:

@@ -136,13 +136,20 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: User name.
                       secret:
+                        description: Secret with the user's password. Changing the Secret changes the password in the database.
                         type: string
                         minLength: 1
-                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
-                          in the database.
+                      secretKey:
+                        description: The key of the password in that Secret. Defaults to "password".
+                        type: string
+                        pattern: ^[\w.-]{1,253}$
+                      externalPassword:
+                        description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
+                          and the binding has no password.
+                        type: boolean
                       grants:
                         description: Rights to all data of a database, including what is created later. A grant that is removed is
                           revoked.
@@ -153,7 +160,7 @@ spec:
                             database:
                               type: string
                               maxLength: 63
-                              pattern: ^[a-z][a-z0-9_]*$
+                              pattern: ^[a-z][a-z0-9_-]*$
                               description: Name of the database.
                             access:
                               type: string
@@ -164,9 +171,46 @@ spec:
                           required:
                             - database
                             - access
+                      database:
+                        description: The database in its binding Secret. Defaults to the first that it owns, or else to that of its
+                          first grant.
+                        type: string
+                        maxLength: 63
+                        pattern: ^[a-z][a-z0-9_-]*$
+                      superuser:
+                        description: Gives it all rights in the whole cluster.
+                        type: boolean
+                      replication:
+                        description: Lets it read the changes of all databases, as Debezium does.
+                        type: boolean
+                      createDatabases:
+                        description: Lets it create databases, as Django's test runner does.
+                        type: boolean
+                      monitoring:
+                        description: Lets it read the statistics and the sessions of the whole cluster.
+                        type: boolean
+                      connectionLimit:
+                        description: Its most connections to each member.
+                        type: integer
+                        minimum: 1
+                        maximum: 100000
+                        format: int32
+                      memberOf:
+                        description: Users and roles whose rights it has too.
+                        maxItems: 50
+                        type: array
+                        items:
+                          type: string
+                      actsAs:
+                        description: Another user, whose databases and objects it shares. Either login can then run the migrations.
+                        type: string
+                      settings:
+                        description: "Defaults for its sessions, e.g. {search_path: shop, statement_timeout: 30s}."
+                        type: object
+                        additionalProperties:
+                          x-kubernetes-preserve-unknown-fields: true
                     required:
                       - name
-                      - secret
                 tenants:
                   description: Other namespaces that may have resources in this cluster. The cluster's own always may.
                   maxItems: 100
@@ -195,6 +239,45 @@ spec:
                         minimum: 0
                         maximum: 250
                         format: int32
+                      allow:
+                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        type: object
+                        properties:
+                          superuser:
+                            description: Gives it all rights in the whole cluster.
+                            type: boolean
+                          replication:
+                            description: Lets it read the changes of all databases, as Debezium does.
+                            type: boolean
+                          createDatabases:
+                            description: Lets it create databases, as Django's test runner does.
+                            type: boolean
+                          monitoring:
+                            description: Lets it read the statistics and the sessions of the whole cluster.
+                            type: boolean
+                          memberOf:
+                            description: Users and roles whose rights it has too.
+                            maxItems: 50
+                            type: array
+                            items:
+                              type: string
+                          extensions:
+                            description: Extensions to create in its databases, by a superuser. The image must have them. Removing one
+                              from the list does not drop it.
+                            type: array
+                            items:
+                              type: string
+                              pattern: ^[a-z0-9][a-z0-9_-]{0,62}$
+                      limits:
+                        description: Each of its Users gets these, unless it asks for less.
+                        type: object
+                        properties:
+                          connectionLimit:
+                            description: Its most connections to each member.
+                            type: integer
+                            minimum: 1
+                            maximum: 100000
+                            format: int32
                     required:
                       - namespace
                 databases:
@@ -206,14 +289,14 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                         description: Database name.
                       owner:
                         default: app
                         description: User with all privileges on the database.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_]*$
+                        pattern: ^[a-z][a-z0-9_-]*$
                       extensions:
                         description: Extensions to create in this database. The image must have them. Removing one from the list does
                           not drop it.
@@ -228,6 +311,23 @@ spec:
                         items:
                           type: string
                           pattern: ^[^\0]+$
+                      locale:
+                        description: Locale of this database. Defaults to the cluster's. It is fixed when the database is created.
+                        type: object
+                        properties:
+                          provider:
+                            default: libc
+                            description: With libc, the image must have the locale. icu has every language, and needs PostgreSQL 15.
+                            type: string
+                            enum:
+                              - libc
+                              - icu
+                          name:
+                            type: string
+                            pattern: ^[A-Za-z][A-Za-z0-9_.@-]{0,84}$
+                            description: The locale, e.g. "en_US.UTF-8" for libc or "de-DE" for icu. The encoding is always UTF8.
+                        required:
+                          - name
                     required:
                       - name
                 extensions:
@@ -288,6 +388,11 @@ spec:
                       minimum: 1
                       maximum: 100000
                       format: int32
+                    config:
+                      description: "pgbouncer.ini settings, e.g. {max_prepared_statements: 200}."
+                      type: object
+                      additionalProperties:
+                        x-kubernetes-preserve-unknown-fields: true
                     resources:
                       description: Requests and limits of each pod, as in a container.
                       type: object
@@ -327,6 +432,18 @@ spec:
                         renew it.
                       type: string
                       minLength: 1
+                    names:
+                      description: More DNS names or IPv4 addresses for the certificate, e.g. of an ExternalName Service or an
+                        ingress.
+                      maxItems: 50
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 253
+                        pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                    allowPlaintext:
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
                         the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'

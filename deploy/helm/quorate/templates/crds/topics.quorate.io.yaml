@@ -83,6 +83,13 @@ spec:
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
+                sharedWith:
+                  description: Other namespaces, whose Users may have this topic in "reads".
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: string
+                    pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                 deletionPolicy:
                   default: Retain
                   description: With Delete, deleting this resource deletes the data.

@@ -10,7 +10,7 @@ import type { CopyPrimary, Lead, LetLead, NeedCopies, Process } from './index.ts
 /** Builds plan steps for single-primary mode. */
 
 /** The primary's role label, and the suffix of its Service name. */
-export const primaryRole = 'primary';
+export const [primaryRole, replicaRole] = ['primary', 'replica'];
 
 const processOf = ({ pod, report }: Server): Process => ({ ip: pod.ip ?? '', id: report.id });
 

@@ -1,0 +1,41 @@
+import type { Blocked, Situation, World } from '../../sdk/plan.ts';
+
+/** JetStream on one server has no meta group. A cluster would drop its streams, and so would one server those of a cluster. Pure. */
+
+export const singleSetting = 'spec.members';
+
+/** Precedes the start script. */
+export const singleLine = 'IS_SINGLE=yes';
+
+const leastInCluster = 3;
+
+/** The first members decide. */
+const isSingle = ({ notes, spec }: World): boolean => (notes?.seeds || spec.members) === 1;
+
+/** Overrides `spec.members` if it would change the mode. */
+export function withCurrentMode<Where extends World>(world: Where): Where {
+  const { rules, template, spec, claims } = world;
+  if (isSingle(world))
+    return {
+      ...world,
+      rules: { ...rules, mostMembers: 1 },
+      template: { ...template, members: 1, settings: { ...template.settings, [singleSetting]: 'single' } },
+    };
+  if (spec.members > 1) return world;
+  return { ...world, template: { ...template, members: Math.max(leastInCluster, claims.length) } };
+}
+
+/** Comes last, so that the cluster is still operated in its current mode. */
+export const modeChangeRefused: Situation = {
+  reason: 'MembersRefused',
+  decide(world) {
+    const { spec, template } = world;
+    if (isSingle(world) === (spec.members === 1)) return undefined;
+    const blocked: Blocked = {
+      rule: 'a single server cannot be converted to or from a cluster: JetStream would drop its streams',
+      evidence: `it runs as ${isSingle(world) ? 'a single server' : 'a cluster'}, but spec.members is ${spec.members}`,
+      action: `set spec.members back to ${template.members}; to change the mode, restore a backup into a new resource`,
+    };
+    return { message: blocked.evidence, blocked, requeueAfterMs: 10_000 };
+  },
+};

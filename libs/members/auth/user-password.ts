@@ -1,0 +1,51 @@
+import { z } from 'zod';
+import { resourceTypes } from '../../kube/object.ts';
+import type { ObserveContext } from '../../reconciler/contract.ts';
+import { entriesOf } from './password.ts';
+
+/** Where a user's password comes from, if Quorate does not generate it. */
+
+export const passwordSource = z.object({
+  secret: z
+    .string()
+    .min(1)
+    .optional()
+    .describe("Secret with the user's password. Changing the Secret changes the password in the database."),
+  secretKey: z
+    .string()
+    .regex(/^[\w.-]{1,253}$/, 'must be a key of a Secret')
+    .optional()
+    .describe('The key of the password in that Secret. Defaults to "password".'),
+  externalPassword: z
+    .boolean()
+    .optional()
+    .describe(
+      'Another tool, such as Vault, sets the password in the database. Quorate manages only the rights, and the binding has no password.',
+    ),
+});
+
+export type PasswordSource = z.infer<typeof passwordSource>;
+
+/** Of a User. `undefined` if Quorate generates it. */
+export function givenPasswordOf(
+  user: PasswordSource & { hasGivenPassword?: true },
+): PasswordSource | undefined {
+  const { secret, secretKey, externalPassword, hasGivenPassword } = user;
+  if (!hasGivenPassword) return undefined;
+  return externalPassword ? { externalPassword } : { secret, ...(secretKey !== undefined && { secretKey }) };
+}
+
+export const keyOf = ({ secretKey = 'password' }: PasswordSource): string => secretKey;
+
+/** Stands for an external password in its version. It is never set, tried or published. */
+const unknownPassword = '(external)';
+
+export async function readPasswordFrom(
+  { kube, signal }: Pick<ObserveContext, 'kube' | 'signal'>,
+  namespace: string,
+  source: PasswordSource,
+): Promise<string | undefined> {
+  if (source.externalPassword) return unknownPassword;
+  const entries = entriesOf(await kube.get(resourceTypes.secret, namespace, source.secret ?? '', signal));
+  return Object.hasOwn(entries, keyOf(source)) ? entries[keyOf(source)] : undefined;
+}

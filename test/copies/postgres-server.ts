@@ -1,0 +1,34 @@
+import type { TestContext } from 'node:test';
+import { Client } from 'pg';
+import { connectPostgres } from '../../libs/engines/postgres/client/client.ts';
+import { sqlRunner } from '../../libs/engines/postgres/client/connection.ts';
+import { servers } from '../../libs/engines/postgres/local-programs.ts';
+import { startScript } from '../../libs/engines/postgres/pod/start.ts';
+import { loopbackHosts, scriptedMember } from '../support/start-script.ts';
+import { until } from '../support/wait.ts';
+import { password } from './mysql/servers.ts';
+
+export const optionsOf = ({ signal }: TestContext) => ({ timeoutMs: 60_000, signal, password });
+
+/** A member on loopback, by its own start script. */
+export async function postgresFor(t: TestContext, primary?: string) {
+  // A kill would leave the script's server running, so this hook comes first.
+  t.after(() => member.stop());
+  const member = scriptedMember(t, loopbackHosts(1).join(), servers.user);
+  const { host, folder } = member;
+  const ask = sqlRunner(host, optionsOf(t));
+  const login = { PASSWORD: password, MEMBERS_PASSWORD: password, PGPASSFILE: `${folder}/passwords` };
+  await member.start(startScript, [primary ? 'later' : 'first'], {
+    ...login,
+    PGHOST: folder,
+    SETTINGS: '',
+    ...(primary && { PRIMARY: primary }),
+  });
+  await until('it serves', () => ask('SELECT 1').catch(() => false), 120_000);
+  async function logIn(user: string, database: string): Promise<Client> {
+    const client = new Client({ host, user, password, database }).on('error', () => undefined);
+    await client.connect();
+    return client;
+  }
+  return { host, ask, logIn, admin: connectPostgres(host, optionsOf(t)) };
+}
