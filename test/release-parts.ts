@@ -71,7 +71,16 @@ export const releaseParts: (Part & { minutes: number })[] = [
     name: 'versions',
     minutes: 8,
     about: "failover, backup and restore on today's versions of the databases",
-    commands: [explore('current', '--parallel', '3', '--scenario', 'versions')],
+    commands: [
+      explore(
+        'current',
+        '--parallel',
+        '3',
+        '--scenario',
+        'versions',
+        'test/explore/histories/valkey/from-redis.yaml',
+      ),
+    ],
   },
   {
     name: 'histories',
@@ -101,9 +110,15 @@ export const releaseParts: (Part & { minutes: number })[] = [
     ],
   },
   {
+    name: 'apps',
+    minutes: 3,
+    about: 'a sample of npm run test:apps. The soak runs all',
+    commands: [[fourNodes, '--apps', 'django', 'bullmq', 'kube-apiserver']],
+  },
+  {
     name: 'random',
-    minutes: 10,
+    minutes: 7,
     about: 'random histories with a new seed',
-    commands: [explore('explore', '--parallel', '3', '--minutes', '5', '--engine', 'postgres,mysql,redis')],
+    commands: [explore('explore', '--parallel', '3', '--minutes', '2', '--engine', 'postgres,mysql,redis')],
   },
 ];

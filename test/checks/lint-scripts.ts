@@ -9,7 +9,7 @@ const { shellcheck, ruff } = await installLinters();
 const [shell, python] = [globSync('libs/**/*.sh'), globSync('libs/**/*.py')];
 const [testShell, testPython] = [
   globSync(['test/kubernetes/**/*.sh', '.ci/run']),
-  globSync('test/kubernetes/**/*.py'),
+  globSync('test/{kubernetes,apps}/**/*.py'),
 ];
 
 // An included file is checked as part of each script that includes it, where its variables are set and used.

@@ -154,6 +154,8 @@ export interface Engine extends Traits {
   schema: Schema;
   /** The secure example, with a version, volumes and heaps that the test machine has. */
   spec: Fields;
+  /** Those changes alone. */
+  fitted: Fields;
   /** Two versions with an upgrade between them, as parts of a spec. */
   versions: { older: Fields; newer: Fields };
 }
@@ -185,6 +187,7 @@ function readEngine(name: string): Engine {
     name,
     type: { group, version, kind, plural: crd.names.plural, namespaced: true },
     schema: crd.versions[0].schema.openAPIV3Schema.properties.spec,
+    fitted: merged(own.spec, fitted),
     spec: merged(spec, own.spec, fitted, own.config && { config: own.config.good[0] }),
     versions: { older: picked(lifecycle.spec, 'version', 'image'), newer: lifecycle.upgrade.spec as Fields },
   };

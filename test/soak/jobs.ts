@@ -26,6 +26,9 @@ export function longJobs(seed: number): Job[] {
     ...filesOf('test/explore/histories/soak/*.yaml').map((path) =>
       job(`history/${parse(path).name}`, ...explore('explore', path)),
     ),
+    ...filesOf('deploy/examples/apps/*.yaml').map((path) =>
+      job(`apps/${parse(path).name}`, fourNodes, '--apps', parse(path).name),
+    ),
     ...engineNames.flatMap((engine) => [
       ...['daily', 'secrets', 'clients', 'nodes', 'network-volumes'].map((name) =>
         job(`${name}/${engine}`, ...explore('gate', '--scenario', name, '--engine', engine)),

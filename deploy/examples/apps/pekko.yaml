@@ -1,0 +1,33 @@
+# An Apache Pekko cluster. Its seed nodes are the first members, whose names never change.
+apiVersion: v1
+kind: Namespace
+metadata: { name: pekko }
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: { name: shop, namespace: pekko }
+data:
+  application.conf: |
+    pekko {
+      actor.provider = cluster
+      remote.artery.canonical { hostname = ${HOSTNAME}".shop.pekko.svc", port = 17355 }
+      remote.artery.bind.hostname = 0.0.0.0
+      cluster {
+        seed-nodes = ["pekko://shop@shop-0.shop.pekko.svc:17355", "pekko://shop@shop-1.shop.pekko.svc:17355"]
+        downing-provider-class = org.apache.pekko.cluster.sbr.SplitBrainResolverProvider
+      }
+    }
+---
+apiVersion: quorate.io/v1alpha1
+kind: App
+metadata: { name: shop, namespace: pekko }
+spec:
+  members: 3
+  image: example.com/shop:1  # Yours, with Java and the application's jars in /app.
+  command: [java, -Dconfig.file=/config/application.conf, -cp, "/app:/app/*", PekkoShop]
+  ports: { client: 8080, remoting: 17355 }
+  # It answers once the member is Up, so the next one finds a cluster to join.
+  ready: { httpGet: { path: /, port: client }, periodSeconds: 2 }
+  pod:
+    volumes: [{ name: config, configMap: { name: shop } }]
+    volumeMounts: [{ name: config, mountPath: /config }]

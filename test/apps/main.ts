@@ -1,0 +1,98 @@
+import assert from 'node:assert/strict';
+import { globSync, mkdirSync, rmSync } from 'node:fs';
+import { parse, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { messageOf } from '../../libs/errors/catalogue.ts';
+import { createLimiter } from '../../libs/service/limiter.ts';
+import { createKubectl } from '../e2e/bench/kubectl.ts';
+import { openNodes, type Site } from '../explore/run/site.ts';
+import { runProgram } from '../support/program.ts';
+import type { App, Work } from './app.ts';
+import { listOf, readManifest, switchOver, untilReady } from './manifest.ts';
+import { install } from './packages.ts';
+import { Ended, Workplace } from './workplace.ts';
+
+const all = globSync('deploy/examples/apps/*.yaml')
+  .map((path) => parse(path).name)
+  .sort();
+
+const usage = `npm run test:apps -- [options] [NAME…]
+
+Runs third-party programs on the four nodes, each from its example and its binding Secret, through a switchover.
+  NAME          ${all.join(', ')}
+  --parallel N  so many at once (default: 2)
+  --install     only installs their packages
+  --keep        leaves the clusters, and takes those of an earlier run. For nodes that are up: node test/apps/main.ts --keep`;
+
+function readOptions() {
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: {
+      parallel: { type: 'string', default: '2' },
+      install: { type: 'boolean' },
+      keep: { type: 'boolean' },
+    },
+  });
+  const unknown = positionals.filter((name) => !all.includes(name));
+  if (unknown.length > 0) throw new Error(`no such program: ${unknown.join(', ')}`);
+  if (!/^[1-9]$/.test(values.parallel)) throw new Error('--parallel must be from 1 to 9');
+  return { ...values, names: positionals.length > 0 ? positionals : all };
+}
+
+const appOf = async (name: string): Promise<App> => (await import(`./programs/${name}.ts`)).app;
+
+/** A request that meets a closed connection may fail, as in production. The program must not stay broken. */
+async function again(work: Work, record: string, attempts = 10): Promise<string[]> {
+  try {
+    return await work(record);
+  } catch (error) {
+    if (attempts === 1 || error instanceof Ended) throw error;
+    await sleep(1000);
+    return again(work, record, attempts - 1);
+  }
+}
+
+async function play(name: string, { bench, dns = '' }: Site, keeps: boolean): Promise<void> {
+  const kubectl = createKubectl('kubectl', bench.kubeconfig);
+  const [app, folder] = [await appOf(name), resolve(`.quorate/apps/${name}`)];
+  const packages = await install(app.packages);
+  const objects = readManifest(name, packages, app.inImage);
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  await using cleanup = new AsyncDisposableStack();
+  const namespaces = objects.filter(({ kind }) => kind === 'Namespace');
+  if (!keeps)
+    cleanup.defer(async () => void (await kubectl.feed('delete', listOf(namespaces), '--wait=false')));
+  await kubectl.feed('apply', listOf(objects));
+  await untilReady(kubectl, objects);
+  const place = cleanup.use(new Workplace({ folder, packages, kubectl, namespace: name, dns }));
+  const work = await app.start(place);
+  const [before, after] = ['before', 'after'].map((word) => `${word}${Date.now()}`) as [string, string];
+  assert.ok((await work(before)).includes(before), 'it does not have the record that it has stored');
+  await switchOver(kubectl, objects);
+  const records = await again(work, after);
+  assert.ok(records.includes(before) && records.includes(after), `after the switchover it has: ${records}`);
+}
+
+await runProgram(usage, readOptions, async ({ names, parallel, install: onlyInstalls, keep = false }) => {
+  const site = onlyInstalls ? undefined : await openNodes();
+  const limited = createLimiter(Number(parallel));
+  const results = names.map((name) =>
+    limited(async () => {
+      const startedMs = performance.now();
+      const took = () => `${name}, ${((performance.now() - startedMs) / 1000).toFixed(0)} s`;
+      try {
+        await (site ? play(name, site, keep) : install((await appOf(name)).packages));
+        console.log(`✔ ${took()}`);
+        return true;
+      } catch (error) {
+        console.log(
+          `✖ ${took()}: ${messageOf(error)}\n  see .quorate/apps/${name}/output.log, and rerun: npm run test:apps -- ${name}`,
+        );
+        return false;
+      }
+    }),
+  );
+  return (await Promise.all(results)).every(Boolean);
+});
