@@ -4,5 +4,6 @@ metadata:
   name: example-mysql
 spec:
   members: 3
+  innodbOnly: true
   tls: {}
   networkPolicy: {}

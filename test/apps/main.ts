@@ -21,7 +21,7 @@ const usage = `npm run test:apps -- [options] [NAME…]
 
 Runs third-party programs on the four nodes, each from its example and its binding Secret, through a switchover.
   NAME          ${all.join(', ')}
-  --parallel N  so many at once (default: 2)
+  --parallel N  so many at once (default: 1)
   --install     only installs their packages
   --keep        leaves the clusters, and takes those of an earlier run. For nodes that are up: node test/apps/main.ts --keep`;
 
@@ -29,7 +29,7 @@ function readOptions() {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
     options: {
-      parallel: { type: 'string', default: '2' },
+      parallel: { type: 'string', default: '1' },
       install: { type: 'boolean' },
       keep: { type: 'boolean' },
     },
@@ -62,6 +62,7 @@ async function play(name: string, { bench, dns = '' }: Site, keeps: boolean): Pr
   mkdirSync(folder, { recursive: true });
   await using cleanup = new AsyncDisposableStack();
   const namespaces = objects.filter(({ kind }) => kind === 'Namespace');
+  if (!keeps) await kubectl.feed('delete', listOf(namespaces), '--ignore-not-found');
   if (!keeps)
     cleanup.defer(async () => void (await kubectl.feed('delete', listOf(namespaces), '--wait=false')));
   await kubectl.feed('apply', listOf(objects));

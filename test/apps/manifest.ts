@@ -89,20 +89,19 @@ export async function switchOver(kubectl: Kubectl, objects: KubeObject[]): Promi
     const { namespace = '', name } = object.metadata;
     const engine = engineFor(object);
     if (!engine) continue;
-    if (engine.switchesOver) {
-      const key = `${engine.name}/${namespace}/${name}`;
-      await execute(
-        'env',
-        `KUBECONFIG=${kubectl.kubeconfigPath}`,
-        process.execPath,
-        'services/cli/main.ts',
-        'switchover',
-        key,
-      );
-      continue;
-    }
     const members = ['--namespace', namespace, '--selector', `quorate.io/cluster=${name},quorate.io/member`];
     const [first, ...others] = await kubectl.list('pods', ...members);
+    if (engine.switchesOver) {
+      // The first member bootstraps the cluster, but need not win an election.
+      const cli = [`KUBECONFIG=${kubectl.kubeconfigPath}`, process.execPath, 'services/cli/main.ts'];
+      const key = `${engine.name}/${namespace}/${name}`;
+      const [{ members: all }] = JSON.parse(await execute('env', ...cli, 'status', key, '-o', 'json'));
+      const replica = (all as { name: string; role?: string }[]).find(
+        ({ role }) => !/primary|leader/.test(role ?? ''),
+      );
+      await execute('env', ...cli, 'switchover', '--yes', key, replica?.name ?? '');
+      continue;
+    }
     await kubectl.run('delete', 'pod', first?.metadata.name ?? '', '--namespace', namespace);
     const isWhole = async () =>
       (await kubectl.list('pods', ...members)).filter(isReady).length > others.length;

@@ -19,8 +19,6 @@ export interface Packages {
   archive?: string;
   /** `NAME=VERSION` of conda-forge, into `conda`. */
   conda?: string[];
-  /** `PACKAGE@VERSION`, into `bin`. */
-  go?: string;
   /** A command that runs last, in the folder. */
   build?: string[];
 }
@@ -39,7 +37,7 @@ const pomOf = (artifacts: string[], bom: string | undefined): string => `<projec
 
 /** Returns the folder. */
 export async function install(packages: Packages): Promise<string> {
-  const { pip, npm, conda, go, maven, bom, archive, build } = packages;
+  const { pip, npm, conda, maven, bom, archive, build } = packages;
   const folder = join(cacheFolder('apps'), digest(packages));
   const done = join(folder, 'installed');
   if (existsSync(done)) return folder;
@@ -72,7 +70,6 @@ export async function install(packages: Packages): Promise<string> {
   }
   if (conda)
     await run('micromamba', 'create', '-q', '-y', '-p', join(folder, 'conda'), '-c', 'conda-forge', ...conda);
-  if (go) await run('env', `GOBIN=${join(folder, 'bin')}`, 'CGO_ENABLED=0', 'go', 'install', go);
   if (build) await run(...build);
   writeFileSync(done, '');
   return folder;

@@ -7,6 +7,7 @@ import { createConnection } from 'mysql2/promise';
 import { connectMongodb } from '../../libs/engines/mongodb/client/client.ts';
 import { unopenedTablesOf } from '../../libs/engines/mysql/backup/tables.ts';
 import { connectMysql } from '../../libs/engines/mysql/client/client.ts';
+import { setups } from '../../libs/engines/postgres/client/setup.ts';
 import { servers } from '../../libs/engines/postgres/local-programs.ts';
 import { obstaclesIn } from '../../libs/engines/postgres/source/catalog.ts';
 import type { Setup } from '../../libs/members/auth/setup.ts';
@@ -35,7 +36,8 @@ test('PostgreSQL', async (t) => {
   };
   const outcomeOf = async (setup: Setup) => {
     await admin.setUp(setup, password);
-    return (await admin.look()).setups?.[setup.database] ?? '';
+    const [row] = await ask<{ all: Record<string, string> }>(`SELECT ${setups} AS all`);
+    return row?.all[setup.database] ?? '';
   };
 
   await t.test('options come and go, and what was given by hand stays', async () => {
@@ -168,7 +170,7 @@ test('MySQL', async (t) => {
     await admin.keepOptions?.('shop-blue', { superuser: true });
     await as('shop-blue', 'CREATE USER other', 'GRANT BACKUP_ADMIN ON *.* TO other');
     for (const bad of [
-      { privilege: 'NO SUCH' },
+      { privilege: 'NOT SUCH' },
       { privilege: 'NO_SUCH' },
       { privilege: 'RELOAD', database: 'a' },
     ])
@@ -184,8 +186,8 @@ test('MySQL', async (t) => {
       await admin.setUp(setupOf('shop-orders', { initSql }), password);
       return (await admin.look()).setups?.['shop-orders'] ?? '';
     };
-    const first = 'CREATE TABLE t (n int PRIMARY KEY); CREATE FUNCTION one() RETURNS int RETURN 1';
-    const trigger = 'CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW BEGIN SET NEW.n = one(); END';
+    const first = 'CREATE TABLE t (n int PRIMARY KEY); CREATE FUNCTION unit() RETURNS int RETURN 1';
+    const trigger = 'CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW BEGIN SET NEW.n = unit(); END';
     assert.match(await outcomeOf(first, 'CREATE DATABASE others'), /^failed .*denied/);
     assert.match(await outcomeOf(first, 'DO SLEEP(100)'), /^failed .*timeout/);
     for (const _twice of [1, 2]) assert.equal(await outcomeOf(first, trigger), 'done');

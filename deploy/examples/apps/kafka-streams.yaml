@@ -1,4 +1,4 @@
-# Kafka Streams' word count, as a tenant. It creates its internal topics. kafka_exporter reports its lag.
+# Kafka Streams' word count, as a tenant. It creates its internal topics. The second User can see its lag.
 apiVersion: v1
 kind: Namespace
 metadata: { name: kafka-streams-data }

@@ -3,7 +3,7 @@ import { servers } from './local-programs.ts';
 
 export const example: Example = {
   file: 'mysql.yaml',
-  required: { tls: {}, networkPolicy: {} },
+  required: { tls: {}, networkPolicy: {}, innodbOnly: true },
   servers,
   tries: [
     [

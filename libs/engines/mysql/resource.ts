@@ -98,7 +98,7 @@ const fields = z.looseObject({
     .boolean()
     .optional()
     .describe(
-      'Refuses to create MyISAM, ARCHIVE, BLACKHOLE and CSV tables, also temporary ones. Group Replication takes no write to them.',
+      'Refuses to create MyISAM, ARCHIVE and BLACKHOLE tables, also temporary ones. Group Replication takes no write to them.',
     ),
   sslSecret: reference(
     'Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key. Unlike tls, it admits plaintext clients too.',

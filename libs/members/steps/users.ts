@@ -116,8 +116,11 @@ async function applyAccess(
         signal,
       );
     }
-    await keeper.keepOptions?.(name, {});
-    await keeper.endUser(name);
+    try {
+      await keeper.keepOptions?.(name, {});
+    } finally {
+      await keeper.endUser(name);
+    }
   }
   // After the logins, which could set up more.
   if (withdrawn) await keeper.withdrawDatabases?.(withdrawn);

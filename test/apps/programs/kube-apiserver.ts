@@ -1,5 +1,7 @@
 import { generateKeyPairSync, randomUUID } from 'node:crypto';
+import { join } from 'node:path';
 import { freePort } from '../../../services/cli/processes/servers.ts';
+import { variableOf } from '../../kubernetes/nodes.ts';
 import type { App } from '../app.ts';
 
 /** The programs of the four nodes, from conda-forge. */
@@ -10,7 +12,7 @@ export const app: App = {
     const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
     const key = place.write('accounts.key', String(privateKey.export({ type: 'pkcs8', format: 'pem' })));
     const server = place.serve([
-      'kube-apiserver',
+      join(await variableOf('KUBE_CACHE'), 'programs/bin/kube-apiserver'),
       ...[`--etcd-servers=${binding.entry('endpoints')}`, `--etcd-cafile=${binding.file('ca.crt')}`],
       ...['--bind-address=127.0.0.1', `--secure-port=${port}`, '--cert-dir=certificates'],
       ...[

@@ -3,7 +3,13 @@ import type { Grant } from '../../../members/auth/users.ts';
 import type { UserAdmin } from '../../../members/steps/users.ts';
 import { membersUser } from '../pod/start.ts';
 import { keepOptions } from './account-options.ts';
-import { allOf, endSessions, isPlainName, attributesOf as storedAttributes } from './accounts.ts';
+import {
+  allOf,
+  endSessions,
+  isPlainName,
+  setAttributes,
+  attributesOf as storedAttributes,
+} from './accounts.ts';
 import { type Ask, rightsOf, rightsThrough } from './rights.ts';
 import { localeClause } from './setup.ts';
 
@@ -132,6 +138,9 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
   async keepDatabase(name, owner, _isPrivate, locale) {
     // A name that cannot be granted is refused before it exists.
     if (owner !== 'root') await allOf(ask, name);
+    // One that was dropped by hand gets its setup again.
+    if ((await ask('SELECT 1 FROM information_schema.schemata WHERE schema_name = ?', [name])).length === 0)
+      await setAttributes(ask, membersUser, { setups: { [name]: null }, initSql: { [name]: null } });
     await ask(`CREATE DATABASE IF NOT EXISTS \`${name}\` ${localeClause(locale)}`);
     const [before] = await ask<{ owner: string | null }>(
       `SELECT JSON_UNQUOTE(JSON_EXTRACT(attribute, ${jsonPathOf('?')})) AS owner
@@ -152,15 +161,7 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
     const { databases: { [name]: owner = 'root' } = {} } = await attributesOf(ask, membersUser);
     if (owner !== 'root')
       await ask(`REVOKE IF EXISTS ALL ON ${await allOf(ask, name)} FROM ? IGNORE UNKNOWN USER`, [owner]);
-    await ask('ALTER USER ? ATTRIBUTE ?', [
-      membersUser,
-      JSON.stringify({
-        databases: { [name]: null },
-        tenantDatabases: { [name]: null },
-        setups: { [name]: null },
-        initSql: { [name]: null },
-      }),
-    ]);
+    await setAttributes(ask, membersUser, { databases: { [name]: null }, tenantDatabases: { [name]: null } });
   },
 
   async keepGrants(name, grants, version) {

@@ -31,7 +31,7 @@ binlog_expire_logs_seconds=259200
 loose_log_bin_trust_function_creators=ON
 max_connect_errors=4294967295
 sql_generate_invisible_primary_key=ON
-${INNODB_ONLY:+disabled_storage_engines=MyISAM,ARCHIVE,BLACKHOLE,CSV}
+${INNODB_ONLY:+disabled_storage_engines=MyISAM,ARCHIVE,BLACKHOLE}
 !include /data/given.cnf
 [mysqld]
 $(if [ -n "$user" ]; then echo "user=$user"; fi)

@@ -1,12 +1,12 @@
 # shellcheck shell=sh
-# Loads the image's named time zones, as the official entrypoint does. The primary does that in one transaction, so that all
+# Loads the image's named time zones, as the official entrypoint does. One primary does that through the group, so that all
 # members have the same. A cluster that follows a source is read-only, and gets those of the source.
 
 own_client() { mysql --defaults-file=/data/client.cnf --skip-column-names mysql; }
 zones_state() {
   own_client <<'SQL'
 SELECT CASE WHEN EXISTS (SELECT * FROM time_zone) THEN 'loaded' WHEN @@read_only THEN 'later'
-  WHEN EXISTS (SELECT * FROM performance_schema.replication_group_members WHERE member_id = @@server_uuid AND member_role = 'PRIMARY') THEN 'due' END
+  WHEN (SELECT MIN(member_id) FROM performance_schema.replication_group_members WHERE member_role = 'PRIMARY') = @@server_uuid THEN 'due' END
 SQL
 }
 load_time_zones() {
@@ -18,7 +18,7 @@ load_time_zones() {
       loaded) return ;;
       due)
         attempts=$((attempts + 1))
-        mysql_tzinfo_to_sql /usr/share/zoneinfo 2>/dev/null | grep -v '^TRUNCATE ' | own_client || :
+        mysql_tzinfo_to_sql /usr/share/zoneinfo 2>/dev/null | own_client || :
         ;;
     esac
   done

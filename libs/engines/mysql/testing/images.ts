@@ -29,7 +29,7 @@ const imageOf = (
 
 export const images: ImageRecipe[] = Object.keys(downloads.lists).map((version) =>
   imageOf(version, {
-    debian: { release: 'bookworm', packages: ['gosu'] },
+    debian: { release: 'bookworm', packages: ['gosu', 'tzdata'] },
     download: { image: servers.image, downloads, version },
     copy: downloads.folders(version),
   }),
@@ -38,6 +38,10 @@ export const images: ImageRecipe[] = Object.keys(downloads.lists).map((version) 
 /** Only Debian's unstable has an LTS release of 9. */
 export const currentImages: ImageRecipe[] = ['9.7.4'].map((version) =>
   imageOf(version, {
-    debian: { release: 'sid', packages: ['mysql-server-core', 'mysql-client-core', 'gosu'], version },
+    debian: {
+      release: 'sid',
+      packages: ['mysql-server-core', 'mysql-client-core', 'gosu', 'tzdata'],
+      version,
+    },
   }),
 );

@@ -46,10 +46,13 @@ async function runAsTenant(run: RunSql, setup: Setup, logIn: LogIn): Promise<voi
   const { database, initSql, ownExtensions = [] } = setup;
   const mark = (value: string) =>
     run(`ALTER DATABASE ${escapeIdentifier(database)} SET ${initSetting} = '${value}'`);
+  const stored = `(SELECT split_part(line, '=', 2) AS value FROM pg_db_role_setting JOIN pg_database ON pg_database.oid = setdatabase,
+    unnest(setconfig) AS line WHERE datname = ${escapeLiteral(database)} AND setrole = 0 AND starts_with(line, '${initSetting}=')) AS mark`;
+  const id = `CASE WHEN value ~ '^[0-9]+$' THEN value::bigint END`;
+  // An attempt that has timed out, or whose worker has died, may still be running.
   const [found] = await run<{ state: string }>(
-    `SELECT CASE WHEN value ~ '^[0-9]+$' THEN txid_status(value::bigint) ELSE 'committed' END AS state
-      FROM pg_db_role_setting JOIN pg_database ON pg_database.oid = setdatabase, unnest(setconfig) AS line, split_part(line, '=', 2) AS value
-      WHERE datname = ${escapeLiteral(database)} AND setrole = 0 AND starts_with(line, '${initSetting}=')`,
+    `SELECT pg_terminate_backend(pid), pg_sleep(0.5) FROM pg_stat_activity, ${stored} WHERE backend_xid::text::bigint = ${id} % 4294967296;
+    SELECT coalesce(txid_status(${id}), 'committed') AS state FROM ${stored}`,
   );
   if (found?.state === 'in progress')
     throw postgresError('POSTGRES_REFUSED', 'an earlier attempt is still running');

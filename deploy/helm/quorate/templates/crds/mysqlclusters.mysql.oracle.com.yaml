@@ -152,8 +152,8 @@ spec:
                   required:
                     - name
                 innodbOnly:
-                  description: Refuses to create MyISAM, ARCHIVE, BLACKHOLE and CSV tables, also temporary ones. Group
-                    Replication takes no write to them.
+                  description: Refuses to create MyISAM, ARCHIVE and BLACKHOLE tables, also temporary ones. Group Replication
+                    takes no write to them.
                   type: boolean
                 sslSecret:
                   description: "Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key. Unlike tls, it
