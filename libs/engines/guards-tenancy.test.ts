@@ -40,7 +40,24 @@ withheld(
     'the database is of another tenant': (it) => set(it.user.spec, reading('blog_posts')),
     'a User beside the cluster reaches into a tenant': (it) =>
       set(it.user.metadata, { namespace: 'default', name: 'reader' }),
-    'the User has a field that only the spec may have': (it) => set(it.user.spec, { secret: 'other' }),
+    'the User has a field that its engine does not take': (it) => set(it.user.spec, { isOwn: true }),
+  },
+);
+
+const allowing = (role: string) => ({ allow: { memberOf: [role] } });
+
+withheld(
+  'a membership',
+  () => {
+    const it = given({ memberOf: ['pg_monitor'] })();
+    Object.assign(it.spec.tenants[0] ?? {}, allowing('pg_monitor'));
+    return it;
+  },
+  (it) => admitted(postgresRules, it).users[0]?.user.options?.memberOf?.length,
+  {
+    'the namespace is allowed another role': (it) =>
+      set(it.spec.tenants[0] ?? {}, allowing('pg_read_all_stats')),
+    'the role is no User of the namespace': (it) => set(it.user.spec, { memberOf: ['shop_admin'] }),
   },
 );
 

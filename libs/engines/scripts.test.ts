@@ -66,7 +66,7 @@ const literals: Record<string, string[]> = {
     `"${mysql.neededVersion}$newest"`,
     `s/^${fileLine}//p`,
     `[mysqld]\n${Object.entries(defaults)
-      .map(([name, value]) => `${name}=${value}\n`)
+      .map(([name, value]) => `loose_${name}=${value}\n`)
       .join('')}!include`,
   ],
   'mysql/pod/restore.sh': [

@@ -257,7 +257,7 @@ describe('Kafka', () => {
     assert.deepEqual(access.value.quotas, { shop_api: quotas });
     assert.deepEqual(
       access.value.rights.filter((right) => right.includes('TOPIC')),
-      ['shop_api ALLOW READ TOPIC PREFIXED shop.'],
+      ['DESCRIBE_CONFIGS', 'READ'].map((operation) => `shop_api ALLOW ${operation} TOPIC PREFIXED shop.`),
     );
     done();
     await topic.edit({ config: null, partitions: 2 });

@@ -207,3 +207,6 @@
     drops applyBudget: postgres
   7cd2b132:
     drops applyBudget: postgres
+
+- why: A User's binding records the database that it owns.
+  7cd2b132: { bindUser args.isOwner: mongodb mysql postgres }

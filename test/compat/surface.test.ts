@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { redisResource } from '../../libs/engines/redis/resource.ts';
 import { crdOf } from '../../libs/kube/crd.ts';
-import { type Crd, crdLines, lacking, promised, surface } from './surface.ts';
+import { broken, type Crd, crdLines, lacking, promised, surface } from './surface.ts';
 
 const now = await surface();
 
 test('nothing has left the public surface', () => {
   assert.deepEqual(
-    lacking(promised(), now),
+    broken(promised(), now),
     [],
     'Programs rely on these. Keep them: docs/reference/compatibility.md',
   );
@@ -25,6 +25,6 @@ test('a field that is removed, required or given another default is found', () =
   Object.assign(spec, { required: ['image'] });
   Object.assign(spec.properties?.['shards'] ?? {}, { default: 1 });
   const ofRedis = promised().filter((line) => line.startsWith('crd redises.'));
-  const lost = lacking(ofRedis, crdLines(crd)).map((line) => line.split(' ')[2]);
+  const lost = broken(ofRedis, crdLines(crd)).map((line) => line.split(' ')[2]);
   assert.deepEqual(lost, ['spec.image', 'spec.paused', 'spec.shards']);
 });

@@ -45,6 +45,19 @@ export const lacking = (all: string[], some: string[]): string[] => [
   ...new Set(all).difference(new Set(some)),
 ];
 
+/** How a field's line may change, because the field then takes more. */
+const widenings: [from: string, to: string][] = [
+  [' required ', ' '],
+  ['pattern="^[a-z][a-z0-9_]*$"', 'pattern="^[a-z][a-z0-9_-]*$"'],
+  ['minimum=3 ', 'minimum=1 '],
+];
+
+/** The promises that the present lines do not keep. */
+export const broken = (promises: string[], present: string[]): string[] =>
+  lacking(promises, present).filter(
+    (line) => !widenings.some(([from, to]) => present.includes(line.replace(from, to))),
+  );
+
 export interface Schema {
   properties?: Record<string, Schema>;
   items?: Schema;

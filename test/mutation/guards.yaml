@@ -258,7 +258,7 @@ replacement:
   - file: libs/engines/nats/stuck-leader.ts
     tests: libs/engines/nats/stuck-leader.test.ts
     guards:
-      any other silent member is only hung, and so keeps its pod: ["leaders.includes(name)", true]
+      it leads no stream: ["leaders.includes(name)", true]
   - file: libs/engines/nats/nodes.ts
     tests: libs/engines/guards.test.ts
     guards:
@@ -483,12 +483,17 @@ tenancy:
     guards:
       its namespace is still a tenant: ["each.namespace === namespace", false]
       the resources cannot be listed: ["facts.tenants?.ok === false", false]
-  - file: libs/members/tenants/access.ts
+  - file: libs/members/tenants/confinement.ts
     tests: libs/engines/guards-tenancy.test.ts
     guards:
       the database is of another tenant: ["owns(tenant, name)", true]
       a User beside the cluster reaches into a tenant: ["reaches(name, each)", false]
-      the User has a field that only the spec may have: ["!userFields.includes(field)", false]
+      the namespace is allowed another role: ["isDeepStrictEqual(each, entry)", true]
+      the role is no User of the namespace: ["peers.includes(name)", true]
+  - file: libs/members/tenants/access.ts
+    tests: libs/engines/guards-tenancy.test.ts
+    guards:
+      the User has a field that its engine does not take: ["!known.includes(field)", false]
       its owner is of another namespace: ["namespaceOf.get(owner) === origin.namespace", true]
       its owner is the user of the cluster: ["!tenant", true]
   - file: libs/members/tenants/spec.ts

@@ -30,8 +30,10 @@ spec:
     - /opt/spark/bin/spark-class
     - org.apache.spark.deploy.worker.Worker
     - spark://master-0.master.spark.svc:7077
-    - --cores=1
-    - --work-dir=/tmp/work
+    - --cores
+    - "1"
+    - --work-dir
+    - /tmp/work
   ports: { client: 8081 }
   ready: { tcpSocket: { port: client }, periodSeconds: 2 }
   pod:

@@ -50,6 +50,8 @@ test('creates users, applies their ACLs, rotates their passwords and removes the
   assert.notEqual(simulator.users().app, null);
   assert.deepEqual(simulator.users().rights, [
     'shop ALLOW CREATE TOPIC LITERAL orders',
+    'shop ALLOW DESCRIBE_CONFIGS TOPIC LITERAL orders',
+    'shop ALLOW DESCRIBE_CONFIGS TOPIC PREFIXED mail-',
     'shop ALLOW READ GROUP PREFIXED shop',
     'shop ALLOW READ TOPIC PREFIXED mail-',
     'shop ALLOW WRITE TOPIC LITERAL orders',
@@ -61,6 +63,7 @@ test('creates users, applies their ACLs, rotates their passwords and removes the
   await settle();
   assert.notEqual(simulator.users().access.users['shop'], first);
   assert.deepEqual(simulator.users().rights, [
+    'shop ALLOW DESCRIBE_CONFIGS TOPIC PREFIXED mail-',
     'shop ALLOW READ GROUP LITERAL *',
     'shop ALLOW READ TOPIC PREFIXED mail-',
     'shop ALLOW WRITE TRANSACTIONAL_ID LITERAL *',
@@ -191,7 +194,7 @@ test('a manual DENY ACL is distinguished from ALLOW, and removed', () => {
   const asked = [{ name: 'shop', secret: 'of-shop', reads: ['mail'], groups: [] }];
   const access = { users: { shop: '1' }, databases: {} };
   assert.deepEqual(aclChange(asked, { app: '1', access, rights }), {
-    given: ['shop ALLOW READ TOPIC LITERAL mail'],
+    given: ['shop ALLOW DESCRIBE_CONFIGS TOPIC LITERAL mail', 'shop ALLOW READ TOPIC LITERAL mail'],
     taken: rights.toSorted(),
   });
 });

@@ -22,11 +22,11 @@ test('a silent member that has CPU and still leads a stream waits for its disk',
 });
 
 test('any other silent member is only hung, and so keeps its pod', async () => {
-  const cases = [
-    { leader: 'db-2' },
-    { hasCpu: false },
-    { report: { answersLate: true } },
-    { isPeerDown: true },
-  ];
-  for (const each of cases) assert.equal(await readingWith(each), silence, JSON.stringify(each));
+  const cases = {
+    'it leads no stream': { leader: 'db-2' },
+    'it is short of CPU': { hasCpu: false },
+    'it answers late': { report: { answersLate: true } },
+    'no peer answers': { isPeerDown: true },
+  };
+  for (const [title, each] of Object.entries(cases)) assert.equal(await readingWith(each), silence, title);
 });

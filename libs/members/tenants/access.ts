@@ -91,7 +91,7 @@ function databaseOf(rules: Rules, base: object, { claim, spec, tenant, problem }
   if (unknown) return `spec.${unknown}: does not apply to the kind ${rules.resource.kind}`;
   const read = rules.resource.spec.safeParse({ ...base, databases: [{ ...asked, name: claim.name }] });
   if (!read.success) return problemsIn(read.error, 2);
-  const [{ extensions = [], ...database }] = rules.template(read.data).databases as [Database];
+  const [{ extensions = [], ...database }] = (rules.template(read.data).databases ?? [{}]) as [Database];
   const allowed = tenant ? [tenant.allow?.['extensions']].flat() : extensions;
   const { true: given, false: own } = Object.groupBy(extensions, (name) => `${allowed.includes(name)}`);
   return {

@@ -12,7 +12,7 @@ import type { Cause } from '../status/degraded.ts';
 import { sharedStep } from '../steps/builder.ts';
 import type { IssueCertificate } from '../steps/certificate.ts';
 import type { World } from '../world.ts';
-import { covers, whyNotCopied } from './given.ts';
+import { lists, whyNotCopied } from './given.ts';
 import { isGiven, isIssuerChanged, issuerRef, issuerSteps, refusedIssuer, whyUnissued } from './issuer.ts';
 
 /**
@@ -213,7 +213,7 @@ export function certificateSteps(world: World): Step[] {
       ? 'its CA is gone, and no member trusts that CA yet'
       : renewsAuthority || isDue(certificate.own, nowMs)
         ? `it expires on ${dateOf(certificate.own.untilMs)}, and is renewed`
-        : names.some((name) => !covers(certificate.names, name))
+        : names.some((name) => !lists(certificate.names, name, world.cluster.name))
           ? 'its DNS names have changed'
           : undefined;
   if (why === undefined) return [];

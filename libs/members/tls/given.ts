@@ -10,8 +10,15 @@ import type { World } from '../world.ts';
 
 /** Decides whether the Secret in `spec.tls.secret` is copied into the members' Secret, see source.ts. Pure. */
 
-export const covers = (names: string[], name: string): boolean =>
+const covers = (names: string[], name: string): boolean =>
   names.includes(name) || (!isAddress(name) && names.includes(name.replace(/^[^.]+/, '*')));
+
+/** Whether a certificate that Quorate asked for has a name. Earlier releases had `*.NAME` for the members' short names. */
+export const lists = (names: string[], name: string, cluster: string): boolean =>
+  names.includes(name) ||
+  (names.includes(`*.${cluster}`) &&
+    name.startsWith(`${cluster}-`) &&
+    name.replace(/^[^.]+\./, '') === cluster);
 
 export const isAddress = (name: string): boolean => /^[\d.]+$/.test(name);
 

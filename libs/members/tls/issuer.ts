@@ -9,7 +9,7 @@ import { sharedStep } from '../steps/builder.ts';
 import type { ChangeIssuer } from '../steps/certificate.ts';
 import type { ApplyObject } from '../steps/objects.ts';
 import type { World } from '../world.ts';
-import { copySteps, covers, isAddress, whyNotCopied } from './given.ts';
+import { copySteps, isAddress, lists, whyNotCopied } from './given.ts';
 
 /**
  * Certificates from cert-manager. Quorate creates a Certificate, which fills the Secret that Quorate's own CA would.
@@ -113,7 +113,10 @@ export function issuerSteps(
   const asked: string[] = Object(own?.shape).dnsNames ?? [];
   const isEarlier = asked.includes(`*.${cluster.name}`) && !names.includes(`*.${cluster.name}`);
   const same = isEarlier &&
-    names.every((each) => isAddress(each) || covers(asked, each)) && [...asked, ...names.filter(isAddress)];
+    names.every((each) => isAddress(each) || lists(asked, each, cluster.name)) && [
+      ...asked,
+      ...names.filter(isAddress),
+    ];
   if (own && (own.deleting || asksFor(own, same ? certificateBy(issuer, world, name, same) : object)))
     return [];
   const args: ApplyObject = { type: 'certificate', object };

@@ -26,12 +26,12 @@ case $POD_IP in *:*) any_address=:: ;; *) any_address=0.0.0.0 ;; esac
 cat >my.cnf <<CONF
 [mysqld]
 $(memory_options "$(cat given.cnf)")
-[mysqld]
-binlog_expire_logs_seconds=259200
-loose_log_bin_trust_function_creators=ON
-max_connect_errors=4294967295
-sql_generate_invisible_primary_key=ON
 ${INNODB_ONLY:+disabled_storage_engines=MyISAM,ARCHIVE,BLACKHOLE}
+[mysqld]
+loose_binlog_expire_logs_seconds=259200
+loose_log_bin_trust_function_creators=ON
+loose_max_connect_errors=4294967295
+loose_sql_generate_invisible_primary_key=ON
 !include /data/given.cnf
 [mysqld]
 $(if [ -n "$user" ]; then echo "user=$user"; fi)

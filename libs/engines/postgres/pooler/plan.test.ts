@@ -12,7 +12,7 @@ const stepsOf = ({ steps }: Plan): string[] => steps.map(({ step, subject }) => 
 async function planning() {
   const { observe, node, edit, pass } = await scenarioOf({ members: 3 });
   edit({ members: 3, pooler: {} });
-  assert.deepEqual(stepsOf(await pass()), ['applyService example-pooler']);
+  assert.deepEqual(stepsOf(await pass()), ['applyBinding example-app', 'applyService example-pooler']);
   const facts = await observe();
   const planFor = (pods: Partial<PoolerFact>[], more: object = {}, seen = facts): Plan => {
     const value = pods.map(
@@ -29,7 +29,9 @@ async function planning() {
     );
     const spec = postgresSpec.parse({ members: 3, pooler: {}, ...more });
     const withPoolers = { ...seen, poolers: { ok: true, value } };
-    return planner.plan(spec, withPoolers, node.nowMs());
+    const plan = planner.plan(spec, withPoolers, node.nowMs());
+    // The second binding Secret has yet to get the pooler's keys.
+    return { ...plan, steps: plan.steps.filter(({ step }) => step !== 'applyBinding') };
   };
   let madeFor: string | null = null;
   const { object: pod } = (planFor([]).steps[0] ?? assert.fail()).args as {
