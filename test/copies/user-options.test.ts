@@ -10,6 +10,9 @@ import { connectMysql } from '../../libs/engines/mysql/client/client.ts';
 import { setups } from '../../libs/engines/postgres/client/setup.ts';
 import { servers } from '../../libs/engines/postgres/local-programs.ts';
 import { obstaclesIn } from '../../libs/engines/postgres/source/catalog.ts';
+import { openPool } from '../../libs/engines/postgres/source/connections.ts';
+import type { Copy } from '../../libs/engines/postgres/source/copy.ts';
+import { withdrawKeyless } from '../../libs/engines/postgres/source/database.ts';
 import type { Setup } from '../../libs/members/auth/setup.ts';
 import { installForTests } from '../support/install.ts';
 import { until } from '../support/wait.ts';
@@ -123,6 +126,20 @@ test('PostgreSQL', async (t) => {
       found.map((text) => /constraint (\w+)/.exec(text)?.[1]),
       ['broken'],
     );
+  });
+
+  await t.test("a source's event trigger finds its table while the publication is changed", async () => {
+    await as('shop-blue', 'CREATE TABLE ddl (tag text); CREATE TABLE keyless (n int)');
+    await admin.keepOptions?.('shop-blue', { superuser: true });
+    const source = openPool(t.signal)(() => ({ host, user: 'shop-blue', password }));
+    await as(
+      'shop-blue',
+      `CREATE PUBLICATION quorate_1 FOR TABLE keyless;
+      CREATE FUNCTION log() RETURNS event_trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO ddl VALUES (tg_tag); END';
+      CREATE EVENT TRIGGER log ON ddl_command_end EXECUTE FUNCTION log()`,
+    );
+    assert.ok(await withdrawKeyless({ link: { id: '1' }, source } as Copy, 'shop-orders'));
+    assert.deepEqual(await as('shop-blue', 'SELECT tag FROM ddl'), { tag: 'ALTER PUBLICATION' });
   });
 });
 
