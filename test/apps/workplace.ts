@@ -109,7 +109,7 @@ export class Workplace implements Disposable {
     };
   }
 
-  /** Fails at once if that program ends. */
+  /** Fails at once if that program ends. Keycloak's migrations take minutes while three members share two cores. */
   until<Answer>(what: string, child: ChildProcess, condition: () => Answer | Promise<Answer>) {
     return until(
       what,
@@ -117,7 +117,7 @@ export class Workplace implements Disposable {
         if (!this.#running.has(child)) throw new Ended(`the program has ended before ${what}`);
         return condition();
       },
-      240_000,
+      600_000,
     );
   }
 
