@@ -11,7 +11,7 @@ const optionsFor = (limitMib: number | 'max', file = ''): string =>
     { FILE: file },
   );
 
-const poolFor = (limitMib: number, file?: string): string | undefined =>
+const poolFor = (limitMib: number | 'max', file?: string): string | undefined =>
   /^innodb_buffer_pool_size=(.*)$/m.exec(optionsFor(limitMib, file))?.[1];
 
 test('the buffer pool follows the memory limit, and leaves room for the server', () => {
@@ -20,7 +20,13 @@ test('the buffer pool follows the memory limit, and leaves room for the server',
     ['128M', '256M', '1024M', '1920M', '3072M', '10240M'],
   );
   assert.match(optionsFor(1024), /message_cache_size=128M/);
-  assert.equal(optionsFor('max'), '');
+  assert.equal(poolFor('max'), undefined);
+});
+
+test('the largest transaction follows the memory limit, and is never below the default', () => {
+  assert.doesNotMatch(optionsFor(1024), /transaction_size_limit/);
+  assert.match(optionsFor(4096), /transaction_size_limit=512M/);
+  assert.equal(optionsFor('max'), 'loose_group_replication_transaction_size_limit=1000M');
 });
 
 test('my.cnf takes precedence', () => {
