@@ -214,7 +214,9 @@ export interface Template {
    * Enables password authentication, from this Secret or generated. `members` gives the members a separate password.
    * With `only`, just the members and Quorate need one.
    */
-  password?: { secret?: string | undefined; members?: true | 'only' } | undefined;
+  password?:
+    | { secret?: string | undefined; secretKey?: string | undefined; members?: true | 'only' }
+    | undefined;
   /** Additional users and their databases, see auth/users.ts. */
   users?: User[] | undefined;
   databases?: Database[] | undefined;

@@ -1,3 +1,4 @@
+import type { AdoptionDriver } from './adoption.ts';
 import type { BackupAccess, LogBlock, LogPosition } from './backup.ts';
 import type { Pair } from './contents.ts';
 
@@ -8,6 +9,7 @@ import type { Pair } from './contents.ts';
 export interface SourceDriver {
   /** Sends no request. */
   open(link: SourceLink): SourceSession;
+  adoption?: AdoptionDriver;
 }
 
 /** The source server, with the entries of its Secret. */
@@ -28,6 +30,8 @@ export interface SourceLink {
   /** The source's archived log from this position on. It waits for more, and never ends. */
   archive?: ((from: LogPosition) => AsyncIterable<LogBlock>) | undefined;
   isStandby: boolean;
+  /** Set for `spec.source.adopt`. The check then also refuses what would lose a client's login. */
+  adoption?: { isDump: boolean; mayRestart: boolean } | undefined;
   /** Eight hex digits that are unique to this cluster, for the names of objects on the source. */
   id: string;
   /** The cluster's database version, and the size of each volume. */
@@ -62,6 +66,8 @@ export interface SourceOrder {
   demotedAt?: string | undefined;
   /** The cluster took no writes before this demotion, so it has nothing to hand over. */
   wasReadOnly?: true | undefined;
+  /** An adoption has paused the source's clients at this time. The session sees it only once the source is fenced. */
+  pausedMs?: number | undefined;
 }
 
 /**

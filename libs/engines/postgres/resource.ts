@@ -3,7 +3,7 @@ import { checkAccess, checkGrants, databasesOf, usersWithGrants } from '../../me
 import { backupOfTypes } from '../../members/backup/spec.ts';
 import { ownKind, podSpec, preset, storage } from '../../members/index.ts';
 import { standbySource } from '../../members/source/spec.ts';
-import { password, paused, replaceAfter } from '../../members/spec/fields.ts';
+import { passwordByKey, paused, replaceAfter } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { partsOf } from '../../members/spec/versions.ts';
 import { tls } from '../../members/tls/certificates.ts';
@@ -59,7 +59,7 @@ const fields = z.object({
     .describe(
       'The format of the log. A change causes a rolling restart. For its level, set log_min_messages in config.',
     ),
-  password: password
+  password: passwordByKey
     .default({})
     .describe(
       'Password of the user "app", which owns the database "app". It is published in the Secret <name>-app.',

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { checkAccess } from '../../members/auth/users.ts';
 import { clusterBackup, ownKind, podSpec, preset, storage } from '../../members/index.ts';
 import { followedSource } from '../../members/source/spec.ts';
-import { password, paused, replaceAfter } from '../../members/spec/fields.ts';
+import { passwordByKey, paused, replaceAfter } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { partsOf } from '../../members/spec/versions.ts';
 import { tls } from '../../members/tls/certificates.ts';
@@ -77,7 +77,7 @@ const fields = z.object({
       'With false, it is a cache: the members have no PVC and no AOF, and keys that no member has in memory are lost. It is fixed when the cluster is created.',
     ),
   config: configField(checkSettings, 'redis.conf settings, e.g. {maxmemory: 2gb}.'),
-  password: password
+  password: passwordByKey
     .optional()
     .describe(
       'Requires clients to authenticate with a password, which is published in the Secret <name>-app. Once ' +

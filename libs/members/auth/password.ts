@@ -121,7 +121,10 @@ export async function readPassword(
     const isOwn = controller === undefined || controller.uid === resource?.metadata.uid;
     const { password, next, previous, members } = entriesOf(isOwn ? secret : undefined);
     const isForeign = secret && members === undefined && !isMadeFor(secret, key, resource?.metadata.uid);
-    const wanted = asked?.secret === undefined ? undefined : entriesOf(await read(asked.secret))['password'];
+    const wanted =
+      asked?.secret === undefined
+        ? undefined
+        : entriesOf(await read(asked.secret))[asked.secretKey ?? 'password'];
     const missing = asked?.secret !== undefined && wanted === undefined && { missingSecret: asked.secret };
     const mayHaveCopy = resource && (secret || parseRollout(resource.metadata)?.hasPassword);
     const copy = mayHaveCopy ? await read(passwordCopyName(key.name)) : undefined;

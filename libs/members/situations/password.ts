@@ -22,6 +22,7 @@ function stepOf(
   const args: SetPassword = {
     metadata: metadata(rules, cluster, name),
     from: template.password?.secret ?? null,
+    ...(template.password?.secretKey !== undefined && { secretKey: template.password.secretKey }),
     ...(template.password?.members === true && { hasMembers: true }),
     ...more,
   };
@@ -108,7 +109,7 @@ export const passwordMissing: Situation = {
       world.resource.rollout?.hasPassword === false ||
       (!world.resource.rollout && world.notes?.formed && world.pods.length > 0);
     if (missingSecret !== undefined && wasOpen) {
-      const message = `Secret ${missingSecret} is missing, or has no key "password", so the members still run without one`;
+      const message = `Secret ${missingSecret} is missing, or has no key "${world.template.password?.secretKey ?? 'password'}", so the members still run without one`;
       return { message, class: 'change', waitsFor: 'user', requeueAfterMs: 2000 };
     }
     const why = 'the password of clients and members';

@@ -1,5 +1,7 @@
 import { z } from 'zod';
+import { adopt } from '../adoption/spec.ts';
 import { backupDestination } from '../backup/spec.ts';
+import { secretKey } from '../spec/fields.ts';
 
 /** `spec.source`: a database that runs elsewhere. */
 
@@ -32,9 +34,42 @@ export const copiedSource = z
   .object(server)
   .describe('A database whose data a new cluster copies once. It has no effect on an existing cluster.');
 
+const adoptable = {
+  username: z.string().min(1).max(256).optional().describe('The user, in place of the entry of the Secret.'),
+  secretKey: secretKey.describe('The entry of the Secret that has the password. Defaults to "password".'),
+  adopt: adopt.optional(),
+};
+
+function checkAdopt({ host, standby, adopt: asked }: SourceSpec, context: z.RefinementCtx): void {
+  if (asked && standby)
+    context.addIssue({ code: 'custom', path: ['adopt'], message: 'is not for a standby' });
+  // The pod must still reach the source while those Services are closed, and after they have moved.
+  const [first = '', second = ''] = host?.split('.') ?? [];
+  // The name of a StatefulSet's pod stands before that of its Service.
+  if (asked?.services.includes(first) || (/-\d+$/.test(first) && asked?.services.includes(second)))
+    context.addIssue({
+      code: 'custom',
+      path: ['host'],
+      message: 'is one of adopt.services, which move: name a Service that stays with the source',
+    });
+}
+
+/** For databases that are copied once, or adopted by a dump. */
+export const dumpedSource = z
+  .object({ ...server, ...adoptable })
+  .superRefine(checkAdopt)
+  .superRefine(({ adopt: asked, username, secretKey: key }, context) => {
+    if (asked && asked.method !== 'dump')
+      context.addIssue({ code: 'custom', path: ['adopt', 'method'], message: 'must be dump' });
+    if (!asked && (username ?? key) !== undefined)
+      context.addIssue({ code: 'custom', message: 'username and secretKey need adopt' });
+  })
+  .describe(copiedSource.description ?? '');
+
 /** For databases that replicate from their source. */
 export const followedSource = z
-  .object({ ...server, tlsMode })
+  .object({ ...server, tlsMode, ...adoptable })
+  .superRefine(checkAdopt)
   .describe('A database that a new cluster copies and then follows, read-only, until "quorate promote".');
 
 const archive = backupDestination
@@ -57,6 +92,7 @@ const anySource = z.object({
       'The source is another cluster of Quorate, and the two can switch roles. Otherwise this is a migration.',
     ),
   archive: archive.optional(),
+  ...adoptable,
 });
 
 /** For databases that can also be a standby. */
@@ -68,6 +104,7 @@ export const standbySource = anySource
     path: ['archive'],
     error: 'needs standby: true',
   })
+  .superRefine(checkAdopt)
   .describe(followedSource.description ?? '');
 
 export type SourceSpec = z.infer<typeof anySource>;

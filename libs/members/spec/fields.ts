@@ -99,6 +99,12 @@ export const refuseSettings =
   };
 
 /** Each kind describes whose password this is. */
+export const secretKey = z
+  .string()
+  .regex(/^[-._a-zA-Z0-9]{1,253}$/, 'must be a key of a Secret')
+  .optional()
+  .describe('The key of that Secret, in place of "password".');
+
 export const password = z.object({
   secret: z
     .string()
@@ -106,6 +112,9 @@ export const password = z.object({
     .optional()
     .describe('Secret with the password in the key "password". If unset, a password is generated.'),
 });
+
+/** For a database that can take over the password of an adopted source. */
+export const passwordByKey = password.extend({ secretKey });
 
 /** @deprecated Use `pvcFor`. */
 export const claimFor = pvcFor;

@@ -18,6 +18,6 @@ export function withMissingInput(world: World, condition: Condition): Condition 
     (facts.password?.ok && facts.password.value && world.template.password?.members !== 'only')
   )
     return condition;
-  const message = `the password is not in force: Secret ${facts.missingSecret} is missing, or has no key "password"`;
+  const message = `the password is not in force: Secret ${facts.missingSecret} is missing, or has no key "${world.template.password?.secretKey ?? 'password'}"`;
   return { ...condition, status: 'False', reason: 'PasswordMissing', message };
 }

@@ -10,6 +10,7 @@ export interface SetPassword {
   metadata: ObjectMeta;
   /** The source Secret. If there is none, a password is generated. */
   from: string | null;
+  secretKey?: string;
   /** Members get a separate password, which never changes. */
   hasMembers?: true;
   /** The database has one password for each user, so the new one replaces the old one in one stage. */
@@ -84,19 +85,19 @@ export function keepPassword(args: KeepPassword, context: ActContext): Promise<S
 }
 
 async function wantedOf(
-  { from }: SetPassword,
+  { from, secretKey = 'password' }: SetPassword,
   { key, kube, signal }: ActContext,
 ): Promise<string | undefined> {
   if (from === null) return randomPassword();
-  return entriesOf(await kube.get(resourceTypes.secret, key.namespace, from, signal))['password'];
+  return entriesOf(await kube.get(resourceTypes.secret, key.namespace, from, signal))[secretKey];
 }
 
 /** 32 characters, the limit that a database may impose between members. */
 const randomPassword = (): string => randomBytes(16).toString('hex');
 
-const missing = ({ from }: SetPassword): StepOutcome => ({
+const missing = ({ from, secretKey = 'password' }: SetPassword): StepOutcome => ({
   outcome: 'moved',
-  detail: `Secret ${from} has no key "password" yet`,
+  detail: `Secret ${from} has no key "${secretKey}" yet`,
 });
 
 export interface CopySecret {

@@ -63,16 +63,18 @@ export { votersRecordedBy } from '../../members/situations/state.ts';
 export { awaitingClients } from '../../members/situations/tls.ts';
 export type { Order, SourceReport } from '../../members/source/job.ts';
 export { reportOf, type SourceTask } from '../../members/source/pod.ts';
-export { copiedSource } from '../../members/source/spec.ts';
+export { copiedSource, dumpedSource } from '../../members/source/spec.ts';
 export { type Durability, isStrict } from '../../members/spec/durability.ts';
 export { advertisableAccess, checkAdvertising } from '../../members/spec/external-access.ts';
 export {
   configField,
   membersField,
   password,
+  passwordByKey,
   refuseSettings,
   replaceAfter,
   repository,
+  secretKey,
 } from '../../members/spec/fields.ts';
 export { imageField, imageFor, isFullReference, repositoryOf } from '../../members/spec/image.ts';
 export { logging, loggingSettings, loggingVariables } from '../../members/spec/logging.ts';
@@ -131,6 +133,15 @@ export {
   onlyIf,
   wantedNames,
 } from '../../members/world.ts';
+export type {
+  AdoptionDriver,
+  Fence,
+  Given,
+  Login,
+  SourceContainer,
+  Survey,
+  Surveying,
+} from '../../reconciler/adoption.ts';
 export type { OpenSnapshot, SnapshotDriver } from '../../reconciler/backup.ts';
 export { acceptLossAnnotation } from '../../reconciler/blocked.ts';
 export type {

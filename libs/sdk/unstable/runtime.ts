@@ -1,5 +1,6 @@
 /** Unstable, like plan.ts. These are for clients, steps and simulators. */
 
+export { type Dump, followByDump } from '../../members/adoption/dump.ts';
 export type { TrustedName } from '../../members/auth/credentials.ts';
 export { answerTimeoutMs } from '../../members/client/answer-timeout.ts';
 export { hasCpu } from '../../members/client/cpu-probe.ts';

@@ -1,0 +1,94 @@
+import type { KubeObject } from '../kube/object.ts';
+import type { SourceLink, SourceServer } from './source.ts';
+
+/** What `spec.source.adopt` and `quorate adopt` need of a database, beyond its `SourceDriver`. */
+export interface AdoptionDriver {
+  /** Matches the last part of an image's repository. */
+  images: RegExp;
+  port: number;
+  /** The administrator's possible logins, the likeliest first. Variables apply only at the first start, so each is tried. */
+  logins(container: SourceContainer): Promise<Login[]>;
+  /** Runs in the CLI, and changes nothing. Resolves with `undefined` if the server refuses the login. */
+  survey(asked: Surveying): Promise<Survey | undefined>;
+  /** As `Rules.source.settings`, so that the CLI can run the session's check. */
+  settings?(spec: never): Record<string, unknown>;
+  /** Sends no request. The signal closes its connections. */
+  fence(link: Pick<SourceLink, 'server' | 'signal'>): Fence;
+  /**
+   * Makes the source fit for replication, after a check without problems. It is called again and again. If that needs a
+   * restart, it resolves with the mount point of the source's data, which must be a PVC's.
+   */
+  prepare?(link: SourceLink): Promise<string | undefined>;
+}
+
+/**
+ * Stops the clients of a source. Its state is in the database, so that any process can lift it. It must not fail the
+ * server's liveness probe, nor reach the copy or the comparison.
+ */
+export interface Fence {
+  /**
+   * Resolves once no client's write can be acknowledged, and the clients' sessions are ended. Quorate's own go on. It is
+   * called several times a second, because the source may restart and clients may return.
+   */
+  close(): Promise<void>;
+  /** Takes back exactly what `close` did. It does nothing to a source that is not fenced. */
+  open(): Promise<void>;
+}
+
+/** Text from a pod's spec, and the Secret that holds it, if one does. */
+export interface Given {
+  text: string;
+  secret?: { name: string; key: string } | undefined;
+}
+
+export interface Login {
+  username?: string | undefined;
+  password?: Given | undefined;
+}
+
+/** The database's container in the source's pod. */
+export interface SourceContainer {
+  image: string;
+  /** Its command and arguments, with `$(NAME)` expanded. */
+  words: string[];
+  /** The variable NAME, or the mounted file that NAME_FILE names. */
+  variable(name: string): Promise<Given | undefined>;
+  /** A file that is mounted from a Secret or a ConfigMap. */
+  file(path: string): Promise<Given | undefined>;
+}
+
+export interface Surveying {
+  /** Through a tunnel, with the login. */
+  server: SourceServer;
+  login: Login;
+  container: SourceContainer;
+  /** Of the new cluster. */
+  name: string;
+  /** The user agrees to one restart of the source. */
+  mayRestart: boolean;
+  /** The user asks for a dump, even where replication is possible. */
+  wantsDump: boolean;
+  /** Where a manifest can refer to a password. The CLI makes a Secret for one that is in none. */
+  secretOf(password: Given): { name: string; key: string };
+  signal: AbortSignal;
+}
+
+export interface Survey {
+  /** The product and its version, for people. */
+  server: string;
+  dataBytes: number;
+  /** Why it takes a dump, and what would avoid that. Absent for an online move. */
+  whyDump?: string | undefined;
+  /** An online move restarts the source once. */
+  restarts?: true | undefined;
+  /** The cluster's spec with `version`, and volumes of this size. The CLI adds to `source`, and sets `tls.names`. */
+  spec(size: string): Record<string, unknown>;
+  /** Other objects of the manifest, such as a ConfigMap with settings. */
+  objects?: KubeObject[];
+  /** What Quorate changes in the source before the pause. */
+  changes?: string[];
+  /** What is lost or behaves otherwise, beyond what the session's check names. */
+  lost?: string[];
+  /** Why it cannot be adopted, each with its remedy. The session's check is then not run. */
+  problems?: string[];
+}
