@@ -155,6 +155,18 @@ export function rightsTemplates(engines: readonly Engine[]): string {
         '',
         'For spec.networkPolicy.',
       ),
+      ...rulesFor(
+        [resourceTypes.statefulSet, resourceTypes.deployment],
+        ['get', 'patch'],
+        '',
+        'To scale the source of spec.source.adopt to zero.',
+      ),
+      ...rulesFor(
+        [resourceTypes.endpointSlice],
+        ['create', 'delete', 'get', 'patch'],
+        '',
+        'To keep the DNS names of its headless Service.',
+      ),
       {
         apiGroup: '',
         resources: ['configmaps'],

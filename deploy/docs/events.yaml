@@ -169,3 +169,11 @@ steps:
   turnTls: Switches traffic between members to or from TLS.
   updateMember: Changes a member's peer URL.
   updateVoter: Changes a controller's listener address.
+  pauseService: Makes an adopted Service refuse connections.
+  restoreService: Points it at the source again, after a failed promotion.
+  moveService: Points an adopted Service at the cluster, also after another tool has changed it.
+  applyEndpointSlice: Makes an adopted headless Service resolve to the cluster.
+  deleteEndpointSlice: Ends that, once the Service is taken back.
+  retireWorkload: Scales an adopted StatefulSet or Deployment to zero.
+  recordRestart: Records which pod of an adopted source is restarted.
+  restartSource: Deletes that pod, so that it starts with the settings for replication.

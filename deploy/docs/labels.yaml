@@ -1,5 +1,6 @@
 # The text of docs/reference/labels-and-annotations.md. Each key begins with "quorate.io/".
 Labels that you set:
+  adopt-into: On a Service, workload, Secret or PVC. `ENGINE.NAME` of the cluster that may adopt it. The chart's admission policy guards it.
   channel: On a resource. The Quorate release that should manage it.
   kube: On a Secret with a kubeconfig. Registers a Kubernetes cluster under this id.
   upgrades-by: On a cluster. The other namespace whose Upgrades may include it.
@@ -62,6 +63,9 @@ Internal annotations on resources:
   upgrade: The uid of the Upgrade that set the version.
 Internal annotations on pods:
   changed-from: The id of the container that ran before a version change.
+  before-adoption: On an adopted Service or workload, what `quorate adopt --undo` restores.
+  restarted-pod: On an adopted workload, the pod that `restartSource` has restarted.
+  adoption: In the selector of an adopted Service, so that it matches no pod.
   order: The phase and the primary, for the pod `<name>-source`.
   snapshots: On a backup pod, the state of its VolumeSnapshots.
   snapshot-of: On a VolumeSnapshot, its backup and its member. Quorate deletes none without it.

@@ -1,5 +1,6 @@
 import { resourceTypes } from '../kube/object.ts';
 import type { Answer, Engine, ObserveContext, Observed, Poll, StepAction } from '../reconciler/contract.ts';
+import { observeAdoption } from './adoption/observe.ts';
 import { type Credentials, observeWithCredentials } from './auth/credentials.ts';
 import type { Passwords } from './auth/password.ts';
 import { observeFinders } from './backup/observe.ts';
@@ -112,10 +113,11 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
         : observe(rules, { ask: ({ ip }, { signal }) => ask(ip, signal), isAnswer }, context);
     const observeMembers = async (): Promise<Facts<MemberStatus>> => {
       const facts = await observeOwn();
-      return {
-        ...facts,
-        ...(await observeSource(rules, facts, context, isSimulated)),
-      };
+      const [source, adoption] = await Promise.all([
+        observeSource(rules, facts, context, isSimulated),
+        !isSimulated && observeAdoption(rules, facts, context),
+      ]);
+      return { ...facts, ...source, ...adoption };
     };
     const own = definition.observe?.(context, {
       observeMembers,

@@ -56,6 +56,7 @@ const kindNames: Record<string, string> = {
   secret: 'Secret',
   networkPolicy: 'NetworkPolicy',
   volumeSnapshot: 'VolumeSnapshot',
+  endpointSlice: 'EndpointSlice',
 };
 
 /** What messages call an object type. Records store the type's key, which cannot be renamed. */

@@ -1,4 +1,5 @@
 import type { Blocked, Plan, Reason } from '../reconciler/contract.ts';
+import { adoptionCauses } from './adoption/status.ts';
 import { guard } from './arbiter/classes.ts';
 import { arbitrate, type Turn } from './arbiter/order.ts';
 import { consult, declaresClasses } from './arbiter/runbook.ts';
@@ -124,6 +125,7 @@ function planOf<Where extends World>(seen: World, turn: Turn<Where>): Plan {
     ...replacements.causes,
     ...invalidTimes(world),
     ...tenantCauses(world),
+    ...adoptionCauses(world),
   ]);
   const upkeep = withUpkeep(seen, turn, [reason, decided]);
   // First, because a step on a member whose disk hangs fails, and ends the reconcile.

@@ -1,4 +1,5 @@
 import type { Step } from '../reconciler/contract.ts';
+import { adoptionDueMs, adoptionSteps } from './adoption/objects.ts';
 import type { Turn } from './arbiter/order.ts';
 import { isIdle } from './arbiter/runbook.ts';
 import { ensurePasswordCopy } from './auth/password-copy.ts';
@@ -17,6 +18,7 @@ import { sessionSteps } from './sessions/plan.ts';
 import { recordWorkingConfig } from './situations/config-rollback.ts';
 import { driftSteps } from './situations/drift.ts';
 import { sourceSteps } from './source/pod.ts';
+import { isReopening } from './source/state.ts';
 import { isOpen } from './state.ts';
 import { deleteExpiredPvcs } from './storage/keep-until.ts';
 import { ensurePvcs, withState } from './storage/pvc-retention.ts';
@@ -39,7 +41,12 @@ export function withUpkeep<Where extends World>(
     isOpen(notes) && !resource.replacement && !resource.replaced?.isReturning
       ? deleteExpiredPvcs(facts, nowMs)
       : { steps: [], dueMs: Infinity };
-  if (world.template.paused) return { ...expired, steps: own };
+  // An adoption's clients must not wait for the end of `spec.paused`.
+  if (world.template.paused)
+    return {
+      ...expired,
+      steps: [...adoptionSteps(seen), ...(isReopening(notes?.source) ? sourceSteps(seen) : []), ...own],
+    };
   const has = (...names: string[]): boolean => own.some(({ step }) => names.includes(step));
   // State is written to the PVCs as they were observed, so no earlier step may change them.
   const noted = has('recordNotes') ? withState(seen).map(({ name }) => name) : [];
@@ -51,6 +58,7 @@ export function withUpkeep<Where extends World>(
     ...fenceSteps(world),
     ...ensurePvcs(seen).filter(({ subject }) => !noted.includes(subject ?? '')),
     ...archiverSteps(seen),
+    ...adoptionSteps(seen),
     ...sourceSteps(seen),
     ...finderSteps(seen),
     ...annotateZones(seen),
@@ -80,6 +88,7 @@ export function withUpkeep<Where extends World>(
       expired.dueMs,
       volumesDueMs(facts, nowMs),
       fenceDueMs(world),
+      adoptionDueMs(seen),
       sessions.dueMs,
       tenants.dueMs ?? Infinity,
     ),

@@ -341,6 +341,10 @@ export const sharedReasons = {
     Streaming: "The cluster is read-only, and applies the source's changes.",
     SourceFailing: 'The source cannot be reached or replicated. Quorate retries.',
     ReplicationBroken: 'Replication from the source has stopped, and needs a person.',
+    Adopting: "An adoption begins its promotion, or begins or ends the pause of the source's clients.",
+    AdoptionStalled:
+      'The clients still use the source, because an object cannot be adopted or the promotion has failed.',
+    AdoptionLost: 'An adopted Service is gone or no longer guarded, or the former source still runs.',
     Promoting: 'A promotion waits for zero lag, compares both sides, or ends the replication.',
     Promoted: 'The cluster takes writes, and no longer follows its source.',
     PromotionFailed:

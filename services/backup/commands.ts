@@ -217,7 +217,7 @@ async function logOf(signal: AbortSignal): Promise<undefined> {
 
 async function sourceOf(signal: AbortSignal): Promise<undefined> {
   const job = jobAs(sourceJob);
-  const { engine, kind, source, id, version, roomBytes, settings } = job;
+  const { engine, kind, source, id, version, roomBytes, settings, adoption } = job;
   const driver = await (await backupDriverOf(engine)).source?.();
   if (!driver) throw new QuorateError('CONFIG_INVALID', `${engine} cannot follow a source`);
   const { host, port = 0, tls, tlsMode: mode, archive, standby: isStandby = false } = source;
@@ -227,10 +227,12 @@ async function sourceOf(signal: AbortSignal): Promise<undefined> {
   let reported: SourceReport | null = null;
   serveProgress((_request, reply) => reply.end(JSON.stringify(reported)));
   const link = {
-    ...{ id, version, roomBytes, settings, isStandby, signal },
+    ...{ id, version, roomBytes, settings, isStandby, adoption, signal },
     // The Secret may be corrected while the pod runs.
     get server() {
-      const { username, password, 'ca.crt': authority } = entriesIn(folders.source);
+      const entries = entriesIn(folders.source);
+      const { username = entries['username'], secretKey = 'password' } = source;
+      const { [secretKey]: password, 'ca.crt': authority } = entries;
       return host === undefined
         ? undefined
         : { host, port, username, password, tls: tls ? { authority, mode } : undefined };

@@ -1,9 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { messageOf } from '../../libs/errors/catalogue.ts';
+import { messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
 import { sizeText } from '../../libs/members/backup/size.ts';
 import { awaiting, type Order, type SourceReport } from '../../libs/members/source/job.ts';
 import type { Following, SourceDriver, SourceLink, SourceSession } from '../../libs/reconciler/source.ts';
 import { type SourceComparison, sourceComparison, type Tending } from './source-comparison.ts';
+import { type FenceState, keepFence } from './source-fence.ts';
 
 /** The loop of the pod `<cluster>-source`: it does the work of the ordered phase, and reports on it. */
 
@@ -27,22 +28,43 @@ interface Running {
 }
 
 export async function runSource({ driver, link, report }: Running): Promise<never> {
-  let [order, findings]: [Order, Findings] = [link.order(), {}];
+  const { isStandby, adoption, signal, order: ordered } = link;
+  if (adoption && !driver.adoption)
+    throw new QuorateError('CONFIG_INVALID', 'this database cannot be adopted');
+  const fence: FenceState =
+    adoption && driver.adoption ? keepFence(driver.adoption.fence(link), ordered, signal) : {};
+  let [order, findings]: [Order, Findings] = [ordered(), {}];
   const show = (found: Findings): void => {
     findings = found;
-    report({ ...found, phase: order.phase, sinceMs: order.sinceMs });
+    const { phase, sinceMs, reopens } = order;
+    const reopening: Findings = fence.trouble ? { trouble: `reopening the source: ${fence.trouble}` } : {};
+    const ofFence = reopens && (fence.openedMs === sinceMs ? { isReopened: true as const } : reopening);
+    report({ ...found, ...ofFence, phase, sinceMs });
   };
+  /** For the session, a pause begins once the source is fenced. */
+  function fencedOrder(): Order {
+    const current = ordered();
+    return current.pausedMs === fence.pausedMs ? current : { ...current, pausedMs: undefined };
+  }
   const progress = (activity: string): void =>
     show(
       ['Following', 'Draining'].includes(order.phase)
         ? { activity, isCopying: true }
         : { ...findings, activity },
     );
-  const session = driver.open(Object.assign(link, { progress }));
+  const ofSession = Object.assign(link, { progress, order: fencedOrder });
+  const session = driver.open(ofSession);
   const writes = writeWatch();
   const isReplaced = (): boolean => link.order().sinceMs !== order.sinceMs;
-  const { isStandby, signal } = link;
   const working: Working = {
+    ...(adoption && {
+      adoption: {
+        isDump: adoption.isDump,
+        isFenced: () => fencedOrder().pausedMs !== undefined && fence.trouble === undefined,
+        fence,
+        prepare: async () => (adoption.isDump ? undefined : driver.adoption?.prepare?.(ofSession)),
+      },
+    }),
     session,
     writes,
     show,
@@ -53,9 +75,10 @@ export async function runSource({ driver, link, report }: Running): Promise<neve
   };
   for (;;) {
     // Each promotion compares anew. What a failed one has found is reported until it is mended.
-    if (isReplaced() && link.order().phase !== 'Following') working.comparison = sourceComparison(session);
+    if (isReplaced() && (ordered().phase !== 'Following' || adoption?.isDump))
+      working.comparison = sourceComparison(session);
     if (isReplaced()) findings = {};
-    order = link.order();
+    order = ordered();
     try {
       // A finished check is repeated, because the plan may read it much later.
       if (!findings.isDone || order.phase === 'Checking') show(await work(order, working));
@@ -66,7 +89,7 @@ export async function runSource({ driver, link, report }: Running): Promise<neve
       show({ trouble, comparedMs: findings.comparedMs, ...(findings.isCopying && { isCopying: true }) });
     }
     const ticks =
-      order.phase === 'Draining' && !findings.trouble && !findings.problems
+      (order.phase === 'Draining' || order.reopens) && !findings.trouble && !findings.problems
         ? 2
         : order.phase === 'Checking'
           ? 60
@@ -80,28 +103,37 @@ interface Working {
   session: SourceSession;
   writes: ReturnType<typeof writeWatch>;
   isStandby: boolean;
+  adoption?: {
+    isDump: boolean;
+    fence: FenceState;
+    isFenced(): boolean;
+    prepare(): Promise<string | undefined>;
+  };
   comparison: SourceComparison;
   signal: AbortSignal;
   isReplaced(): boolean;
   show(findings: Findings): void;
 }
 
-async function work({ phase }: Order, working: Working): Promise<Findings> {
+async function work({ phase, pausedMs, fencedUntilMs = 0 }: Order, working: Working): Promise<Findings> {
   const { session } = working;
   const isDone = true;
   switch (phase) {
     case 'Checking': {
       const { problems, skipped } = await session.check();
+      const restartMount = problems.length === 0 ? await working.adoption?.prepare() : undefined;
+      if (restartMount !== undefined) return { restartMount };
       return { isDone, problems: shortened(problems), skipped: shortened(skipped) };
     }
     case 'Following':
       return follow(working);
     case 'Draining':
-      return drain(working);
+      return drain(working, pausedMs !== undefined);
     case 'Detaching':
       await session.detach();
       return { isDone };
     case 'CleaningUp':
+      if (Date.now() < fencedUntilMs) return { activity: "waiting for the clients' DNS caches to expire" };
       return { isDone, warning: (await session.cleanUp())?.slice(0, maxCharacters) };
     case 'Demoting':
       return { isDone, position: await session.demote?.() };
@@ -145,8 +177,11 @@ async function follow(working: Working): Promise<Findings> {
 }
 
 /** Done once the source has stopped, the cluster has all of it, and both sides are equal. */
-async function drain(working: Working): Promise<Findings> {
-  const { session, writes, isStandby, show } = working;
+async function drain(working: Working, isPaused: boolean): Promise<Findings> {
+  const { session, writes, isStandby, adoption, show } = working;
+  // Only what is read after the fence is final.
+  if (isPaused && !adoption?.isFenced())
+    return { activity: ['fencing the source', adoption?.fence.trouble ?? []].flat().join(': ') };
   const before = await look(working);
   const { comparison } = working;
   const found = { ...findingsOf(before), comparedMs: comparison.comparedMs };
@@ -162,13 +197,20 @@ async function drain(working: Working): Promise<Findings> {
     isComparing: true,
   });
   const tended = tending(working, (activity) => show(comparing(activity)));
-  if (comparison.comparedMs === undefined) {
+  if (comparison.comparedMs === undefined && !adoption?.isDump) {
     if (session.contents) show(comparing());
     await comparison.beforePause(tended);
     if (session.contents || comparison.comparedMs === undefined) return comparing();
   }
   if (isStandby && before.isSourceWritable) return { ...found, activity: awaiting.demotion };
-  if (!isStandby && writes.quietForMs() < quietMs) return { ...found, activity: awaiting.clients };
+  if (adoption && !isPaused) {
+    // The source may have changed since the first check, and a dump would find that out during the pause.
+    const { problems: refusals = [] } = adoption.isDump ? await session.check() : {};
+    if (refusals.length > 0) return { ...found, problems: shortened(refusals) };
+    return { ...found, isPausable: true, activity: 'waiting for the pause' };
+  }
+  if (!isStandby && !adoption && writes.quietForMs() < quietMs)
+    return { ...found, activity: awaiting.clients };
   if (!before.isCaughtUp) return { ...found, activity: 'waiting for zero lag' };
   show(comparing());
   const takeBack = await comparison.atRest(tended);
@@ -182,6 +224,7 @@ async function drain(working: Working): Promise<Findings> {
     return { ...found, activity: 'the source was written to during the comparison' };
   }
   if (comparison.differences.length > 0) return { ...found, ...problems() };
+  if (adoption && !adoption.isFenced()) return { ...found, activity: 'fencing the source' };
   if (silent)
     return {
       ...found,

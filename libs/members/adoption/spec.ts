@@ -1,4 +1,6 @@
 import { z } from 'zod';
+import type { SourceSpec } from '../source/spec.ts';
+import type { SourceState } from '../source/state.ts';
 import { durationMs } from '../spec/duration.ts';
 
 /** `spec.source.adopt`: the source is a workload of this namespace, whose Services the cluster takes over. Pure. */
@@ -71,3 +73,10 @@ export const maxPauseOf = ({ maxPause, method }: Adopt): string =>
   maxPause ?? (method === 'dump' ? '1h' : '2m');
 
 export const maxPauseMs = (asked: Adopt): number => durationMs(maxPauseOf(asked)) ?? 0;
+
+/** What is in force. From the pause on it is the recorded one, so that no edit strands a Service. */
+export function adoptOf(asked: SourceSpec | undefined, state: SourceState | undefined): Adopt | undefined {
+  const stored = state?.spec.adopt;
+  const isFixed = state && (state.phase !== 'Following' || state.adoption?.pausedMs !== undefined);
+  return isFixed || (state && methodOf(asked?.adopt) !== methodOf(stored)) ? stored : asked?.adopt;
+}

@@ -1,3 +1,4 @@
+import { cutoverDue } from '../adoption/pause.ts';
 import { passwordRestored } from '../auth/password-copy.ts';
 import { copyCheck } from '../backup/copy-check.ts';
 import { initialData } from '../backup/initial-data.ts';
@@ -72,6 +73,7 @@ export function arbitrate<Where extends World>({
     podSpecTried(world, found) ??
     starting(world, found) ??
     lastCopyHeld(world, found) ??
+    as('planned', cutoverDue(world, found)) ??
     (isIdle(found) ? undefined : found) ??
     // Only on an idle cluster.
     as('finish', copyCheck(world, found)) ??

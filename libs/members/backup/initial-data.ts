@@ -38,6 +38,9 @@ const placeOf = ({ to, encryption }: BackupDestination): BackupDestination => ({
 const sourceOf = ({ rules, spec }: Pick<World, 'rules' | 'spec'>): SourceSpec | undefined =>
   rules.source || rules.copiesSource ? (spec as { source?: SourceSpec }).source : undefined;
 
+const isCopiedOnce = (world: World): boolean =>
+  world.rules.copiesSource === true && sourceOf(world) !== undefined && !sourceOf(world)?.adopt;
+
 /** How a pod reaches the source of a one-time copy. */
 export function foreignOf(
   world: World,
@@ -45,7 +48,7 @@ export function foreignOf(
   | (Required<Pick<JobPod, 'mounted'>> & { host: string; foreign: { port: number; tls: boolean } })
   | undefined {
   const { host, port = world.template.ports.client, secret, tls = false } = sourceOf(world) ?? {};
-  if (!world.rules.copiesSource || host === undefined) return undefined;
+  if (!isCopiedOnce(world) || host === undefined) return undefined;
   return {
     host,
     foreign: { port, tls },
@@ -107,7 +110,7 @@ export function initialData(world: World, [, current]: Choice): Choice | undefin
     'InitialDataFailed',
     { message: evidence, blocked: { rule, evidence, action }, requeueAfterMs: 5000 },
   ];
-  if (!asked && rules.copiesSource && sourceOf(world))
+  if (!asked && isCopiedOnce(world))
     return refused(
       'spec.source is copied through a backup, and there is no destination',
       'set spec.backup.to',

@@ -1,6 +1,7 @@
 import type { OwnerReference } from '../../kube/object.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { InheritedMetadata } from '../../reconciler/inherited-metadata.ts';
+import type { AdoptionFact } from '../adoption/facts.ts';
 import type { BindingFact } from '../auth/binding.ts';
 import type { PasswordFact } from '../auth/password.ts';
 import type { UserBindingsFact } from '../auth/user-bindings.ts';
@@ -65,6 +66,8 @@ export interface Facts<MemberStatus = unknown> {
   log?: Answer<ArchiverFact>;
   /** Only if the cluster follows or followed `spec.source`. */
   source?: Answer<SourcePodFact>;
+  /** Only with `spec.source.adopt`, and not in a forecast. */
+  adoption?: Answer<AdoptionFact>;
   /** The pods that find a new cluster's initial data, and Quorate's own image. Only if the spec may ask for that. */
   finders?: Answer<{ pods: BackupPodFact[]; image: string }>;
   /** The pods that run a logical restore. */

@@ -60,7 +60,7 @@ export const replacing: Situation = {
       };
     }
     const { backedUpAtMs, drilledAtMs, version = template.version } = notes ?? {};
-    const source = sourceIn(world);
+    const [source, adoption] = [sourceIn(world), notes?.source?.adoption];
     const reset = {
       seeds: 0,
       lastNumber: highestNumber(world),
@@ -69,7 +69,14 @@ export const replacing: Situation = {
       backedUpAtMs,
       drilledAtMs,
       // Otherwise spec.source would make it a new replica.
-      ...(source && { source: { phase: 'Promoted' as const, sinceMs: world.nowMs, spec: source } }),
+      ...(source && {
+        source: {
+          phase: 'Promoted' as const,
+          sinceMs: world.nowMs,
+          spec: source,
+          ...(adoption && { adoption }),
+        },
+      }),
     };
     const annotations = {
       [originAnnotation]: formatOrigin(replacement),

@@ -18,6 +18,7 @@ export const sourceJob = z.object({
   source: storedSource,
   /** See `SourceLink`. */
   id: z.string(),
+  adoption: z.object({ isDump: z.boolean(), mayRestart: z.boolean() }).optional(),
   version: z.string(),
   roomBytes: z.number().optional(),
   settings: z.record(z.string(), z.unknown()),
@@ -39,6 +40,12 @@ export const order = z.object({
   position: z.string().optional(),
   demotedAt: z.string().optional(),
   wasReadOnly: z.literal(true).optional(),
+  /** Keep the adopted source fenced. */
+  pausedMs: z.number().optional(),
+  /** Lift its fence. */
+  reopens: z.literal(true).optional(),
+  /** Clean it up only then. */
+  fencedUntilMs: z.number().optional(),
 });
 
 export type Order = z.infer<typeof order>;
@@ -52,6 +59,11 @@ export const sourceReport = order.pick({ phase: true, sinceMs: true }).extend({
   isComparing: z.literal(true).optional(),
   /** When the bulk of the data was found equal. From then on, the source may stop. */
   comparedMs: z.number().optional(),
+  /** An adoption waits only for the pause. */
+  isPausable: z.literal(true).optional(),
+  isReopened: z.literal(true).optional(),
+  /** See `AdoptionDriver.prepare`. */
+  restartMount: z.string().optional(),
   /** They need a person. */
   problems: z.array(z.string()).optional(),
   /** The last error. The pod retries. */

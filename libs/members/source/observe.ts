@@ -7,6 +7,7 @@ import type { Facts } from '../facts/facts.ts';
 import { madeForAnnotation } from '../objects/made-with.ts';
 import type { Rules } from '../rules.ts';
 import { type Order, orderAnnotation, type SourceReport, sourcePodName, sourceReport } from './job.ts';
+import { askedSource } from './pod.ts';
 
 /** Reads the source pod of a cluster that has or had a source. A simulated pod is not queried. */
 export async function observeSource(
@@ -16,7 +17,7 @@ export async function observeSource(
   isSimulated: boolean,
 ): Promise<Pick<Facts, 'source'>> {
   const isRecorded = resource?.notes.state === 'recorded' && resource.notes.notes.source !== undefined;
-  const { source: asked } = (context.resource?.['spec'] ?? {}) as { source?: unknown };
+  const asked = askedSource({ rules, spec: context.resource?.['spec'] ?? {} });
   return rules.source && (asked || isRecorded)
     ? observeSourcePod(context, isSimulated ? () => null : undefined)
     : {};

@@ -1,4 +1,7 @@
 import type { Reason } from '../../reconciler/contract.ts';
+import { draining, isMoving, reopened, whySourceGone } from '../adoption/pause.ts';
+import { sourceRestart } from '../adoption/restart.ts';
+import { adoptionOf, obstaclesOf } from '../adoption/stage.ts';
 import { refusalOf } from '../arbiter/in-force.ts';
 import { commandAnnotations, sourceResultAnnotation } from '../commands/annotations.ts';
 import { hasBootstrapped, isOpen, type StoredState } from '../state.ts';
@@ -6,7 +9,7 @@ import { recordState } from '../steps/plan.ts';
 import { type Choice, type Decided, highestNumber, type World } from '../world.ts';
 import { askedSource, reportOf, sourceId, sourceIn } from './pod.ts';
 import { sourceName } from './spec.ts';
-import { isReadOnly, type SourceState } from './state.ts';
+import { isReadOnly, isReopening, type SourceState } from './state.ts';
 
 /** The phases of a cluster with `spec.source`, see state.ts. The source pod does their work. Pure. */
 
@@ -26,7 +29,7 @@ export const sourceCheck = (world: World, [, { bootstraps }]: Choice): Choice | 
 export function sourceRequest(world: World): Choice | undefined {
   const { facts, notes, template } = world;
   if ((!facts.source && !isAsked(world)) || !notes || !hasBootstrapped(notes)) return undefined;
-  const refused = refusedRequest(world, notes);
+  const refused = refusedRequest(world, notes) ?? reopened(world);
   if (refused || template.paused) return refused;
   return demotion(world, notes) ?? promotion(world, notes) ?? consentUsed(world, notes);
 }
@@ -47,9 +50,23 @@ function refusedRequest(world: World, notes: StoredState): Choice | undefined {
 
 function promotionFailed(world: World, notes: StoredState, result: string): Choice {
   const { source } = notes;
+  const adoption = source?.spec.adopt && {
+    ...source.adoption,
+    wasTried: true as const,
+    failure: result.slice(0, 2000),
+  };
   const state: StoredState =
     source?.phase === 'Draining'
-      ? { ...notes, source: { ...source, phase: 'Following', position: undefined, sinceMs: world.nowMs } }
+      ? {
+          ...notes,
+          source: {
+            ...source,
+            phase: 'Following',
+            position: undefined,
+            sinceMs: world.nowMs,
+            ...(adoption && { adoption }),
+          },
+        }
       : notes;
   return ['PromotionFailed', recorded(world, state, `promotion ${result}`, ended('promote', result))];
 }
@@ -57,6 +74,7 @@ function promotionFailed(world: World, notes: StoredState, result: string): Choi
 /** No event marks the source pod's progress. `undefined` if it has no work. */
 export function sourceDueMs({ facts, notes, template }: World): number | undefined {
   const { phase = 'Promoted' } = notes?.source ?? {};
+  if (isReopening(notes?.source)) return 200;
   if (!facts.source || template.paused || !hasBootstrapped(notes) || phase === 'Promoted') return undefined;
   return ['Following', 'CleaningUp'].includes(phase) ? 3000 : 200;
 }
@@ -77,18 +95,27 @@ const isAsked = ({ resource: { commands } }: World): boolean =>
 function checking(world: World): Choice {
   const { notes, nowMs, wantedVersion: version } = world;
   const spec = askedSource(world) ?? {};
-  const { isDone, problems = [], skipped = [], trouble, activity } = reportOf(world);
+  const { isDone, skipped = [], trouble, activity, restartMount, ...report } = reportOf(world);
   const name = sourceName(spec);
+  const adoption = adoptionOf(world);
+  const restart = restartMount === undefined ? undefined : sourceRestart(world, restartMount);
+  if (typeof restart === 'object') return ['CheckingSource', restart];
+  const problems = [
+    ...(adoption ? obstaclesOf(world, adoption) : []),
+    ...(restart ? [restart] : []),
+    ...(report.problems ?? []),
+  ];
   if (problems.length > 0) {
     const evidence = problems.join('; ');
     const rule = 'nothing is copied from a source that fails the check';
     const blocked = { rule, evidence, action: 'fix that; the check is repeated' };
     return ['SourceRefused', { message: `${name}: ${evidence}`, blocked, requeueAfterMs: 2000 }];
   }
+  const unread = world.facts.adoption?.ok === false ? world.facts.adoption.error : undefined;
   if (!isDone)
     return [
       'CheckingSource',
-      { message: `${name}: ${trouble ?? activity ?? 'checking'}`, requeueAfterMs: 1000 },
+      { message: `${name}: ${unread ?? trouble ?? activity ?? 'checking'}`, requeueAfterMs: 1000 },
     ];
   const source: SourceState = {
     phase: 'Following',
@@ -175,6 +202,7 @@ function promotion(world: World, notes: StoredState): Choice | undefined {
   const asked = resource.commands?.promote;
   const { source } = notes;
   const report = reportOf(world);
+  const { pausedMs } = source?.adoption ?? {};
   const enter = (reason: Reason, next: SourceState, message: string, annotations?: Annotations): Choice => [
     reason,
     recorded(world, { ...notes, source: { ...next, sinceMs: nowMs } }, message, annotations),
@@ -187,7 +215,7 @@ function promotion(world: World, notes: StoredState): Choice | undefined {
       const message = `forced promotion: ${cluster.name} no longer waits for ${source.position}`;
       return enter('Promoting', { ...source, isForced: true }, message);
     }
-    const pauseMs = source.isForced ? undefined : nowMs - (source.lastWriteMs ?? source.sinceMs);
+    const pauseMs = source.isForced ? undefined : nowMs - (pausedMs ?? source.lastWriteMs ?? source.sinceMs);
     const pause = pauseMs === undefined ? '' : `; writes paused for ${(pauseMs / 1000).toFixed(1)} s`;
     const message = `${cluster.name} takes writes${pause}`;
     return enter(
@@ -197,6 +225,7 @@ function promotion(world: World, notes: StoredState): Choice | undefined {
       ended('promote', `${sourceDone}: ${message}`),
     );
   }
+  if (source?.phase === 'CleaningUp' && isMoving(world)) return undefined;
   if (source?.phase === 'CleaningUp' && report.isDone)
     return enter(
       'Promoted',
@@ -204,16 +233,20 @@ function promotion(world: World, notes: StoredState): Choice | undefined {
       `${sourceName(source.spec)} is cleaned up`,
     );
   // A source that is gone for good is never cleaned up.
-  if (source?.phase === 'CleaningUp' && source.isForced && !askedSource(world)) {
-    const warning = `${sourceName(source.spec)} was not cleaned up, because spec.source was removed`;
+  const whyGone = source?.isForced && !askedSource(world) ? 'spec.source was removed' : whySourceGone(world);
+  if (source?.phase === 'CleaningUp' && whyGone) {
+    const warning = `${sourceName(source.spec)} was not cleaned up, because ${whyGone}`;
     return enter('Promoted', { ...source, phase: 'Promoted', warning }, warning);
   }
   if (asked === undefined)
     return source?.phase === 'Draining' ? failed('cancelled: its annotation was removed') : undefined;
   if (!source || !isReadOnly(source)) return failed(`refused: ${cluster.name} follows no source`);
-  if (source.phase === 'Demoting') return undefined;
+  if (source.phase === 'Demoting' || isReopening(source)) return undefined;
   const spec = sourceIn(world) ?? source.spec;
   if (asked === 'forced') {
+    // It would move the clients to a copy that was not compared.
+    if (pausedMs !== undefined)
+      return failed('cancelled by a forced one, which moves no clients: request that again');
     // Only the pod can tell whether the other side takes writes.
     if (report.isPending && isOpen(notes)) return undefined;
     const refusal = whyNotForced(world, notes);
@@ -232,11 +265,15 @@ function promotion(world: World, notes: StoredState): Choice | undefined {
         'refused: an archive does not show that its source has stopped; demote the source, and pass its position',
       );
     const message = `promotion was requested: waiting for zero lag behind ${sourceName(spec)}`;
-    return enter('Promoting', { ...source, spec, phase: 'Draining', position }, message, {
+    const adoption = source.adoption && { adoption: { ...source.adoption, failure: undefined } };
+    return enter('Promoting', { ...source, spec, phase: 'Draining', position, ...adoption }, message, {
       [sourceResultAnnotation]: null,
     });
   }
   if (report.problems?.length) return failed(`failed: ${report.problems.join('; ')}`);
+  const adopting = draining(world, source);
+  if (adopting === 'wait') return undefined;
+  if (adopting) return 'failure' in adopting ? failed(adopting.failure) : adopting;
   if (report.isDone) {
     const { position: reached, lastWriteMs = source.sinceMs, skipped } = report;
     const message = `${cluster.name} has all writes of ${sourceName(spec)}, up to ${reached}`;

@@ -1,6 +1,8 @@
 import type { KubeObject } from '../../kube/object.ts';
 import { labelsOf, type Step } from '../../reconciler/contract.ts';
 import { digest, sortedJson } from '../../reconciler/digest.ts';
+import { methodOf } from '../adoption/spec.ts';
+import { adoptionOf, obstaclesOf } from '../adoption/stage.ts';
 import { inheritedIn } from '../backup/inherited.ts';
 import { folders } from '../backup/job.ts';
 import { hasDigestOf, lastingPod, retire } from '../backup/lasting-pod.ts';
@@ -27,17 +29,21 @@ import {
   sourcePodName,
 } from './job.ts';
 import type { SourceSpec } from './spec.ts';
+import { isReopening, type SourceState } from './state.ts';
 
 /** The pod that checks the source, replicates from it and cleans it up. Pure. */
 
-/** `spec.source`, if this engine replicates from one. */
-export const askedSource = ({ rules, spec }: Pick<World, 'rules' | 'spec'>): SourceSpec | undefined =>
-  rules.source && (spec as { source?: SourceSpec }).source;
+/** `spec.source`, if the source pod works for it. */
+export function askedSource({ rules, spec }: Pick<World, 'rules' | 'spec'>): SourceSpec | undefined {
+  const { source } = spec as { source?: SourceSpec };
+  return rules.source && (!rules.copiesSource || source?.adopt) ? source : undefined;
+}
 
-/** The spec may correct the address or the Secret. It cannot turn a migration into a standby. */
+/** The spec may correct the address or the Secret. It cannot turn a migration into a standby or an adoption. */
 export function sourceIn(world: Pick<World, 'rules' | 'spec' | 'notes'>): SourceSpec | undefined {
   const [asked, stored] = [askedSource(world), world.notes?.source?.spec];
-  return stored && Boolean(asked?.standby) !== Boolean(stored.standby) ? stored : (asked ?? stored);
+  const kindOf = (source: SourceSpec | undefined) => (source?.standby ? 'standby' : methodOf(source?.adopt));
+  return stored && kindOf(asked) !== kindOf(stored) ? stored : (asked ?? stored);
 }
 
 export const sourceId = ({ notes, cluster }: World): string =>
@@ -46,9 +52,14 @@ export const sourceId = ({ notes, cluster }: World): string =>
 /** `undefined` if the pod has nothing to do. */
 function orderOf(world: World): Order | undefined {
   const { cluster, notes, pods, resource } = world;
-  if (!sourceIn(world) || isStopped(world) || resource.replacement) return undefined;
-  if (!notes?.source)
-    return hasBootstrapped(notes) ? undefined : { phase: 'Checking', sinceMs: 0, members: [] };
+  const isIdle = (isStopped(world) && !isReopening(notes?.source)) || resource.replacement;
+  if (!sourceIn(world) || isIdle) return undefined;
+  if (!notes?.source) {
+    // This pod may change the source's settings, which needs its owner's consent too.
+    const adoption = adoptionOf(world);
+    const isRefused = adoption ? obstaclesOf(world, adoption).length > 0 : world.facts.adoption !== undefined;
+    return hasBootstrapped(notes) || isRefused ? undefined : { phase: 'Checking', sinceMs: 0, members: [] };
+  }
   const { phase, sinceMs, isForced, mayDiscard, position, demotedAt, wasReadOnly } = notes.source;
   if (!notes.formed || phase === 'Promoted') return undefined;
   const leading = pods.filter((pod) => leads(world, pod)).map(({ name }) => name);
@@ -57,6 +68,22 @@ function orderOf(world: World): Order | undefined {
     ...{ phase, sinceMs, isForced, mayDiscard, position, demotedAt, wasReadOnly },
     primary: number === undefined ? undefined : memberHost(cluster, number),
     members: memberNumbers(world).map((each) => memberHost(cluster, each)),
+    ...fenceOrder(world, notes.source),
+  };
+}
+
+/** Longer than the 30 s for which CoreDNS lets clients keep the address of a headless Service. */
+const dnsCacheMs = 35_000;
+
+function fenceOrder(world: World, source: SourceState): Partial<Order> {
+  const { pausedMs } = source.adoption ?? {};
+  if (pausedMs === undefined) return {};
+  if (isReopening(source)) return { reopens: true };
+  // A client that still has the source's address is sent away at once. A pod that is gone would let it wait.
+  const isCached = adoptionOf(world)?.services.some(({ service }) => service.isHeadless) ?? true;
+  return {
+    pausedMs,
+    ...(source.phase === 'CleaningUp' && isCached && { fencedUntilMs: source.sinceMs + dnsCacheMs }),
   };
 }
 
@@ -86,12 +113,20 @@ function sourcePod(
 ): KubeObject {
   const { rules, cluster, template, pods } = world;
   const { name, namespace } = cluster;
-  const isCheck = order.phase === 'Checking';
+  const [isCheck, { adopt }] = [order.phase === 'Checking', source];
   const tls = isCheck ? undefined : clientFiles(pods, template.tls?.clients?.own);
   const job: SourceJob = {
     engine: rules.name,
     kind: rules.resource.kind,
-    source: { ...source, port: source.port ?? template.ports.client },
+    source: {
+      ...source,
+      port: source.port ?? template.ports.client,
+      // An edit of its other fields must not restart the pod.
+      ...(adopt && { adopt: undefined }),
+    },
+    ...(adopt && {
+      adoption: { isDump: adopt.method === 'dump', mayRestart: isCheck && adopt.restartSource === true },
+    }),
     ...{ id, version, settings },
     // Its text must not depend on the order of what was read.
     ...(tls && { tls: certificateFiles.parse(tls) }),

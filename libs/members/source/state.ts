@@ -32,6 +32,17 @@ export const sourceState = z.object({
   pauseMs: z.number().optional(),
   /** See `SourceSession.cleanUp`. */
   warning: z.string().optional(),
+  /** For `spec.source.adopt`. */
+  adoption: z
+    .object({
+      /** Since then the source is fenced, and its Services lead nowhere or to the cluster. It goes once the source is reopened. */
+      pausedMs: z.number().optional(),
+      /** No promotion begins by itself any more. */
+      wasTried: z.literal(true).optional(),
+      /** How the last promotion ended. */
+      failure: z.string().optional(),
+    })
+    .optional(),
 });
 
 export type SourceState = z.infer<typeof sourceState>;
@@ -43,3 +54,7 @@ export const isReadOnly = (source: SourceState | undefined): boolean =>
 /** Whether the promotion has not finished. Until then Quorate itself writes nothing that it can put off. */
 export const isFollowing = (source: SourceState | undefined): boolean =>
   isReadOnly(source) || source?.phase === 'Detaching';
+
+/** The source is still fenced, or its Services lead nowhere, after a promotion that has failed. */
+export const isReopening = (source: SourceState | undefined): boolean =>
+  source?.phase === 'Following' && source.adoption?.pausedMs !== undefined;

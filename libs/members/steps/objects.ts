@@ -12,7 +12,7 @@ import { withPullSecrets } from './pull-secrets.ts';
 /** Steps on Kubernetes objects. Each acts only on the observed object, by uid. */
 
 export interface ApplyObject {
-  type: 'service' | 'budget' | 'certificate' | 'networkPolicy';
+  type: 'service' | 'budget' | 'certificate' | 'networkPolicy' | 'endpointSlice';
   object: KubeObject;
 }
 
@@ -22,7 +22,7 @@ export interface CreateObject {
 }
 
 export interface DeleteObject {
-  type: 'pod' | 'claim' | 'service' | 'budget' | 'certificate' | 'networkPolicy';
+  type: 'pod' | 'claim' | 'service' | 'budget' | 'certificate' | 'networkPolicy' | 'endpointSlice';
   name: string;
   uid: string;
   /** Delete only if nothing of it has changed since. */
@@ -185,9 +185,21 @@ export async function setLabels(args: SetLabels, context: ActContext): Promise<S
   return patchSeen(type, name, patch, context, onlyRemoves ? 'nothing' : 'moved');
 }
 
+export interface PatchAdopted {
+  type: 'service' | 'statefulSet' | 'deployment';
+  name: string;
+  /** It has the resourceVersion at which the object had its consent label. */
+  patch: object;
+}
+
+export const patchAdopted = (
+  { type, name, patch }: PatchAdopted,
+  context: ActContext,
+): Promise<StepOutcome> => patchSeen(type, name, patch, context);
+
 /** Patches only the observed object, by the uid in the patch. */
 export async function patchSeen(
-  type: SetLabels['type'],
+  type: SetLabels['type'] | PatchAdopted['type'],
   name: string,
   patch: object,
   { kube, key, signal }: ActContext,

@@ -17,6 +17,7 @@ import {
   deleteObject,
   growPvc,
   markBootstrapped,
+  patchAdopted,
   setLabels,
 } from './objects.ts';
 import {
@@ -82,6 +83,14 @@ export const sharedSteps = (rules: Rules) =>
     deleteClaim: deleteObject,
     deleteService: deleteObject,
     deleteBudget: deleteObject,
+    pauseService: patchAdopted,
+    restoreService: patchAdopted,
+    moveService: patchAdopted,
+    retireWorkload: patchAdopted,
+    recordRestart: patchAdopted,
+    restartSource: deleteObject,
+    applyEndpointSlice: applyObject,
+    deleteEndpointSlice: deleteObject,
   }) satisfies ActionTable;
 
 export type SharedActions = ReturnType<typeof sharedSteps>;

@@ -5,7 +5,7 @@
 
 {{/*
 The binding and the start of a policy for all kinds of clusters in the managed namespaces. Takes a map: root, name,
-operations, and optionally namespaceSelector.
+operations, and optionally namespaceSelector. With label and rules in place of operations, it is for those objects.
 */}}
 {{- define "quorate.admissionPolicy" -}}
 {{- $name := list .root .name }}
@@ -40,12 +40,25 @@ spec:
           operator: In
           values: {{ toJson . }}
     {{- end }}
+    {{- with .label }}
+    objectSelector:
+      matchExpressions:
+        - key: {{ . }}
+          operator: Exists
+    {{- end }}
     resourceRules:
+      {{- range .rules }}
+      - apiGroups: {{ toJson .apiGroups }}
+        apiVersions: ["*"]
+        resources: {{ toJson .resources }}
+        operations: {{ toJson .operations }}
+      {{- else }}
       {{- range concat (include "quorate.clusterKinds" . | fromYamlArray) .root.Values.engines }}
       - apiGroups: [{{ .group }}]
         apiVersions: ["*"]
         resources: [{{ .plural }}]
         operations: {{ toJson $.operations }}
+      {{- end }}
       {{- end }}
 {{- end }}
 

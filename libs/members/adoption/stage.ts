@@ -1,0 +1,98 @@
+import { labels } from '../../kube/object.ts';
+import type { SourceSpec } from '../source/spec.ts';
+import type { World } from '../world.ts';
+import {
+  type AdoptionFact,
+  type ForeignService,
+  isSeen,
+  type ServiceBefore,
+  type Workload,
+} from './facts.ts';
+import { beforeOf, isPaused } from './services.ts';
+import { type Adopt, adoptOf, consentFor, consentLabel } from './spec.ts';
+
+/** How far an adoption is, and what stands in its way. Pure. */
+
+export interface Adoption extends Omit<AdoptionFact, 'services' | 'workloads'> {
+  adopt: Adopt;
+  /** Where the Services must lead. */
+  clients: 'source' | 'nowhere' | 'cluster';
+  /** Those that have the consent label. */
+  services: { name: string; service: ForeignService; before: ServiceBefore }[];
+  workloads: [reference: string, Workload][];
+  /** The others, as kubectl names them. */
+  lacking: [reference: string, why: 'missing' | 'unlabelled'][];
+}
+
+export const askedAdopt = ({ spec }: Pick<World, 'spec'>): Adopt | undefined =>
+  (spec as { source?: SourceSpec }).source?.adopt;
+
+/** `undefined` without one, or if its objects could not be read. */
+export function adoptionOf(world: World): Adoption | undefined {
+  const { facts, notes, spec, template } = world;
+  const [asked, state] = [(spec as { source?: SourceSpec }).source, notes?.source];
+  const adopt = adoptOf(asked, state);
+  if (!adopt || !facts.adoption?.ok) return undefined;
+  const { value } = facts.adoption;
+  const port = (state?.adoption?.pausedMs === undefined ? (asked ?? state?.spec) : state.spec)?.port;
+  const workloads = adopt.workloads.flatMap((reference): Adoption['workloads'] => {
+    const workload = value.workloads[reference];
+    return isSeen(workload) ? [[reference, workload]] : [];
+  });
+  const services = adopt.services.flatMap((name) => {
+    const service = value.services[name];
+    if (!isSeen(service)) return [];
+    const before = service.before ?? beforeOf(name, service, workloads, port ?? template.ports.client);
+    return { name, service, before };
+  });
+  const lacking = [
+    ...adopt.workloads.map((reference) => [reference, value.workloads[reference]] as const),
+    ...adopt.services.map((name) => [`service/${name}`, value.services[name]] as const),
+  ].flatMap(([reference, named = 'missing']): Adoption['lacking'] =>
+    typeof named === 'string' ? [[reference, named]] : [],
+  );
+  const isPastPause = state?.phase === 'CleaningUp' || state?.phase === 'Promoted';
+  const hasPaused = state?.adoption?.pausedMs !== undefined && state.phase !== 'Following';
+  const clients = hasPaused ? (isPastPause ? 'cluster' : 'nowhere') : 'source';
+  return { ...value, adopt, clients, services, workloads, lacking };
+}
+
+export const labelCommand = ({ rules, cluster }: World, reference: string): string =>
+  `kubectl label ${reference} ${consentLabel}=${consentFor(rules.name, cluster.name)} -n ${cluster.namespace}`;
+
+/** Why the clients cannot be moved, each with its remedy. */
+export function obstaclesOf(world: World, { lacking, services, workloads }: Adoption): string[] {
+  const { cluster, template } = world;
+  const ofService = ({ name, service, before }: Adoption['services'][number]): string | false => {
+    const ports = Object.keys(before.targetPorts);
+    if (service.selector[labels.cluster] !== undefined && !isPaused(service))
+      return `service/${name} already leads to a cluster: remove spec.source, or run "quorate adopt --undo"`;
+    if (Object.keys(before.selector).length === 0)
+      return `service/${name} has no selector: remove it from spec.source.adopt.services`;
+    if (ports.length === 0) return `service/${name} has no port that leads to spec.source.port`;
+    // Its clients connect to the pod's own port.
+    const isOther = (world.spec.source?.port ?? template.ports.client) !== template.ports.client;
+    return (
+      service.isHeadless &&
+      isOther &&
+      `service/${name} is headless, so its clients need the members' port ${template.ports.client}: change their port first`
+    );
+  };
+  return [
+    ...lacking.map(([reference, why]) =>
+      why === 'missing'
+        ? `${reference} does not exist`
+        : `${reference} lacks its owner's consent: ${labelCommand(world, reference)}`,
+    ),
+    ...services.flatMap((each) => ofService(each) || []),
+    ...workloads.flatMap(([reference, { deletesPvcs }]) =>
+      deletesPvcs
+        ? `${reference} would lose its PVCs: kubectl patch ${reference} -n ${cluster.namespace} -p '${JSON.stringify(retaining)}'`
+        : [],
+    ),
+  ];
+}
+
+export const retaining = {
+  spec: { persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Retain', whenScaled: 'Retain' } },
+};
