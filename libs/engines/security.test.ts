@@ -111,6 +111,19 @@ describe('spec.password', () => {
     });
   }
 
+  test('mysql: an empty root password, in any key, is replaced without a second one', async () => {
+    const scenario = scenarios.mysql({ rootPasswordSecret: { name: 'given', secretKey: 'root' } });
+    putSecret(scenario, 'given', { root: '' });
+    await scenario.settle();
+    assert.equal(published(scenario)['password'], '');
+    putSecret(scenario, 'given', { root: 'first' });
+    await scenario.until('it is published', () => {
+      const { next, previous } = entriesOf(scenario.secret('example-password'));
+      assert.deepEqual([next, previous], [undefined, undefined]);
+      return published(scenario)['password'] === 'first';
+    });
+  });
+
   test('etcd: authentication is on before the Service admits clients', async () => {
     const steps: string[] = [];
     await scenarios.etcd({ password: {} }).until('it has formed', (plan) => {

@@ -15,6 +15,7 @@ import {
   imageField,
   logStorage,
   membersField,
+  secretKey,
   tenantsAllowing,
   tenantsWithDatabases,
 } from '../../sdk/plan.ts';
@@ -87,10 +88,13 @@ const fields = z.looseObject({
   backupVolumeClaimTemplate: pvcTemplate
     .optional()
     .describe('Ignored, and accepted for compatibility. Backups need no volume.'),
-  rootPasswordSecret: reference(
-    'Secret with the root password in the key "password". If unset, a password is generated and published in ' +
-      'the Secret <name>-app.',
-  ),
+  rootPasswordSecret: named
+    .extend({ secretKey })
+    .optional()
+    .describe(
+      'Secret with the root password in the key "password". If unset, a password is generated and published in ' +
+        'the Secret <name>-app.',
+    ),
   config: reference(
     'ConfigMap with MySQL settings in the key "my.cnf". Changes are applied online, or by restarts where MySQL ' +
       'requires them. Switching to another ConfigMap restarts the members.',

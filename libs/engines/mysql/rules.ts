@@ -95,6 +95,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
 function template(spec: MysqlSpec): Template {
   const { members, version, repository, paused, storage, pod = {}, resources } = spec;
   const { users, databases, backup } = spec;
+  const { name: secret, secretKey } = spec.rootPasswordSecret ?? {};
   const { nodeSelector, affinity, tolerations, securityContext, imagePullSecret } = spec;
   const given = {
     nodeSelector,
@@ -118,7 +119,7 @@ function template(spec: MysqlSpec): Template {
     ports: { client: clientPort },
     user: 'root',
     tlsOption: 'ssl-mode=VERIFY_IDENTITY',
-    password: { secret: spec.rootPasswordSecret?.name, members: true },
+    password: { secret, ...(secretKey !== undefined && { secretKey }), members: true },
     claim: spec.volumeClaimTemplate.spec,
     maxSize: storage?.max,
     ...logVolumeFor(storage?.log),

@@ -59,8 +59,10 @@ export async function changePassword(args: SetPassword, context: ActContext): Pr
     : previous
       ? { previous: null }
       : dataOf({ next: wanted ?? '' });
+  // An empty password cannot be kept as a second one. The members do not depend on it.
+  const isFirst = password === '' && args.hasMembers && !next && !previous;
   // A password that only the members had stays theirs.
-  const data = args.isDirect ? dataOf({ password: wanted ?? password, members }) : staged;
+  const data = args.isDirect || isFirst ? dataOf({ password: wanted ?? password, members }) : staged;
   const { uid, resourceVersion } = secret.metadata;
   try {
     const patch = { metadata: { uid, resourceVersion }, data };
