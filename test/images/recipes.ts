@@ -56,6 +56,7 @@ export const recipes: ImageRecipe[] = [
   ...currentRecipes,
   ...monitoringImages,
   postgres.poolerImage,
+  mysql.legacyImage,
   // No package has the default itself.
   under(`docker.io/library/redis:${versions.redis.default}`, redis.images.at(-1)),
   under(`docker.io/library/mysql:${versions.mysql.default}`, mysql.images[0]),

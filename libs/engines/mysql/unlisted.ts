@@ -2,10 +2,17 @@ import type { BackupAccess } from '../../reconciler/backup.ts';
 import { createConnection } from './client/driver.ts';
 import { sessionWith } from './client/session.ts';
 
-/** Objects that mysqldump omits, although the dumped tables depend on them. */
-export const unlistedQuery = `SELECT CONCAT('CREATE TABLESPACE \`', REPLACE(name, '\`', '\`\`'), '\`',
+const tablespacesIn = (
+  view: string,
+): string => `SELECT CONCAT('CREATE TABLESPACE \`', REPLACE(name, '\`', '\`\`'), '\`',
     IF(zip_page_size > 0, CONCAT(' FILE_BLOCK_SIZE = ', zip_page_size), '')) AS statement
-  FROM information_schema.innodb_tablespaces WHERE space_type = 'General' AND name <> 'mysql'
+  FROM information_schema.${view} WHERE space_type = 'General' AND name <> 'mysql'`;
+
+/** For MySQL 5.7. */
+export const legacyUnlistedQuery = tablespacesIn('innodb_sys_tablespaces');
+
+/** Objects that mysqldump omits, although the dumped tables depend on them. */
+export const unlistedQuery = `${tablespacesIn('innodb_tablespaces')}
   UNION ALL SELECT CONCAT('CREATE SPATIAL REFERENCE SYSTEM ', srs_id, ' NAME ', QUOTE(srs_name), ' DEFINITION ', QUOTE(definition),
     IF(organization IS NULL, '', CONCAT(' ORGANIZATION ', QUOTE(organization), ' IDENTIFIED BY ', organization_coordsys_id)),
     IF(description IS NULL, '', CONCAT(' DESCRIPTION ', QUOTE(description))))

@@ -1,5 +1,5 @@
 import { isCopied } from '../source/accounts.ts';
-import type { Session } from '../source/sessions.ts';
+import { isLegacy, type Session } from '../source/sessions.ts';
 
 /** Accounts and their grants, without passwords. Quorate's own accounts differ between clusters. */
 
@@ -59,12 +59,18 @@ const queries = [
     '' AS value FROM mysql.default_roles`,
 ];
 
+/** MySQL 5.7 has neither partial revokes nor roles, and another collation for the names of columns. */
+const legacyQueries = queries
+  .filter((query) => !/JSON_TABLE|mysql\.(role_edges|default_roles)/.test(query))
+  .map((query) => query.replace('utf8_tolower_ci', 'utf8_general_ci'));
+
 export const isRight = (name: string): boolean =>
   /^(account|login|partial revoke|grant|default role) /.test(name);
 
-export async function rightsAt({ ask }: Session): Promise<Right[]> {
+export async function rightsAt(session: Session): Promise<Right[]> {
   const found: Right[][] = [];
-  for (const query of queries) found.push(await ask<Right>(`SELECT ${query}`));
+  for (const query of (await isLegacy(session)) ? legacyQueries : queries)
+    found.push(await session.ask<Right>(`SELECT ${query}`));
   return found
     .flat()
     .filter((right) => isCopied(right, true) && right.user !== 'metrics_exporter')

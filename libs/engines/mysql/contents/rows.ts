@@ -1,5 +1,5 @@
 import type { Bounds, Checksum, Range } from '../../../sdk/engine.ts';
-import { quoted, type Session } from '../source/sessions.ts';
+import { isLegacy, quoted, type Session } from '../source/sessions.ts';
 import { isRemote, isUsers } from './schema.ts';
 
 /** The server computes the checksums. No statement reads more than one range, so no lock or snapshot is held for long. */
@@ -20,6 +20,8 @@ export interface Rows extends Range, Bounds<string[]> {
   key: Column[];
   /** A rebuild changes it. */
   created: string;
+  /** MySQL 5.7 must compute its checksums too. */
+  isLegacy?: true;
 }
 
 const numbers = /^((tiny|small|medium|big)?int|decimal|year)$/;
@@ -32,6 +34,11 @@ const inexact: Record<string, string> = {
   json: 'SQL types, numbers with a fraction, and all but the size of a document above 32 KiB',
 };
 
+const inexactInLegacy = {
+  ...inexact,
+  json: 'SQL types, and the digits in a document that has a fraction or is above 32 KiB',
+};
+
 /** A rollback raises a counter on one server only. InnoDB keeps each above its table's rows, and those are compared. */
 const counters: Rows = {
   name: 'AUTO_INCREMENT counters',
@@ -39,7 +46,9 @@ const counters: Rows = {
   ...{ table: '', created: '', columns: [], key: [] },
 };
 
-export async function tablesAt({ ask }: Session): Promise<Rows[]> {
+export async function tablesAt(session: Session): Promise<Rows[]> {
+  const { ask } = session;
+  const legacy = (await isLegacy(session)) && ({ isLegacy: true } as const);
   const byTable = async <Row extends object>(fields: string, view: string, rest: string) =>
     Map.groupBy(
       await ask<Row & { db: string; tab: string }>(
@@ -49,7 +58,7 @@ export async function tablesAt({ ask }: Session): Promise<Rows[]> {
       ({ db, tab }) => quoted(db, tab),
     );
   // Cached sizes can be a day old.
-  await ask('SET SESSION information_schema_stats_expiry = 0');
+  if (!legacy) await ask('SET SESSION information_schema_stats_expiry = 0');
   const tables = await byTable<{ bytes: number; created: string; counter: unknown }>(
     'data_length AS bytes, CAST(create_time AS CHAR) AS created, auto_increment AS counter',
     'tables',
@@ -75,7 +84,7 @@ export async function tablesAt({ ask }: Session): Promise<Rows[]> {
       collation,
     }));
     const key = keyOf(keys.get(table) ?? [], columns);
-    const rests = Object.entries(inexact)
+    const rests = Object.entries(legacy ? inexactInLegacy : inexact)
       .filter(([type]) => columns.some((column) => column.type === type))
       .map(([type, skipped]) => ({
         name: `${type.toUpperCase()} in ${db}.${tab}`,
@@ -85,7 +94,10 @@ export async function tablesAt({ ask }: Session): Promise<Rows[]> {
         columns: [],
         key: [],
       }));
-    return [{ name: `table ${db}.${tab}`, bytes: Number(bytes), table, created, columns, key }, ...rests];
+    return [
+      { name: `table ${db}.${tab}`, bytes: Number(bytes), table, created, columns, key, ...legacy },
+      ...rests,
+    ];
   });
   for (const { db, tab } of [...remote.values()].flat())
     ranges.push({ ...counters, name: `table ${db}.${tab}`, skipped: 'its rows are on another server' });
@@ -145,13 +157,24 @@ export async function keyAfter(
   return row && Object.values(row);
 }
 
-function fieldOf({ name, type }: Column): string {
+/** 5.7 has no REGEXP_REPLACE. */
+function legacyJson(column: string): string {
+  const text = `CAST(${column} AS CHAR)`;
+  const withoutNumbers = [...'0123456789.e+-'].reduce(
+    (inner, sign) => `REPLACE(${inner}, '${sign}', '')`,
+    text,
+  );
+  return `SHA2(IF(LENGTH(${text}) > 32768 OR ${text} REGEXP '[0-9][.e][-+0-9]', ${withoutNumbers}, ${text}), 256)`;
+}
+
+function fieldOf({ name, type }: Column, range: Rows): string {
   const column = quoted(name);
   // A concatenation above max_allowed_packet would be NULL.
   if (/text|blob/.test(type)) return `SHA2(${column}, 256)`;
   // A dump loses the sign of zero.
   if (type === 'float' || type === 'double') return `IF(${column} = 0, '0', CAST(${column} AS BINARY))`;
   if (type !== 'json') return column;
+  if (range.isLegacy) return legacyJson(column);
   // Each parse may move a number's last digit. A long text would exceed regexp_time_limit.
   const parsed = `CAST(CAST(${column} AS CHAR) AS JSON)`;
   const size = `JSON_STORAGE_SIZE(${parsed})`;
@@ -159,7 +182,7 @@ function fieldOf({ name, type }: Column): string {
 }
 
 export async function checksumAt({ askWithin }: Session, range: Rows): Promise<Checksum> {
-  const fields = range.columns.map((column) => `IFNULL(HEX(CAST(${fieldOf(column)} AS BINARY)), '-')`);
+  const fields = range.columns.map((column) => `IFNULL(HEX(CAST(${fieldOf(column, range)} AS BINARY)), '-')`);
   const hash = `CAST(CONV(LEFT(SHA2(CONCAT_WS(',', ${["''", ...fields]}), 256), 15), 16, 10) AS UNSIGNED)`;
   const [row] = await askWithin(limitMs(range))<Checksum>(
     `SELECT COUNT(*) AS count, IFNULL(SUM(${hash}), 0) AS sum ${rowsIn(range)}`,

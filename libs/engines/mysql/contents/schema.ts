@@ -1,5 +1,5 @@
 import type { Inventory } from '../../../sdk/engine.ts';
-import { type Session, systemDatabases } from '../source/sessions.ts';
+import { isLegacy, type Session, systemDatabases } from '../source/sessions.ts';
 
 /**
  * The schema, without what differs on an equal copy: statistics, the state of events, and AUTO_INCREMENT counters, which a
@@ -19,6 +19,8 @@ interface Kind {
   facts: string;
   /** What versions print differently. */
   texts?: string;
+  /** For MySQL 5.7: facts that equal those of its copy, or `null` if it has no such objects. */
+  legacy?: string | null;
 }
 
 const table = ['table_schema', 'table_name'] as const;
@@ -31,6 +33,8 @@ const rule = (name: string): string => `REPLACE(${name}, 'NO ACTION', 'RESTRICT'
 
 /** Its rows are on another server. Even its size or comment is read from there. */
 export const isRemote = "engine = 'FEDERATED'";
+
+const ofIndex = 'seq_in_index, column_name, non_unique, collation, sub_part, index_type';
 
 const kinds: Kind[] = [
   { kind: 'database', from: 'schemata', name: ['schema_name'], facts: 'default_collation_name' },
@@ -57,6 +61,9 @@ const kinds: Kind[] = [
     where: `(${table}) NOT IN (SELECT ${table} FROM information_schema.views)`,
     facts: `RANK() OVER (PARTITION BY ${table} ORDER BY ordinal_position), data_type, column_type LIKE '%unsigned%', is_nullable,
       character_maximum_length, numeric_scale, datetime_precision, collation_name, srs_id, extra LIKE '%auto_increment%'`,
+    // Beside a window function, a condition is a number.
+    legacy: `ordinal_position, REPLACE(data_type, 'geometrycollection', 'geomcollection'), (column_type LIKE '%unsigned%') + 0,
+      is_nullable, character_maximum_length, numeric_scale, datetime_precision, collation_name, NULL, (extra LIKE '%auto_increment%') + 0`,
     // A table from before 8.0.19 keeps the display width of its integers.
     texts:
       "IF(data_type LIKE '%int', '', CAST(column_type AS CHAR)), column_default, extra, generation_expression, column_comment",
@@ -65,7 +72,8 @@ const kinds: Kind[] = [
     kind: 'index',
     from: 'statistics',
     name: [...table, 'index_name'],
-    facts: 'seq_in_index, column_name, non_unique, collation, sub_part, index_type, is_visible',
+    facts: `${ofIndex}, is_visible`,
+    legacy: `${ofIndex}, 'YES'`,
     texts: 'expression',
   },
   {
@@ -88,12 +96,14 @@ const kinds: Kind[] = [
     name: ['table_schema', 'constraint_name'],
     where: "constraint_type = 'CHECK'",
     facts: 'table_name, enforced',
+    legacy: null,
   },
   {
     kind: 'check',
     from: 'check_constraints',
     name: ['constraint_schema', 'constraint_name'],
     facts: '1',
+    legacy: null,
     texts: 'check_clause',
   },
   {
@@ -133,7 +143,7 @@ const kinds: Kind[] = [
 ];
 
 /** Before 8.0.30, utf8mb3 was printed as utf8. */
-const factOf = (value: unknown): string => String(value).replace(/^utf8_/, 'utf8mb3_');
+export const factOf = (value: unknown): string => String(value).replace(/^utf8_/, 'utf8mb3_');
 
 /** A literal gets the character set of the session that loads it, and a dump drops a body's last semicolon. */
 const textOf = (value: unknown): string =>
@@ -142,9 +152,16 @@ const textOf = (value: unknown): string =>
     .trim()
     .replace(/\s*;$/, '');
 
-export async function schemaAt({ ask, one }: Session): Promise<Inventory> {
+/** Texts are compared only within a release series, and no member runs 5.7. */
+const legacyKinds: Kind[] = kinds.flatMap(({ legacy, texts: _texts, ...kind }) =>
+  legacy === null ? [] : { ...kind, facts: legacy ?? kind.facts },
+);
+
+export async function schemaAt(session: Session): Promise<Inventory> {
+  const { ask, one } = session;
+  const known = (await isLegacy(session)) ? legacyKinds : kinds;
   const [objects, texts]: [Record<string, string[]>, Record<string, string[]>] = [{}, {}];
-  for (const { kind, from, name, where = 'TRUE', facts, texts: printed = "''" } of kinds) {
+  for (const { kind, from, name, where = 'TRUE', facts, texts: printed = "''" } of known) {
     const rows = await ask<{ name: string; facts: string; texts: string }>(
       `SELECT CONCAT_WS('.', ${name.map((part) => `CONVERT(${part} USING utf8mb4)`)}) AS name,
         CAST(JSON_ARRAY(${facts}) AS CHAR) AS facts, CAST(JSON_ARRAY(${printed}) AS CHAR) AS texts

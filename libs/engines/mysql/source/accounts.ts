@@ -42,7 +42,7 @@ export const accountRows = ({ ask }: Session): Promise<AccountRow[]> =>
 async function accountsAt(session: Session, isStandby: boolean): Promise<Account[]> {
   const texts = async (sql: string): Promise<string[]> =>
     (await session.ask(sql)).map((row) => String(Object.values(row)[0]));
-  await session.ask('SET SESSION print_identified_with_as_hex = ON');
+  await session.ask('/*!80017 SET SESSION print_identified_with_as_hex = ON */');
   const accounts: Account[] = [];
   for (const row of await accountRows(session)) {
     if (!isCopied(row, isStandby)) continue;

@@ -1,10 +1,14 @@
 import { sizeText } from '../../../members/backup/size.ts';
 import { compareMinors, compareVersions, minorOf } from '../../../members/spec/versions.ts';
 import type { SourceCheck, SourceLink } from '../../../reconciler/source.ts';
+import { whyNotOnline } from '../adoption/gtid-mode.ts';
+import { loginProblems } from '../adoption/logins.ts';
+import { carriedSettings } from '../adoption/my-cnf.ts';
 import { parked } from '../events.ts';
 import { skippedLts } from '../upgrade-path.ts';
 import { accountRows, isCopied, isSystemUser } from './accounts.ts';
-import { atSource, errnoOf, type Session, sourceServer, systemDatabases } from './sessions.ts';
+import { filterProblems, passwordProblem } from './binlog-needs.ts';
+import { atSource, errnoOf, type Session, sourceServer, systemDatabases, variablesAt } from './sessions.ts';
 import { type SourceSettings, sourceSettings } from './settings.ts';
 import { databasesAt } from './snapshot.ts';
 
@@ -13,8 +17,8 @@ import { databasesAt } from './snapshot.ts';
 /** The first version that prints password hashes as text. */
 const oldestVersion = '8.0.17';
 
-/** MySQL's limit for a replication channel. */
-const maxPasswordBytes = 32;
+/** The first version of 5.7 that has all the variables which are compared. */
+const oldestDumped = '5.7.20';
 
 /** A member's number is never reused, so each cluster needs a range of server ids. */
 const serverIds = 500;
@@ -27,45 +31,54 @@ const listed = (names: string[]): string =>
 
 const isOn = (value = ''): boolean => /^(on|1|true)$/i.test(value);
 
-export async function checkSource(link: SourceLink): Promise<SourceCheck> {
+/** `isPrepared`: an adoption has had its turn to raise gtid_mode. */
+export async function checkSource(link: SourceLink, isPrepared = false): Promise<SourceCheck> {
   const refused = (...problems: string[]): SourceCheck => ({ problems, skipped: [] });
   const { username = 'root', password = '' } = sourceServer(link);
-  if (Buffer.byteLength(password) > maxPasswordBytes)
-    return refused(
-      `MySQL replicates only with a password of at most ${maxPasswordBytes} bytes: set a shorter one`,
-    );
+  const { adoption, isStandby } = link;
+  const tooLong = !adoption && passwordProblem(password);
+  if (tooLong) return refused(tooLong);
   const settings = sourceSettings.parse(link.settings);
   return atSource(link, async (source) => {
-    const rows = await source.ask<{ Variable_name: string; Value: string }>('SHOW GLOBAL VARIABLES');
-    const variables = Object.fromEntries(rows.map((row) => [row.Variable_name, row.Value]));
-    const early = versionProblem(variables['version'] ?? '', link.version);
+    const variables = await variablesAt(source);
+    const { version = '' } = variables;
+    const early = versionProblem(version, link.version, adoption?.isDump);
     if (early) return refused(early);
-    const problems = variableProblems(variables, settings, link.isStandby);
+    if (settings.isSurveyed) settings.variables = await carriedSettings(source, variables);
+    const needsGtids = !adoption || (isPrepared && !adoption.isDump);
+    const problems = variableProblems(variables, settings, isStandby, needsGtids);
     const grants = (await source.ask('SHOW GRANTS')).map((row) => String(Object.values(row)[0]));
-    const missing = missingPrivileges(grants, link.isStandby);
+    const missing = missingPrivileges(grants, isStandby || adoption !== undefined);
     // Without them, the other queries would see only a part of the server.
     if (missing.length > 0)
       return refused(
         ...problems,
         `privileges are missing: GRANT ${missing.join(', ')} ON *.* TO ${username}`,
       );
-    problems.push(...(await filterProblems(source, variables['version'] ?? '')));
+    if (!adoption) problems.push(...(await filterProblems(source, version)));
+    else {
+      const why = !adoption.isDump && (await whyNotOnline(source, variables, password));
+      if (why) problems.push(`${why}. Otherwise set spec.source.adopt.method to dump`);
+      problems.push(...(await channelProblems(source)));
+      problems.push(...(await loginProblems(source, link, settings, pluginsOf(settings, link.version))));
+    }
     problems.push(...(await tableProblems(source, link)));
-    return { problems, skipped: await skippedOf(source, link) };
+    return { problems, skipped: await skippedOf(source, { ...link, settings }) };
   }).catch((error: unknown) => {
     if (errnoOf(error) !== 1045) throw error;
     return refused(`the source refuses the login of ${username}: correct the Secret of spec.source.secret`);
   });
 }
 
-export function versionProblem(reported: string, own: string): string | undefined {
+export function versionProblem(reported: string, own: string, isDump = false): string | undefined {
   const [version = ''] = /^[\d.]+/.exec(reported) ?? [];
   if (/mariadb/i.test(reported)) return 'MySQL cannot replicate the GTIDs of MariaDB: load a dump instead';
-  if (compareVersions(version, oldestVersion) < 0)
-    return `the source runs ${version}: upgrade it to ${oldestVersion} or later`;
+  const oldest = isDump && version.startsWith('5.') ? oldestDumped : oldestVersion;
+  if (compareVersions(version, oldest) < 0)
+    return `the source runs ${version}: upgrade it to ${oldest} or later`;
   if (compareMinors(version, own) > 0)
     return `the source runs ${version}, and a replica cannot be older: set spec.version to ${minorOf(version)} or later`;
-  const lts = skippedLts(version, own);
+  const lts = isDump ? undefined : skippedLts(version, own);
   return lts && `replication from ${version} to ${own} skips an LTS series: set spec.version to ${lts}.x`;
 }
 
@@ -73,8 +86,9 @@ export function variableProblems(
   source: Record<string, string>,
   { baseServerId, variables: own }: SourceSettings,
   isStandby: boolean,
+  needsGtids = true,
 ): string[] {
-  const needed = { log_bin: 'ON', gtid_mode: 'ON', binlog_format: 'ROW' };
+  const needed = needsGtids ? { log_bin: 'ON', gtid_mode: 'ON', binlog_format: 'ROW' } : {};
   const problems = Object.entries(needed)
     .filter(([name, value]) => (source[name] ?? value) !== value)
     .map(([name, value]) => `${name} is ${source[name]}: set it to ${value} on the source`);
@@ -102,26 +116,24 @@ export function serverIdProblem(id: number, baseServerId: number, isStandby: boo
 }
 
 /** `grants`: the output of SHOW GRANTS, which includes the active roles. */
-export function missingPrivileges(grants: string[], isStandby: boolean): string[] {
+export function missingPrivileges(grants: string[], isFenced: boolean): string[] {
   const has = grants.flatMap((grant) => /^GRANT ([^`]+) ON \*\.\* TO /.exec(grant)?.[1]?.split(/, ?/) ?? []);
   if (has.includes('ALL PRIVILEGES')) return [];
   return [
     ...['SELECT', 'SHOW VIEW', 'TRIGGER', 'EVENT', 'PROCESS', 'REPLICATION SLAVE', 'REPLICATION CLIENT'],
     has.includes('RELOAD') ? 'RELOAD' : 'LOCK TABLES',
-    // To make the source read-only after a forced promotion.
-    ...(isStandby ? ['SUPER'] : []),
+    // To make the source read-only: in an adoption, or after a standby's forced promotion.
+    ...(isFenced ? ['SUPER'] : []),
   ].filter((privilege) => !has.includes(privilege));
 }
 
-/** A database that is not in the binlog would silently go stale. */
-async function filterProblems({ ask }: Session, version: string): Promise<string[]> {
-  const name = compareMinors(version, '8.2') < 0 ? 'MASTER' : 'BINARY LOG';
-  const [status] = await ask<{ Binlog_Do_DB: string; Binlog_Ignore_DB: string }>(`SHOW ${name} STATUS`);
-  const ignored = (status?.Binlog_Ignore_DB ?? '')
-    .split(',')
-    .filter((database) => database !== '' && !systemDatabases.includes(`'${database}'`));
-  return status?.Binlog_Do_DB || ignored.length > 0
-    ? ['the binlog omits databases: remove binlog-do-db and binlog-ignore-db from the source']
+/** super_read_only does not stop an applier, and a group would elect another primary. */
+async function channelProblems({ ask }: Session): Promise<string[]> {
+  const channels = await ask('SELECT 1 FROM performance_schema.replication_connection_status');
+  return channels.length > 0
+    ? [
+        'the source is a replica, or a member of a group, and cannot be fenced: adopt the server that takes the writes. If its replication channels are obsolete, remove them with RESET REPLICA ALL',
+      ]
     : [];
 }
 
@@ -144,6 +156,13 @@ const refusedTables = [
   ["create_options LIKE '%ENCRYPTION=_Y_%'", "members have no keyring: run ALTER TABLE … ENCRYPTION='N' on"],
 ] as const;
 
+export async function dataBytesAt({ one }: Session): Promise<number> {
+  const { bytes } = await one<{ bytes: string | null }>(
+    `SELECT SUM(data_length + index_length) AS bytes FROM ${userTables} AND engine = 'InnoDB'`,
+  );
+  return Number(bytes);
+}
+
 async function tableProblems(source: Session, { roomBytes }: SourceLink): Promise<string[]> {
   const problems: string[] = [];
   for (const [condition, remedy] of refusedTables) {
@@ -156,11 +175,8 @@ async function tableProblems(source: Session, { roomBytes }: SourceLink): Promis
     problems.push(
       `mysqldump fails on a quote, backslash or line break in a database's name: rename ${listed(odd)}`,
     );
-  const { bytes } = await source.one<{ bytes: string | null }>(
-    `SELECT SUM(data_length + index_length) AS bytes FROM ${userTables} AND engine = 'InnoDB'`,
-  );
   // The rest is for the redo log, the binlog and the system tables.
-  const needed = Number(bytes) * 1.1 + 2 ** 28;
+  const needed = (await dataBytesAt(source)) * 1.1 + 2 ** 28;
   if (roomBytes !== undefined && needed > roomBytes)
     problems.push(
       `the data needs a volume of ${sizeText(needed)}: raise the size in spec.volumeClaimTemplate`,
@@ -168,12 +184,20 @@ async function tableProblems(source: Session, { roomBytes }: SourceLink): Promis
   return problems;
 }
 
+/** The authentication plugins of the members. */
+const pluginsOf = ({ variables }: SourceSettings, version: string): string[] => [
+  ...['caching_sha2_password', 'sha256_password'],
+  ...(isOn(variables['mysql_native_password']) && compareMinors(version, '9.0') < 0
+    ? ['mysql_native_password']
+    : []),
+];
+
 export async function skippedOf(source: Session, link: SourceLink): Promise<string[]> {
-  const { variables } = sourceSettings.parse(link.settings);
-  const rows = (await accountRows(source)).filter(({ user }) => !isSystemUser(user));
-  const plugins = ['caching_sha2_password', 'sha256_password'];
-  if (isOn(variables['mysql_native_password']) && compareMinors(link.version, '9.0') < 0)
-    plugins.push('mysql_native_password');
+  // An adoption keeps the login of root.
+  const rows = (await accountRows(source)).filter(
+    ({ user, host }) => !isSystemUser(user) && !(link.adoption && user === 'root' && host === '%'),
+  );
+  const plugins = pluginsOf(sourceSettings.parse(link.settings), link.version);
   const own = rows.filter((row) => !isCopied(row, link.isStandby));
   const locked = rows.filter((row) => !own.includes(row) && !plugins.includes(row.plugin));
   const rounded = await tablesWhere(source, withColumn("data_type = 'float' AND numeric_scale IS NULL"));
@@ -200,6 +224,6 @@ export async function skippedOf(source: Session, link: SourceLink): Promise<stri
   ];
   return [
     ...found.flatMap(([what, names]) => (names.length > 0 ? `${what}: ${listed(names)}` : [])),
-    'server settings, plugins, histograms and the tables of the database mysql, except for time zones',
+    `server settings${link.adoption ? ' that spec.config lacks' : ''}, plugins, histograms and the tables of the database mysql, except for time zones`,
   ];
 }

@@ -1,6 +1,7 @@
 import { listed, type Pair, type SourceLink } from '../../../sdk/engine.ts';
 import { contentsOf, settingsAt } from '../contents/index.ts';
 import { isRight, type Right, rightsAt } from '../contents/rights.ts';
+import { factOf } from '../contents/schema.ts';
 import { isCopied } from './accounts.ts';
 import { executedAt } from './group.ts';
 import { atMember, atSource, keptOpen, type Session, systemDatabases } from './sessions.ts';
@@ -23,6 +24,7 @@ export async function pairOf(link: SourceLink, isAtRest: boolean, signal: AbortS
     source: contentsOf(source),
     copy: contentsOf(member),
     async catchUp() {
+      if (link.adoption?.isDump) return true;
       const query = `SELECT WAIT_FOR_EXECUTED_GTID_SET(?, ${catchUpSeconds}) AS late`;
       return (await member.one<{ late: number }>(query, [await executedAt(source)])).late === 0;
     },
@@ -67,7 +69,7 @@ export async function leftBehind(link: SourceLink, source: Session, member: Sess
     .map(({ name }) => name);
   return [
     ...Object.keys(there)
-      .filter((name) => there[name] !== here[name])
+      .filter((name) => factOf(there[name]) !== factOf(here[name]))
       .map((name) => `${name}: "${there[name]}" on the source, and "${here[name]}" here`),
     ...(lost.length > 0 ? [`rights that MySQL refuses here: ${listed(lost, 400)}`] : []),
   ];

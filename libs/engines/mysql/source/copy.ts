@@ -1,13 +1,16 @@
 import type { SourceLink } from '../../../reconciler/source.ts';
+import { keepRootPlugin } from '../adoption/logins.ts';
+import { withoutRemovedModes } from '../adoption/my-cnf.ts';
 import { keepReadOnly, withOwnWrites } from '../client/read-only.ts';
 import { setVariables } from '../client/set-variables.ts';
+import { defaults } from '../config.ts';
 import { mysqlError } from '../errors.ts';
 import { parkEvents } from '../events.ts';
 import { withOwnRoot, writeAccounts } from './accounts.ts';
 import { atMember, atSource, errnoOf, ignoring, quoted, type Session } from './sessions.ts';
 import { copyVariables, sourceSettings } from './settings.ts';
 import { databasesAt, executedQuery, openSnapshot, type Snapshot } from './snapshot.ts';
-import { copyTimeZones } from './time-zones.ts';
+import { copyTimeZones, lacksTimeZones } from './time-zones.ts';
 
 /**
  * The first copy. It is loaded into the only member before that starts its group, because MySQL sets `gtid_purged` only
@@ -68,7 +71,7 @@ export function startCopy(link: SourceLink, host: string): Copy {
   return copy;
 }
 
-interface Copying {
+export interface Copying {
   link: SourceLink;
   host: string;
   signal: AbortSignal;
@@ -76,7 +79,7 @@ interface Copying {
 }
 
 /** Ends the session of a lost pod that may still be writing. */
-async function takeOver({ ask, one }: Session, lock: string): Promise<void> {
+export async function takeOver({ ask, one }: Session, lock: string): Promise<void> {
   const { id } = await one<{ id: number | null }>(`SELECT IS_USED_LOCK('${lock}') AS id`);
   // 1094: it has just ended.
   if (id !== null) await ask(`KILL ${Number(id)}`).catch(ignoring(1094));
@@ -85,36 +88,52 @@ async function takeOver({ ask, one }: Session, lock: string): Promise<void> {
 }
 
 async function copyInto(member: Session, copying: Copying): Promise<void> {
-  const { link, host, signal } = copying;
-  const { ask } = member;
   await takeOver(member, 'quorate.copy');
   if ((await member.one<{ gtids: string }>(executedQuery)).gtids !== '') return;
+  await markCopied(copying.link, member, await replaceData(member, copying, false));
+}
+
+/** Resolves with the source's GTID set. `isLogged`: the member is the primary of a group, which gets the data too. */
+export async function replaceData(member: Session, copying: Copying, isLogged: boolean): Promise<string> {
+  const { link, host, signal } = copying;
+  const { ask } = member;
+  const logging = `SET SESSION sql_log_bin = ${isLogged ? 'ON' : 'OFF'}`;
   // The session idles during the load.
-  await ask('SET SESSION sql_log_bin = OFF, foreign_key_checks = OFF, wait_timeout = 31536000');
+  await ask(`${logging}, foreign_key_checks = OFF, wait_timeout = 31536000`);
   await keepReadOnly(ask);
   await setVariables(ask, copyVariables);
   await ask('SET GLOBAL super_read_only = OFF');
   const load = async (loader: Session): Promise<Snapshot> => {
     await takeOver(loader, 'quorate.load');
     for (const name of await databasesAt(member)) await ask(`DROP DATABASE ${quoted(name)}`);
-    await atSource(link, (source) => copyTimeZones(source, member), { signal });
+    const zones = async (source: Session): Promise<void> => {
+      // An adoption by dump has copied them before its pause.
+      if (!link.adoption?.isDump || (await lacksTimeZones(source, member)))
+        await copyTimeZones(source, member);
+    };
+    await atSource(link, zones, { signal });
     const snapshot = await openSnapshot(link, signal);
     // An earlier attempt may have created the tablespace or the spatial reference system.
     for (const statement of snapshot.unlisted) await ask(statement).catch(ignoring(1813, 3712));
+    await loader.ask(logging);
     await loadDump(loader, snapshot, copying);
     return snapshot;
   };
   const { accounts, gtids } = await atMember(link, host, load, { signal, timeoutMs: 0, isBinary: true });
   await writeAccounts(member, accounts, link.isStandby);
-  await markCopied(link, member, gtids);
+  if (link.adoption) await keepRootPlugin(link, member, host);
+  return gtids;
 }
 
 async function loadDump({ ask }: Session, snapshot: Snapshot, { link, show }: Copying): Promise<void> {
   // Every table must be as it is on the source, or its row events would not fit.
-  await ask(`SET SESSION sql_log_bin = OFF, sql_generate_invisible_primary_key = OFF, sql_require_primary_key = OFF,
+  await ask(`SET SESSION sql_generate_invisible_primary_key = OFF, sql_require_primary_key = OFF,
     innodb_strict_mode = OFF, restrict_fk_on_non_standard_key = OFF`);
+  // 5.7 does not print its default collation.
+  if (snapshot.isLegacy) await ask('SET SESSION default_collation_for_utf8mb4 = utf8mb4_general_ci');
   let begun = 0;
-  for await (const statement of snapshot.statements) {
+  for await (const dumped of snapshot.statements) {
+    const statement = dumped.startsWith('/*!50003 SET sql_mode') ? withoutRemovedModes(dumped) : dumped;
     const isRows = statement.startsWith('INSERT ');
     if (statement.startsWith('CREATE TABLE ')) begun++;
     show(`copying table ${begun} of ${snapshot.tables}`);
@@ -127,13 +146,19 @@ async function loadDump({ ask }: Session, snapshot: Snapshot, { link, show }: Co
   }
 }
 
-/** The last step of a copy. The runbook then starts the group. */
-export async function markCopied(link: SourceLink, { ask }: Session, gtids: string): Promise<void> {
-  const { variables } = sourceSettings.parse(link.settings);
+/** Parks the loaded events, and takes back what the load has set. */
+export async function endLoad(link: SourceLink, { ask }: Session): Promise<void> {
+  const variables: Record<string, string> = { ...defaults, ...sourceSettings.parse(link.settings).variables };
   const configured = Object.keys(copyVariables).map((name) => [name, variables[name] ?? null]);
-  await ask('SET SESSION sql_log_bin = OFF');
   await withOwnWrites(ask, () => parkEvents(ask));
   await setVariables(ask, Object.fromEntries(configured));
+}
+
+/** The last step of a copy. The runbook then starts the group. */
+export async function markCopied(link: SourceLink, member: Session, gtids: string): Promise<void> {
+  const { ask } = member;
+  await ask('SET SESSION sql_log_bin = OFF');
+  await endLoad(link, member);
   await ask('FLUSH LOCAL ENGINE LOGS');
   await ask('SET GLOBAL gtid_purged = ?', [`+${[gtids, copiedGtid].filter(Boolean).join(',')}`]);
 }

@@ -65,13 +65,38 @@ export const ignoring =
     return undefined;
   };
 
-export function sourceServer({ server }: SourceLink): SourceServer {
+/** MySQL 5.7 has no roles, window functions or data dictionary. Only an adoption by dump reads it. */
+export const isLegacy = async ({ one }: Session): Promise<boolean> =>
+  (await one<{ version: string }>('SELECT @@version AS version')).version.startsWith('5.');
+
+export type Variables = Record<string, string>;
+
+export const variablesAt = async ({ ask }: Session): Promise<Variables> =>
+  Object.fromEntries(
+    (await ask<{ Variable_name: string; Value: string }>('SHOW GLOBAL VARIABLES')).map((row) => [
+      row.Variable_name,
+      row.Value,
+    ]),
+  );
+
+/** Quorate's sessions hold this lock, by which the fence knows them. Clients may log in with the same account. */
+export const ownLock = (id: string): string => `CONCAT('quorate.session.', ${id})`;
+
+export const markAsOwn = `DO GET_LOCK(${ownLock('CONNECTION_ID()')}, 0)`;
+
+type ToSource = Pick<SourceLink, 'server' | 'signal' | 'adoption'>;
+
+/** Builds of 5.7 with yaSSL offer only TLS 1.1, which OpenSSL refuses. */
+const lacksTls = ({ code, message }: { code?: string; message: string }): boolean =>
+  code === 'HANDSHAKE_NO_SSL_SUPPORT' || /unsupported protocol/.test(message);
+
+export function sourceServer({ server }: ToSource): SourceServer {
   if (!server) throw new QuorateError('CONFIG_INVALID', 'spec.source.host is missing');
   return server;
 }
 
 export function atSource<Result>(
-  link: SourceLink,
+  link: ToSource,
   run: (session: Session) => Promise<Result>,
   options: Options = {},
 ): Promise<Result> {
@@ -92,10 +117,9 @@ export function atSource<Result>(
   const opening = createConnection({
     ...plain,
     ssl: { ...(tls && verified), rejectUnauthorized: !!tls && tls.mode !== 'require' },
-  }).catch((error: { code?: string }) =>
-    !tls && error.code === 'HANDSHAKE_NO_SSL_SUPPORT' ? createConnection(plain) : Promise.reject(error),
-  );
-  return using(host, opening, run, { signal: link.signal, ...options });
+  }).catch((error: Error) => (!tls && lacksTls(error) ? createConnection(plain) : Promise.reject(error)));
+  const marked = (session: Session): Promise<Result> => session.ask(markAsOwn).then(() => run(session));
+  return using(host, opening, link.adoption ? marked : run, { signal: link.signal, ...options });
 }
 
 export function atMember<Result>(

@@ -27,12 +27,20 @@ export const sourceSettings = z.object({
   baseServerId: z.number(),
   /** Those of `names` that `my.cnf` sets. */
   variables: z.record(z.string(), z.string()),
+  /** An adoption without `rootPasswordSecret`. */
+  generatesRoot: z.literal(true).optional(),
+  /** In the CLI: `variables` is empty, because the ConfigMap of the survey does not exist yet. */
+  isSurveyed: z.literal(true).optional(),
 });
 
 export type SourceSettings = z.infer<typeof sourceSettings>;
 
-export function settingsOf({ baseServerId, config }: MysqlSpec): SourceSettings {
+export function settingsOf({ baseServerId, config, source, rootPasswordSecret }: MysqlSpec): SourceSettings {
   const { lines = [] } = (config ?? {}) as { lines?: string[] };
   const given = lines.map((line) => line.split('=')).filter(([name = '']) => names.includes(name));
-  return { baseServerId, variables: Object.fromEntries(given) };
+  return {
+    baseServerId,
+    variables: Object.fromEntries(given),
+    ...(source?.adopt && !rootPasswordSecret && { generatesRoot: true }),
+  };
 }

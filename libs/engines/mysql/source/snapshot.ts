@@ -8,9 +8,18 @@ import { outputOf, settingsFile } from '../../../members/backup/program.ts';
 import type { SourceLink } from '../../../reconciler/source.ts';
 import { dumpingProgram, withoutStraySemicolons } from '../backup/dump.ts';
 import { mysqlError } from '../errors.ts';
-import { unlistedQuery } from '../unlisted.ts';
+import { legacyUnlistedQuery, unlistedQuery } from '../unlisted.ts';
 import { type Accounts, readAccounts } from './accounts.ts';
-import { atSource, errnoOf, quoted, type Session, sourceServer, systemDatabases } from './sessions.ts';
+import {
+  atSource,
+  errnoOf,
+  isLegacy,
+  markAsOwn,
+  quoted,
+  type Session,
+  sourceServer,
+  systemDatabases,
+} from './sessions.ts';
 import { statementsOf } from './statements.ts';
 
 /**
@@ -22,6 +31,8 @@ export interface Snapshot {
   gtids: string;
   accounts: Accounts;
   tables: number;
+  /** It is of MySQL 5.7. */
+  isLegacy: boolean;
   /** Creates tablespaces and spatial reference systems. */
   unlisted: string[];
   /** Consume it to the end, or abort the signal. */
@@ -45,11 +56,13 @@ export const databasesAt = async ({ ask }: Session): Promise<string[]> =>
 
 export function openSnapshot(link: SourceLink, signal: AbortSignal): Promise<Snapshot> {
   const open = async (source: Session): Promise<Snapshot> => {
+    const isOld = await isLegacy(source);
+    const unlisted = isOld ? legacyUnlistedQuery : unlistedQuery;
     // Read before and after the lock, to keep that short.
     const catalog = async () => ({
       databases: await databasesAt(source),
       accounts: await readAccounts(source, link.isStandby),
-      unlisted: (await source.ask<{ statement: string }>(unlistedQuery)).map(({ statement }) => statement),
+      unlisted: (await source.ask<{ statement: string }>(unlisted)).map(({ statement }) => statement),
     });
     const executed = async (): Promise<string> => (await source.one<{ gtids: string }>(executedQuery)).gtids;
     const before = await catalog();
@@ -57,7 +70,7 @@ export function openSnapshot(link: SourceLink, signal: AbortSignal): Promise<Sna
       `SELECT table_schema AS db, table_name AS name FROM information_schema.tables
         WHERE table_type = 'BASE TABLE' AND table_schema NOT IN ${systemDatabases}`,
     );
-    const rest = statementsOf(withoutStraySemicolons(dump(link, before.databases, signal)));
+    const rest = statementsOf(withoutStraySemicolons(dump(link, source, before.databases, signal)));
     const head: string[] = [];
     await blockWrites(
       source,
@@ -78,7 +91,7 @@ export function openSnapshot(link: SourceLink, signal: AbortSignal): Promise<Sna
       yield* head;
       yield* rest;
     }
-    return { ...before, gtids, tables: tables.length, statements: statements() };
+    return { ...before, gtids, tables: tables.length, isLegacy: isOld, statements: statements() };
   };
   return atSource(link, open, { signal });
 }
@@ -105,12 +118,17 @@ const sslModes = { 'verify-full': 'VERIFY_IDENTITY', 'verify-ca': 'VERIFY_CA', r
 const optionValue = (text: string): string =>
   `"${text.replaceAll(/[\\"]/g, '\\$&').replaceAll('\n', '\\n')}"`;
 
-async function* dump(link: SourceLink, databases: string[], signal: AbortSignal): AsyncGenerator<Buffer> {
+async function* dump(
+  link: SourceLink,
+  { isEncrypted }: Session,
+  databases: string[],
+  signal: AbortSignal,
+): AsyncGenerator<Buffer> {
   if (databases.length === 0) return;
   const { host, port, username = 'root', password = '', tls } = sourceServer(link);
   const authority = join(folders.program, 'source-ca.crt');
   if (tls) await writeFile(authority, tls.authority ?? rootCertificates.join('\n'));
-  const mode = tls ? sslModes[tls.mode ?? 'verify-full'] : 'PREFERRED';
+  const mode = tls ? sslModes[tls.mode ?? 'verify-full'] : isEncrypted ? 'PREFERRED' : 'DISABLED';
   const connecting = [
     `--host=${mode === 'VERIFY_IDENTITY' ? host : (await lookup(host)).address}`,
     `--ssl-mode=${mode}`,
@@ -120,6 +138,7 @@ async function* dump(link: SourceLink, databases: string[], signal: AbortSignal)
     ...[`--defaults-file=${settingsFile}`, ...connecting, `--port=${port}`, '--max-allowed-packet=1G'],
     ...['--single-transaction', '--routines', '--triggers', '--events', '--hex-blob', '--no-tablespaces'],
     ...['--set-gtid-purged=OFF', '--column-statistics=0', '--skip-add-locks', '--skip-comments'],
+    ...(link.adoption ? [`--init-command=${markAsOwn}`] : []),
     ...['--databases', '--', ...databases],
   ];
   const settings = `[client]\nuser=${optionValue(username)}\npassword=${optionValue(password)}\n`;

@@ -58,7 +58,7 @@ export function openStream(link: SourceLink): SourceSession {
 
   /** The source may have changed since the first check, and a demoted cluster never had one. */
   const checkAgain = async (): Promise<string | undefined> =>
-    (await checkSource(link)).problems.join('; ') || undefined;
+    (await checkSource(link, true)).problems.join('; ') || undefined;
 
   async function beginCopy(host: string): Promise<Following> {
     if (link.order().members.length > 1)

@@ -34,9 +34,12 @@ export async function copyTimeZones(source: Session, { ask }: Session): Promise<
 
 /** For zones that were loaded after the first copy. A migration filters them out of the binlog. */
 export async function updateTimeZones(source: Session, member: Session): Promise<void> {
-  if ((await countAt(source)) > (await countAt(member)))
+  if (await lacksTimeZones(source, member))
     await withOwnWrites(member.ask, () => copyTimeZones(source, member));
 }
+
+export const lacksTimeZones = async (source: Session, member: Session): Promise<boolean> =>
+  (await countAt(source)) > (await countAt(member));
 
 const countAt = async ({ one }: Session): Promise<number> =>
   (await one<{ count: number }>('SELECT COUNT(*) AS count FROM mysql.time_zone_name')).count;

@@ -1,4 +1,6 @@
+import { join } from 'node:path';
 import { defaultPath, type ImageRecipe, keepInLocalBin } from '../../../members/testing/image-recipe.ts';
+import type { Downloads } from '../../../sdk/engine.ts';
 import { downloads, servers } from '../local-programs.ts';
 
 /** docker.io/library/mysql. It is Oracle Linux: `sh` is bash, and `mysqlbinlog`, `which` and `hostname` are missing. */
@@ -34,6 +36,20 @@ export const images: ImageRecipe[] = Object.keys(downloads.lists).map((version) 
     copy: downloads.folders(version),
   }),
 );
+
+const legacyVersion = '5.7.20';
+
+export const legacyDownloads: Downloads = {
+  ...downloads,
+  lists: { [legacyVersion]: join(import.meta.dirname, `${legacyVersion}.sha256`) },
+};
+
+/** No member runs it. It is the source in the tests of adoption. */
+export const legacyImage: ImageRecipe = imageOf('5.7', {
+  debian: { release: 'bookworm', packages: ['gosu', 'tzdata', 'libcrypt1'] },
+  download: { image: servers.image, downloads: legacyDownloads, version: legacyVersion },
+  copy: downloads.folders(legacyVersion),
+});
 
 /** Only Debian's unstable has an LTS release of 9. */
 export const currentImages: ImageRecipe[] = ['9.7.4'].map((version) =>
