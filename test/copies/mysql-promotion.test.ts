@@ -54,8 +54,12 @@ const refusalOf = async (follower: Follower): Promise<string> =>
   (await follower.order('Draining')).problems?.join('; ') ?? '';
 
 test('a migration', async (t) => {
-  const [source, member] = [await primaryFor(t, '8.4.2'), await serverFor(t)];
-  await source.sql(...shop(120_000), ...awkward, ...zone(1, 'UTC'), "SET GLOBAL time_zone = 'UTC'");
+  const [source, member] = [await serverFor(t, '8.4.2'), await serverFor(t)];
+  await source.start();
+  // A primary without time zones would load those of the machine.
+  for (const statement of zone(1, 'UTC')) await tamper(source, statement);
+  await source.beginGroup(false);
+  await source.sql(...shop(120_000), ...awkward, "SET GLOBAL time_zone = 'UTC'");
   await member.start();
   // The server's own certificate is for another name.
   const authority = await source.shell('grep -a -B99 END /data/db/ca.pem');
