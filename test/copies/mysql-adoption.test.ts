@@ -150,7 +150,12 @@ test('MySQL 8 with its defaults', async (t) => {
       'CREATE USER quorate',
       "CHANGE REPLICATION SOURCE TO SOURCE_HOST = '127.0.0.1'",
     );
+    await source.sql(
+      'CREATE VIEW shop.stale AS SELECT n FROM shop.keyless',
+      'ALTER TABLE shop.keyless RENAME COLUMN n TO m',
+    );
     const problems = await checked(t, source, { version: '9.6.0' }, true);
+    await source.sql('DROP VIEW shop.stale');
     await source.sql('DROP TABLE shop.keyless, shop.isam', 'DROP USER quorate', 'RESET REPLICA ALL');
     for (const named of [
       /add one to shop.keyless/,
@@ -159,6 +164,7 @@ test('MySQL 8 with its defaults', async (t) => {
       /lack mysql_native_password.*'clerk'@'%'/,
       /spec.rootPasswordSecret/,
       /is a replica/,
+      /mend or drop shop.stale/,
     ])
       assert.match(problems, named);
   });
@@ -249,7 +255,13 @@ test('MySQL 5.7 by dump', async (t) => {
   await source.sql('CREATE EVENT shop.often ON SCHEDULE EVERY 1 SECOND DO SET GLOBAL max_error_count = 4711');
   const survey = await surveyOf(t, source);
   assert.match(survey?.whyDump ?? '', /cannot replicate from 5.7/);
-  assert.equal(await checked(t, source, survey?.spec('1Gi') ?? {}, true), '');
+  await source.sql(
+    'CREATE VIEW shop.stale AS SELECT * FROM shop.recent',
+    'RENAME TABLE shop.recent TO shop.latest',
+  );
+  const spec = survey?.spec('1Gi') ?? {};
+  assert.equal(await checked(t, source, spec, true), 'these views are invalid: mend or drop shop.stale');
+  await source.sql('DROP VIEW shop.stale');
   const [member, follower] = await clusterFor(t, source, true);
 
   async function reopen(): Promise<void> {

@@ -8,7 +8,16 @@ import { parked } from '../events.ts';
 import { skippedLts } from '../upgrade-path.ts';
 import { accountRows, isCopied, isSystemUser } from './accounts.ts';
 import { filterProblems, passwordProblem } from './binlog-needs.ts';
-import { atSource, errnoOf, type Session, sourceServer, systemDatabases, variablesAt } from './sessions.ts';
+import {
+  atSource,
+  errnoOf,
+  ignoring,
+  quoted,
+  type Session,
+  sourceServer,
+  systemDatabases,
+  variablesAt,
+} from './sessions.ts';
 import { type SourceSettings, sourceSettings } from './settings.ts';
 import { databasesAt } from './snapshot.ts';
 
@@ -59,7 +68,7 @@ export async function checkSource(link: SourceLink, isPrepared = false): Promise
     else {
       const why = !adoption.isDump && (await whyNotOnline(source, variables, password));
       if (why) problems.push(`${why}. Otherwise set spec.source.adopt.method to dump`);
-      problems.push(...(await channelProblems(source)));
+      problems.push(...(await channelProblems(source)), ...(await viewProblems(source)));
       problems.push(...(await loginProblems(source, link, settings, pluginsOf(settings, link.version))));
     }
     problems.push(...(await tableProblems(source, link)));
@@ -135,6 +144,20 @@ async function channelProblems({ ask }: Session): Promise<string[]> {
         'the source is a replica, or a member of a group, and cannot be fenced: adopt the server that takes the writes. If its replication channels are obsolete, remove them with RESET REPLICA ALL',
       ]
     : [];
+}
+
+/** mysqldump fails at a view that it cannot open, which a dump would find out during its pause. */
+async function viewProblems({ ask }: Session): Promise<string[]> {
+  const views = await ask<{ db: string; name: string }>(
+    `SELECT table_schema AS db, table_name AS name FROM information_schema.tables
+      WHERE table_type = 'VIEW' AND table_schema NOT IN ${systemDatabases} ORDER BY 1, 2`,
+  );
+  const invalid: string[] = [];
+  // 1356: it refers to what is gone. 1449: its definer is.
+  for (const { db, name } of views)
+    if (!(await ask(`SHOW FIELDS FROM ${quoted(db, name)}`).catch(ignoring(1356, 1449))))
+      invalid.push(`${db}.${name}`);
+  return invalid.length > 0 ? [`these views are invalid: mend or drop ${listed(invalid)}`] : [];
 }
 
 const userTables = `information_schema.tables WHERE table_type = 'BASE TABLE' AND table_schema NOT IN ${systemDatabases}`;
