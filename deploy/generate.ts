@@ -110,7 +110,8 @@ generate('docs/reference/cli.md', cliMarkdown());
 generate('docs/reference/metrics.md', metricsMarkdown());
 if (!process.argv.includes('--without-helm')) {
   generate('deploy/manifests/quorate.yaml', await manifests());
-  generate('deploy/manifests/optional/deletion-protection.yaml', await deletionProtection());
+  await generatePolicy('deletion-protection', 'Enforces spec.deletionProtection');
+  await generatePolicy('adoption-guard', 'Guards the objects of spec.source.adopt');
 }
 generate('deploy/manifests/optional/argocd-cm.yaml', argoHealthChecks());
 
@@ -138,10 +139,13 @@ async function render(...flags: string[]): Promise<string> {
 }
 
 /** A file of its own, because Kubernetes before 1.30 would refuse it. */
-async function deletionProtection(): Promise<string> {
+async function generatePolicy(name: string, purpose: string): Promise<void> {
   const kind = 'admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy';
-  const rendered = await render('--api-versions', kind, '--show-only', 'templates/deletion-protection.yaml');
-  return `# Enforces spec.deletionProtection. Rendered by "npm run generate".\n${rendered}`;
+  const rendered = await render('--api-versions', kind, '--show-only', `templates/${name}.yaml`);
+  generate(
+    `deploy/manifests/optional/${name}.yaml`,
+    `# ${purpose}. Rendered by "npm run generate".\n${rendered}`,
+  );
 }
 
 function argoHealthChecks(): string {

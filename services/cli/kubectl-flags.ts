@@ -8,7 +8,17 @@ import { connect, type Target } from './remote/connect.ts';
 const listing = ['status', 'usage', 'ui'];
 
 /** They read nothing from NATS. */
-const withoutRecords = ['backup', 'logs', 'restore', 'shell', 'plan', 'recover', 'replace', 'upgrade'];
+const withoutRecords = [
+  'adopt',
+  'backup',
+  'logs',
+  'restore',
+  'shell',
+  'plan',
+  'recover',
+  'replace',
+  'upgrade',
+];
 
 interface Flags extends Target {
   namespace?: string;

@@ -3,6 +3,7 @@ import { Command, CommanderError } from 'commander';
 import { engineNames } from '../../libs/engines/names.ts';
 import { messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
 import { version } from '../../libs/service/version.ts';
+import { addAdopt } from './commands/adopt.ts';
 import { addApply } from './commands/apply.ts';
 import { addBackup } from './commands/backup.ts';
 import { addCompletion, completionLines } from './commands/completion.ts';
@@ -53,6 +54,7 @@ export function createProgram(isPlugin = false): Command {
   addApply(program);
   addUpgrade(program);
   addDaily(program);
+  addAdopt(program);
   addPromote(program);
   addDemote(program);
   addReplace(program);

@@ -81,7 +81,7 @@ export { logging, loggingSettings, loggingVariables } from '../../members/spec/l
 export { propertyLine, propertyProblem } from '../../members/spec/properties.ts';
 export { amountOf as amountOfQuantity } from '../../members/spec/quantity.ts';
 export { wholeVersion } from '../../members/spec/version-support.ts';
-export { compareMinors, compareVersions, partsOf } from '../../members/spec/versions.ts';
+export { compareMinors, compareVersions, minorOf, partsOf } from '../../members/spec/versions.ts';
 export { seedNumbers } from '../../members/state.ts';
 export { howToStartEmpty } from '../../members/status/advice.ts';
 export type { Cause } from '../../members/status/degraded.ts';

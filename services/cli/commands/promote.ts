@@ -170,6 +170,8 @@ async function promote(
   for (const line of status ? sourceLines(status) : []) screen.line(line);
   const demoted = other && (await demotionOf(cluster, other, options, screen));
   if (force) screen.line(forcedLoss(resource));
+  else if (spec.adopt)
+    screen.line("Quorate pauses the source's clients, compares both sides, and moves the clients.");
   else if (!spec.standby)
     screen.line("Both sides are compared first. Stop the source's clients when it asks for that.");
   if (!(await isConfirmed(command, `Promote ${key}?`, force && cluster.key.name))) {

@@ -84,6 +84,8 @@ export function assertFollows(resource: KubeObject): SourceState {
 export function forcedLoss(resource: KubeObject): string {
   const { name = 'its source', lag, message } = sourceStatusOf(resource) ?? {};
   const known = lag ? `The lag is ${lag}.` : `The lag is unknown${message ? `: ${message}` : '.'}`;
+  if (sourceStateOf(resource)?.spec.adopt && sourceStateOf(resource)?.phase !== 'Detaching')
+    return `This abandons the adoption. The clients stay with ${name}, and ${resource.metadata.name} keeps a copy that is not compared.`;
   return `This loses every write of ${name} that ${resource.metadata.name} has not received, and nothing is compared. ${known}`;
 }
 

@@ -118,8 +118,7 @@ export const userAdmin = (run: RunSql, isTrue: (expression: string) => Promise<b
 });
 
 /** The SCRAM verifier (RFC 5803). Statements may be logged, so the password itself is never sent. */
-export function verifierOf(password: string, salt: Buffer = randomBytes(16)): string {
-  const rounds = 4096;
+export function verifierOf(password: string, salt: Buffer = randomBytes(16), rounds = 4096): string {
   const salted = pbkdf2Sync(password.normalize('NFKC'), salt, rounds, 32, 'sha256');
   const keyed = (text: string) => createHmac('sha256', salted).update(text).digest();
   const stored = createHash('sha256').update(keyed('Client Key')).digest('base64');

@@ -13,7 +13,7 @@ import {
 import { escapeLiteral } from '../client/driver.ts';
 import { isDesignated } from '../client/query.ts';
 import { clientPort } from '../pod/files.ts';
-import { databasesOf, isReplicated, relationName, relations } from '../source/catalog.ts';
+import { databasesOf, isReplicated, isUsers, relationName, relations } from '../source/catalog.ts';
 import { memberConfig, openPool, type Server } from '../source/connections.ts';
 import { inventoryOf } from './inventory.ts';
 
@@ -48,6 +48,10 @@ const tablesWhere = (
 const largeObjects = `SELECT 'pg_catalog.pg_largeobject' AS table, pg_table_size('pg_largeobject')::float8 AS bytes,
   'loid, pageno, data' AS columns, '["loid", "pageno"]'::json AS key WHERE EXISTS (SELECT FROM pg_largeobject_metadata)`;
 
+/** A restore fills the holes of a large object, so its pages differ. */
+const wholeLargeObjects = `SELECT 'pg_catalog.pg_largeobject_metadata' AS table, pg_table_size('pg_largeobject')::float8 AS bytes,
+  'oid, md5(lo_get(oid))' AS columns, '["oid"]'::json AS key WHERE EXISTS (SELECT FROM pg_largeobject_metadata)`;
+
 function rowsIn({ table, key, from, to }: Rows): string {
   const bound = (sign: string, values: string[] | undefined): string =>
     values ? `(${key?.join()}) ${sign} (${values.map(escapeLiteral).join()})` : 'true';
@@ -59,13 +63,18 @@ export interface Scope {
   databases?: string[];
   /** Leaves out the rows that logical replication does not carry. */
   isLogical?: boolean;
+  /** With `isLogical`: pg_dump has also carried the large objects, and the rows of unlogged tables. */
+  isDumped?: boolean;
   hasCounters?: boolean;
 }
 
 export function contentsOf(
   server: Server,
-  { databases, isLogical = false, hasCounters = true }: Scope = {},
+  { databases, isLogical = false, isDumped = false, hasCounters = true }: Scope = {},
 ): Contents<Rows> {
+  const ofLogical = isDumped
+    ? [tablesWhere(`relkind = 'r' AND ${isUsers}`), wholeLargeObjects]
+    : [tablesWhere(isReplicated)];
   const names = async (): Promise<string[]> =>
     databases ?? (await databasesOf(server())).map(({ name }) => name);
   return {
@@ -74,7 +83,7 @@ export function contentsOf(
     async tables() {
       const found: Rows[] = [];
       for (const database of await names())
-        for (const query of isLogical ? [tablesWhere(isReplicated)] : [tablesWhere(hasRows), largeObjects])
+        for (const query of isLogical ? ofLogical : [tablesWhere(hasRows), largeObjects])
           for (const row of await server(database).run<Rows>(query))
             found.push({ ...row, database, name: `table ${database}.${row.table}` });
       return found;

@@ -29,6 +29,9 @@ export interface Connections {
   primary(): Server;
 }
 
+/** Values of application_name: of this pod, and of the pg_dump and psql that it runs on the primary. */
+export const [ownName, dumpName] = ['quorate-source', 'quorate-dump'];
+
 interface Connection {
   client: Client;
   connected: Promise<unknown>;
@@ -111,7 +114,7 @@ export function openPool(signal: AbortSignal): (configOf: () => ClientConfig) =>
 
   function connectionTo(key: string, config: ClientConfig): Connection {
     const client = createClient({
-      ...{ application_name: 'quorate-source', connectionTimeoutMillis: connectTimeoutMs },
+      ...{ application_name: ownName, connectionTimeoutMillis: connectTimeoutMs },
       ...{ keepAlive: true, keepAliveInitialDelayMillis: 5000, ...config },
     });
     client.on('error', () => close(key, client));
@@ -150,6 +153,31 @@ export const memberConfig = (host: string, { password, tls }: BackupAccess): Cli
   ...tlsOptions(tls && { authority: tls.authority, name: host }),
 });
 
+/** No synchronous standby holds up its commits, because the fence of an adoption names one that does not exist. */
+function foreignConfig({
+  host,
+  port,
+  username: user = 'postgres',
+  password = '',
+  tls,
+}: SourceServer): ClientConfig {
+  return {
+    host,
+    port,
+    user,
+    password,
+    options: optionsOf({ synchronous_commit: 'local' }),
+    ...(tls && { ssl: sourceTls(tls) }),
+  };
+}
+
+/** For an adoption, which may have no cluster. */
+export const sourceAt = (link: Pick<SourceLink, 'server' | 'signal'>): Server =>
+  openPool(link.signal)(() => {
+    if (!link.server) throw new Error('spec.source has no host');
+    return foreignConfig(link.server);
+  });
+
 export function connect(link: SourceLink, signal = link.signal): Connections {
   const serverWith = openPool(signal);
 
@@ -164,7 +192,7 @@ export function connect(link: SourceLink, signal = link.signal): Connections {
   }
 
   return {
-    source: serverWith(sourceConfig),
+    source: serverWith(link.adoption ? () => foreignConfig(serverOf(link)) : sourceConfig),
     primary() {
       const { primary: host } = link.order();
       if (host === undefined) throw new Error('the cluster has no primary');

@@ -13,7 +13,7 @@ import {
   textsOf,
   unpublishedIn,
 } from './catalog.ts';
-import { type Database, rowOf, runProgram, serverOf, systemOf } from './connections.ts';
+import { type Database, dumpName, rowOf, runProgram, serverOf, systemOf } from './connections.ts';
 import { conninfoOf, migrationConninfo, shellWord, temporaryFile } from './conninfo.ts';
 import {
   assertIsTarget,
@@ -38,24 +38,25 @@ const isLasting = (name: string): boolean => ['postgres', 'template1'].includes(
 export async function dumpSchema(
   { link, target, settings, isUpgrade }: Copy,
   name: string,
-  isLoaded: boolean,
+  load?: 'schema' | 'data',
 ): Promise<{ schema: string } | { error: string }> {
   const result = temporaryFile(randomBytes(4).toString('hex'));
   const options = [
-    ...(name === 'template1' ? [] : ['--schema-only']),
     ...(isUpgrade ? [] : ['--no-publications --no-subscriptions --no-tablespaces']),
     ...(isLasting(name) ? ['--clean --if-exists'] : []),
   ];
   const excluded = [publicationOf(link), ...(settings.exclude?.extensions ?? [])].join('|');
   const variables = {
     FROM: migrationConninfo(serverOf(link), name),
-    INTO: isLoaded ? conninfoOf({ dbname: name }) : '',
+    INTO: load ? conninfoOf({ dbname: name }) : '',
+    LOAD: load ?? '',
     OPTIONS: options.join(' '),
+    SCHEMA_ONLY: name === 'template1' ? '' : '--schema-only',
     EXCLUDED: `^(CREATE|ALTER|DROP|COMMENT ON) (EXTENSION|PUBLICATION) (IF (NOT )?EXISTS )?"?(${excluded})[" ;]`,
     RESULT: result,
   };
   const assignments = Object.entries(variables).map(([variable, value]) => `${variable}=${shellWord(value)}`);
-  await runProgram(target(), [...assignments, schemaScript].join('\n'));
+  await runProgram(target(), [`export PGAPPNAME=${dumpName}`, ...assignments, schemaScript].join('\n'));
   const { bytes } = await rowOf<{ bytes: Buffer }>(target(), 'SELECT pg_read_binary_file($1) AS bytes', [
     result,
   ]);
@@ -100,8 +101,12 @@ export async function dropDatabase(copy: Copy, name: string): Promise<void> {
   if (!isLasting(name)) await target().run(`DROP DATABASE ${escapeIdentifier(name)} WITH (FORCE)`);
 }
 
-/** Replaces the target's database with one that has the source's schema. Returns the error of the dump or the load. */
-export async function loadSchema(copy: Copy, database: SourceDatabase): Promise<string | undefined> {
+/** Replaces the target's database with one that has the source's schema, or its data too. Returns the error of the dump or the load. */
+export async function loadDatabase(
+  copy: Copy,
+  database: SourceDatabase,
+  load: 'schema' | 'data',
+): Promise<string | undefined> {
   const { target, isUpgrade } = copy;
   const { name, tablespace } = database;
   await dropDatabase(copy, name);
@@ -113,8 +118,8 @@ export async function loadSchema(copy: Copy, database: SourceDatabase): Promise<
   await target().run(
     `ALTER DATABASE ${escapeIdentifier(name)} SET ${progressSetting} = ''; ALTER DATABASE ${escapeIdentifier(name)} RESET ${managedSetting}`,
   );
-  const template = isUpgrade && name === 'postgres' && (await dumpSchema(copy, 'template1', true));
-  const dumped = template && 'error' in template ? template : await dumpSchema(copy, name, true);
+  const template = isUpgrade && name === 'postgres' && (await dumpSchema(copy, 'template1', 'schema'));
+  const dumped = template && 'error' in template ? template : await dumpSchema(copy, name, load);
   if ('error' in dumped) return dumped.error;
   await copyAccess(copy, name);
   const loaded = await schemaDigest(target(name));

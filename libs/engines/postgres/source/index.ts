@@ -1,4 +1,5 @@
 import type { SourceDriver } from '../../../reconciler/source.ts';
+import { adoption } from '../adoption/index.ts';
 import { migrationSession } from './migration.ts';
 import { standbySession } from './standby.ts';
 import { upgradeSession } from './upgrade.ts';
@@ -7,4 +8,5 @@ import { upgradeSession } from './upgrade.ts';
 export const sourceDriver: SourceDriver = {
   open: (link) =>
     (link.settings['upgrade'] ? upgradeSession : link.isStandby ? standbySession : migrationSession)(link),
+  adoption,
 };

@@ -17,7 +17,12 @@ export async function logicalPair(copy: Copy, isAtRest: boolean): Promise<Pair> 
   const { source, target } = copy;
   const progress = await progressOn(target());
   // Sequences are not replicated, and keep moving until the source is at rest.
-  const scope = { databases: [...progress.keys()], isLogical: true, hasCounters: isAtRest };
+  const scope = {
+    databases: [...progress.keys()],
+    isLogical: true,
+    isDumped: copy.link.adoption?.isDump === true,
+    hasCounters: isAtRest,
+  };
   const withSchemas = (
     contents: Contents,
     digestOf: (name: string, loaded: string) => Promise<string>,

@@ -24,7 +24,14 @@ import {
   publicationOf,
   startOver,
 } from './copy.ts';
-import { copyGlobals, dropDatabase, dumpSchema, loadSchema, subscribe, withdrawKeyless } from './database.ts';
+import {
+  copyGlobals,
+  dropDatabase,
+  dumpSchema,
+  loadDatabase,
+  subscribe,
+  withdrawKeyless,
+} from './database.ts';
 import { logicalPair } from './logical-compare.ts';
 import { copyAccess, dropRoles } from './roles.ts';
 import { copySequences } from './sequences.ts';
@@ -95,7 +102,7 @@ export function logicalCopy(link: SourceLink, connections: Connections): Logical
       return reviewed(name, undefined, async () => {
         link.progress(`copying the schema of database ${name}`);
         await updateGlobals(copy);
-        const error = await loadSchema(copy, database);
+        const error = await loadDatabase(copy, database, 'schema');
         return error && `its schema cannot be copied: ${error}`;
       });
     if (progress.stage === 'subscribed' && (await withdrawKeyless(copy, name))) reviews.delete(name);
@@ -172,7 +179,7 @@ export function logicalCopy(link: SourceLink, connections: Connections): Logical
  * have been replaced. If it confirmed them to the source, the new primary would never get them. So a restart deletes
  * the password, and the server must prove with a synchronous commit that it is still the primary.
  */
-async function admit(copy: Copy): Promise<void> {
+export async function admit(copy: Copy): Promise<void> {
   const [{ password = '', tls }, primary] = [serverOf(copy.link), copy.target()];
   await assertIsTarget(copy);
   const { timeout } = await rowOf<{ timeout: string }>(
@@ -188,7 +195,7 @@ async function admit(copy: Copy): Promise<void> {
 }
 
 /** What cannot be read counts as different, or the cutover would pass with whatever had arrived. */
-async function copiedDatabases(
+export async function copiedDatabases(
   copy: Copy,
   progress: Map<string, Progress>,
 ): Promise<{ databases: SourceDatabase[]; problems: string[] }> {
@@ -209,7 +216,7 @@ async function copiedDatabases(
 
 /** Logical replication does not carry DDL. */
 async function schemaChange(copy: Copy, name: string, progress: Progress): Promise<string | undefined> {
-  const dumped = await dumpSchema(copy, name, false);
+  const dumped = await dumpSchema(copy, name);
   if ('error' in dumped) throw new Error(`database ${name}: ${dumped.error}`);
   // A table that was dropped and created again looks the same in a dump.
   const [table] =

@@ -1,6 +1,7 @@
 import { messageOf } from '../../../errors/catalogue.ts';
 import { partsOf } from '../../../members/spec/versions.ts';
 import type { SourceCheck, SourceLink } from '../../../reconciler/source.ts';
+import { adoptionProblems } from '../adoption/check.ts';
 import { isSameLocale } from '../locale.ts';
 import { byKind, databasesOf, hasTables, obstaclesIn, type Skipped, unreplicatedIn } from './catalog.ts';
 import { codeOf, rowOf, type Server, serverOf } from './connections.ts';
@@ -54,11 +55,13 @@ async function check(link: SourceLink, source: Server): Promise<SourceCheck> {
   const { major, user } = found;
   if (major < 10)
     return { problems: ['logical replication needs a source of PostgreSQL 10 or later'], skipped: [] };
+  const { isDump = false, mayRestart = false } = link.adoption ?? {};
   const problems = [
+    ...(link.adoption ? await adoptionProblems(link, source()) : []),
     ...when(major > partsOf(link.version).major, `the source runs PostgreSQL ${major}: raise spec.version`),
     ...when(found.isInRecovery, 'source.host is a replica: name the primary'),
     ...when(
-      found.walLevel !== 'logical',
+      found.walLevel !== 'logical' && !isDump && !mayRestart,
       `wal_level is ${found.walLevel}: set it to logical, and restart the source`,
     ),
     ...when(!found.mayReplicate, `${user} may not replicate: ALTER ROLE ${user} REPLICATION`),
@@ -69,7 +72,7 @@ async function check(link: SourceLink, source: Server): Promise<SourceCheck> {
     if (!isReadable || exclude?.databases?.includes(name)) continue;
     const database = source(name);
     const named = (texts: string[]): string[] => texts.map((text) => `database ${name}: ${text}`);
-    problems.push(...named(await obstaclesIn(database)));
+    if (!isDump) problems.push(...named(await obstaclesIn(database)));
     if (!(await hasTables(database))) continue;
     subscribed += 1;
     const [size] = await database.run<{ bytes: string }>(
@@ -87,23 +90,40 @@ async function check(link: SourceLink, source: Server): Promise<SourceCheck> {
       ),
     );
   }
-  const needed = subscribed + copyWorkers;
   problems.push(
+    ...(isDump ? [] : slotProblems(found, subscribed)),
     ...when(
-      found.freeSlots < needed,
-      `${needed} free replication slots are needed: raise max_replication_slots on the source`,
-    ),
-    ...when(
-      found.freeSenders < needed,
-      `${needed} free WAL senders are needed: raise max_wal_senders on the source`,
-    ),
-    ...when(
-      subscribed > maxDatabases,
-      `${subscribed} databases have tables: in spec.config, set max_logical_replication_workers, max_worker_processes and max_replication_slots to ${needed} or more`,
+      subscribed > maxDatabases && !isDump,
+      `${subscribed} databases have tables: in spec.config, set max_logical_replication_workers, max_worker_processes and max_replication_slots to ${subscribed + copyWorkers} or more`,
     ),
     ...roomProblems(bytes, link),
   );
   return { problems, skipped: await skippedOf(link, source) };
+}
+
+function slotProblems({ freeSlots, freeSenders }: Found, subscribed: number): string[] {
+  const needed = subscribed + copyWorkers;
+  return [
+    ...when(
+      freeSlots < needed,
+      `${needed} free replication slots are needed: raise max_replication_slots on the source`,
+    ),
+    ...when(
+      freeSenders < needed,
+      `${needed} free WAL senders are needed: raise max_wal_senders on the source`,
+    ),
+  ];
+}
+
+/** What only logical replication needs, but for `wal_level`. */
+export async function replicationObstacles(source: Server): Promise<string[]> {
+  const obstacles: string[] = [];
+  let subscribed = 0;
+  for (const { name } of (await databasesOf(source())).filter(({ isReadable }) => isReadable)) {
+    obstacles.push(...(await obstaclesIn(source(name))).map((text) => `database ${name}: ${text}`));
+    subscribed += Number(await hasTables(source(name)));
+  }
+  return [...obstacles, ...slotProblems(await rowOf<Found>(source(), serverQuery), subscribed)];
 }
 
 const unmigrated = `SELECT 'publications' AS what, current_database() || '.' || pubname AS name FROM pg_publication WHERE pubname !~ '^quorate_'
@@ -125,7 +145,7 @@ export async function skippedOf(link: SourceLink, source: Server): Promise<strin
     if (!isReadable) skipped.push({ what: "databases that the source's user may not connect to", name });
     else
       skipped = skipped.concat(
-        await unreplicatedIn(source(name)),
+        link.adoption?.isDump ? [] : await unreplicatedIn(source(name)),
         await source(name).run<Skipped>(unmigrated),
         await byteOrdersIn(source(name)),
       );
@@ -135,5 +155,6 @@ export async function skippedOf(link: SourceLink, source: Server): Promise<strin
         name: collate,
       });
   }
-  return byKind([...skipped, ...(await skippedOfRoles(source()))]);
+  // The check of an adoption refuses what would lose a login.
+  return byKind([...skipped, ...(link.adoption ? [] : await skippedOfRoles(source()))]);
 }

@@ -1,4 +1,5 @@
 import type { SourceLink, SourceSession } from '../../../sdk/plan.ts';
+import { dumpFollower } from '../adoption/dump.ts';
 import { connect } from './connections.ts';
 import { copyOf } from './copy.ts';
 import { logicalCopy } from './logical.ts';
@@ -8,7 +9,7 @@ import { settingsSchema } from './settings.ts';
 import { otherSortOrders } from './sort-orders.ts';
 import { upstreamsOf } from './users-subscriptions.ts';
 
-/** An online migration from `spec.source`. */
+/** A migration from `spec.source`. It is online, unless an adoption asks for a dump. */
 export function migrationSession(link: SourceLink): SourceSession {
   const connections = connect(link);
   const { source, primary } = connections;
@@ -28,6 +29,7 @@ export function migrationSession(link: SourceLink): SourceSession {
       link.order().position === undefined
         ? { upstreams: await upstreamsOf(source(), excluded), ...(await copy.follow()) }
         : { isCaughtUp: false, problem: 'only a standby can be promoted after a position' },
+    ...(link.adoption?.isDump && { follow: dumpFollower(link, connections) }),
     skipped: async () => [
       ...warnings(),
       ...(await skippedOf(link, source)),

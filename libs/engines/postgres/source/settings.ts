@@ -47,6 +47,9 @@ export const settingsSchema = z.object({
   exclude: excluded.optional(),
   /** The name in `spec.locale`. */
   locale: z.string().optional(),
+  /** For an adoption: `spec.password` names a Secret, and `spec.pgHba` has an md5 rule. */
+  keepsAppPassword: z.boolean().optional(),
+  acceptsMd5: z.boolean().optional(),
   /** The pod works for a major upgrade by this method. */
   upgrade: z.enum(upgradeMethods).optional(),
 });
@@ -63,7 +66,13 @@ export const workerLimits = {
 /** One for the launcher, and one to copy tables. */
 export const reservedWorkers = 2;
 
-export function sourceSettings({ config = {}, source, locale }: PostgresSpec): SourceSettings {
+export function sourceSettings({
+  config = {},
+  source,
+  locale,
+  password,
+  pgHba = [],
+}: PostgresSpec): SourceSettings {
   const given = new Map(Object.entries(config).map(([name, value]) => [name.toLowerCase(), Number(value)]));
   const inForce = (defaults: Record<string, number>): [string, number][] =>
     Object.entries(defaults).map(([name, usual]) => [name, given.get(name) || usual]);
@@ -72,6 +81,10 @@ export function sourceSettings({ config = {}, source, locale }: PostgresSpec): S
     ...(configured.length > 0 && { configured }),
     ...(source?.exclude && { exclude: source.exclude }),
     ...(locale && { locale: locale.name }),
+    ...(source?.adopt && {
+      keepsAppPassword: password.secret !== undefined,
+      acceptsMd5: pgHba.some((rule) => rule.trim().endsWith(' md5')),
+    }),
     limits: Object.fromEntries(inForce(limits)),
     maxDatabases: Math.min(...inForce(workerLimits).map(([, value]) => value)) - reservedWorkers,
   };

@@ -2,6 +2,7 @@ import { messageOf } from '../../../errors/catalogue.ts';
 import { sizeText } from '../../../members/backup/size.ts';
 import { compareMinors, minorOf } from '../../../members/spec/versions.ts';
 import type { SourceCheck, SourceLink } from '../../../reconciler/source.ts';
+import { adoptionProblems } from '../adoption/check.ts';
 import { isRedisError } from '../errors.ts';
 import { fieldOf, isInCluster } from '../facts.ts';
 import { modulesIn, persistentKeysIn } from './info.ts';
@@ -34,9 +35,13 @@ export function checkSource(link: SourceLink): Promise<SourceCheck> {
       ...(await replicationProblems(source, link)),
     ];
     const users = (await source.call<string[]>('ACL', 'USERS').catch(ifAllowed)) ?? [];
-    const names = users.filter((name) => name !== 'default').join(', ');
+    const others = users.filter((name) => name !== 'default');
+    const names = others.join(', ');
+    if (link.adoption) problems.push(...(await adoptionProblems(source, link, others)));
     const skipped = [
-      `ACL users and passwords${names && ` (${names})`}: set spec.password and spec.users`,
+      ...(link.adoption
+        ? []
+        : [`ACL users and passwords${names && ` (${names})`}: set spec.password and spec.users`]),
       'server settings, and scripts that were loaded with SCRIPT LOAD',
     ];
     return { problems, skipped };

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { digest } from '../../../reconciler/digest.ts';
 import type { Following, SourceDriver, SourceLink, SourceSession } from '../../../reconciler/source.ts';
+import { adoption } from '../adoption/index.ts';
 import { redisError } from '../errors.ts';
 import { fieldOf, shortId } from '../facts.ts';
 import { portFor } from '../ports.ts';
@@ -15,7 +16,7 @@ import { atMember, atSource, memberOptions, type Session, sourceOptions } from '
  * Follows `spec.source`. The stored primary is a replica of the source, through relay.ts, and the other members are its
  * replicas. So Redis itself refuses every write. See also primary/situations/source.ts.
  */
-export const sourceDriver: SourceDriver = { open };
+export const sourceDriver: SourceDriver = { open, adoption };
 
 /** How long an offset may take to arrive before it counts as lag. A ping or an expiration is always on its way. */
 const arrivalMs = 50;

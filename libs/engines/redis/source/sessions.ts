@@ -19,7 +19,7 @@ export interface Session {
 
 const timeoutMs = 5000;
 
-export function sourceServer({ server }: SourceLink): SourceServer {
+export function sourceServer({ server }: Pick<SourceLink, 'server'>): SourceServer {
   if (!server) throw new QuorateError('CONFIG_INVALID', 'spec.source.host is missing');
   return server;
 }
@@ -36,11 +36,12 @@ export type SessionOptions = Pick<
   'host' | 'port' | 'tls' | 'username' | 'password' | 'connectionName'
 >;
 
-export function sourceOptions(link: SourceLink): SessionOptions {
+export function sourceOptions(link: Pick<SourceLink, 'server'>): SessionOptions {
   const server = sourceServer(link);
   const { host, port, username, password } = server;
   const tls = tlsOf(server);
-  return { host, port, ...(tls && { tls }), ...(password && { password, ...(username && { username }) }) };
+  const login = password && { password, ...(username && { username }) };
+  return { host, port, connectionName: ownClientName, ...(tls && { tls }), ...login };
 }
 
 export function memberOptions({ password, tls }: BackupAccess, host: string | undefined): SessionOptions {
@@ -57,7 +58,7 @@ export function memberOptions({ password, tls }: BackupAccess, host: string | un
 
 type Run<Result> = (session: Session) => Promise<Result>;
 
-export const atSource = <Result>(link: SourceLink, run: Run<Result>): Promise<Result> =>
+export const atSource = <Result>(link: Pick<SourceLink, 'server'>, run: Run<Result>): Promise<Result> =>
   using(sourceOptions(link), run);
 
 export const atMember = <Result>(

@@ -12,6 +12,8 @@ export const sourceSettings = z.object({
   maxMemoryBytes: z.number(),
   /** The members may load modules that the official image lacks. */
   hasOwnModules: z.boolean(),
+  /** For an adoption: the users whose password is from a Secret. */
+  logins: z.array(z.string()).optional(),
 });
 
 export type SourceSettings = z.infer<typeof sourceSettings>;
@@ -22,7 +24,14 @@ function bytesOf(text: string): number {
   return Number(digits ?? 0) * (binary ? 1024 : 1000) ** (unit === '' ? 0 : 'kmg'.indexOf(unit) + 1);
 }
 
-export function settingsOf({ image, config = {}, pod }: RedisSpec): SourceSettings {
+export function settingsOf({
+  image,
+  config = {},
+  pod,
+  source,
+  password,
+  users = [],
+}: RedisSpec): SourceSettings {
   const { limits } = (pod?.resources ?? {}) as { limits?: { memory?: unknown } };
   // pod/start.sh has the same rule.
   const ofLimit = ((amountOf(String(limits?.memory ?? '')) ?? 0) * 3) / 4;
@@ -31,5 +40,10 @@ export function settingsOf({ image, config = {}, pod }: RedisSpec): SourceSettin
     databases: Number(config['databases']) || 16,
     maxMemoryBytes: config['maxmemory'] === undefined ? ofLimit : bytesOf(String(config['maxmemory'])),
     hasOwnModules: 'loadmodule' in config || !/\/(redis|valkey)$/.test(repositoryOf(image)),
+    ...(source?.adopt && {
+      logins: [{ name: 'default', ...password }, ...users].flatMap(({ name, secret }) =>
+        secret ? name : [],
+      ),
+    }),
   };
 }

@@ -1,0 +1,100 @@
+import { databases } from '../../../libs/engines/index.ts';
+import type { KubeObject } from '../../../libs/kube/object.ts';
+import { findSourcePod, parseWorkload, workloadType } from '../../../libs/members/adoption/workloads.ts';
+import { repositoryOf } from '../../../libs/members/spec/image.ts';
+import type { AdoptionDriver, Login } from '../../../libs/reconciler/adoption.ts';
+import type { Engine } from '../../../libs/reconciler/contract.ts';
+import type { SourceDriver, SourceServer } from '../../../libs/reconciler/source.ts';
+import { openTunnel } from '../remote/tunnel.ts';
+import { type Container, podSpecOf, type ReadContainer, readContainer } from './container.ts';
+import { type Place, refusal } from './place.ts';
+
+/** Finds the database in a workload, and connects to it. */
+
+interface Adoptable {
+  engine: Engine;
+  driver: SourceDriver;
+  adoption: AdoptionDriver;
+}
+
+export interface Source extends Adoptable {
+  workload: KubeObject;
+  pod: KubeObject;
+  container: ReadContainer;
+  port: number;
+  /** Through a tunnel. */
+  serverFor(login: Login): SourceServer;
+}
+
+export const getWorkload = ({ kube, namespace }: Place, reference: string): Promise<KubeObject | undefined> =>
+  kube.get(workloadType(reference), namespace, parseWorkload(reference).name);
+
+export const isRunning = (pod: KubeObject): boolean =>
+  (pod['status'] as { phase?: string })?.phase === 'Running';
+
+/** `engineName`: for an image that has another name. */
+export async function reachSource(
+  place: Place,
+  reference: string,
+  engineName: string | undefined,
+): Promise<Source> {
+  const { kube, namespace, signal } = place;
+  const workload = await getWorkload(place, reference);
+  if (!workload) throw refusal(`there is no ${reference} in namespace ${namespace}`);
+  const pod = await findSourcePod(kube, workload, signal);
+  if (!pod || !isRunning(pod))
+    throw refusal(`${reference} must have a running first pod, or as a Deployment exactly one pod`);
+  const { container, ...adoptable } = await databaseIn(podSpecOf(pod).containers, engineName);
+  const port = portOf(container, adoptable.adoption);
+  const local = await openTunnel({ namespace, name: pod.metadata.name }, port, signal);
+  return {
+    ...{ ...adoptable, workload, pod, port },
+    container: await readContainer(place, pod, container),
+    serverFor: ({ username, password }) => ({
+      ...{ host: '127.0.0.1', port: local, tls: undefined },
+      ...{ username, password: password?.text },
+    }),
+  };
+}
+
+function portOf({ ports = [] }: Container, { port: usual }: AdoptionDriver): number {
+  const [only, ...others] = ports;
+  return only && others.length === 0 ? only.containerPort : usual;
+}
+
+const imageName = ({ image }: Container): string => repositoryOf(image).split('/').at(-1) ?? '';
+
+async function databaseIn(
+  containers: Container[],
+  engineName: string | undefined,
+): Promise<Adoptable & { container: Container }> {
+  const adoptable: Adoptable[] = [];
+  for (const engine of databases) {
+    const driver = await engine.copying?.source?.();
+    if (driver?.adoption) adoptable.push({ engine, driver, adoption: driver.adoption });
+  }
+  const named = adoptable.filter(({ engine }) => engine.name === engineName);
+  // A sidecar may run the image of another database.
+  for (const container of containers) {
+    const found = (engineName ? named : adoptable).find(({ adoption }) =>
+      adoption.images.test(imageName(container)),
+    );
+    if (found) return { ...found, container };
+  }
+  const [[chosen], [first]] = [named, containers];
+  if (chosen && first) {
+    const hasPort = ({ ports }: Container) =>
+      ports?.some((each) => each.containerPort === chosen.adoption.port);
+    return { ...chosen, container: containers.find(hasPort) ?? first };
+  }
+  const words = engineName ? [engineName] : containers.flatMap((each) => imageName(each).split(/[^a-z]+/));
+  const other = databases.find(
+    (each) => words.includes(each.name) && !adoptable.some(({ engine }) => engine === each),
+  );
+  if (other)
+    throw refusal(
+      `${other.name} cannot be adopted. See docs/engines/${other.name}.md, and "Copy once" in docs/operations/migration.md`,
+    );
+  const choices = adoptable.map(({ engine }) => engine.name).join(', ');
+  throw refusal(`no container runs a known image. Name the database with --engine: ${choices}`);
+}
