@@ -108,6 +108,14 @@
 - apiGroups: [networking.k8s.io]
   resources: [networkpolicies]
   verbs: [create, delete, get, patch]
+# To scale the source of spec.source.adopt to zero.
+- apiGroups: [apps]
+  resources: [statefulsets, deployments]
+  verbs: [get, patch]
+# To keep the DNS names of its headless Service.
+- apiGroups: [discovery.k8s.io]
+  resources: [endpointslices]
+  verbs: [create, delete, get, patch]
 # To apply settings that a cluster keeps in a ConfigMap.
 - apiGroups: [""]
   resources: [configmaps]
