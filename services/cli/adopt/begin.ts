@@ -2,7 +2,6 @@ import type { Command } from 'commander';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { type Adopt, consentFor } from '../../../libs/members/adoption/spec.ts';
-import { sourcePodName } from '../../../libs/members/source/job.ts';
 import { exitCodes } from '../daily/run.ts';
 import { isConfirmed } from '../source/confirm.ts';
 import { askedSourceOf, sourceStateOf } from '../source/operations.ts';
@@ -105,7 +104,7 @@ async function resume(
     return adopter;
   }
   const source = await reachSource(place, reference, engine.name);
-  const { workloads, services, kept } = await surroundingsOf(place, source, sourcePodName(name));
+  const { workloads, services, kept } = await surroundingsOf(place, source, name);
   const objects = [
     ...[...workloads, ...services].filter((each) => named.includes(referenceOf(each))),
     ...kept,

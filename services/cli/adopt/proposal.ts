@@ -6,13 +6,12 @@ import { type Adopt, consentFor } from '../../../libs/members/adoption/spec.ts';
 import { sourceSelector } from '../../../libs/members/adoption/workloads.ts';
 import { dataOf } from '../../../libs/members/auth/password.ts';
 import { nameProblem } from '../../../libs/members/names.ts';
-import { sourcePodName } from '../../../libs/members/source/job.ts';
 import { amountOf } from '../../../libs/members/spec/quantity.ts';
 import type { Given, Login, Survey } from '../../../libs/reconciler/adoption.ts';
 import type { SourceCheck } from '../../../libs/reconciler/source.ts';
 import { listIn, type Place, referenceOf, refusal } from './place.ts';
 import type { Source } from './source.ts';
-import { type Surroundings, surroundingsOf } from './surroundings.ts';
+import { type Surroundings, stayingService, surroundingsOf } from './surroundings.ts';
 
 /** What `quorate adopt` would do. It changes nothing. */
 
@@ -41,9 +40,9 @@ export const dumpBytesPerSecond = 5 * 2 ** 20;
 export async function propose(place: Place, source: Source, asked: Asked): Promise<Proposal> {
   const { engine, workload, port } = source;
   const { name = `${workload.metadata.name.slice(0, 40).replace(/-+$/, '')}-cluster` } = asked;
-  const host = sourcePodName(name);
+  const host = stayingService(name);
   await assertFree(place, source, name);
-  const found = await surroundingsOf(place, source, host);
+  const found = await surroundingsOf(place, source, name);
   const passwords = passwordsFor(source, `${name}-login`);
   const [survey, login] = await surveyOf(place, source, { ...asked, name }, passwords.secretOf);
   const size = sizeFor(survey, found);

@@ -35,12 +35,10 @@ function isReplicaOf(source: KubeObject, other: KubeObject): boolean {
   );
 }
 
-/** `ownService`: the one that stays with the source. */
-export async function surroundingsOf(
-  place: Place,
-  source: Source,
-  ownService: string,
-): Promise<Surroundings> {
+/** The Service that stays with the source. The pod `<cluster>-source` would resolve its own name to itself. */
+export const stayingService = (cluster: string): string => `${cluster}-old`;
+
+export async function surroundingsOf(place: Place, source: Source, cluster: string): Promise<Surroundings> {
   const { kube, namespace } = place;
   const { workload, pod, port, container } = source;
   const replicas = (await listIn(place, resourceTypes.statefulSet)).filter((each) =>
@@ -63,7 +61,7 @@ export async function surroundingsOf(
   const portsOf = (service: KubeObject) => beforeOf('', foreignServiceOf(service), facts, port).targetPorts;
   const services = (await listIn(place, resourceTypes.service)).filter(
     (each) =>
-      each.metadata.name !== ownService &&
+      each.metadata.name !== stayingService(cluster) &&
       selected(each).some(isOwn) &&
       Object.keys(portsOf(each)).length > 0,
   );
