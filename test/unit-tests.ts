@@ -19,7 +19,7 @@ export const linuxTests: string[] = globSync([
 /** Unit tests that need a process of their own: they change it for good, time it, or name snapshots after it. */
 export const isolatedTests: string[] = globSync([
   'libs/kube/{rate-limit,request}.test.ts',
-  'libs/members/{client/answer-timeout,facts/silence}.test.ts',
+  'libs/members/{adoption/dump,client/answer-timeout,facts/silence}.test.ts',
   'libs/queue/lock.test.ts',
   'libs/store/services.test.ts',
   'services/cli/{commands/events,records/keys}.test.ts',

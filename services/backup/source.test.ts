@@ -1,20 +1,35 @@
 import assert from 'node:assert/strict';
 import { describe, type TestContext, test } from 'node:test';
 import type { Order, SourceReport } from '../../libs/members/source/job.ts';
+import type { AdoptionDriver, Fence } from '../../libs/reconciler/adoption.ts';
 import type { SourceSession } from '../../libs/reconciler/source.ts';
 import { until } from '../../test/support/wait.ts';
 import { runSource } from './source.ts';
 
 /** Runs the pod's loop on a driver that does only this, until the test ends. */
-function start(t: TestContext, phase: Order['phase'], isStandby: boolean, session: Partial<SourceSession>) {
+function start(
+  t: TestContext,
+  phase: Order['phase'],
+  isStandby: boolean,
+  session: Partial<SourceSession>,
+  fence?: Fence,
+) {
   const stop = new AbortController();
   const { signal } = stop;
   const order: Order = { phase, sinceMs: 1, members: [] };
   const reports: SourceReport[] = [];
   const link = { isStandby, signal, id: 'id', version: '1', roomBytes: undefined, settings: {} };
   const running = runSource({
-    driver: { open: () => session as SourceSession },
-    link: { ...link, order: () => ({ ...order }), access: () => ({ signal }) },
+    driver: {
+      open: () => session as SourceSession,
+      adoption: { fence: () => fence } as unknown as AdoptionDriver,
+    },
+    link: {
+      ...link,
+      adoption: fence && { isDump: false, mayRestart: false },
+      order: () => ({ ...order }),
+      access: () => ({ signal }),
+    },
     report: (report) => reports.push(report),
   });
   t.after(() => {
@@ -42,6 +57,38 @@ describe('the source pod', { concurrency: true }, () => {
     const done = await reported('it is done', ({ isDone }) => isDone);
     assert.equal(done?.position, String(position));
     assert.ok(done?.lastWriteMs);
+  });
+
+  test('an adopted source is compared at rest only behind its fence, and is reopened on order', async (t) => {
+    const source = { isFenced: false, mayChange: false };
+    const change = (isFenced: boolean) => async () => {
+      if (!source.mayChange) throw new Error('too many connections');
+      source.isFenced = isFenced;
+    };
+    const session = {
+      follow: async () => ({ isCaughtUp: true, position: '1' }),
+      compare: async () => (source.isFenced ? [] : ['compared too early']),
+    };
+    const { order, reports, reported } = start(t, 'Draining', false, session, {
+      close: change(true),
+      open: change(false),
+    });
+    await reported('it could pause', ({ isPausable }) => isPausable);
+    order.pausedMs = 5;
+    await reported(
+      'the fence fails',
+      ({ activity }) => activity === 'fencing the source: too many connections',
+    );
+    source.mayChange = true;
+    await reported('it is done', ({ isDone }) => isDone);
+    assert.ok(reports.every(({ problems }) => !problems));
+    source.mayChange = false;
+    Object.assign(order, { phase: 'Following', sinceMs: 2, pausedMs: undefined, reopens: true });
+    await reported('it cannot reopen', ({ trouble }) => trouble?.startsWith('reopening the source'));
+    assert.ok(reports.every(({ isReopened }) => !isReopened));
+    source.mayChange = true;
+    await reported('it is reopened', ({ isReopened }) => isReopened);
+    assert.equal(source.isFenced, false);
   });
 
   test('a write during the comparison voids it', async (t) => {

@@ -169,6 +169,33 @@ cutover:
       the target no longer is one: ["successor.report.uncopied !== 0", false]
       its time is up: ["cutoverTimeoutsMs[noted.copy?.method ?? 'logical']", "Infinity"]
       the new primary is down: ["!isRunningPrimary(primary) || primary.report.uncopied !== undefined", false]
+  - file: libs/members/adoption/observe.ts
+    tests: libs/members/adoption/guards.test.ts
+    guards:
+      a Service is meant for another cluster: ["object.metadata.labels?.[consentLabel] === consentFor(rules.name, key.name)", true]
+  - file: libs/members/adoption/stage.ts
+    tests: libs/members/adoption/guards.test.ts
+    guards:
+      a Service already leads to a cluster: ["service.selector[labels.cluster] !== undefined", false]
+  - file: libs/members/adoption/pause.ts
+    tests: libs/members/adoption/guards.test.ts
+    guards:
+      the first copy of the adopted source is not complete: ["isPending || isCopying", false]
+      the cutover is manual: ["adopt.cutover === 'manual'", false]
+      the bulk is not compared: ["isPausable && isRead", true]
+      the consent was taken back: ["isRead && whyNotPaused(world)", false]
+      a Service leads to the source again: ["adoptionSteps(world).length === 0", true]
+      the adoption was removed from the spec: ["!askedAdopt(world)", false]
+  - file: libs/members/adoption/objects.ts
+    tests: libs/members/adoption/guards.test.ts
+    guards:
+      a scale-in would delete its PVCs: ["isNeeded || deletesPvcs", "isNeeded"]
+      it is not cleaned up: ["notes?.source?.phase !== 'Promoted'", false]
+  - file: libs/members/adoption/restart.ts
+    tests: libs/members/adoption/guards.test.ts
+    guards:
+      its data is on no PVC: ["!workload.pvcMounts.includes(mount)", false]
+      it was restarted before: ["restartedPod === pod.uid", true]
   - file: libs/members/source/pod.ts
     tests: libs/engines/postgres/guards.test.ts
     guards:

@@ -1,0 +1,90 @@
+import { resourceTypes } from '../../kube/object.ts';
+import { set, withheld } from '../../reconciler/testing/guards.ts';
+import { AdoptionScene, clusterType } from '../testing/adoption.ts';
+
+const { service, statefulSet } = resourceTypes;
+
+/** The scene runs up to `isThere`. Then come the hazard, a turn of the source pod, and a plan. */
+const at = (isThere: (scene: AdoptionScene) => unknown, adopt?: object) => () => ({
+  ...{ isThere, adopt },
+  hazard: (_scene: AdoptionScene): unknown => undefined,
+});
+
+type Given = ReturnType<ReturnType<typeof at>>;
+
+const plans =
+  (wanted: RegExp) =>
+  async ({ isThere, adopt, hazard }: Given): Promise<boolean> => {
+    const scene = new AdoptionScene(adopt);
+    await scene.settle(() => isThere(scene));
+    await hazard(scene);
+    scene.work();
+    return (await scene.plan()).steps.some(({ step, why }) => wanted.test(`${step} ${why}`));
+  };
+
+const after = (hazard: Given['hazard']) => (it: Given) => set(it, { hazard });
+const ordered = (text: string) => (scene: AdoptionScene) =>
+  scene.get(resourceTypes.pod, 'example-source')?.metadata.annotations?.['quorate.io/order']?.includes(text);
+const labelled = (value: string | null) => ({ metadata: { labels: { 'quorate.io/adopt-into': value } } });
+const deleting = { spec: { persistentVolumeClaimRetentionPolicy: { whenScaled: 'Delete' } } };
+
+withheld(
+  'checking an adopted source',
+  at(() => true),
+  plans(/^createPod/),
+  {
+    'a Service is meant for another cluster': after((scene) =>
+      scene.edit(service, 'old', labelled('other.example')),
+    ),
+    'a Service already leads to a cluster': after((scene) =>
+      scene.edit(service, 'old', { spec: { selector: { 'quorate.io/cluster': 'example' } } }),
+    ),
+  },
+);
+
+withheld('a promotion by itself', at(ordered('Following')), plans(/its promotion begins/), {
+  'the first copy of the adopted source is not complete': after((scene) =>
+    set(scene, { findings: { isCopying: true } }),
+  ),
+  'the cutover is manual': (it) => set(it, { adopt: { cutover: 'manual' } }),
+});
+
+withheld('the pause', at(ordered('Draining')), plans(/pausing/), {
+  'the bulk is not compared': after((scene) => set(scene, { findings: { isPausable: undefined } })),
+  'the consent was taken back': after((scene) => scene.edit(statefulSet, 'old', labelled(null))),
+});
+
+withheld('the promotion of an adoption', at(ordered('pausedMs')), plans(/has all writes/), {
+  'a Service leads to the source again': after((scene) =>
+    scene.edit(service, 'old', { spec: { selector: { app: 'old' } } }),
+  ),
+  'the adoption was removed from the spec': after((scene) =>
+    scene.edit(clusterType, 'example', { spec: { source: null } }),
+  ),
+});
+
+withheld(
+  'retiring the source',
+  at((scene) => scene.state?.phase === 'Promoted'),
+  plans(/^retireWorkload/),
+  {
+    'a scale-in would delete its PVCs': after((scene) => scene.edit(statefulSet, 'old', deleting)),
+    'it is not cleaned up': (it) =>
+      set(it, { isThere: (scene: AdoptionScene) => scene.state?.phase === 'CleaningUp' }),
+  },
+);
+
+const restarting = (restartMount: string) => (scene: AdoptionScene) =>
+  set(scene, { findings: { restartMount } });
+const beforeRestart = () => ({
+  ...at(ordered('Checking'), { restartSource: true })(),
+  hazard: restarting('/data'),
+});
+
+withheld('restarting the source', beforeRestart, plans(/^(recordRestart|restartSource)/), {
+  'its data is on no PVC': after(restarting('/data/volume')),
+  'it was restarted before': after((scene) => {
+    scene.edit(statefulSet, 'old', { metadata: { annotations: { 'quorate.io/restarted-pod': 'another' } } });
+    restarting('/data')(scene);
+  }),
+});

@@ -1,0 +1,95 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { resourceTypes } from '../../kube/object.ts';
+import { followedSource } from '../source/spec.ts';
+import { AdoptionScene, clusterType, oldSelector } from '../testing/adoption.ts';
+
+const { service, statefulSet, endpointSlice } = resourceTypes;
+const unlabelled = { metadata: { labels: null } };
+
+test("the database's port leads to the primary, and the pods' names resolve to its cluster IP", async () => {
+  const scene = await new AdoptionScene().settle();
+  assert.deepEqual(scene.get(service, 'old')?.['spec'], {
+    selector: { 'quorate.io/cluster': 'example', 'quorate.io/engine': 'db', 'quorate.io/role': 'primary' },
+    publishNotReadyAddresses: true,
+    ports: [
+      { name: 'db', port: 80, targetPort: 1234 },
+      { name: 'metrics', port: 81, targetPort: 81 },
+    ],
+  });
+  assert.partialDeepStrictEqual(
+    scene.get(endpointSlice, 'old-hl-quorate')?.['endpoints'],
+    ['old-0', 'old-1'].map((hostname) => ({ hostname, addresses: ['192.0.2.1'] })),
+  );
+  assert.deepEqual([scene.replicas, await scene.degraded()], [0, '']);
+});
+
+test('a pause that takes too long restores the Service exactly, and no other begins', async () => {
+  const scene = new AdoptionScene({ maxPause: '1s' });
+  const before = structuredClone(scene.get(service, 'old')?.['spec']);
+  await scene.settle(() => scene.leadsTo('old') === 'nowhere');
+  assert.equal(scene.leadsTo('old-hl'), 'source');
+  scene.findings = { isDone: undefined, activity: 'waiting for zero lag' };
+  await scene.settle();
+  assert.deepEqual([scene.get(service, 'old')?.['spec'], scene.source.isFenced], [before, false]);
+  assert.match(await scene.degraded(), /maxPause is 1s: waiting for zero lag: .*quorate promote example/);
+  scene.findings = {};
+  assert.equal((await scene.settle()).state?.phase, 'Following');
+});
+
+test('a forced promotion moves no client', async () => {
+  const scene = await new AdoptionScene({ cutover: 'manual' }).settle();
+  scene.promote('forced');
+  await scene.settle();
+  assert.deepEqual(
+    [scene.state?.phase, scene.leadsTo('old'), scene.source.isFenced, scene.replicas],
+    ['Promoted', 'source', false, 2],
+  );
+});
+
+test('what Helm restores is taken back, also after spec.source is removed', async () => {
+  const scene = await new AdoptionScene().settle();
+  scene.edit(clusterType, 'example', { spec: { source: null } });
+  scene.edit(service, 'old', {
+    spec: { selector: oldSelector, ports: [{ name: 'db', port: 80, targetPort: 'db' }] },
+  });
+  scene.edit(statefulSet, 'old', { spec: { replicas: 1 } });
+  const { steps } = await scene.plan();
+  assert.match(steps.map(({ why }) => why).join(), /old: was changed.*scaled to zero again/);
+  await scene.settle();
+  assert.deepEqual([scene.leadsTo('old'), scene.replicas], ['cluster', 0]);
+});
+
+test('an object without its label is reported, and left alone', async () => {
+  const scene = await new AdoptionScene().settle();
+  scene.edit(service, 'old-hl', {
+    ...unlabelled,
+    spec: { selector: { ...oldSelector, 'quorate.io/cluster': null, 'quorate.io/adoption': null } },
+  });
+  scene.edit(statefulSet, 'old', { ...unlabelled, spec: { replicas: 1 } });
+  await scene.settle();
+  assert.deepEqual(
+    [scene.leadsTo('old-hl'), scene.replicas, scene.kube.kept(endpointSlice)],
+    ['source', 1, []],
+  );
+  assert.match(await scene.degraded(), /^service\/old-hl: it has lost its label/);
+});
+
+test('the check names the command that gives consent, and writes nothing', async () => {
+  const scene = new AdoptionScene({ services: ['old', 'missing'] });
+  scene.edit(service, 'old', unlabelled);
+  const { choice } = await (await scene.settle()).plan();
+  assert.match(
+    choice[1].blocked?.evidence ?? '',
+    /kubectl label service\/old quorate.io\/adopt-into=db.example.*service\/missing does not exist/,
+  );
+  assert.deepEqual(scene.kube.writes, []);
+});
+
+test('the source is not reached through a Service that moves', () => {
+  const adopt = { workloads: ['statefulset/old'], services: ['old'] };
+  const accepted = ['old', 'old.shop.svc', 'old-0.old.shop.svc', 'stays.old.svc', 'stays'].filter(
+    (host) => followedSource.safeParse({ host, adopt }).success,
+  );
+  assert.deepEqual(accepted, ['stays.old.svc', 'stays']);
+});
