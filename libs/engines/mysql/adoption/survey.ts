@@ -36,6 +36,8 @@ async function surveyAt(source: Session, asked: Surveying): Promise<Survey> {
   const variables = await variablesAt(source);
   const release = releaseOf(variables);
   if (/mariadb/i.test(variables['version'] ?? '')) return mariadb(`MariaDB ${release}`);
+  // Cached sizes can be a day old.
+  await source.ask('/*!80003 SET SESSION information_schema_stats_expiry = 0 */');
   const version = compareVersions(release, versions.mysql.default) > 0 ? release : versions.mysql.default;
   const settings = await carriedSettings(source, variables);
   const zone = zoneVariable(variables, (await container.variable('TZ'))?.text);

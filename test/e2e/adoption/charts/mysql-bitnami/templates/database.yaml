@@ -83,6 +83,7 @@ spec:
               CREATE TABLE orders (id INT PRIMARY KEY, note TEXT);
               SET cte_max_recursion_depth = 200000;
               INSERT INTO orders WITH RECURSIVE r AS (SELECT 1 AS n UNION ALL SELECT n + 1 FROM r WHERE n < 200000) SELECT n, MD5(n) FROM r;
+              ANALYZE TABLE orders;
               SHUTDOWN;
               SQL
                 wait
