@@ -139,6 +139,8 @@ export interface IntegrityCheck {
 export interface BackupAccess {
   /** The cluster's password, if it has one. */
   password?: string | undefined;
+  /** That of the binding Secret's user. */
+  clientPassword?: string | undefined;
   /** Client TLS credentials, in PEM. A renewal changes them, so read them for each new connection. */
   tls?: { authority: string; certificate: string; key: string } | undefined;
   /** Set if the host is that of `spec.source`. The password and the certificates then are from its Secret. */

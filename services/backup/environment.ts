@@ -13,6 +13,7 @@ export function accessFor({ tls }: Pick<BackupJob, 'tls'>, signal: AbortSignal):
   return {
     // Backups use the members' password, if there is one.
     password: passwords['members'] ?? passwords['password'],
+    clientPassword: passwords['password'],
     tls: tls && mountedTls(folders.tls, tls),
     signal,
   };
