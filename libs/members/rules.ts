@@ -56,6 +56,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   usesKernelKeepalive?: true;
   /** The spec field that makes clients authenticate, if that is optional. It enables the condition Open. */
   authField?: string;
+  /** The spec field that admits clients without a login although there is a password, and whether a config text has it. */
+  openedBy?: { field: string; isIn(config: string): boolean };
   /** Ordinal of the first member, which is named `<cluster>-<firstNumber>`. */
   firstNumber: 0 | 1;
   /** The most members that a cluster can have. */

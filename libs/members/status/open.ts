@@ -13,10 +13,17 @@ const hasLogin = ({ password, tls }: Template): boolean =>
 export const asksForLogin = ({ rules, spec, template }: World): boolean =>
   hasLogin(template) || hasLogin(rules.template(spec));
 
+/** It lasts until the last member has restarted without that field. */
+const isOpened = ({ rules, template, pods }: World): boolean =>
+  [template.config?.text, ...pods.map(({ config }) => config)].some(
+    (config) => config && rules.openedBy?.isIn(config),
+  );
+
 /** Why an optional password may not be in force yet. */
 export function whyLoginPending(world: World): string | undefined {
   const { rules, template, facts, pods } = world;
   const { authField } = rules;
+  if (isOpened(world)) return `${rules.openedBy?.field} is still in force`;
   if (authField === undefined) return undefined;
   if (facts.missingSecret !== undefined) return `Secret ${facts.missingSecret} has no password`;
   const isPending =
@@ -30,18 +37,19 @@ export function openCondition(world: World): Condition[] {
   const condition = (status: Condition['status'], reason: Reason, message: string): Condition[] => [
     { type: 'Open', status, reason, message },
   ];
-  if (asksForLogin(world) || keepsPassword(world)) {
+  const openedBy = isOpened(world) ? rules.openedBy?.field : undefined;
+  if (!openedBy && (asksForLogin(world) || keepsPassword(world))) {
     const why = asksForLogin(world) ? whyLoginPending(world) : undefined;
     return why === undefined
       ? condition('False', 'LoginRequired', 'clients must authenticate')
       : condition('Unknown', 'PasswordPending', `${rules.authField} may not be in force: ${why}`);
   }
-  if (rules.authField === undefined) return [];
+  if (!openedBy && rules.authField === undefined) return [];
   if (shared?.networkPolicy?.clients) {
     const message = 'clients need no password, but the NetworkPolicy admits only spec.networkPolicy.clients';
     return condition('False', 'ClientsRestricted', message);
   }
-  const action = `Set ${rules.authField}, or spec.networkPolicy.clients`;
+  const action = `${openedBy ? `Remove ${openedBy}, or set` : `Set ${rules.authField}, or`} spec.networkPolicy.clients`;
   return condition(
     'True',
     'NoPassword',
