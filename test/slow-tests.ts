@@ -8,6 +8,7 @@ export const slowTests: string[] = [
   'test/integration/examples.test.ts',
   'test/integration/teams.test.ts',
   // Long operations on real databases.
+  'test/copies/mongodb-adoption.test.ts',
   'test/integration/locked-members.test.ts',
   'test/integration/mongodb-pitr.test.ts',
   'test/integration/redis-backup.test.ts',

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { execFile, spawn } from 'node:child_process';
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,18 +8,20 @@ import { after, type TestContext } from 'node:test';
 import { promisify } from 'node:util';
 import { MongoClient } from 'mongodb';
 import { backupDriver } from '../../libs/engines/mongodb/backup/index.ts';
-import { downloads } from '../../libs/engines/mongodb/local-programs.ts';
+import { downloads as current } from '../../libs/engines/mongodb/local-programs.ts';
 import { dataFolder, restore } from '../../libs/engines/mongodb/pod/start.ts';
 import type { BackupAccess } from '../../libs/reconciler/backup.ts';
 import { download, foldersOf, isDownloaded } from '../../services/cli/toolchain/downloads.ts';
+import { oldServers } from '../e2e/old-mongodb/servers.ts';
 import { bound, endChild } from '../support/child.ts';
 import { stopMongodOnExit } from '../support/mongod.ts';
 import { loopbackHosts } from '../support/start-script.ts';
 import { until } from '../support/wait.ts';
 
-/** Replica sets with a members' key, on loopback. */
+/** Replica sets with a members' key, and standalone servers, on loopback. */
 
 const version = process.env['MONGODB_VERSION'] ?? '8.0.23';
+const downloads = (version in current.lists ? current : oldServers.downloads) ?? current;
 if (!isDownloaded('mongo', downloads, version)) await download('mongo', downloads, version, () => {});
 const PATH = `${foldersOf('mongo', downloads, version)['/usr/local/bin']}:${process.env['PATH']}`;
 // mongorestore turns the path of a socket to lower case.
@@ -69,6 +71,32 @@ export async function startSet(t: TestContext, folders: string[]): Promise<Repli
     180_000,
   );
   return { hosts, folders, client, access: { password, signal: t.signal } };
+}
+
+export interface Standalone {
+  host: string;
+  /** The first call starts it. A later one ends it by SIGKILL, if it still runs. */
+  restart(flags?: string[]): Promise<void>;
+  process(): ChildProcess | undefined;
+}
+
+export function standalone(t: TestContext): Standalone {
+  const [cwd, [host = '']] = [newFolder(), loopbackHosts(1)];
+  mkdirSync(join(cwd, 'db'), { recursive: true });
+  let server: ChildProcess | undefined;
+  t.after(() => endChild(server, 'SIGKILL'));
+  return {
+    host,
+    process: () => server,
+    async restart(more = []) {
+      await endChild(server, 'SIGKILL');
+      const flags = `--dbpath db --logpath log --nounixsocket --bind_ip ${host}`.split(' ');
+      const [program = '', ...args] = [...bound, 'mongod', ...flags, ...more];
+      server = spawn(program, args, { cwd, env: { PATH }, stdio: 'ignore' });
+      await using client = new MongoClient(`mongodb://${host}`, { serverSelectionTimeoutMS: 180_000 });
+      await client.connect();
+    },
+  };
 }
 
 function runRestore(folder: string, prelude = ''): Promise<unknown> {

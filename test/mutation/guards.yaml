@@ -101,6 +101,7 @@ failover:
       no majority answers: ["voters.length * 2 <= set.voters.length", false]
       no user has asked for it: ["pod.role === chosen", true]
       a majority still has its data: ["!isLost", false]
+      the label is that of the primary Service: ["labelsPrimary(world)", false]
   - file: libs/engines/mongodb/steps/index.ts
     tests: libs/engines/mongodb/guards.test.ts
     guards:

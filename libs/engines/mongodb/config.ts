@@ -58,7 +58,7 @@ export const oplogSizeIn = (text: string): number | undefined =>
   valueAt(settingsIn(text), oplogPath) as number | undefined;
 
 /** Each value with its path; a key may have dots, as in `{storage.journal: {…}}`. */
-const pathsOf = (settings: Settings, above: string[] = []): [path: string[], value: unknown][] =>
+export const pathsOf = (settings: Settings, above: string[] = []): [path: string[], value: unknown][] =>
   Object.entries(settings).flatMap(([name, value]) =>
     typeof value === 'object' && value !== null && !Array.isArray(value) && Object.keys(value).length > 0
       ? pathsOf(value as Settings, [...above, name])
@@ -86,6 +86,13 @@ export function withSetting(text: string, section: string, more: Settings): stri
   const changed = { ...settings, [section]: { ...(settings[section] as Settings | undefined), ...more } };
   return [sortedJson(changed), ...rest].join('\n');
 }
+
+/** Members still use their key, and logins still work, but no client needs one. */
+export const withoutAccessControl = (text: string): string =>
+  withSetting(text, 'security', { transitionToAuth: true });
+
+export const lacksAccessControl = (text: string): boolean =>
+  valueAt(settingsIn(text), 'security.transitionToAuth') === true;
 
 /** Flags for the mongod that creates the data files. A member does not start on a different layout. */
 export const layoutFlags = (settings: Settings = {}): string[] =>

@@ -20,6 +20,7 @@ import { tlsOptions } from './client/client.ts';
 import { driver } from './client/driver.ts';
 import { app, grantedByHand, isManaged, type KnownUser, tenantsUser } from './client/users.ts';
 import { clientPort } from './ports.ts';
+import { ownRoles } from './source/roles.ts';
 
 /** Hashes the bytes of each document. `dbHash` would block writes, and the role `backup` may not run it. */
 
@@ -49,7 +50,7 @@ const sorted = (document: Document): [string, unknown][] =>
 
 const textOf = (document: Document): string => BSON.EJSON.stringify(sorted(document));
 
-async function* collectionsAt(client: MongoClient): AsyncGenerator<Described> {
+export async function* collectionsAt(client: MongoClient): AsyncGenerator<Described> {
   for (const database of ['admin', ...(await databasesOf(client))]) {
     const found = await client.db(database).listCollections<CollectionInfo>().toArray();
     for (const { name: collection, type = 'collection', options = {} } of found) {
@@ -64,8 +65,9 @@ async function accountsAt(client: MongoClient): Promise<Inventory['objects']> {
   const objects: Inventory['objects'] = {};
   const setOf = (items: Document[] = []): string => items.map(textOf).sort().join();
   const admin = client.db('admin');
-  const users = admin.collection<KnownUser & Document>('system.users');
-  for await (const user of users.find({}, { projection: { credentials: 0 } })) {
+  // An adoption has set the roles aside on both sides.
+  const pipeline = [{ $set: { roles: ownRoles } }, { $unset: 'credentials' }];
+  for await (const user of admin.collection('system.users').aggregate<KnownUser & Document>(pipeline)) {
     const isApp = user['db'] === app && user.user === app;
     if (isApp)
       for (const { db, role } of grantedByHand(user)) objects[`role ${db}.${role} of user ${user._id}`] = '';
@@ -124,7 +126,7 @@ async function* tablesAt(client: MongoClient): AsyncGenerator<Documents> {
 
 const keyIn = (bound: string): Document => BSON.deserialize(Buffer.from(bound, 'base64'), exactly);
 
-function contentsAt(client: MongoClient): Contents<Documents> {
+export function contentsAt(client: MongoClient): Contents<Documents> {
   /** Unlike `$gte`, the bounds of an index span all types. */
   const find = ({ database, collection, from, to }: Documents, filter: Document): FindCursor<Buffer> =>
     client

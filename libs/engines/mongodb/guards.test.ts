@@ -24,6 +24,7 @@ withheld(
   {
     'no user has asked for it': (it) => delete it.podOf(3).role,
     'a majority still has its data': (it) => voting(it, [1, 2, 3]),
+    'the label is that of the primary Service': (it) => it.set(it.spec, { primaryService: true }),
   },
 );
 

@@ -2,7 +2,6 @@ import { z } from 'zod';
 import { checkAccess, checkGrants, databasesOf, usersWithGrants } from '../../members/auth/users.ts';
 import { backupOfTypes } from '../../members/backup/spec.ts';
 import { ownKind, podSpec, preset, storage } from '../../members/index.ts';
-import { copiedSource } from '../../members/source/spec.ts';
 import { paused, replaceAfter } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
@@ -11,8 +10,10 @@ import {
   checkAdvertising,
   checkTenants,
   configField,
+  dumpedSource,
   imageField,
   membersField,
+  passwordByKey,
   tenantsAllowing,
   tenantsWithDatabases,
 } from '../../sdk/plan.ts';
@@ -53,17 +54,22 @@ const fields = z.object({
   ),
   storage: storage.default({ size: '10Gi' }).describe('The PVC of each member.'),
   config: configField(checkSettings, 'mongod.conf settings, e.g. {operationProfiling: {mode: slowOp}}.'),
-  password: z
-    .object({
-      secret: z
-        .string()
-        .min(1)
-        .optional()
-        .describe('Secret with the password in the key "password". If unset, a password is generated.'),
-    })
+  password: passwordByKey
     .default({})
     .describe(
       'Password of the user "app", which owns the database "app". It is published in the Secret <name>-app.',
+    ),
+  allowUnauthenticated: z
+    .boolean()
+    .optional()
+    .describe(
+      'Turns access control off, with security.transitionToAuth: any client can read and delete all data. A change restarts the members.',
+    ),
+  primaryService: z
+    .boolean()
+    .optional()
+    .describe(
+      'Adds the Service <name>-primary, for clients that do not discover the replica set. An adopted Service needs it.',
     ),
   users: z
     .array(usersWithGrants().element.extend(roleOptions.shape))
@@ -77,7 +83,7 @@ const fields = z.object({
     .describe('Databases in addition to "app". Removing one from the list does not drop it.'),
   tls,
   backup: backupOfTypes('physical', 'logical', 'snapshot').optional(),
-  source: copiedSource.optional(),
+  source: dumpedSource.optional(),
   externalAccess: advertisableAccess,
   pod: podSpec().optional(),
   preset,
@@ -91,6 +97,14 @@ export const mongodbSpec = fields
   .superRefine(checkAccess('app', reserved))
   .superRefine(checkAdvertising())
   .superRefine(checkGrants((name) => name === 'app'))
+  .superRefine((spec, context) => {
+    const refuse = (field: string, message: string): void =>
+      context.addIssue({ code: 'custom', path: [field], message });
+    if (spec.source?.adopt && !spec.primaryService)
+      refuse('primaryService', 'must be true, because the adopted Services lead to the primary');
+    if (spec.allowUnauthenticated && (spec.tenants?.length || spec.externalAccess))
+      refuse('allowUnauthenticated', 'cannot be combined with tenants or externalAccess');
+  })
   .superRefine(({ backup, version, members }, context) => {
     const message =
       backup?.type === 'snapshot'

@@ -4,14 +4,15 @@ import type { MemberProcess, NewMember } from '../../members/rules.ts';
 import { imageFor, listensOn, readinessBy, startsListeningOn, withOptions } from '../../sdk/plan.ts';
 import { versions } from '../versions.ts';
 import { binding } from './binding.ts';
-import { configText, layoutFlags, startOnlyIn } from './config.ts';
+import { configText, lacksAccessControl, layoutFlags, startOnlyIn, withoutAccessControl } from './config.ts';
 import type { MongodbMemberStatus } from './facts.ts';
 import { health } from './health.ts';
 import { metrics } from './metrics.ts';
 import { dataFolder, fromSnapshot, mongodbUid, restore, startScript, tlsFolder } from './pod/start.ts';
-import { clientPort, setName } from './ports.ts';
+import { clientPort, primaryRole, setName } from './ports.ts';
 import { isCutOff, tie } from './replication.ts';
 import { type MongodbSpec, maxMembers, mongodbResource } from './resource.ts';
+import { settingsOf } from './source/settings.ts';
 import { canSwitchOnline, modeIn } from './tls.ts';
 import { tenantRules } from './users.ts';
 
@@ -41,6 +42,9 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
       ? `has copied ${report.value.syncedPercent}% in its initial sync`
       : undefined,
   copiesSource: true,
+  source: { settings: settingsOf },
+  sessions: {},
+  openedBy: { field: 'spec.allowUnauthenticated', isIn: lacksAccessControl },
   advertisesOnline: true,
   template,
   listed: (report) =>
@@ -61,7 +65,8 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
 
 function template(spec: MongodbSpec): Template {
   const { version, image, members, storage, config, password, backup, pod = {}, paused } = spec;
-  const { users, databases } = spec;
+  const { users, databases, primaryService, allowUnauthenticated } = spec;
+  const text = configText(config);
   return {
     members,
     version,
@@ -74,6 +79,7 @@ function template(spec: MongodbSpec): Template {
     replaceAfter: spec.replaceAfter,
     ...imageFor(image),
     ports: { client: clientPort },
+    ...(primaryService && { roles: [primaryRole] }),
     user: 'app',
     database: 'app',
     // Without `w=majority`, 4.4 acknowledges unreplicated writes. Without `replicaSet`, some clients connect to one
@@ -85,7 +91,7 @@ function template(spec: MongodbSpec): Template {
     // PyMongo with pyOpenSSL rejects a certificate that has `*.NAME`.
     listsShortNames: true,
     ...pvcFor(storage),
-    config: { path: 'spec.config', text: configText(config) },
+    config: { path: 'spec.config', text: allowUnauthenticated ? withoutAccessControl(text) : text },
     paths: ownPaths,
   };
 }

@@ -12,6 +12,7 @@ import {
   guard,
   idle,
   imageCorrected,
+  isFollowing,
   ofPrimary,
   opening,
   planBy,
@@ -48,6 +49,7 @@ import {
   votersNoted,
   voting,
 } from './situations/membership.ts';
+import { withPrimaryLabel } from './situations/primary-service.ts';
 import { featuresBetween, featuresChanged, rolling, versionRefused } from './situations/rolling-update.ts';
 import type { MongodbActions } from './steps/builder.ts';
 import { endpointOf, releaseBackupLock } from './steps/plan.ts';
@@ -96,7 +98,9 @@ const lockAbandoned: Situation<World> = {
   },
 };
 
-function usersAt({ primary }: World) {
+/** An adoption's copy replaces all users. Until it is promoted there is none of Quorate's, so nobody can log in and write. */
+function usersAt({ primary, notes }: World) {
+  if (isFollowing(notes?.source)) return undefined;
   const { access } = primary?.report ?? {};
   return primary && access && { name: primary.name, access, place: endpointOf(primary) };
 }
@@ -122,33 +126,35 @@ const runbook: Situation<World>[] = [
   repair(podFinished),
   repair(allApart),
   guard(bootstrapping),
-  ...ensuringObjects([
-    repair(returning),
-    repair(lockAbandoned),
-    guard(majorityLost),
-    repair(electing),
-    repair(memberGone),
-    repair(passwordSet),
-    repair(correctingDown),
-    finish(versionProven),
-    finish(votersNoted),
-    repairOrRequest(switchover),
-    finish(voting),
-    repair(staleReplaced),
-    change(leaving),
-    repairOrChange(scalingOut),
-    change(joining),
-    change(advertising),
-    repair(waiting),
-    change(configReloaded),
-    change(passwordChanging),
-    change(usersChanged),
-    plannedUpdate(rolling),
-    change(featuresBetween),
-    change(featuresChanged),
-    change(versionRefused),
-    idle(healthy),
-  ]),
+  ...ensuringObjects(
+    withPrimaryLabel([
+      repair(returning),
+      repair(lockAbandoned),
+      guard(majorityLost),
+      repair(electing),
+      repair(memberGone),
+      repair(passwordSet),
+      repair(correctingDown),
+      finish(versionProven),
+      finish(votersNoted),
+      repairOrRequest(switchover),
+      finish(voting),
+      repair(staleReplaced),
+      change(leaving),
+      repairOrChange(scalingOut),
+      change(joining),
+      change(advertising),
+      repair(waiting),
+      change(configReloaded),
+      change(passwordChanging),
+      change(usersChanged),
+      plannedUpdate(rolling),
+      change(featuresBetween),
+      change(featuresChanged),
+      change(versionRefused),
+      idle(healthy),
+    ]),
+  ),
 ];
 
 export const plan = planBy<MongodbSpec, MongodbMemberStatus, World>({
@@ -158,7 +164,7 @@ export const plan = planBy<MongodbSpec, MongodbMemberStatus, World>({
   runbook,
   status: (world, reason, decided) =>
     statusOf(world, reason, decided, {
-      ...ofPrimary(world, world.askedVersion),
+      ...ofPrimary(world, world.askedVersion, isFollowing(world.notes?.source)),
       present: world.members.filter(({ name }) => namesIn(world.set).includes(name)).length,
     }),
   whyIrreplaceable,

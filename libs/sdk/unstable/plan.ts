@@ -64,6 +64,7 @@ export { awaitingClients } from '../../members/situations/tls.ts';
 export type { Order, SourceReport } from '../../members/source/job.ts';
 export { reportOf, type SourceTask } from '../../members/source/pod.ts';
 export { copiedSource, dumpedSource } from '../../members/source/spec.ts';
+export { isFollowing, isReadOnly } from '../../members/source/state.ts';
 export { type Durability, isStrict } from '../../members/spec/durability.ts';
 export { advertisableAccess, checkAdvertising } from '../../members/spec/external-access.ts';
 export {

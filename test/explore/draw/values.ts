@@ -241,6 +241,9 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     'pooler.image': { bad: [`${missingImage}:1`] },
     'pooler.config': { good: [{ query_wait_timeout: 100 }], bad: [{ listen_port: 6432 }] },
     replicaService: { bad: [true] },
+    primaryService: { good: [true, false] },
+    // It is refused beside tenants and external access.
+    allowUnauthenticated: { good: [false], bad: [true] },
     'pooler.resources': resources,
     'pooler.securityContext': placement['securityContext'],
     imagePullSecret: pullSecrets,

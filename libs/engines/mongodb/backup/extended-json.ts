@@ -14,10 +14,14 @@ export function jsonFieldsOf(raw: Buffer): [name: string, json: string][] {
     const [name, value] = [raw.toString('utf8', nameAt, nameAt + nameBytes), raw.subarray(at, at + bytes)];
     if (type === BSON.BSONType.object) return [name, objectJson(jsonFieldsOf(value))];
     if (type === BSON.BSONType.array) return [name, `[${jsonFieldsOf(value).map(([, json]) => json)}]`];
-    // A document with this value alone, under an empty name.
-    const alone = Buffer.concat([Buffer.from([0, 0, 0, 0, type, 0]), value, Buffer.alloc(1)]);
-    alone.writeInt32LE(alone.length);
-    const parsed = BSON.deserialize(alone, { promoteValues: false, bsonRegExp: true });
-    return [name, BSON.EJSON.stringify(parsed[''], { relaxed: false })];
+    return [name, BSON.EJSON.stringify(scalarOf(type, value), { relaxed: false })];
   });
+}
+
+/** A value that is neither a document nor an array, with its exact type. */
+export function scalarOf(type: number, value: Buffer): unknown {
+  // A document with this value alone, under an empty name.
+  const alone = Buffer.concat([Buffer.from([0, 0, 0, 0, type, 0]), value, Buffer.alloc(1)]);
+  alone.writeInt32LE(alone.length);
+  return driver().BSON.deserialize(alone, { promoteValues: false, bsonRegExp: true })[''];
 }

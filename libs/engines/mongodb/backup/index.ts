@@ -44,6 +44,8 @@ export const backupDriver: BackupDriver = {
 
   contents: async () => (await import('../contents.ts')).contentsDriver,
 
+  source: async () => (await import('../source/index.ts')).sourceDriver,
+
   hasBegun: (folder) => existsSync(join(folder, 'db')),
 
   /** The restore script has already built the data directory, using the member's image. */

@@ -13,6 +13,7 @@ import { clientPort, setName } from '../ports.ts';
 import { backupLockOf, isFsyncLocked, unlock } from './backup-lock.ts';
 import { driftCheck } from './drift.ts';
 import { driver } from './driver.ts';
+import { isMonitor, isOfClient, kill, operationsAt } from './operations.ts';
 import { resizeOplog } from './oplog-size.ts';
 import { accessKeeper, accessOf, app, type KnownUser } from './users.ts';
 
@@ -47,6 +48,8 @@ export interface MongodbMember extends Connection<MemberFact>, UserAdmin {
   /** Calls an election. Members that are ahead of this one vote against it. */
   stepUp(): Promise<void>;
   setFeatures(version: string): Promise<void>;
+  /** Makes clients drop their connections. Resolves with their number. */
+  endClientSessions(): Promise<number>;
   /** Releases the lock of a physical backup, if its pod is gone. */
   releaseBackupLock(): Promise<void>;
   /** Changes `tlsMode` at runtime. */
@@ -366,6 +369,12 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
 
     async releaseBackupLock() {
       await unlock(ask);
+    },
+
+    async endClientSessions() {
+      const monitors = (await operationsAt(ask)).filter(isOfClient).filter(isMonitor);
+      await kill(ask, monitors);
+      return monitors.length;
     },
 
     resizeOplog: (megabytes) => resizeOplog(ask, megabytes),

@@ -268,6 +268,7 @@ export function mongodbSimulator(disks: () => Map<string, Disk> = () => new Map(
       async freeze(seconds) {
         frozen[seconds > 0 ? 'add' : 'delete'](await at());
       },
+      endClientSessions: () => at().then(() => 0),
       async stepUp() {
         const server = await at();
         if (!server.isPrimary && !stand(server)) throw mongoError('MONGODB_BUSY', `${ip} was not elected`);

@@ -7,6 +7,7 @@ import { addingMembers, howToStartEmpty } from '../../../sdk/plan.ts';
 import { maxVoters } from '../facts.ts';
 import { giveVote, goOnAlone, handOver, join, leave, remove, setPassword, stepUp } from '../steps/plan.ts';
 import { hasData, isReachable, type Member, namesIn, unavailableIn, type World } from '../topology.ts';
+import { labelsPrimary } from './primary-service.ts';
 
 /** Replica set membership changes, one at a time. */
 
@@ -16,8 +17,8 @@ export const votersNoted = votersRecordedBy<World>(
   'one of them comes back without its data',
 );
 
-/** The role label with which the user picks the member to force-reconfigure around. */
-const chosen = 'primary';
+/** The role label with which the user picks the member to force-reconfigure around. It is never one that Quorate sets. */
+const chosenIn = (world: World): string => (labelsPrimary(world) ? 'survivor' : 'primary');
 
 /**
  * A majority of voters is permanently lost. Continuing would silently drop the writes that only they had, so the user
@@ -36,6 +37,7 @@ export const majorityLost: Situation<World> = {
     const evidence = set
       ? `no majority: ${voting.length} of ${voters.length} voting members still have their data`
       : 'all members have lost their data';
+    const chosen = chosenIn(world);
     const member = left.filter(isReachable).find(({ pod }) => pod.role === chosen);
     if (member) {
       const why = `forcing a reconfig with ${member.name} as the only member, as its ${labels.role} label requests`;

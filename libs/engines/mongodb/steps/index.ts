@@ -5,6 +5,7 @@ import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
 import type { ActionTable } from '../../../reconciler/step.ts';
 import { done, moved } from '../../../reconciler/step.ts';
+import { endSessions } from '../../../sdk/engine.ts';
 import type { Connect, MongodbMember, SetMember } from '../client/client.ts';
 import { oplogSizeIn } from '../config.ts';
 import { isMongoError } from '../errors.ts';
@@ -219,6 +220,15 @@ export function mongodbSteps(connect: Connect, passwordsOf: (ip: string) => Pass
       }
       return moved(refused.join('; '));
     },
+
+    endSessions: endSessions(async (ip, { signal }) => {
+      const member = connect(ip, { timeoutMs, signal });
+      try {
+        return (await member.look()).state === 'primary' ? undefined : await member.endClientSessions();
+      } finally {
+        member.close();
+      }
+    }),
 
     releaseBackupLock: (place: Endpoint, context) =>
       at(place, context, async (member) => {

@@ -1,6 +1,6 @@
 import { memberHost, memberNumber } from '../../../members/index.ts';
 import type { Step } from '../../../reconciler/contract.ts';
-import { deleteMember } from '../../../sdk/plan.ts';
+import { deleteMember, isFollowing } from '../../../sdk/plan.ts';
 import { clientPort } from '../ports.ts';
 import type { Member, ReachableMember, World } from '../topology.ts';
 import { mongodbStep } from './builder.ts';
@@ -94,8 +94,9 @@ export function setFeatures(primary: ReachableMember, version: string, why: stri
   return mongodbStep('setFeatures', { why, args });
 }
 
-/** Sets the application user's password if it is outdated. */
-export function setPassword({ facts }: World, primary: ReachableMember): Step[] {
+/** Sets the application user's password if it is outdated. An adoption has that user only after its promotion. */
+export function setPassword({ facts, notes }: World, primary: ReachableMember): Step[] {
+  if (isFollowing(notes?.source)) return [];
   const version = facts.password?.ok ? facts.password.value?.version : undefined;
   if (version === undefined || primary.report.password === version) return [];
   const args: SetPassword = { ...endpointOf(primary), version };
