@@ -28,6 +28,8 @@ export interface Shape {
   prints: RegExp[];
   /** It ends with `--undo`, in place of `helm uninstall`. */
   isUndone?: true;
+  /** The new cluster also loses its primary. */
+  failsOver?: true;
 }
 
 /** The first promotion fails in its pause, and each phase loses the source pod and the workers. */
@@ -147,6 +149,18 @@ export function adoptionPhases(seen: Seen, shape: Shape): void {
       await application.verify();
       console.log(`${chart}: the switchover paused writes for ${application.takePause()}`);
     });
+
+    if (shape.failsOver)
+      phase('it follows a failover of the new cluster', async () => {
+        await waitFor('it is ready', isSettled);
+        const primary = () =>
+          watched.pods(name).find(({ metadata }) => metadata.labels?.['quorate.io/role'] === 'primary');
+        const lost = primary()?.metadata.name ?? assert.fail('there is no primary');
+        await stage.kubectl('delete', 'pod', lost, '--grace-period=1', '--wait=false');
+        await waitFor('it has failed over', () => (primary()?.metadata.name ?? lost) !== lost);
+        await application.verify();
+        console.log(`${chart}: the failover paused writes for ${application.takePause()}`);
+      });
 
     phase('helm upgrade and rollback send no client back', async () => {
       for (const command of [

@@ -1,0 +1,1 @@
+../mongodb-official/command.pl
