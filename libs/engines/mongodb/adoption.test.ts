@@ -4,14 +4,11 @@ import { resourceTypes } from '../../kube/object.ts';
 import { reconciled } from '../testing/reconciled.ts';
 import { mongodbSpec } from './resource.ts';
 
-test('the primary Service follows a switchover and a failover, and goes with its field, without a restart', async () => {
-  const cluster = await reconciled('mongodb');
+test('the primary Service follows a switchover and a failover, and goes with its field', async () => {
+  const cluster = await reconciled('mongodb', { primaryService: true });
   const hasService = (): boolean =>
     cluster.node.kube.kept(resourceTypes.service).some(({ metadata }) => metadata.name === 'example-primary');
-  const uids = cluster.uids();
-  await cluster.edit({ primaryService: true });
-  await cluster.rest();
-  assert.deepEqual([hasService(), cluster.primary(), cluster.uids()], [true, 'example-1', uids]);
+  assert.deepEqual([hasService(), cluster.primary()], [true, 'example-1']);
 
   await cluster.annotate('switchover-to', 'example-3');
   await cluster.until(({ plan }) =>

@@ -12,6 +12,8 @@ const own =
 
 /** How long a graceful shutdown lets clients move away before it closes their connections. */
 const quiesceMs = 1000;
+/** The Service must drop the pod before its address is gone. A driver waits 30 s for a connection to that. */
+const quiesceBehindServiceMs = 5000;
 export const quiesceSetting = 'shutdownTimeoutMillisForSignaledShutdown';
 
 export function checkSettings(settings: Settings, context: z.RefinementCtx): void {
@@ -66,9 +68,9 @@ export const pathsOf = (settings: Settings, above: string[] = []): [path: string
   );
 
 /** Renders mongod.conf as JSON, which is valid YAML. */
-export function configText({ setParameter, ...settings }: Settings = {}): string {
+export function configText({ setParameter, ...settings }: Settings = {}, hasPrimaryService = false): string {
   const parameters = {
-    [quiesceSetting]: quiesceMs,
+    [quiesceSetting]: hasPrimaryService ? quiesceBehindServiceMs : quiesceMs,
     // Without the watchdog, a primary with a hung disk stays primary.
     watchdogPeriodSeconds: 60,
     ...(setParameter as Settings | undefined),

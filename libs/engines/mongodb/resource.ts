@@ -69,7 +69,7 @@ const fields = z.object({
     .boolean()
     .optional()
     .describe(
-      'Adds the Service <name>-primary, for clients that do not discover the replica set. An adopted Service needs it.',
+      'Adds the Service <name>-primary, for clients that do not discover the replica set. An adopted Service needs it. A change restarts the members.',
     ),
   users: z
     .array(usersWithGrants().element.extend(roleOptions.shape))

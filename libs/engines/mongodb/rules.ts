@@ -66,7 +66,7 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
 function template(spec: MongodbSpec): Template {
   const { version, image, members, storage, config, password, backup, pod = {}, paused } = spec;
   const { users, databases, primaryService, allowUnauthenticated } = spec;
-  const text = configText(config);
+  const text = configText(config, primaryService);
   return {
     members,
     version,

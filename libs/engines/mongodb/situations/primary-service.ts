@@ -32,7 +32,7 @@ function labelSteps(world: World): Step[] {
   if (isReadOnly(notes?.source)) return [];
   if (primary) return [...takeRole(world, primaryRole, [primary.pod]), ...giveRole(primaryRole, primary.pod)];
   // One that Quorate cannot reach may still be the primary.
-  const silent = members.flatMap(({ pod, report }) => (pod && !report ? [pod] : []));
+  const silent = members.flatMap(({ pod, report }) => (pod && !report && !pod.deleting ? [pod] : []));
   return takeRole(world, primaryRole, silent);
 }
 
