@@ -131,7 +131,7 @@ async function fill(client: MongoClient): Promise<void> {
   await client.db('admin').command({ insert: 'notes', documents: [{ _id: 1 }] });
   await db.collection('large').insertMany(numbers(3).map(() => ({ text: 'x'.repeat(5 << 20) })));
   if ((await db.command({ buildInfo: 1 }))['versionArray'][0] >= 8)
-    await db.collection('large').updateOne({}, { $set: { empty: { t: new Timestamp({ t: 0, i: 0 }) } } });
+    await db.collection('large').updateOne({}, { $set: { empty: new Timestamp({ t: 0, i: 0 }) } });
   const random = createRandom(seed, 'adoption');
   for (const _ of numbers(150)) {
     const { db: database, command } = drawCommand(random, 'drawn');
