@@ -40,7 +40,7 @@ spec:
             - |
               printf '[client]\nuser=root\n' >/tmp/my.cnf
               ordinal=${HOSTNAME##*-}
-              options="--datadir=/var/lib/mysql/mysql --server-id=10$ordinal"
+              options="--datadir=/var/lib/mysql/mysql --lc-messages-dir=/usr/local/share/mysql --server-id=10$ordinal"
               if [ "$ordinal" = 0 ]; then options+=" --log-bin" role=; else role=--super-read-only; fi
               if [ ! -e /var/lib/mysql/mysql ]; then
                 mysqld $options --initialize-insecure --skip-log-bin
@@ -55,6 +55,7 @@ spec:
               CREATE TABLE writes (id SERIAL PRIMARY KEY, `key` TEXT);
               CREATE TABLE messages (id SERIAL PRIMARY KEY, message VARCHAR(250));
               INSERT INTO messages (message) SELECT MD5(RAND()) FROM mysql.help_topic AS a, mysql.help_topic AS b LIMIT 200000;
+              ANALYZE TABLE messages;
               SQL
                 else
                   mysql --execute="CHANGE MASTER TO MASTER_HOST = 'mysql-0.mysql', MASTER_USER = 'root', MASTER_CONNECT_RETRY = 10"
