@@ -4,12 +4,15 @@ import { type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createConnection } from 'mysql2/promise';
 import { adoption } from '../../libs/engines/mysql/adoption/index.ts';
+import { keepRootPlugin } from '../../libs/engines/mysql/adoption/logins.ts';
+import { connectMysql } from '../../libs/engines/mysql/client/client.ts';
 import { serverLines } from '../../libs/engines/mysql/config.ts';
 import { mysqlSpec } from '../../libs/engines/mysql/resource.ts';
 import { sourceDriver } from '../../libs/engines/mysql/source/index.ts';
+import { atHost } from '../../libs/engines/mysql/source/sessions.ts';
 import { settingsOf } from '../../libs/engines/mysql/source/settings.ts';
 import type { Survey } from '../../libs/reconciler/adoption.ts';
-import type { SourceServer } from '../../libs/reconciler/source.ts';
+import type { SourceLink, SourceServer } from '../../libs/reconciler/source.ts';
 import { until } from '../support/wait.ts';
 import { type Follower, followerOf } from './mysql/follower.ts';
 import { version } from './mysql/programs.ts';
@@ -342,4 +345,30 @@ test('MySQL 5.7 by dump', async (t) => {
     await late.reports('it is refused', ({ activity }) => activity?.includes('the cluster takes writes'));
     assert.equal(await member.sql('SELECT COUNT(*) FROM shop.orders'), '3');
   });
+});
+
+test('an empty root password does not expire on a replica', async (t) => {
+  const { signal } = t;
+  const native = 'mysql_native_password=ON\n';
+  const [primary, replica] = [await serverFor(t, '8.4.2', native), await serverFor(t, '8.4.2', native)];
+  const [source] = await Promise.all([sourceFor(t, '5.7.20', ''), primary.start(), replica.start()]);
+  await primary.beginGroup(false);
+  await replica.sql(
+    `CHANGE REPLICATION SOURCE TO SOURCE_HOST = '${primary.host}', SOURCE_AUTO_POSITION = 1, SOURCE_SSL = 1`,
+    `START REPLICA USER = 'quorate' PASSWORD = '${password}'`,
+  );
+  const plugin = "SELECT plugin FROM mysql.user WHERE user = 'root'";
+  async function replicated(): Promise<string> {
+    const gtids = await logsIn(primary, 'root', '', 'SELECT @@gtid_executed');
+    await atHost(replica.host, { password, signal }, ({ ask }) =>
+      ask('DO WAIT_FOR_EXECUTED_GTID_SET(?)', [gtids]),
+    );
+    return logsIn(replica, 'root', '', plugin);
+  }
+  const client = connectMysql(primary.host, { timeoutMs: 60_000, signal, password });
+  await client.takePassword({ password: '' }).finally(() => client.close());
+  assert.equal(await replicated(), 'caching_sha2_password');
+  const link = { server: loginAt(source, ''), signal } as SourceLink;
+  await atHost(primary.host, { password, signal }, (member) => keepRootPlugin(link, member, primary.host));
+  assert.equal(await replicated(), 'mysql_native_password');
 });

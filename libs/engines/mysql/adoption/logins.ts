@@ -1,4 +1,5 @@
 import { type Login, listed, type SourceContainer, type SourceLink } from '../../../sdk/engine.ts';
+import { setRootPassword } from '../client/accounts.ts';
 import { clientPort } from '../pod/start.ts';
 import { type AccountRow, isCopied, isSystemUser } from '../source/accounts.ts';
 import { atSource, ignoring, type Session, sourceServer } from '../source/sessions.ts';
@@ -87,8 +88,7 @@ export async function keepRootPlugin(link: SourceLink, member: Session, host: st
   const server = { host, port: clientPort, username: 'root', password, tls: undefined };
   const isSame = await atSource({ ...link, server }, async () => true).catch(ignoring(accessDenied));
   // 1524: the members lack the plugin.
-  if (isSame)
-    await member
-      .ask("ALTER USER root@'%' IDENTIFIED WITH mysql_native_password BY ?", [password])
-      .catch(ignoring(1524));
+  const change = 'ALTER USER root IDENTIFIED WITH mysql_native_password BY ?';
+  if (isSame && (await member.ask(change, [password]).catch(ignoring(1524))))
+    await setRootPassword(member.ask, password);
 }

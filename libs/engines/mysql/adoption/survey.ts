@@ -126,6 +126,10 @@ async function differencesOf(
       await hasCachedLogins(source),
       'except for root, a client of caching_sha2_password needs TLS or allowPublicKeyRetrieval, as after a restart of the source. An account in spec.users does not',
     ],
+    [
+      isLegacy,
+      'the members offer TLS 1.2 and later. A client that tries an older one, as mysql before 5.7.28 may, needs ssl-mode=DISABLED',
+    ],
     [init_connect, 'init_connect is not copied: add it to my.cnf'],
     [mandatory_roles, 'mandatory_roles is not copied: add it to my.cnf after the promotion'],
     [

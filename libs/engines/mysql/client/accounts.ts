@@ -48,6 +48,10 @@ export async function attributesOf<Attributes extends object>(
 export const setAttributes = (ask: Ask, user: string, attributes: object): Promise<unknown> =>
   ask('ALTER USER ? ATTRIBUTE ?', [user, JSON.stringify(attributes)]);
 
+/** ALTER USER logs an empty password as none at all, which expires the account on the replicas. */
+export const setRootPassword = (ask: Ask, password: string): Promise<unknown> =>
+  ask(password === '' ? 'SET PASSWORD FOR root = ?' : 'ALTER USER root IDENTIFIED BY ?', [password]);
+
 export async function endSessions(ask: Ask, user: string): Promise<void> {
   const found = await ask<{ id: number }>(
     'SELECT id AS id FROM information_schema.processlist WHERE user = ?',

@@ -15,6 +15,7 @@ import type { Peer, ServerFact } from '../facts.ts';
 import { countOf } from '../gtids.ts';
 import { membersUser } from '../pod/start.ts';
 import { channel } from '../source/settings.ts';
+import { setRootPassword } from './accounts.ts';
 import { isApplierDeadlocked } from './applier-deadlock.ts';
 import { endClientSessions } from './client-sessions.ts';
 import { diskProgressOf } from './disk-progress.ts';
@@ -320,7 +321,7 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
       if (!row?.isClosed && (await server.look()).isPrimary) {
         // Another primary may just have done the same.
         await ask("SET SESSION group_replication_consistency = 'BEFORE'");
-        await ask('ALTER USER root IDENTIFIED BY ?', [first]);
+        await setRootPassword(ask, first);
         // RETAIN keeps the password that was just set, so both are valid.
         if (other === undefined) await ask('ALTER USER root DISCARD OLD PASSWORD');
         else await ask('ALTER USER root IDENTIFIED BY ? RETAIN CURRENT PASSWORD', [other]);
