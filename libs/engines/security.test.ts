@@ -116,12 +116,16 @@ describe('spec.password', () => {
     putSecret(scenario, 'given', { root: '' });
     await scenario.settle();
     assert.equal(published(scenario)['password'], '');
+    const isOpen = ({ status }: Plan): boolean =>
+      status?.conditions.find(({ type }) => type === 'Open')?.status === 'True';
+    await scenario.until('the status says so', isOpen);
     putSecret(scenario, 'given', { root: 'first' });
     await scenario.until('it is published', () => {
       const { next, previous } = entriesOf(scenario.secret('example-password'));
       assert.deepEqual([next, previous], [undefined, undefined]);
       return published(scenario)['password'] === 'first';
     });
+    await scenario.until('it is closed', (plan) => !isOpen(plan));
   });
 
   test('etcd: authentication is on before the Service admits clients', async () => {

@@ -44,6 +44,8 @@ export interface PasswordFact {
   other: 'next' | 'previous' | null;
   /** The spec names a source Secret. */
   isGiven?: true;
+  /** An adopted database may have had none. */
+  isEmpty?: true;
   /** Nothing shows that Quorate has made it, so it is never written. */
   isForeign?: true;
   /** The source Secret has a different password. */
@@ -144,6 +146,7 @@ export async function readPassword(
       }),
       other: next !== undefined ? 'next' : previous !== undefined ? 'previous' : null,
       ...(asked?.secret !== undefined && { isGiven: true }),
+      ...(password === '' && { isEmpty: true }),
       ...(isForeign && { isForeign }),
       isOutdated: wanted !== undefined && wanted !== password,
     };

@@ -33,23 +33,25 @@ export function whyLoginPending(world: World): string | undefined {
 
 /** The condition Open: anyone who reaches the client port can read and delete all data. */
 export function openCondition(world: World): Condition[] {
-  const { rules, shared } = world;
+  const { rules, shared, facts } = world;
   const condition = (status: Condition['status'], reason: Reason, message: string): Condition[] => [
     { type: 'Open', status, reason, message },
   ];
   const openedBy = isOpened(world) ? rules.openedBy?.field : undefined;
-  if (!openedBy && (asksForLogin(world) || keepsPassword(world))) {
+  const isEmpty = facts.password?.ok && facts.password.value?.isEmpty;
+  if (!openedBy && !isEmpty && (asksForLogin(world) || keepsPassword(world))) {
     const why = asksForLogin(world) ? whyLoginPending(world) : undefined;
     return why === undefined
       ? condition('False', 'LoginRequired', 'clients must authenticate')
       : condition('Unknown', 'PasswordPending', `${rules.authField} may not be in force: ${why}`);
   }
-  if (!openedBy && rules.authField === undefined) return [];
+  if (!openedBy && !isEmpty && rules.authField === undefined) return [];
   if (shared?.networkPolicy?.clients) {
     const message = 'clients need no password, but the NetworkPolicy admits only spec.networkPolicy.clients';
     return condition('False', 'ClientsRestricted', message);
   }
-  const action = `${openedBy ? `Remove ${openedBy}, or set` : `Set ${rules.authField}, or`} spec.networkPolicy.clients`;
+  const otherwise = isEmpty ? 'Replace the empty one in its Secret, or set' : `Set ${rules.authField}, or`;
+  const action = `${openedBy ? `Remove ${openedBy}, or set` : otherwise} spec.networkPolicy.clients`;
   return condition(
     'True',
     'NoPassword',
