@@ -157,7 +157,7 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     password: name === 'redis' ? { good: [{}], bad: [null] } : { good: [{}, null] },
     'password.secret': password,
     'rootPasswordSecret.name': password,
-    'rootPasswordSecret.secretKey': { good: ['password'], bad: ['missing'] },
+    'rootPasswordSecret.secretKey': missing,
     users: {
       good: [user('other-password'), user('other-password', userOptions[name])],
       bad: [user('missing'), user('other-password', { secretKey: 'missing' })],
