@@ -1,17 +1,16 @@
 import assert from 'node:assert/strict';
 import { globSync, mkdirSync, rmSync } from 'node:fs';
 import { parse, resolve } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { messageOf } from '../../libs/errors/catalogue.ts';
 import { createLimiter } from '../../libs/service/limiter.ts';
 import { createKubectl } from '../e2e/bench/kubectl.ts';
 import { openNodes, type Site } from '../explore/run/site.ts';
 import { runProgram } from '../support/program.ts';
-import type { App, Work } from './app.ts';
+import { type App, workAgain } from './app.ts';
 import { listOf, readManifest, switchOver, untilReady } from './manifest.ts';
 import { install } from './packages.ts';
-import { Ended, Workplace } from './workplace.ts';
+import { Workplace } from './workplace.ts';
 
 const all = globSync('deploy/examples/apps/*.yaml')
   .map((path) => parse(path).name)
@@ -42,17 +41,6 @@ function readOptions() {
 
 const appOf = async (name: string): Promise<App> => (await import(`./programs/${name}.ts`)).app;
 
-/** A request that meets a closed connection may fail, as in production. The program must not stay broken. */
-async function again(work: Work, record: string, attempts = 10): Promise<string[]> {
-  try {
-    return await work(record);
-  } catch (error) {
-    if (attempts === 1 || error instanceof Ended) throw error;
-    await sleep(1000);
-    return again(work, record, attempts - 1);
-  }
-}
-
 async function play(name: string, { bench, dns = '' }: Site, keeps: boolean): Promise<void> {
   const kubectl = createKubectl('kubectl', bench.kubeconfig);
   const [app, folder] = [await appOf(name), resolve(`.quorate/apps/${name}`)];
@@ -72,7 +60,7 @@ async function play(name: string, { bench, dns = '' }: Site, keeps: boolean): Pr
   const [before, after] = ['before', 'after'].map((word) => `${word}${Date.now()}`) as [string, string];
   assert.ok((await work(before)).includes(before), 'it does not have the record that it has stored');
   await switchOver(kubectl, objects);
-  const records = await again(work, after);
+  const records = await workAgain(work, after);
   assert.ok(records.includes(before) && records.includes(after), `after the switchover it has: ${records}`);
 }
 

@@ -42,6 +42,8 @@ async function timed<Result>(part: string, work: () => Promise<Result>): Promise
   }
 }
 
+const adoptions = globSync('test/e2e/real/adopt-*.test.ts').map(nameOf);
+
 /** Most of the time a file waits; a real Kubernetes has more to do for each pod. */
 const filesAtOnce = { sandbox: 3, real: 2 };
 
@@ -52,6 +54,7 @@ const filesAtOnce = { sandbox: 3, real: 2 };
 const alone: Record<'sandbox' | 'real', string[]> = {
   sandbox: ['cassandra', 'mishaps'],
   real: [
+    ...adoptions,
     'smoke',
     'interrupted',
     'mishaps',
@@ -82,6 +85,7 @@ const isLong = (file: string): boolean => nameOf(file) === 'pages';
 
 /** They need images, an installation or a quiet machine of their own. */
 const namedOnly = [
+  ...adoptions,
   'smoke',
   'cert-manager',
   'standby-elsewhere',

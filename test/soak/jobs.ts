@@ -1,3 +1,4 @@
+import { adoptedEngines } from '../e2e/adoption/shapes/shape.ts';
 import { globSync } from 'node:fs';
 import { parse } from 'node:path';
 import { engineNames } from '../../libs/engines/names.ts';
@@ -89,6 +90,10 @@ export function longJobs(seed: number): Job[] {
     ...['under-load', 'postgres-forced', 'mysql-source-standby'].map((name) =>
       job(`kubernetes/${name}`, 'env', 'IMAGES=explore', fourNodes, '--chart-defaults', name),
     ),
+    ...adoptedEngines.flatMap((engine) => [
+      job(`adoption/${engine}`, fourNodes, `adopt-${engine}`),
+      job(`adoption/${engine}-interrupted`, 'env', 'INTERRUPT=yes', fourNodes, `adopt-${engine}`),
+    ]),
     // The audit finds an unused permission only if all files run together.
     job('kubernetes/all', fourNodes),
     job(

@@ -22,7 +22,7 @@ DATABASES = {
         "NAME": binding["database"],
         "USER": binding["username"],
         "PASSWORD": binding["password"],
-        "OPTIONS": options[binding["type"]],
+        "OPTIONS": options[binding["type"]] if "ca.crt" in binding else {},
         "CONN_MAX_AGE": None,
     }
 }

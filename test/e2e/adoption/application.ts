@@ -48,16 +48,17 @@ export function startApplication(engine: string, login: Login, namespace: string
 
   return {
     writes,
+    acknowledged: () => acknowledged,
     /** The longest pause and the errors, since the last call. */
     takePause(): string {
       const text = `${(pauseMs / 1000).toFixed(1)} s${[...errors].map((error) => `\n    ${error}`).join('')}`;
       [pauseMs, errors] = [0, new Set()];
       return text;
     },
-    /** Its own connection finds every write that was acknowledged. Returns their number. */
-    async verify(): Promise<number> {
+    /** Its own connection finds every write that was acknowledged to it, or to another. Returns their number. */
+    async verify(writer = { acknowledged: () => acknowledged }): Promise<number> {
       await writes();
-      const wanted = [...acknowledged];
+      const wanted = [...writer.acknowledged()];
       answer = undefined;
       child.stdin.write('\n');
       const found = new Set(await waitFor('the application reads', () => answer));

@@ -1,47 +1,42 @@
 import assert from 'node:assert/strict';
+import { mkdtempDisposableSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, describe } from 'node:test';
 import { parseAllDocuments } from 'yaml';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { sourceStateOf, sourceStatusOf } from '../../../services/cli/source/operations.ts';
+import { type Work, workAgain } from '../../apps/app.ts';
+import { install } from '../../apps/packages.ts';
+import { Workplace } from '../../apps/workplace.ts';
 import { variableOf } from '../../kubernetes/nodes.ts';
 import { until } from '../../support/wait.ts';
 import { realBenchOf } from '../bench/bench.ts';
 import { helmOf } from '../bench/helm.ts';
+import { createKubectl } from '../bench/kubectl.ts';
 import type { Seen } from '../cluster.ts';
 import { quorate } from '../command-line.ts';
 import { sequentialPhases } from '../lifecycles/lifecycle.ts';
-import { conditionOf } from '../stage.ts';
+import { secretOf } from '../postgres-source.ts';
+import { conditionOf, openStage } from '../stage.ts';
 import { startApplication } from './application.ts';
-import type { Login } from './clients/client.ts';
-
-/** A database that Helm has installed is adopted under a writer. `SHAPE=NAME` runs one chart. It needs the four nodes. */
-export interface Shape {
-  engine: string;
-  /** A folder of charts/. It is the release's name too. */
-  chart: string;
-  workload: string;
-  login: Login;
-  /** For `quorate adopt`. */
-  options?: string[];
-  /** What `--dry-run` must print. */
-  prints: RegExp[];
-  /** It ends with `--undo`, in place of `helm uninstall`. */
-  isUndone?: true;
-  /** The new cluster also loses its primary. */
-  failsOver?: true;
-}
+import { chartPath, type Shape, shapesOf } from './shapes/shape.ts';
 
 /** The first promotion fails in its pause, and each phase loses the source pod and the workers. */
 const isInterrupted = process.env['INTERRUPT'] === 'yes';
 
-export function adoptionPhases(seen: Seen, shape: Shape): void {
-  const { engine, chart, workload, login, options = [], prints, isUndone } = shape;
-  if ((process.env['SHAPE'] ?? chart) !== chart) return;
+/** Each chart of an engine is adopted under a writer, on the four nodes. `SHAPE=NAME` runs one chart. */
+export async function testAdoptions(engine: string): Promise<void> {
+  const [shapes, seen] = [await shapesOf(engine), await openStage()];
+  for (const shape of shapes)
+    if ((process.env['SHAPE'] ?? shape.chart) === shape.chart) adoptionPhases(seen, engine, shape);
+}
+
+function adoptionPhases(seen: Seen, engine: string, shape: Shape): void {
+  const { chart, workload, login, options = [], prints, program, isUndone } = shape;
   const { stage, watched } = seen;
   const name = `${chart}-new`;
   const helm = (...args: string[]) => helmOf(stage.bench)(...args, '--namespace', stage.namespace);
-  const chartOf = (folder: string) => join(import.meta.dirname, 'charts', folder);
   const run = (...args: string[]) =>
     quorate(stage, ...args).catch(({ stdout, stderr }: { stdout: string; stderr: string }) => {
       throw new Error(`quorate ${args.join(' ')}:\n${stdout}${stderr}`);
@@ -82,14 +77,27 @@ export function adoptionPhases(seen: Seen, shape: Shape): void {
     const phase = sequentialPhases();
     let application: ReturnType<typeof startApplication>;
     let forgetLaterWrites: () => void;
+    let work: Work | undefined;
+    const ends = new DisposableStack();
+    async function startProgram({ app, secret, entries }: NonNullable<typeof program>, dns: string): Promise<Work> {
+      const address = { host: `${login.host}.${stage.namespace}.svc`, port: String(login.port) };
+      await stage.apply(secretOf(secret, { ...login, ...address, ...entries }));
+      const { path: folder } = ends.use(mkdtempDisposableSync(join(tmpdir(), 'quorate-program-')));
+      const [packages, kubectl] = [await install(app.packages), createKubectl('kubectl', stage.kubeconfigPath)];
+      return app.start(ends.use(new Workplace({ folder, packages, kubectl, namespace: stage.namespace, dns })));
+    }
     after(async () => {
+      ends.dispose();
       application?.stop();
       if (watched.resource(name)) await stage.feed('delete', resource(), '--wait=false');
     });
 
     phase('a dry run prints the manifest, and changes nothing', async () => {
-      await helm('install', chart, chartOf(chart), '--wait', '--timeout=4m');
-      application = startApplication(engine, login, stage.namespace, await variableOf('CONTROL_IP'));
+      await helm('install', chart, chartPath(shape), '--wait', '--timeout=4m');
+      const dns = await variableOf('CONTROL_IP');
+      work = program && (await startProgram(program, dns));
+      await work?.('before');
+      application = startApplication(engine, login, stage.namespace, dns);
       await application.writes();
       const text = await adopt('--name', name, ...options, '--dry-run');
       console.log(text);
@@ -137,6 +145,7 @@ export function adoptionPhases(seen: Seen, shape: Shape): void {
       );
       assert.match(text, /has adopted/);
       assert.doesNotMatch(text, /Warning/);
+      if (work) assert.deepEqual((await workAgain(work, 'after')).sort(), ['after', 'before']);
       await stage.kubectl('wait', workload, '--for=jsonpath={.spec.replicas}=0');
     });
 
@@ -164,9 +173,9 @@ export function adoptionPhases(seen: Seen, shape: Shape): void {
 
     phase('helm upgrade and rollback send no client back', async () => {
       for (const command of [
-        ['upgrade', chart, chartOf(chart), '--force-conflicts'],
+        ['upgrade', chart, chartPath(shape), '--force-conflicts'],
         // As Helm 3 does it.
-        ['upgrade', chart, chartOf(chart), '--server-side=false'],
+        ['upgrade', chart, chartPath(shape), '--server-side=false'],
         ['rollback', chart, '1', '--force-conflicts'],
       ])
         await assert.rejects(helm(...command), /has adopted it/);

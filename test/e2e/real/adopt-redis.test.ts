@@ -1,25 +1,3 @@
-import { adoptionPhases } from '../adoption/phases.ts';
-import { openStage } from '../stage.ts';
+import { testAdoptions } from '../adoption/phases.ts';
 
-const seen = await openStage();
-
-adoptionPhases(seen, {
-  engine: 'redis',
-  chart: 'redis-official',
-  workload: 'deployment/cache',
-  login: { host: 'cache', port: 7000, password: 'in an argument' },
-  prints: [/is online/, /new Secret redis-official-new-login/, /maxmemory-policy: allkeys-lru/],
-});
-
-adoptionPhases(seen, {
-  engine: 'redis',
-  chart: 'redis-bitnami',
-  workload: 'statefulset/store-redis-master',
-  login: { host: 'store-redis-master', port: 6379, password: 'in-a-file' },
-  prints: [
-    /scaled to zero.*statefulset\/store-redis-replicas/,
-    /disabled flushall, flushdb/,
-    /secretKey: redis-password/,
-  ],
-  isUndone: true,
-});
+await testAdoptions('redis');

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { adoptedEngines } from '../../e2e/adoption/shapes/shape.ts';
 import { createRandom, type Random } from '../../support/random.ts';
 import type { Fields } from '../checks/objects.ts';
 import type { Driver } from '../clients/driver.ts';
@@ -186,6 +187,7 @@ function drawOverlap(drawing: Drawing): Step[] {
     { do: 'compare' },
     ...(has('apply-resources') ? [{ do: 'check-resources' }] : []),
     ...sometimes(random, has('change-schema') ? 1 : 4, { do: 'verify' }),
+    ...(has('adopt') ? [{ do: 'check-adoption' }] : []),
     ...(has('stage') ? [{ do: 'check-staging' }] : []),
     ...(has('backup') && !has('restore') && !has('stage') ? [{ do: 'restore-copy' }] : []),
   ];
@@ -258,6 +260,10 @@ function drawOperation(drawing: Drawing): Step[] {
       ],
     ],
     [engine.name in maskedTables && 2, () => [{ do: 'backup' }, { do: 'stage' }, soon]],
+    [
+      drawing.reaches.includes('pod') && adoptedEngines.includes(engine.name) && 2,
+      () => [{ do: 'adopt' }, { do: 'wait', seconds: random.pick([0, 15, 30, 45, 60]) }],
+    ],
     [byHand.length > 0 && 4, () => [{ do: 'by-hand', name: random.pick(byHand), member: memberOf(random) }]],
     [3, () => [{ do: 'delete-secret', name: random.pick(secrets) }]],
     [hasOwnSecrets && 4, () => [{ do: 'renew-secret', name: random.pick(['own-tls', 'own-password']) }]],

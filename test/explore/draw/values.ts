@@ -211,6 +211,9 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     // It needs TLS. Redis refuses it with NodePort.
     'externalAccess.advertise': { good: [false], bad: [true] },
     'source.host': missing,
+    'source.username': missing,
+    'source.secretKey': missing,
+    'password.secretKey': missing,
     'source.exclude.databases': { bad: [['missing']] },
     'source.exclude.extensions': { bad: [['missing']] },
     'backup.drillQueries':
@@ -321,6 +324,7 @@ export const excusedFields: Record<string, string> = {
   'backup.to.s3': noStore,
   'backup.to.azure': noStore,
   'backup.to.gcs': noStore,
+  'source.adopt': 'It is for a new cluster. The step adopt creates one',
   'source.archive': 'It needs a second cluster. test/e2e/real/postgres-archive.test.ts has one',
   'tls.issuerRef.group': noIssuer,
   'tls.issuerRef.kind': noIssuer,

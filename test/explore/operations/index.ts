@@ -1,3 +1,4 @@
+import { adoption } from './adoption.ts';
 import { backups } from './backups.ts';
 import { commands } from './commands.ts';
 import { contents } from './contents.ts';
@@ -21,6 +22,7 @@ export const operations: Record<string, Operation> = {
   ...secrets,
   ...resources,
   ...staging,
+  ...adoption,
   ...faults,
   'change-user-password': changeUserPassword,
   'short-stalls': shortStalls,

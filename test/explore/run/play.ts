@@ -132,6 +132,7 @@ export async function play(history: History, playing: Playing): Promise<Outcome>
     { cluster, application, defaults, surroundings, timeline, signal, onFinding },
     merged(engine.spec, await placementFor(history, cluster), history.start),
   );
+  cleanup.use(run.cleanup);
   cleanup.defer(async () => {
     await run.attempt(cluster.patch({ spec: { deletionProtection: null } }));
     for (const name of [cluster.name, copyName]) await run.attempt(cluster.remove(name));

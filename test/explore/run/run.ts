@@ -43,6 +43,8 @@ export class Run {
   declare readonly signal: AbortSignal;
   declare readonly onFinding: (finding: Finding) => void;
   readonly spec: Spec;
+  /** Ends with the history. */
+  readonly cleanup = new AsyncDisposableStack();
   readonly monitor = createMonitor();
   readonly secrets = createSecretSearch(canary);
   /** The first of each rule. */

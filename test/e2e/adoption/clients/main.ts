@@ -9,11 +9,12 @@ import type { OpenClient } from './client.ts';
 
 const { open } = (await import(`./${process.argv[2]}.ts`)) as { open: OpenClient };
 const client = open(JSON.parse(process.env['LOGIN'] ?? ''));
+const run = Date.now().toString(36);
 const failed = (error: unknown) => console.log(`error ${String(error).replaceAll('\n', ' ')}`);
 
 async function handleRequests(name: string): Promise<never> {
   for (let number = 1; ; number++) {
-    const key = `${name}${number}`;
+    const key = `${name}${run}-${number}`;
     await client.write(key).then(() => console.log(`ok ${key}`), failed);
     await sleep(50);
   }

@@ -76,6 +76,7 @@ spec:
                 pg_ctl --wait stop
                 rm "$PGDATA/postgresql.conf" "$PGDATA/pg_hba.conf"
               fi
+              chmod 700 "$PGDATA"
               exec postgres --config-file=/tmp/postgresql.conf --hba_file=/tmp/pg_hba.conf -c data_directory="$PGDATA"
           ports: [{ name: tcp-postgresql, containerPort: 5432 }]
           readinessProbe: &probe

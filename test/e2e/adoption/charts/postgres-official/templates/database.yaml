@@ -58,6 +58,7 @@ spec:
               SQL
                 pg_ctl --wait stop
               fi
+              chmod 700 "$PGDATA"
               exec postgres
           readinessProbe: { tcpSocket: { port: 5432 }, periodSeconds: 2 }
           volumeMounts: [{ name: data, mountPath: /var/lib/postgresql/data }]
