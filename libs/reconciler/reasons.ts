@@ -30,7 +30,7 @@ export const sharedReasons = {
     BackedUpContinuously:
       'WAL, binlog or oplog archiving is current, and PITR is possible. The message has the window.',
     Replicating:
-      "Present until a cluster with `spec.source` is promoted. It has the first copy, and streams the source's changes.",
+      "Present until a cluster with `spec.source` is promoted. It has the first copy, and streams the source's changes. In an adoption by dump, it is ready for the dump.",
     Inert: 'Present in a copy that has something turned off. The message says what, and how to turn it on.',
     RestoreFailed:
       'Present while the cluster cannot start from its backup without a person. Its Restore has that reason.',
@@ -339,6 +339,7 @@ export const sharedReasons = {
     SourceRefused: 'The source has failed the check. The message names each problem and its fix.',
     CopyingSource: 'The first copy of the source is in progress.',
     Streaming: "The cluster is read-only, and applies the source's changes.",
+    AwaitingPause: 'An adoption by dump is ready. The data is copied when the clients are paused.',
     SourceFailing: 'The source cannot be reached or replicated. Quorate retries.',
     ReplicationBroken: 'Replication from the source has stopped, and needs a person.',
     Adopting: "An adoption begins its promotion, or begins or ends the pause of the source's clients.",

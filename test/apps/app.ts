@@ -24,4 +24,3 @@ export async function workAgain(work: Work, record: string, attempts = 10): Prom
     return workAgain(work, record, attempts - 1);
   }
 }
-

@@ -1,8 +1,8 @@
-import { adoptedEngines } from '../e2e/adoption/shapes/shape.ts';
 import { globSync } from 'node:fs';
 import { parse } from 'node:path';
 import { engineNames } from '../../libs/engines/names.ts';
 import { releases } from '../compat/releases.ts';
+import { adoptedEngines } from '../e2e/adoption/shapes/shape.ts';
 import { nameOf } from '../e2e/run/files.ts';
 import { sandboxOnly } from '../e2e/run/sandbox-only.ts';
 import { nodeTest } from '../parts.ts';

@@ -1,3 +1,4 @@
+import { isReopening } from '../source/state.ts';
 import type { Cause } from '../status/degraded.ts';
 import type { World } from '../world.ts';
 import { type Adoption, adoptionOf, askedAdopt, labelCommand, obstaclesOf, retaining } from './stage.ts';
@@ -18,9 +19,12 @@ export function adoptionCauses(world: World): Cause[] {
   const { phase, adoption: { failure } = {} } = notes.source;
   if (phase !== 'Following') return [];
   const again = `fix that, and run: quorate promote ${cluster.name} -n ${cluster.namespace}`;
+  const clients = isReopening(notes.source)
+    ? 'the source is being reopened'
+    : 'its clients still use the source';
   return [
     ...obstaclesOf(world, adoption).map((problem) => cause(problem, 'fix that')),
-    ...(failure ? [cause(`its clients still use the source, because the promotion ${failure}`, again)] : []),
+    ...(failure ? [cause(`${clients}, because the promotion ${failure}`, again)] : []),
   ];
 }
 

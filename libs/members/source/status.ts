@@ -53,12 +53,19 @@ export function sourceStatusOf(world: World): { source?: SourceStatus; condition
         ? reasons[phase]
         : isCopying || isPending
           ? 'CopyingSource'
-          : 'Streaming';
-  const isStreaming = reason === 'Streaming';
-  const text = isStreaming ? `follows ${name}, read-only` : `${name}: ${message ?? phase}`;
+          : spec.adopt?.method === 'dump'
+            ? 'AwaitingPause'
+            : 'Streaming';
+  const whenTrue: Partial<Record<typeof reason, string>> = {
+    Streaming: `follows ${name}, read-only`,
+    AwaitingPause: `has no data yet, and is ready for a dump of ${name}`,
+  };
+  const text = whenTrue[reason] ?? `${name}: ${message ?? phase}`;
   return {
     source,
-    conditions: [{ type: 'Replicating', status: isStreaming ? 'True' : 'False', reason, message: text }],
+    conditions: [
+      { type: 'Replicating', status: reason in whenTrue ? 'True' : 'False', reason, message: text },
+    ],
   };
 }
 

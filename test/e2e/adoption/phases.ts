@@ -79,12 +79,20 @@ function adoptionPhases(seen: Seen, engine: string, shape: Shape): void {
     let forgetLaterWrites: () => void;
     let work: Work | undefined;
     const ends = new DisposableStack();
-    async function startProgram({ app, secret, entries }: NonNullable<typeof program>, dns: string): Promise<Work> {
+    async function startProgram(
+      { app, secret, entries }: NonNullable<typeof program>,
+      dns: string,
+    ): Promise<Work> {
       const address = { host: `${login.host}.${stage.namespace}.svc`, port: String(login.port) };
       await stage.apply(secretOf(secret, { ...login, ...address, ...entries }));
       const { path: folder } = ends.use(mkdtempDisposableSync(join(tmpdir(), 'quorate-program-')));
-      const [packages, kubectl] = [await install(app.packages), createKubectl('kubectl', stage.kubeconfigPath)];
-      return app.start(ends.use(new Workplace({ folder, packages, kubectl, namespace: stage.namespace, dns })));
+      const [packages, kubectl] = [
+        await install(app.packages),
+        createKubectl('kubectl', stage.kubeconfigPath),
+      ];
+      return app.start(
+        ends.use(new Workplace({ folder, packages, kubectl, namespace: stage.namespace, dns })),
+      );
     }
     after(async () => {
       ends.dispose();
@@ -138,7 +146,14 @@ function adoptionPhases(seen: Seen, engine: string, shape: Shape): void {
         await interrupt('it detaches', () => !isPast('Draining'));
         await interrupt('it cleans up', () => !isPast('Detaching'));
       }
-      const text = await (isInterrupted ? adopt() : adopt('--name', name, ...options, '--yes'));
+      // The pause for the source's restart is no part of the one for the promotion.
+      if (!isInterrupted && options.includes('--restart-source')) {
+        await adopt('--name', name, ...options, '--yes', '--no-wait');
+        await waitFor('the source has restarted', () => state());
+        await application.verify();
+        console.log(`${chart}: the source's restart paused writes for ${application.takePause()}`);
+      }
+      const text = await (state() ? adopt() : adopt('--name', name, ...options, '--yes'));
       const count = await application.verify();
       console.log(
         `${text.replaceAll(/^(#|---|\w+:$| {2}(?!Left|Warn)).*\n/gm, '')}${chart}: ${count} writes, longest pause ${application.takePause()}`,

@@ -60,8 +60,16 @@ export const dormantPermissions: readonly DormantPermission[] = [
     ...['statefulsets', 'deployments'].flatMap((resource) =>
       ['get', 'patch'].map((verb) => ({ apiGroup: 'apps', resource, verb })),
     ),
-    ...['create', 'delete', 'get', 'patch'].map((verb) => ({ apiGroup: 'discovery.k8s.io', resource: 'endpointslices', verb })),
-  ].map((right) => ({ ...worker, ...right, reason: 'Only for an adoption, whose tests run when they are named.' })),
+    ...['create', 'delete', 'get', 'patch'].map((verb) => ({
+      apiGroup: 'discovery.k8s.io',
+      resource: 'endpointslices',
+      verb,
+    })),
+  ].map((right) => ({
+    ...worker,
+    ...right,
+    reason: 'Only for an adoption, whose tests run when they are named.',
+  })),
   ...['presets', 'upgrades'].flatMap((resource) =>
     [
       { ...worker, resource, verb: 'get' },

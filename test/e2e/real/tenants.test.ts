@@ -92,6 +92,7 @@ test('each policy refuses with its name, and a cluster from before it can still 
     ]),
     ['EtcdCluster', { size: 3, tls }, /requireAuthentication: .*spec.password/],
     ['Kafka', { tls }, /requireAuthentication: .*spec.users/],
+    ['MongoDB', { tls, allowUnauthenticated: true }, /requireAuthentication: .*spec.allowUnauthenticated/],
     ['Kafka', { tls, users: [] }, /^$/],
     ['Redis', { tls, password: {} }, /^$/],
     ['Cluster', { sslSecret: { name: 'a' }, hostNetwork: true }, /policies.forbidHostNetwork/],

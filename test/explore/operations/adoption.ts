@@ -26,7 +26,16 @@ async function begin(run: Run): Promise<() => Promise<void>> {
   const quorate = (line: string) => run.command(`quorate ${line} -n ${namespace} --yes`, { limitMs });
   const adopt = `adopt ${workload} --name new ${options.join(' ')}`;
   const install = () =>
-    helmOf(own.bench)('upgrade', '--install', chart, chartPath(shape), '-n', namespace, '--wait', '--timeout=4m');
+    helmOf(own.bench)(
+      'upgrade',
+      '--install',
+      chart,
+      chartPath(shape),
+      '-n',
+      namespace,
+      '--wait',
+      '--timeout=4m',
+    );
   const isInstalled = await run.attempt(install());
   const application = start();
   if (isInstalled) await quorate(`${adopt} --no-wait`);
@@ -36,7 +45,10 @@ async function begin(run: Run): Promise<() => Promise<void>> {
     const wasHindered = !run.applied.at(-1)?.has('operation-fails');
     if (!isInstalled) await install();
     // A fault may have failed the promotion. The next one must not fail.
-    const first = await run.command(`quorate ${adopt} -n ${namespace} --yes`, { limitMs, mayRefuse: wasHindered });
+    const first = await run.command(`quorate ${adopt} -n ${namespace} --yes`, {
+      limitMs,
+      mayRefuse: wasHindered,
+    });
     if (!first.isDone) await quorate(`promote ${engine.name}/new`);
     if (!first.isDone && !(await quorate(adopt)).isDone) return;
     // No node agent resets this machine's connections to a lost node.

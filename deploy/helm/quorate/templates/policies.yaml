@@ -5,6 +5,7 @@
 {{- $refusals = append $refusals (list "SPEC.?tls.?allowPlaintext.orValue(false)" "policies.requireTls: clients must use TLS. Remove spec.tls.allowPlaintext") }}
 {{- end }}
 {{- if $policies.requireAuthentication }}
+{{- $refusals = append $refusals (list "SPEC.?allowUnauthenticated.orValue(false)" "policies.requireAuthentication: clients must authenticate. Remove spec.allowUnauthenticated") }}
 {{- range include "quorate.clusterKinds" . | fromYamlArray }}
 {{- if .authField }}
 {{- $isOpen := printf "object.kind == '%s' && !has(%s) && !SPEC.?TLS.?static.?operatorSecret.hasValue()" .kind (replace "spec" "SPEC" .authField) }}

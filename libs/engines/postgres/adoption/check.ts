@@ -1,4 +1,6 @@
+import { createHash } from 'node:crypto';
 import type { SourceLink } from '../../../sdk/plan.ts';
+import { verifierOf } from '../client/users.ts';
 import { textsOf } from '../source/catalog.ts';
 import type { Database } from '../source/connections.ts';
 import { settingsSchema } from '../source/settings.ts';
@@ -9,6 +11,10 @@ export async function adoptionProblems(link: SourceLink, source: Database): Prom
   const holds = async (query: string): Promise<boolean> => (await source.ask(query)).length > 0;
   if (!(await holds('SELECT FROM pg_roles WHERE rolname = current_user AND rolsuper')))
     return ['only a superuser can read the passwords and fence the source: name one in spec.source'];
+  // The CLI checks before the cluster has Secrets.
+  const { clientPassword } = link.access();
+  const isAppKept =
+    keepsAppPassword && (clientPassword === undefined || (await hasPassword(source, 'app', clientPassword)));
   return textsOf(
     source,
     `SELECT 'the role app would get a new password: name the one that it has in spec.password.secret and secretKey'
@@ -20,6 +26,18 @@ export async function adoptionProblems(link: SourceLink, source: Database): Prom
           AND address NOT IN ('127.0.0.1', '::1', 'localhost', 'samehost') AND database <> '{replication}'
       UNION ALL SELECT 'the fence needs ALTER SYSTEM: turn allow_alter_system on'
         WHERE current_setting('allow_alter_system', true) = 'off'`,
-    [keepsAppPassword, acceptsMd5],
+    [isAppKept, acceptsMd5],
   );
+}
+
+export async function hasPassword(source: Database, role: string, text: string): Promise<boolean> {
+  const [stored = ''] = await textsOf(
+    source,
+    `SELECT coalesce(rolpassword, '') FROM pg_authid WHERE rolname = $1`,
+    [role],
+  );
+  const [, rounds, salt] = /^SCRAM-SHA-256\$(\d+):([^$]+)/.exec(stored) ?? [];
+  return salt === undefined
+    ? stored === `md5${createHash('md5').update(`${text}${role}`).digest('hex')}`
+    : stored === verifierOf(text, Buffer.from(salt, 'base64'), Number(rounds));
 }

@@ -1,7 +1,5 @@
-import { createHash } from 'node:crypto';
 import {
   compareVersions,
-  type Given,
   type Login,
   listed,
   partsOf,
@@ -10,12 +8,12 @@ import {
   type Surveying,
 } from '../../../sdk/plan.ts';
 import { versions } from '../../versions.ts';
-import { verifierOf } from '../client/users.ts';
 import { limits } from '../config.ts';
-import { byKind, databasesOf, hasTables, textsOf, unloggedRows, unreplicatedIn } from '../source/catalog.ts';
+import { byKind, databasesOf, hasTables, unloggedRows, unreplicatedIn } from '../source/catalog.ts';
 import { codeOf, type Database, rowOf, type Server, sourceAt } from '../source/connections.ts';
 import { replicationObstacles } from '../source/migration-check.ts';
 import { reservedWorkers, resultSettings, workerLimits } from '../source/settings.ts';
+import { hasPassword } from './check.ts';
 
 /** What `quorate adopt` reads of a server. */
 
@@ -27,19 +25,6 @@ export async function loginsOf({ variable }: SourceContainer): Promise<Login[]> 
     (await variable('POSTGRES_USER')) ?? (await named('USERNAME')) ?? {};
   const [admin, password] = [await named('POSTGRES_PASSWORD'), await named('PASSWORD')];
   return [...(admin ? [{ username: 'postgres', password: admin }] : []), { username, password }];
-}
-
-/** A tunnel ends on the loopback address, from which the official image takes any password. */
-async function hasPassword(source: Database, role: string, { text }: Given): Promise<boolean> {
-  const [stored = ''] = await textsOf(
-    source,
-    `SELECT coalesce(rolpassword, '') FROM pg_authid WHERE rolname = $1`,
-    [role],
-  );
-  const [, rounds, salt] = /^SCRAM-SHA-256\$(\d+):([^$]+)/.exec(stored) ?? [];
-  return salt === undefined
-    ? stored === `md5${createHash('md5').update(`${text}${role}`).digest('hex')}`
-    : stored === verifierOf(text, Buffer.from(salt, 'base64'), Number(rounds));
 }
 
 /** The same minor version, or a later one of the default series. */
@@ -76,7 +61,8 @@ export async function survey(asked: Surveying): Promise<Survey | undefined> {
     if (!codeOf(error).startsWith('28')) throw error;
   });
   if (!found?.isSuperuser || !login.password) return undefined;
-  if (!(await hasPassword(source(), login.username ?? '', login.password))) return undefined;
+  // A tunnel ends on the loopback address, from which the official image takes any password.
+  if (!(await hasPassword(source(), login.username ?? '', login.password.text))) return undefined;
   const { running, bytes, hasTls, walLevel } = found;
   const server = `PostgreSQL ${running}`;
   if (partsOf(running).major < 10)
@@ -87,7 +73,7 @@ export async function survey(asked: Surveying): Promise<Survey | undefined> {
       problems: ['upgrade the source to PostgreSQL 10 or later'],
     };
   const { password: ofApp } = (await loginsOf(container)).find(({ username }) => username === 'app') ?? {};
-  const app = ofApp && (await hasPassword(source(), 'app', ofApp)) && secretOf(ofApp);
+  const app = ofApp && (await hasPassword(source(), 'app', ofApp.text)) && secretOf(ofApp);
   const whyDump = await whyNoReplication(asked, source, found);
   const databases = (await databasesOf(source())).filter(({ isReadable }) => isReadable);
   const { collate = '' } = databases.find(({ name }) => name === 'postgres') ?? {};

@@ -11,7 +11,11 @@ export const shapes: Shape[] = [
     chart: 'redis-bitnami',
     workload: 'statefulset/store-redis-master',
     login: { host: 'store-redis-master', port: 6379, password: 'in-a-file' },
-    prints: [/scaled to zero.*statefulset\/store-redis-replicas/, /disabled flushall, flushdb/, /secretKey: redis-password/],
+    prints: [
+      /scaled to zero.*statefulset\/store-redis-replicas/,
+      /disabled flushall, flushdb/,
+      /secretKey: redis-password/,
+    ],
     isUndone: true,
   },
 ];
