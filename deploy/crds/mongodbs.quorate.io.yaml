@@ -99,6 +99,18 @@ spec:
                       description: Secret with the password in the key "password". If unset, a password is generated.
                       type: string
                       minLength: 1
+                    secretKey:
+                      description: The key of that Secret, in place of "password".
+                      type: string
+                      pattern: ^[-._a-zA-Z0-9]{1,253}$
+                allowUnauthenticated:
+                  description: "Turns access control off, with security.transitionToAuth: any client can read and delete all
+                    data. A change restarts the members."
+                  type: boolean
+                primaryService:
+                  description: Adds the Service <name>-primary, for clients that do not discover the replica set. An adopted
+                    Service needs it. A change restarts the members.
+                  type: boolean
                 users:
                   description: Users in addition to "app". They authenticate against the database "app" and can write to the
                     databases they own.
@@ -540,6 +552,61 @@ spec:
                     tls:
                       description: Connects with TLS, and verifies the source's certificate.
                       type: boolean
+                    username:
+                      description: The user, in place of the entry of the Secret.
+                      type: string
+                      minLength: 1
+                      maxLength: 256
+                    secretKey:
+                      description: The entry of the Secret that has the password. Defaults to "password".
+                      type: string
+                      pattern: ^[-._a-zA-Z0-9]{1,253}$
+                    adopt:
+                      type: object
+                      properties:
+                        workloads:
+                          minItems: 1
+                          maxItems: 10
+                          type: array
+                          items:
+                            type: string
+                            pattern: ^(statefulset|deployment)\/[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                          description: The source, and then its replicas' workloads. They are scaled to zero after the promotion.
+                        services:
+                          minItems: 1
+                          maxItems: 20
+                          type: array
+                          items:
+                            type: string
+                            pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                          description: The clients' Services. They lead to this cluster's primary after the promotion.
+                        method:
+                          description: online, the default, replicates while the source serves. dump copies during the pause. It is
+                            fixed when the cluster is created.
+                          type: string
+                          enum:
+                            - online
+                            - dump
+                        cutover:
+                          description: auto, the default, promotes once, as soon as the cluster is ready and its maintenance window is
+                            open. manual waits for "quorate promote".
+                          type: string
+                          enum:
+                            - auto
+                            - manual
+                        maxPause:
+                          description: After a pause of this length the promotion fails, and the source is reopened. Defaults to 2m
+                            online, and 1h for a dump.
+                          type: string
+                          pattern: ^[1-9][0-9]{0,3}[smh]$
+                        restartSource:
+                          description: Allows one restart of the source, if replication needs other settings.
+                          type: boolean
+                      required:
+                        - workloads
+                        - services
+                      description: Fences the source, and moves its clients. Each object named here needs the label
+                        quorate.io/adopt-into=ENGINE.NAME of this cluster.
                   required:
                     - host
                   description: A database whose data a new cluster copies once. It has no effect on an existing cluster.

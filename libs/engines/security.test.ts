@@ -112,13 +112,21 @@ describe('spec.password', () => {
   }
 
   test('mysql: an empty root password, in any key, is replaced without a second one', async () => {
-    const scenario = scenarios.mysql({ rootPasswordSecret: { name: 'given', secretKey: 'root' } });
+    const scenario = scenarios.mysql({
+      rootPasswordSecret: { name: 'given', secretKey: 'root' },
+      externalAccess: { type: 'NodePort' },
+    });
     putSecret(scenario, 'given', { root: '' });
     await scenario.settle();
     assert.equal(published(scenario)['password'], '');
     const isOpen = ({ status }: Plan): boolean =>
       status?.conditions.find(({ type }) => type === 'Open')?.status === 'True';
     await scenario.until('the status says so', isOpen);
+    const isExposed = () =>
+      scenario.node.kube
+        .kept(resourceTypes.service)
+        .some(({ metadata }) => metadata.name === 'example-external');
+    assert.ok(!isExposed());
     putSecret(scenario, 'given', { root: 'first' });
     await scenario.until('it is published', () => {
       const { next, previous } = entriesOf(scenario.secret('example-password'));
@@ -126,6 +134,7 @@ describe('spec.password', () => {
       return published(scenario)['password'] === 'first';
     });
     await scenario.until('it is closed', (plan) => !isOpen(plan));
+    await scenario.until('it is exposed', isExposed);
   });
 
   test('etcd: authentication is on before the Service admits clients', async () => {

@@ -55,7 +55,13 @@ test('every value and excuse is for a field that exists', () => {
 });
 
 test('every command is drawn or excused', () => {
-  const used = new Set(drawn.map((step) => step.command?.split(' ')[0] ?? step.do));
+  // A line is picked evenly from its list. The sample is too small to have each.
+  const lines = Object.values(commandLines).flatMap((list) =>
+    drawn.some(({ command = '' }) => list.includes(command)) ? list : [],
+  );
+  const used = new Set(
+    [...lines, ...drawn.map((step) => step.command ?? step.do)].map((line) => line.split(' ')[0]),
+  );
   const others = createProgram(false)
     .commands.map((command) => command.name())
     .filter((name) => !used.has(name));

@@ -19,11 +19,15 @@ const isOpened = ({ rules, template, pods }: World): boolean =>
     (config) => config && rules.openedBy?.isIn(config),
   );
 
+const hasEmptyPassword = ({ facts: { password } }: World): boolean =>
+  password?.ok === true && password.value?.isEmpty === true;
+
 /** Why an optional password may not be in force yet. */
 export function whyLoginPending(world: World): string | undefined {
   const { rules, template, facts, pods } = world;
   const { authField } = rules;
   if (isOpened(world)) return `${rules.openedBy?.field} is still in force`;
+  if (hasEmptyPassword(world)) return 'the password is empty';
   if (authField === undefined) return undefined;
   if (facts.missingSecret !== undefined) return `Secret ${facts.missingSecret} has no password`;
   const isPending =
@@ -33,12 +37,12 @@ export function whyLoginPending(world: World): string | undefined {
 
 /** The condition Open: anyone who reaches the client port can read and delete all data. */
 export function openCondition(world: World): Condition[] {
-  const { rules, shared, facts } = world;
+  const { rules, shared } = world;
   const condition = (status: Condition['status'], reason: Reason, message: string): Condition[] => [
     { type: 'Open', status, reason, message },
   ];
   const openedBy = isOpened(world) ? rules.openedBy?.field : undefined;
-  const isEmpty = facts.password?.ok && facts.password.value?.isEmpty;
+  const isEmpty = hasEmptyPassword(world);
   if (!openedBy && !isEmpty && (asksForLogin(world) || keepsPassword(world))) {
     const why = asksForLogin(world) ? whyLoginPending(world) : undefined;
     return why === undefined

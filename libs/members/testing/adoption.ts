@@ -4,7 +4,7 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
 import { mergePatch } from '../../kube/merge-patch.ts';
 import { type KubeObject, type ResourceType, resourceTypes } from '../../kube/object.ts';
-import type { ActContext, Step, StepAction } from '../../reconciler/contract.ts';
+import type { ActContext, ObserveContext, Step, StepAction } from '../../reconciler/contract.ts';
 import { foreignServiceOf, workloadOf } from '../adoption/facts.ts';
 import { adoptionSteps } from '../adoption/objects.ts';
 import { observeAdoption } from '../adoption/observe.ts';
@@ -142,7 +142,7 @@ export class AdoptionScene {
       resource,
       key: { engine: 'db', namespace, name },
       signal: new AbortController().signal,
-    } as unknown as ActContext;
+    } as unknown as ActContext & ObserveContext;
     const fact = resourceFact(rules, resource);
     const isReporting = this.#reported?.uid === this.get(pod, `${name}-source`)?.metadata.uid;
     const none = { ok: true, value: [] };

@@ -90,7 +90,7 @@ export function followAdoption(place: Place, adopter: Adopter): Promise<number> 
         return undefined;
       return ending(
         exitCodes.done,
-        `${name} has adopted ${reference}. Its clients paused for ${(pauseMs / 1000).toFixed(1)} s.`,
+        `${name} has adopted ${reference}. It took writes ${(pauseMs / 1000).toFixed(1)} s after the pause began.`,
         ...skipped.map((text) => `  Left out: ${text}`),
         ...(warning ? [`  Warning: ${warning}`] : []),
       );

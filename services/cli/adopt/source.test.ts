@@ -48,7 +48,10 @@ test('a workload is named as for kubectl', () => {
 
 test('every other database is refused with its page, and an unknown image with the option', async () => {
   const refusalOf = (image: string) =>
-    reachSource(placeWith(...running(image)).place, 'statefulset/db', undefined).then(assert.fail, String);
+    reachSource(placeWith(...running(image)).place, 'statefulset/db', undefined).then(
+      () => assert.fail('it is reached'),
+      String,
+    );
   for (const { name, copying } of databases)
     if (!(await copying?.source?.())?.adoption)
       assert.match(await refusalOf(`example/bitnami/${name}:1@sha256:00`), RegExp(`docs/engines/${name}.md`));

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { after, describe } from 'node:test';
 import { parseAllDocuments } from 'yaml';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import { sourceStateOf, sourceStatusOf } from '../../../services/cli/source/operations.ts';
+import { askedSourceOf, sourceStateOf, sourceStatusOf } from '../../../services/cli/source/operations.ts';
 import { type Work, workAgain } from '../../apps/app.ts';
 import { install } from '../../apps/packages.ts';
 import { Workplace } from '../../apps/workplace.ts';
@@ -20,6 +20,7 @@ import { sequentialPhases } from '../lifecycles/lifecycle.ts';
 import { secretOf } from '../postgres-source.ts';
 import { conditionOf, openStage } from '../stage.ts';
 import { startApplication } from './application.ts';
+import { refusedService } from './refused-service.ts';
 import { chartPath, type Shape, shapesOf } from './shapes/shape.ts';
 
 /** The first promotion fails in its pause, and each phase loses the source pod and the workers. */
@@ -127,9 +128,11 @@ function adoptionPhases(seen: Seen, engine: string, shape: Shape): void {
           () => watched.pods(name).length > 0 && stage.get('pod', `${name}-source`),
         );
         assert.match(await adopt(), /is ready\. To move the clients: quorate promote/);
-        await patchAdopt({ cutover: 'auto', maxPause: '1s' });
+        await using refused = await refusedService(seen, `${name}-old`, `${engine}.${name}`);
+        const services = [...(askedSourceOf(resource())?.adopt?.services ?? []), refused.name];
+        await patchAdopt({ cutover: 'auto', maxPause: '5s', services });
         await waitFor('it has failed', () => state()?.adoption?.failure);
-        await assert.rejects(adopt(), /maxPause is 1s[\s\S]*The clients use the source/);
+        await assert.rejects(adopt(), /maxPause is 5s[\s\S]*The clients use the source/);
         await application.verify();
         console.log(`${chart}: the failed promotion paused writes for ${application.takePause()}`);
         await waitFor('it says so', () => conditionOf(resource(), 'Degraded')?.reason === 'AdoptionStalled');
