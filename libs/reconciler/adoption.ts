@@ -14,11 +14,21 @@ export interface AdoptionDriver {
   settings?(spec: never): Record<string, unknown>;
   /** Sends no request. The signal closes its connections. */
   fence(link: Pick<SourceLink, 'server' | 'signal'>): Fence;
+  /** Makes the source fit for replication, after a check without problems. It is called again and again. */
+  prepare?(link: SourceLink): Promise<Restart | undefined>;
+}
+
+/** A restart that the source needs. */
+export interface Restart {
+  /** The mount point of the source's data, which must be a PVC's. */
+  mount: string;
+  /** Differs after each start of the server. */
+  run: string;
   /**
-   * Makes the source fit for replication, after a check without problems. It is called again and again. If that needs a
-   * restart, it resolves with the mount point of the source's data, which must be a PVC's.
+   * Shuts that run down, so that the kubelet restarts its container. The pod keeps its address: a client that connects to a
+   * deleted pod would wait for minutes.
    */
-  prepare?(link: SourceLink): Promise<string | undefined>;
+  begin(): Promise<void>;
 }
 
 /**

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
 import { sizeText } from '../../libs/members/backup/size.ts';
 import { awaiting, type Order, type SourceReport } from '../../libs/members/source/job.ts';
+import type { Restart } from '../../libs/reconciler/adoption.ts';
 import type { Following, SourceDriver, SourceLink, SourceSession } from '../../libs/reconciler/source.ts';
 import { type SourceComparison, sourceComparison, type Tending } from './source-comparison.ts';
 import { type FenceState, keepFence } from './source-fence.ts';
@@ -107,7 +108,7 @@ interface Working {
     isDump: boolean;
     fence: FenceState;
     isFenced(): boolean;
-    prepare(): Promise<string | undefined>;
+    prepare(): Promise<Restart | undefined>;
   };
   comparison: SourceComparison;
   signal: AbortSignal;
@@ -115,14 +116,18 @@ interface Working {
   show(findings: Findings): void;
 }
 
-async function work({ phase, pausedMs, fencedUntilMs = 0 }: Order, working: Working): Promise<Findings> {
+async function work(
+  { phase, endsRun, pausedMs, fencedUntilMs = 0 }: Order,
+  working: Working,
+): Promise<Findings> {
   const { session } = working;
   const isDone = true;
   switch (phase) {
     case 'Checking': {
       const { problems, skipped } = await session.check();
-      const restartMount = problems.length === 0 ? await working.adoption?.prepare() : undefined;
-      if (restartMount !== undefined) return { restartMount };
+      const restart = problems.length === 0 ? await working.adoption?.prepare() : undefined;
+      if (restart && restart.run === endsRun) await restart.begin();
+      if (restart) return { restart: { mount: restart.mount, run: restart.run } };
       return { isDone, problems: shortened(problems), skipped: shortened(skipped) };
     }
     case 'Following':

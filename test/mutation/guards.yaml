@@ -196,7 +196,7 @@ cutover:
     tests: libs/members/adoption/guards.test.ts
     guards:
       its data is on no PVC: ["!workload.pvcMounts.includes(mount)", false]
-      it was restarted before: ["restartedPod === pod.uid", true]
+      it was restarted before: ["restartedRun !== null", false]
   - file: libs/members/source/pod.ts
     tests: libs/engines/postgres/guards.test.ts
     guards:
@@ -241,7 +241,7 @@ cutover:
     tests: services/backup/guards-cutover.test.ts
     guards:
       the source is not demoted: ["before.isSourceWritable", false]
-      the clients of a migration may still write: ["!isStandby && writes.quietForMs() < quietMs", false]
+      the clients of a migration may still write: ["!isStandby && !adoption && writes.quietForMs() < quietMs", false]
       the copy lags: ["!before.isCaughtUp", false]
       replication is broken: ["!isStreaming(found)", false, 2]
       the last comparison finds a difference: ["comparison.atRest(tended)", "() => {}"]

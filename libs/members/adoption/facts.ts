@@ -15,8 +15,6 @@ export interface AdoptionFact {
   slices: Record<string, { uid: string; madeFor: string | null; isUsed: boolean }>;
   /** The cluster IP of the cluster's own Service for writes. */
   primaryIp: string | null;
-  /** Only until the check has passed. */
-  sourcePod?: { name: string; uid: string; createdAtMs: number };
 }
 
 interface Seen {
@@ -59,7 +57,7 @@ export interface Workload extends Seen {
   /** Kubernetes would delete its PVCs at a scale-in, or with it. */
   deletesPvcs: boolean;
   pvcMounts: string[];
-  restartedPod: string | null;
+  restartedRun: string | null;
 }
 
 export const isSeen = <Fact extends object>(named: Named<Fact> | undefined): named is Fact =>
@@ -129,6 +127,6 @@ export function workloadOf(workload: KubeObject): Workload {
     pvcMounts: containers
       .flatMap((each) => each.volumeMounts ?? [])
       .flatMap(({ name, mountPath }) => (pvcs.includes(name) ? mountPath.replace(/(?<=.)\/+$/, '') : [])),
-    restartedPod: workload.metadata.annotations?.[restartedAnnotation] ?? null,
+    restartedRun: workload.metadata.annotations?.[restartedAnnotation] ?? null,
   };
 }

@@ -1,3 +1,5 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { resourceTypes } from '../../kube/object.ts';
 import { set, withheld } from '../../reconciler/testing/guards.ts';
 import { AdoptionScene, clusterType } from '../testing/adoption.ts';
@@ -74,17 +76,29 @@ withheld(
   },
 );
 
-const restarting = (restartMount: string) => (scene: AdoptionScene) =>
-  set(scene, { findings: { restartMount } });
+const restarting = (mount: string) => (scene: AdoptionScene) =>
+  set(scene, { findings: { restart: { mount, run: 'first' } } });
 const beforeRestart = () => ({
   ...at(ordered('Checking'), { restartSource: true })(),
   hazard: restarting('/data'),
 });
 
-withheld('restarting the source', beforeRestart, plans(/^(recordRestart|restartSource)/), {
+test('the source pod may end only the recorded run, and only with consent', async () => {
+  const [scene, mayEnd] = [new AdoptionScene({ restartSource: true }), ordered('"endsRun":"first"')];
+  await scene.settle(() => ordered('Checking')(scene));
+  assert.ok(!ordered('endsRun')(scene));
+  restarting('/data')(scene);
+  await scene.settle(() => mayEnd(scene));
+  assert.ok(mayEnd(scene));
+  scene.edit(clusterType, 'example', { spec: { source: { adopt: { restartSource: false } } } });
+  await scene.settle();
+  assert.ok(!ordered('endsRun')(scene));
+});
+
+withheld('restarting the source', beforeRestart, plans(/^recordRestart/), {
   'its data is on no PVC': after(restarting('/data/volume')),
   'it was restarted before': after((scene) => {
-    scene.edit(statefulSet, 'old', { metadata: { annotations: { 'quorate.io/restarted-pod': 'another' } } });
+    scene.edit(statefulSet, 'old', { metadata: { annotations: { 'quorate.io/restarted-run': 'another' } } });
     restarting('/data')(scene);
   }),
 });

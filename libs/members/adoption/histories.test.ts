@@ -17,11 +17,7 @@ async function play(seed: number): Promise<string> {
     async () => (await scene.plan()).act(random.below(3)),
     async () => stalled.push((await scene.plan()).act),
     () => stalled.shift()?.(),
-    () =>
-      scene.kube
-        .kept(pod)
-        .filter(({ metadata }) => metadata.name !== 'old-0')
-        .map((each) => scene.kube.remove(pod, each)),
+    () => scene.kube.kept(pod).map((each) => scene.kube.remove(pod, each)),
     () => scene.promote(random.pick(['planned', 'planned', 'planned', null, null, 'forced'])),
     () => Object.assign(scene, { nowMs: scene.nowMs + random.pick([10_000, 4_000_000]) }),
     () => Object.assign(scene, { findings: random.pick([{}, {}, { problems: ['a row differs'] }]) }),

@@ -9,7 +9,7 @@ import type { SourceSpec } from '../source/spec.ts';
 import { type AdoptionFact, foreignServiceOf, type Named, workloadOf } from './facts.ts';
 import { sliceName } from './services.ts';
 import { adoptOf, consentFor, consentLabel } from './spec.ts';
-import { findSourcePod, parseWorkload, workloadType } from './workloads.ts';
+import { parseWorkload, workloadType } from './workloads.ts';
 
 /** Reads the objects of `spec.source.adopt`. Other clusters cost no request. */
 export async function observeAdoption(
@@ -50,11 +50,6 @@ export async function observeAdoption(
       signal,
     );
     fact.workloads[reference] = named(workload, workloadOf);
-    const isWanted = !stored && adopt?.restartSource && reference === adopt.workloads[0];
-    const pod = workload && isWanted && (await findSourcePod(kube, workload, signal));
-    if (!pod) return;
-    const { name, uid = '', creationTimestamp = '' } = pod.metadata;
-    fact.sourcePod = { name, uid, createdAtMs: Date.parse(creationTimestamp) };
   }
 
   async function readPrimary(fact: AdoptionFact): Promise<void> {

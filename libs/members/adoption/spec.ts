@@ -16,8 +16,8 @@ export const consentFor = (engine: string, cluster: string): string => `${engine
 /** On a Service or a workload that Quorate has changed: what it had before, as JSON. */
 export const beforeAnnotation = 'quorate.io/before-adoption';
 
-/** On the source's workload: the uid of the pod that Quorate has restarted. */
-export const restartedAnnotation = 'quorate.io/restarted-pod';
+/** On the source's workload: the run of its server that Quorate ends. */
+export const restartedAnnotation = 'quorate.io/restarted-run';
 
 const name = '[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?';
 

@@ -6,7 +6,7 @@ import type { OwnedFact, ShapedFact } from '../facts/facts.ts';
 import { evictionsAllowed, isTooSmall } from '../gate/spare.ts';
 import { kindName } from '../names.ts';
 import { ensurePassword } from '../situations/password.ts';
-import { whyLoginPending } from '../status/open.ts';
+import { mayHaveEmptyPassword, whyLoginPending } from '../status/open.ts';
 import type { ApplyBinding } from '../steps/binding.ts';
 import { sharedStep } from '../steps/builder.ts';
 import { deletions } from '../steps/deletions.ts';
@@ -96,7 +96,8 @@ export function ensureServices(given: World, formed: boolean): Step[] {
 /** An unobtainable load balancer or port does not block other steps. */
 function ensureExternalServices(world: World, formed: boolean): Step[] {
   // A database is exposed only once its password is in force.
-  const isHeld = world.template.exposed && whyLoginPending(world) !== undefined;
+  const isHeld =
+    world.template.exposed && (whyLoginPending(world) !== undefined || mayHaveEmptyPassword(world));
   const missing = (isHeld ? [] : externalServices(world, formed)).filter((service) => {
     const present = named(world.services, service.metadata.name);
     const { type, annotations } = externalFact(service) ?? {};

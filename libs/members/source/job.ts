@@ -40,6 +40,8 @@ export const order = z.object({
   position: z.string().optional(),
   demotedAt: z.string().optional(),
   wasReadOnly: z.literal(true).optional(),
+  /** The run of the adopted source that may be ended. */
+  endsRun: z.string().optional(),
   /** Keep the adopted source fenced. */
   pausedMs: z.number().optional(),
   /** Lift its fence. */
@@ -63,7 +65,7 @@ export const sourceReport = order.pick({ phase: true, sinceMs: true }).extend({
   isPausable: z.literal(true).optional(),
   isReopened: z.literal(true).optional(),
   /** See `AdoptionDriver.prepare`. */
-  restartMount: z.string().optional(),
+  restart: z.object({ mount: z.string(), run: z.string() }).optional(),
   /** They need a person. */
   problems: z.array(z.string()).optional(),
   /** The last error. The pod retries. */

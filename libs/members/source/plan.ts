@@ -95,10 +95,10 @@ const isAsked = ({ resource: { commands } }: World): boolean =>
 function checking(world: World): Choice {
   const { notes, nowMs, wantedVersion: version } = world;
   const spec = askedSource(world) ?? {};
-  const { isDone, skipped = [], trouble, activity, restartMount, ...report } = reportOf(world);
+  const { isDone, skipped = [], trouble, activity, ...report } = reportOf(world);
   const name = sourceName(spec);
   const adoption = adoptionOf(world);
-  const restart = restartMount === undefined ? undefined : sourceRestart(world, restartMount);
+  const restart = report.restart && sourceRestart(world, report.restart);
   if (typeof restart === 'object') return ['CheckingSource', restart];
   const problems = [
     ...(adoption ? obstaclesOf(world, adoption) : []),

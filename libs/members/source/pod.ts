@@ -58,7 +58,9 @@ function orderOf(world: World): Order | undefined {
     // This pod may change the source's settings, which needs its owner's consent too.
     const adoption = adoptionOf(world);
     const isRefused = adoption ? obstaclesOf(world, adoption).length > 0 : world.facts.adoption !== undefined;
-    return hasBootstrapped(notes) || isRefused ? undefined : { phase: 'Checking', sinceMs: 0, members: [] };
+    if (hasBootstrapped(notes) || isRefused) return undefined;
+    const endsRun = adoption?.adopt.restartSource && adoption.workloads[0]?.[1].restartedRun;
+    return { phase: 'Checking', sinceMs: 0, members: [], ...(endsRun && { endsRun }) };
   }
   const { phase, sinceMs, isForced, mayDiscard, position, demotedAt, wasReadOnly } = notes.source;
   if (!notes.formed || phase === 'Promoted') return undefined;

@@ -22,12 +22,18 @@ const isOpened = ({ rules, template, pods }: World): boolean =>
 const hasEmptyPassword = ({ facts: { password } }: World): boolean =>
   password?.ok === true && password.value?.isEmpty === true;
 
+/** A user's Secret may hold an empty one, which shows only once it is copied. */
+export const mayHaveEmptyPassword = (world: World): boolean => {
+  const { password } = world.facts;
+  const isRead = password?.ok && password.value;
+  return isRead ? hasEmptyPassword(world) : world.template.password?.secret !== undefined;
+};
+
 /** Why an optional password may not be in force yet. */
 export function whyLoginPending(world: World): string | undefined {
   const { rules, template, facts, pods } = world;
   const { authField } = rules;
   if (isOpened(world)) return `${rules.openedBy?.field} is still in force`;
-  if (hasEmptyPassword(world)) return 'the password is empty';
   if (authField === undefined) return undefined;
   if (facts.missingSecret !== undefined) return `Secret ${facts.missingSecret} has no password`;
   const isPending =

@@ -88,7 +88,6 @@ export const sharedSteps = (rules: Rules) =>
     moveService: patchAdopted,
     retireWorkload: patchAdopted,
     recordRestart: patchAdopted,
-    restartSource: deleteObject,
     applyEndpointSlice: applyObject,
     deleteEndpointSlice: deleteObject,
   }) satisfies ActionTable;

@@ -76,16 +76,10 @@ export class AdoptionScene {
       { clusterIP: '192.0.2.1' },
       { ownerReferences: [ownerReference(rules, cluster)] },
     );
-    const { uid } = put(statefulSet, 'old', {
+    put(statefulSet, 'old', {
       ...{ replicas: 2, serviceName: 'old-hl', volumeClaimTemplates: [{ metadata: { name: 'data' } }] },
       template: { spec: { containers: [container] } },
-    }).metadata;
-    put(
-      pod,
-      'old-0',
-      {},
-      { labels: { 'statefulset.kubernetes.io/pod-name': 'old-0' }, ownerReferences: [{ uid }] },
-    );
+    });
     const asked = { workloads: ['statefulset/old'], services: ['old', 'old-hl'], ...adopt };
     put(clusterType, name, { source: { host: 'stays', adopt: asked } }, { uid: cluster.uid });
   }

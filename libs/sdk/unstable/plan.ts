@@ -139,6 +139,7 @@ export type {
   Fence,
   Given,
   Login,
+  Restart,
   SourceContainer,
   Survey,
   Surveying,

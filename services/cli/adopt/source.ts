@@ -1,6 +1,7 @@
 import { databases } from '../../../libs/engines/index.ts';
-import type { KubeObject } from '../../../libs/kube/object.ts';
-import { findSourcePod, parseWorkload, workloadType } from '../../../libs/members/adoption/workloads.ts';
+import type { ReadableKube } from '../../../libs/kube/kube.ts';
+import { type KubeObject, resourceTypes } from '../../../libs/kube/object.ts';
+import { parseWorkload, sourceSelector, workloadType } from '../../../libs/members/adoption/workloads.ts';
 import { repositoryOf } from '../../../libs/members/spec/image.ts';
 import type { AdoptionDriver, Login } from '../../../libs/reconciler/adoption.ts';
 import type { Engine } from '../../../libs/reconciler/contract.ts';
@@ -97,4 +98,24 @@ async function databaseIn(
     );
   const choices = adoptable.map(({ engine }) => engine.name).join(', ');
   throw refusal(`no container runs a known image. Name the database with --engine: ${choices}`);
+}
+
+/** `undefined` unless there is exactly one, and it is the workload's own. */
+async function findSourcePod(
+  kube: ReadableKube,
+  workload: KubeObject,
+  signal: AbortSignal,
+): Promise<KubeObject | undefined> {
+  const { namespace = '', name, uid } = workload.metadata;
+  const { items } = await kube.list(resourceTypes.pod, {
+    namespace,
+    labels: sourceSelector(workload),
+    signal,
+  });
+  const [pod, ...others] = items.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+  const { ownerReferences = [], labels = {} } = pod?.metadata ?? {};
+  const isOwn = ownerReferences.some(
+    (owner) => owner.uid === uid || owner.name === `${name}-${labels['pod-template-hash']}`,
+  );
+  return isOwn && others.length === 0 ? pod : undefined;
 }

@@ -53,11 +53,10 @@ export async function undo(place: Place, reference: string, command: Command): P
   const guarded = (await listGuarded(place, consent)).map(referenceOf);
   const workloads =
     adopter?.adopt.workloads ?? guarded.filter((each) => /^(statefulset|deployment)\//.test(each));
-  if (adopter) {
-    await release(place, consent);
-    await stop(place, adopter);
-  }
+  if (adopter) await release(place, consent);
+  // Before the stop: a client that connects to a member as it vanishes may wait for minutes.
   await restoreServices(place, name);
+  if (adopter) await stop(place, adopter);
   if (!(await getWorkload(place, reference))) {
     screen.line(
       `${reference} is gone. Install it again with its PVCs, and repeat this command to lift the fence.`,
