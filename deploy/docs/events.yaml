@@ -175,5 +175,4 @@ steps:
   applyEndpointSlice: Makes an adopted headless Service resolve to the cluster.
   deleteEndpointSlice: Ends that, once the Service is taken back.
   retireWorkload: Scales an adopted StatefulSet or Deployment to zero.
-  recordRestart: Records which pod of an adopted source is restarted.
-  restartSource: Deletes that pod, so that it starts with the settings for replication.
+  recordRestart: Records that the server of an adopted source may be restarted.

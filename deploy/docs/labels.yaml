@@ -64,7 +64,7 @@ Internal annotations on resources:
 Internal annotations on pods:
   changed-from: The id of the container that ran before a version change.
   before-adoption: On an adopted Service or workload, what `quorate adopt --undo` restores.
-  restarted-pod: On an adopted workload, the pod that `restartSource` has restarted.
+  restarted-run: On an adopted workload, the run of its server that `restartSource` ends.
   adoption: In the selector of an adopted Service, so that it matches no pod.
   order: The phase and the primary, for the pod `<name>-source`.
   snapshots: On a backup pod, the state of its VolumeSnapshots.
