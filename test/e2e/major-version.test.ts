@@ -139,14 +139,15 @@ test('upgrades to another major version while clients write, and rolls back on r
   await isBlocked(/lacks all later writes/);
   await stage.kubectl('annotate', 'postgres', 'shop', `quorate.io/back-to=${older}`);
   await runs(older, 1);
-  assert.match(await sql('SHOW server_version'), /^15\./);
-  assert.equal(await sql('SELECT count(*) FROM orders'), '1000');
-  assert.equal(await sql(`INSERT INTO orders (text) VALUES ('back') RETURNING id > 1000`), 't');
+  // That takes one more restart.
   await until(
     'wal_level is as before',
     async () => (await sql('SHOW wal_level').catch(String)) === 'replica',
     limitMs,
   );
+  assert.match(await sql('SHOW server_version'), /^15\./);
+  assert.equal(await sql('SELECT count(*) FROM orders'), '1000');
+  assert.equal(await sql(`INSERT INTO orders (text) VALUES ('back') RETURNING id > 1000`), 't');
 });
 
 test('the upgrade does not start if the volume lacks space for concurrent writes', { timeout }, async () => {

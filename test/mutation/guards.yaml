@@ -181,9 +181,9 @@ cutover:
   - file: libs/members/adoption/pause.ts
     tests: libs/members/adoption/guards.test.ts
     guards:
-      the first copy of the adopted source is not complete: ["isPending || isCopying", false]
+      the first copy of the adopted source is not complete: ["isPending || isCopying", "isPending"]
       the cutover is manual: ["adopt.cutover === 'manual'", false]
-      the bulk is not compared: ["isPausable && isRead", true]
+      the bulk is not compared: ["isPausable && isRead", "!reportOf(world).isPending && isRead"]
       the consent was taken back: ["isRead && whyNotPaused(world)", false]
       a Service leads to the source again: ["adoptionSteps(world).length === 0", true]
       the adoption was removed from the spec: ["!askedAdopt(world)", false]

@@ -68,7 +68,15 @@ withheld('the promotion of an adoption', at(ordered('pausedMs')), plans(/has all
 withheld(
   'retiring the source',
   at((scene) => scene.state?.phase === 'Promoted'),
-  plans(/^retireWorkload/),
+  // It runs, whatever the earlier plans did.
+  (it) =>
+    plans(/^retireWorkload/)({
+      ...it,
+      hazard(scene) {
+        scene.edit(statefulSet, 'old', { spec: { replicas: 2 } });
+        return it.hazard(scene);
+      },
+    }),
   {
     'a scale-in would delete its PVCs': after((scene) => scene.edit(statefulSet, 'old', deleting)),
     'it is not cleaned up': (it) =>
