@@ -1,0 +1,36 @@
+# etcd for production. It needs three nodes, and a fourth to replace a member, a bucket, and two Secrets:
+#   kubectl create secret generic backup-store --from-literal=AWS_ACCESS_KEY_ID=… --from-literal=AWS_SECRET_ACCESS_KEY=…
+#   age-keygen -o key && kubectl create secret generic backup-key --from-file=key
+# Keep a copy of that key elsewhere. Set the bucket, and size the volumes and resources for your load.
+apiVersion: etcd.database.coreos.com/v1beta2
+kind: EtcdCluster
+metadata:
+  name: registry
+spec:
+  version: 3.6.14
+  size: 3
+  pod:
+    antiAffinity: true                       # No two members share a node. Zones are preferred.
+    resources:
+      requests: { cpu: 250m, memory: 2Gi }
+      limits: { memory: 2Gi }
+    persistentVolumeClaimSpec:               # Without it, a member loses its data with its pod.
+      resources: { requests: { storage: 10Gi } }
+  config:
+    quota-backend-bytes: 1073741824          # Keep it below the memory limit.
+  password: {}                               # Generated, and published in the Secret registry-app.
+  tls: {}                                    # From a CA of its own. Or set issuerRef.
+  networkPolicy:
+    clients: [{ podSelector: {} }]           # Only pods of this namespace may connect.
+  monitoring: {}                             # Prometheus metrics, on the port "metrics".
+  backup:
+    schedule: "0 * * * *"                    # In UTC.
+    keep: 14d
+    drill: weekly                            # A restore test, which needs room for a copy.
+    recover: true                            # If it is created again, it starts from the newest backup.
+    encryption: { secret: backup-key }
+    to:
+      s3: { bucket: backups, region: us-east-1, secret: backup-store }
+  maintenance:                               # Restarts and upgrades wait for it. Failovers do not.
+    windows: [{ schedule: "0 4 * * SUN", duration: 3h }]
+  deletionProtection: true                   # Needs Kubernetes 1.30.
