@@ -68,6 +68,7 @@ const alone: Record<'sandbox' | 'real', string[]> = {
     'under-load',
     'mongodb-physical',
     'monitoring',
+    'production',
     'cert-manager',
   ],
 };
@@ -96,6 +97,7 @@ const namedOnly = [
   'under-load',
   'idle',
   'monitoring',
+  'production',
 ];
 
 async function runWanted(

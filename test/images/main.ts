@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { versions } from '../../libs/engines/versions.ts';
 import type { ImageRecipe } from '../../libs/members/testing/image-recipe.ts';
 import { createLimiter } from '../../libs/service/limiter.ts';
 import { checkoutOf, releases } from '../compat/releases.ts';
@@ -18,6 +19,7 @@ Builds Quorate's image, and the stand-ins for the official images that a node la
   CTR         for each node, a shell command that runs ctr against its containerd
   --only SET  gate: the images of the smoke test. current: those of today's versions.
               monitoring: those of the gate, and the exporters. explore: those of the gate, and the versions to upgrade between.
+              production: those of monitoring, and the default versions.
               The commit of a release: those of the gate, and that release's own`;
 
 interface Options {
@@ -46,6 +48,9 @@ async function provide(all: Ctr[], recipe: ImageRecipe, root: string): Promise<s
   return 'built';
 }
 
+const isDefault = ({ reference }: ImageRecipe): boolean =>
+  Object.values(versions).some((each) => RegExp(`:v?${each.default}(-alpine)?$`).test(reference));
+
 /** The first recipe for a name wins: the chart's NATS may have the same tag as a tested version. */
 function recipesOf(only: string | undefined): ImageRecipe[] {
   const gate = recipes.filter(({ isInGate }) => isInGate);
@@ -53,6 +58,7 @@ function recipesOf(only: string | undefined): ImageRecipe[] {
     gate,
     explore: [...engineRecipes, ...gate],
     monitoring: [...gate, ...monitoringImages],
+    production: [...recipes.filter(isDefault), ...gate, ...monitoringImages],
     current: [...currentRecipes, ...bundledImages('.')],
   };
   const all = only === undefined ? recipes : (sets[only] ?? [...gate, ...bundledImages(checkoutOf(only))]);

@@ -23,10 +23,11 @@ const blocks = (text: string, language: string): string[] =>
 const headingsOf = (text: string, level = '#+'): string[] =>
   [...text.matchAll(RegExp(`^${level} (.+)$`, 'gm'))].map(([, heading = '']) => heading);
 
-/** All YAML, except that of the tutorial, whose engine does not exist until a reader writes it. */
+/** The production manifests and all YAML, except that of the tutorial, whose engine does not exist until a reader writes it. */
 const examples: object[] = pages
   .filter(({ path }) => path !== 'docs/development/write-an-engine.md')
   .flatMap(({ text }) => blocks(text, 'yaml'))
+  .concat(engineNames.map((name) => readFileSync(`deploy/examples/production/${name}.yaml`, 'utf8')))
   .flatMap((block) => objectsIn(block));
 
 interface Resource {

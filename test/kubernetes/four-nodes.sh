@@ -7,6 +7,7 @@
 #   four-nodes.sh --apps NAME…              what `npm run test:apps` runs
 #   four-nodes.sh --install                 the manual's two ways to install, each with a backup and a restore
 #   four-nodes.sh --monitoring              Prometheus scrapes every engine, and alerts fire
+#   four-nodes.sh --production              the production manifests, and the commands of the incident pages
 #   four-nodes.sh --from-release COMMIT     the upgrade from that release of Quorate
 #   four-nodes.sh --two-clusters NAME…      these test files, with the fourth node as a second Kubernetes, and two other cluster domains
 #   four-nodes.sh --chart-defaults NAME…    these test files, with the chart's defaults

@@ -34,7 +34,7 @@ P
 audit_flags="--audit-log-path=$work/audit.log --audit-log-maxsize=100000 --audit-policy-file=$work/audit.yaml"
 
 # The audit needs `size: replicated`, where each service has its own account.
-case ${1:-} in --gate | --explore | --failover | --snapshots | --apps | --install | --chart-defaults | --monitoring | --from-release | --two-clusters) audit_flags='' ;; esac
+case ${1:-} in --gate | --explore | --failover | --snapshots | --apps | --install | --chart-defaults | --monitoring | --production | --from-release | --two-clusters) audit_flags='' ;; esac
 
 run_tests() {
   local images=() options=("$@") explore=() status=0
@@ -44,6 +44,7 @@ run_tests() {
   --explore) images=(--only explore) options=() explore=(--running "${@:2}") ;;
   --failover | --snapshots | --apps | --install) images=(--only gate) options=() ;;
   --monitoring) images=(--only monitoring) options=(--chart-defaults monitoring) ;;
+  --production) images=(--only production) options=(--chart-defaults production) ;;
   --from-release) images=(--only "$2") options+=(release-upgrade) ;;
   --two-clusters) images=(--only gate) options=(--chart-defaults --set "clusterDomain=$CLUSTER_DOMAIN" "${@:2}") ;;
   esac

@@ -107,6 +107,7 @@ export function longJobs(seed: number): Job[] {
     ),
     job('kubernetes/install', fourNodes, '--install'),
     job('kubernetes/monitoring', fourNodes, '--monitoring'),
+    job('kubernetes/production', fourNodes, '--production'),
     ...['cert-manager', 'postgres-archive', 'standby-elsewhere'].map((name) =>
       job(`external/${name}`, 'env', 'S3_SERVER=seaweedfs', fourNodes, '--two-clusters', name),
     ),

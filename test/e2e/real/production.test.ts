@@ -1,0 +1,86 @@
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { after, describe } from 'node:test';
+import { promisify } from 'node:util';
+import { generateX25519Identity } from 'age-encryption';
+import { mergePatch } from '../../../libs/kube/merge-patch.ts';
+import type { KubeObject } from '../../../libs/kube/object.ts';
+import { zookeeperWithMetrics } from '../../images/monitoring.ts';
+import { objectsIn } from '../../support/chart.ts';
+import { quorate } from '../command-line.ts';
+import { chosenLifecycles } from '../lifecycles/all.ts';
+import { sequentialPhases } from '../lifecycles/lifecycle.ts';
+import { runningCluster } from '../lifecycles/running-cluster.ts';
+import { secretOf } from '../postgres-source.ts';
+import { conditionOf, enforceRestricted, openStage } from '../stage.ts';
+import { startStoreForPods } from '../store-for-pods.ts';
+
+/** Applies deploy/examples/production, and runs the commands of the incident pages on those clusters. */
+
+const seen = await openStage();
+const { stage } = seen;
+await enforceRestricted(stage);
+const { endpoint, credentials, skip } = await startStoreForPods(stage);
+await stage.apply(secretOf('backup-store', credentials));
+await stage.apply(secretOf('backup-key', { key: await generateX25519Identity() }));
+
+/** All that differs from the file. ZooKeeper's stand-in has no metrics provider. */
+const fitting = (engine: string) => ({
+  spec: {
+    backup: { to: { s3: { endpoint, forcePathStyle: true } } },
+    ...(engine === 'zookeeper' && { image: zookeeperWithMetrics }),
+  },
+});
+
+const incidentCommands = ['application-hangs', 'slow-queries', 'disk-full']
+  .flatMap((page) => [
+    ...readFileSync(`docs/operations/${page}.md`, 'utf8').matchAll(/^```sh\n(.*?)^```$/gms),
+  ])
+  .flatMap(([, block = '']) => block.trim().split('\n'));
+
+async function runAsWritten(command: string): Promise<string> {
+  const script = `quorate() { node services/cli/main.ts "$@"; }; ${command}`;
+  const env = { ...process.env, KUBECONFIG: stage.kubeconfigPath };
+  const running = promisify(execFile)('bash', ['-o', 'pipefail', '-c', script], { env, maxBuffer: 64 << 20 });
+  running.child.stdin?.end();
+  return (await running).stdout;
+}
+
+// Each requests memory and CPU as in production, and its restore test as much again.
+describe('production manifests', { concurrency: 2, skip }, () => {
+  for (const [engine, lifecycle] of chosenLifecycles().filter(([name, each]) => name === each.engine))
+    describe(engine, { concurrency: 1 }, () => {
+      const objects = objectsIn(readFileSync(`deploy/examples/production/${engine}.yaml`, 'utf8'));
+      const manifest = mergePatch(objects.pop(), fitting(engine)) as KubeObject & {
+        spec: { backup: object };
+      };
+      const { metadata, spec } = manifest;
+      const { name } = metadata;
+      const cluster = runningCluster(seen, name, { ...lifecycle, spec, members: 3 });
+      const becomesTrue = (type: string) =>
+        cluster.until(type, () => conditionOf(cluster.resource(), type)?.status === 'True');
+      const phase = sequentialPhases();
+      after(() => cluster.patch({ deletionProtection: false }).then(cluster.remove));
+
+      phase('it becomes Ready, and serves clients', async () => {
+        for (const object of [...objects, manifest]) await stage.apply(object);
+        await becomesTrue('Ready');
+        await becomesTrue('SurvivesZoneLoss');
+        await cluster.servesAll();
+        await assert.rejects(stage.kubectl('delete', cluster.kind, name), /deletionProtection/);
+      });
+
+      phase('it is backed up', async () => {
+        await quorate(stage, 'backup', name);
+        if ('continuous' in spec.backup) await becomesTrue('BackedUpContinuously');
+      });
+
+      const commands = incidentCommands.filter((line) => RegExp(`[ /]${name}\\b`).test(line));
+      if (commands.length > 0)
+        phase("the incident pages' commands run on it", async (t) => {
+          for (const line of commands) t.diagnostic(`$ ${line}\n${(await runAsWritten(line)).slice(0, 600)}`);
+          await cluster.servesAll();
+        });
+    });
+});
