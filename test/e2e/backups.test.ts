@@ -5,6 +5,7 @@ import { until } from '../support/wait.ts';
 import { metricsAfterFailedDrill } from './backup-metrics.ts';
 import { agentImage } from './bench/agent.ts';
 import { createCluster, specOf } from './cluster.ts';
+import { createSharedPvc } from './shared-pvc.ts';
 import { conditionOf, etcdCluster, openStage, statusOf } from './stage.ts';
 
 /**
@@ -20,13 +21,7 @@ const own = (kind: string, name: string, spec: object) =>
   stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name }, spec });
 const backup = (name: string, more: object = place) =>
   own('Backup', name, { cluster: { kind: 'EtcdCluster', name: 'kept' }, ...more });
-const pvc = (name: string) =>
-  stage.apply({
-    apiVersion: 'v1',
-    kind: 'PersistentVolumeClaim',
-    metadata: { name },
-    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
-  });
+const pvc = (name: string) => createSharedPvc(stage, name);
 const isComplete = async (name: string) =>
   conditionOf(await stage.get('backups.quorate.io', name), 'Complete')?.status === 'True';
 

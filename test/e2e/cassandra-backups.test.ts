@@ -6,6 +6,7 @@ import { killWorkers } from './kill-workers.ts';
 import { cassandraLifecycle, queryRunnerOf } from './lifecycles/cassandra.ts';
 import { sequentialPhases } from './lifecycles/lifecycle.ts';
 import { watchedCluster } from './lifecycles/running-cluster.ts';
+import { createSharedPvc } from './shared-pvc.ts';
 import { conditionOf, openStage } from './stage.ts';
 
 /** Snapshot files are loaded into recreated tables, so every schema feature must be recreated exactly. */
@@ -131,12 +132,7 @@ describe('a backup of all kinds of data', () => {
         tls: {},
         config: { materialized_views_enabled: true },
       });
-      await stage.apply({
-        apiVersion: 'v1',
-        kind: 'PersistentVolumeClaim',
-        metadata: { name: 'backups' },
-        spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
-      });
+      await createSharedPvc(stage, 'backups');
       await cluster.settles(1);
       await ask(...written);
       await nodetool('flush');

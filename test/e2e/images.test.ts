@@ -5,7 +5,8 @@ import { servers as postgres } from '../../libs/engines/postgres/local-programs.
 import type { Servers } from '../../libs/reconciler/local-programs.ts';
 import { everyImage } from '../../services/cli/toolchain/images.ts';
 import { sequentialPhases } from './lifecycles/lifecycle.ts';
-import { backupsClaim, password, secretOf, sideOf, writerTo, writesGoOn } from './postgres-source.ts';
+import { password, secretOf, sideOf, writerTo, writesGoOn } from './postgres-source.ts';
+import { createSharedPvc } from './shared-pvc.ts';
 import { conditionOf, openStage, statusOf } from './stage.ts';
 
 /** PostGIS and pgvector, in images whose tags are not their versions, through a failover, a restore and a major upgrade. */
@@ -62,7 +63,8 @@ describe('PostGIS and pgvector', { concurrency: 1, skip }, () => {
     maps.until(`${type}: ${pattern}`, () => pattern.test(conditionOf(maps.resource(), type)?.message ?? ''));
 
   phase('a server of another version is not started', async () => {
-    for (const each of [backupsClaim, secretOf('known-password', { password })]) await stage.apply(each);
+    await createSharedPvc(stage, 'backups', '4Gi');
+    await stage.apply(secretOf('known-password', { password }));
     await maps.apply({
       ...older,
       version: '16.4',

@@ -16,6 +16,7 @@ import { brokersFactOf, kafkaLifecycle, membersOf, small } from './lifecycles/ka
 import { fetchFrom, leaderOf, openConnection, type Stream, startStream } from './lifecycles/kafka-stream.ts';
 import { sequentialPhases } from './lifecycles/lifecycle.ts';
 import { watchedCluster } from './lifecycles/running-cluster.ts';
+import { createSharedPvc } from './shared-pvc.ts';
 import { conditionOf, openStage } from './stage.ts';
 
 /**
@@ -272,12 +273,7 @@ describe('a backup of a cluster with TLS and users', () => {
     const position = ofFirst({ committedOffset: 4n, committedLeaderEpoch: -1 });
     await ask((connection) => kafka.offsetCommitV8.api.async(connection, 'mail', -1, '', null, position));
 
-    await stage.apply({
-      apiVersion: 'v1',
-      kind: 'PersistentVolumeClaim',
-      metadata: { name: 'backups' },
-      spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
-    });
+    await createSharedPvc(stage, 'backups');
     const key = {
       apiVersion: 'v1',
       kind: 'Secret',

@@ -9,6 +9,7 @@ import { sequentialPhases } from './lifecycles/lifecycle.ts';
 import { uidsOf } from './lifecycles/running-cluster.ts';
 import { oldServers, oldVersions } from './old-mongodb/servers.ts';
 import { type Counter, type ReplicaSet, replicaSet, startCounter } from './replica-set.ts';
+import { createSharedPvc } from './shared-pvc.ts';
 import { conditionOf, openStage } from './stage.ts';
 import { containerOf } from './watched.ts';
 
@@ -320,12 +321,7 @@ async function restoresOneMoment(t: TestContext, set: ReplicaSet): Promise<Repli
     });
   };
   const claim = { name: `${name}-backups` };
-  await stage.apply({
-    apiVersion: 'v1',
-    kind: 'PersistentVolumeClaim',
-    metadata: claim,
-    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
-  });
+  await createSharedPvc(stage, claim.name);
   const before = await counter.goesOn();
   await completes('Backup', { cluster: { kind: 'MongoDB', name }, to: { claim } });
   const after = await counter.goesOn();

@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { describe } from 'node:test';
 import { quorate } from './command-line.ts';
 import { sequentialPhases } from './lifecycles/lifecycle.ts';
-import { backupsClaim, password, secretOf, sideOf, writerTo, writesGoOn } from './postgres-source.ts';
+import { password, secretOf, sideOf, writerTo, writesGoOn } from './postgres-source.ts';
+import { createSharedPvc } from './shared-pvc.ts';
 import { conditionOf, openStage, statusOf } from './stage.ts';
 
 /** A major upgrade by pg_upgrade, with archiving, a drill and PITR across it, and the way back. */
@@ -28,7 +29,8 @@ describe('pg_upgrade', { concurrency: 1 }, () => {
   let before = '';
 
   phase('is advised where logical replication cannot copy all', async () => {
-    for (const each of [backupsClaim, secretOf('known-password', { password })]) await stage.apply(each);
+    await createSharedPvc(stage, 'backups', '4Gi');
+    await stage.apply(secretOf('known-password', { password }));
     await shop.apply({
       version: '15.18',
       members: 2,

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { servers as mysql } from '../../libs/engines/mysql/local-programs.ts';
 import { until } from '../support/wait.ts';
+import { createSharedPvc } from './shared-pvc.ts';
 import { conditionOf, openStage, statusOf } from './stage.ts';
 
 /** PITR: writes up to the target time are restored, and later ones are not. */
@@ -116,12 +117,7 @@ describe('point-in-time recovery', { concurrency: true }, () => {
       timeout: 1_200_000,
     }, async () => {
       const claim = `${name}-backups`;
-      await stage.apply({
-        apiVersion: 'v1',
-        kind: 'PersistentVolumeClaim',
-        metadata: { name: claim },
-        spec: { accessModes: ['ReadWriteMany'], resources: { requests: { storage: '1Gi' } } },
-      });
+      await createSharedPvc(stage, claim);
       for (const object of needs) await stage.apply(object);
       const backup = { continuous: true, schedule: '0 3 * * *', to: { claim: { name: claim } } };
       await stage.apply({ apiVersion, kind, metadata: { name }, spec: { ...spec, backup } });

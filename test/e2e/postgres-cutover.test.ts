@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe } from 'node:test';
 import { sequentialPhases } from './lifecycles/lifecycle.ts';
-import { backupsClaim, password, secretOf, sideOf, sqlAt } from './postgres-source.ts';
+import { password, secretOf, sideOf, sqlAt } from './postgres-source.ts';
+import { createSharedPvc } from './shared-pvc.ts';
 import { conditionOf, openStage } from './stage.ts';
 
 /** What a promotion must carry over, name or refuse. */
@@ -192,7 +193,7 @@ describe('a major upgrade', { concurrency: 1 }, () => {
   );
 
   phase('a damaged page of a replica is named, and the backup is of another member', async () => {
-    await stage.apply(backupsClaim);
+    await createSharedPvc(stage, 'backups', '4Gi');
     await shop.patch({ members: 2 });
     await shop.until('it has a replica', () =>
       seen.watched.pods('shop').some(({ metadata }) => metadata.labels?.['quorate.io/role'] === 'replica'),

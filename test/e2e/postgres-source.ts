@@ -16,11 +16,6 @@ import { conditionOf, statusOf } from './stage.ts';
 /** That of the role `app`, which the writers know. */
 export const password = 'known to the test';
 
-export const backupsClaim = {
-  ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' } },
-  spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '4Gi' } } },
-};
-
 export const secretOf = (name: string, stringData: Record<string, string>): object => ({
   ...{ apiVersion: 'v1', kind: 'Secret' },
   metadata: { name },

@@ -6,7 +6,8 @@ import { promisify } from 'node:util';
 import { drawStatement, withIdentities } from '../explore/workloads/postgres.ts';
 import { createRandom } from '../support/random.ts';
 import { sequentialPhases } from './lifecycles/lifecycle.ts';
-import { backupsClaim, password, type Side, secretOf, sideOf } from './postgres-source.ts';
+import { password, type Side, secretOf, sideOf } from './postgres-source.ts';
+import { createSharedPvc } from './shared-pvc.ts';
 import { openStage, statusOf } from './stage.ts';
 
 /** Random schema changes run during each way of copying, in one database for each seed. pg_dump is the judge. */
@@ -130,8 +131,8 @@ describe('copies under schema changes', { concurrency: 1 }, () => {
   const phase = sequentialPhases();
 
   phase('a backup and PITR', async () => {
+    await createSharedPvc(stage, 'backups', '4Gi');
     for (const each of [
-      backupsClaim,
       secretOf('known-password', { password }),
       secretOf('login', { username: 'postgres', password }),
     ])

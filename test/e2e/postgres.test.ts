@@ -10,6 +10,7 @@ import type { Servers } from '../../libs/reconciler/local-programs.ts';
 import { sequentialPhases } from './lifecycles/lifecycle.ts';
 import { postgresLifecycle } from './lifecycles/postgres.ts';
 import { watchedCluster } from './lifecycles/running-cluster.ts';
+import { createSharedPvc } from './shared-pvc.ts';
 import { conditionOf, openStage } from './stage.ts';
 import { isReady } from './watched.ts';
 
@@ -185,12 +186,7 @@ describe('PostgreSQL', { concurrency: 1 }, () => {
   });
 
   phase('PgBouncer and the archiver leave a frozen primary, whose kernel still answers', async (t) => {
-    await stage.apply({
-      apiVersion: 'v1',
-      kind: 'PersistentVolumeClaim',
-      metadata: { name: 'backups' },
-      spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
-    });
+    await createSharedPvc(stage, 'backups');
     await patch({ backup: { continuous: true, schedule: '0 3 * * *', to: { claim: { name: 'backups' } } } });
     await until(
       'it is archived',

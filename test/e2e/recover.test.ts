@@ -5,6 +5,7 @@ import { createCluster } from './cluster.ts';
 import { quorate } from './command-line.ts';
 import { redisLifecycle } from './lifecycles/redis.ts';
 import { loseAtOnce } from './lose.ts';
+import { createSharedPvc } from './shared-pvc.ts';
 import { conditionOf, openStage } from './stage.ts';
 import { isReady } from './watched.ts';
 
@@ -24,12 +25,7 @@ test('a majority is permanently lost: on request, the cluster recovers from the 
   await cluster.says('Blocked', 'QuorumLost', RegExp(`${left} responds without quorum, at Raft index \\d+`));
   // The condition may predate the PVC deletion, so wait for a later reconcile.
   await cluster.says('Blocked', 'QuorumLost', RegExp(`${leader} has no pod and no PVC`));
-  await stage.apply({
-    apiVersion: 'v1',
-    kind: 'PersistentVolumeClaim',
-    metadata: { name: 'rescue' },
-    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
-  });
+  await createSharedPvc(stage, 'rescue');
   const shown = await quorate(stage, 'recover', key);
   assert.match(shown, RegExp(`is unavailable: .*${leader} has no pod and no PVC`));
   assert.match(shown, RegExp(`quorate recover ${key} --with ${left}`));

@@ -14,6 +14,7 @@ import { forceRenewal, ipOf, isPresentedBy } from './certificates.ts';
 import { adoptCluster, specOf, type TestCluster } from './cluster.ts';
 import { createExample } from './coreos/examples.ts';
 import { sequentialPhases } from './lifecycles/lifecycle.ts';
+import { createSharedPvc } from './shared-pvc.ts';
 import { conditionOf, etcdCluster, openStage } from './stage.ts';
 import { containerOf } from './watched.ts';
 
@@ -92,12 +93,7 @@ describe('etcd certificates', { concurrency: 2 }, () => {
       const host = `own-client.${stage.namespace}.svc`;
       const { uri, 'ca.crt': authority } = await secret('own-app');
       assert.deepEqual([uri, authority], [`https://${host}:2379`, known.authority]);
-      await stage.apply({
-        apiVersion: 'v1',
-        kind: 'PersistentVolumeClaim',
-        metadata: { name: 'backups' },
-        spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
-      });
+      await createSharedPvc(stage, 'backups');
       await stage.apply({
         apiVersion: 'quorate.io/v1alpha1',
         kind: 'Backup',

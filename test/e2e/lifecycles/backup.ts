@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { engineOf } from '../../../libs/engines/index.ts';
+import { createSharedPvc } from '../shared-pvc.ts';
 import { conditionOf } from '../stage.ts';
 import { isReady } from '../watched.ts';
 import type { Verify } from './clients.ts';
@@ -26,12 +27,7 @@ export interface CompletedBackup {
 }
 
 export const createBackupPvc = ({ seen, name }: RunningCluster): Promise<string> =>
-  seen.stage.apply({
-    apiVersion: 'v1',
-    kind: 'PersistentVolumeClaim',
-    metadata: { name: backupNames(name).claim },
-    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
-  });
+  createSharedPvc(seen.stage, backupNames(name).claim);
 
 /**
  * Backs the cluster up while clients write. With `isContinuous`, uses the continuous backup from the spec and restores

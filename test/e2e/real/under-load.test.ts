@@ -6,7 +6,8 @@ import { inGate } from '../lifecycles/all.ts';
 import { sequentialPhases } from '../lifecycles/lifecycle.ts';
 import { postgresLifecycle } from '../lifecycles/postgres.ts';
 import { nodeOf } from '../look.ts';
-import { backupsClaim, password, secretOf, sideOf, writerTo, writesGoOn } from '../postgres-source.ts';
+import { password, secretOf, sideOf, writerTo, writesGoOn } from '../postgres-source.ts';
+import { createSharedPvc } from '../shared-pvc.ts';
 import { conditionOf, openStage, statusOf } from '../stage.ts';
 
 /** PostgreSQL's operations on `GIB` of data, while pgbench writes as fast as it can. It needs eight times that of disk. */
@@ -108,7 +109,7 @@ describe('PostgreSQL under pgbench', { concurrency: 1 }, () => {
   });
 
   underLoad('backup', async () => {
-    await stage.apply(backupsClaim);
+    await createSharedPvc(stage, 'backups', '4Gi');
     const spec = { cluster: { kind: 'Postgres', name: 'db' }, to: { claim: { name: 'backups' } } };
     await stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind: 'Backup', metadata: { name: 'db' }, spec });
     await db.until(
