@@ -12,6 +12,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { compilingRuns } from './compile.ts';
 import { installPage } from './console.ts';
 import { user } from './system.ts';
 
@@ -70,9 +71,8 @@ function installPackages(app: string): void {
 /** Starts every program once, to check that nothing is missing and to fill the compile cache. */
 function compile(root: string): void {
   const compiled = join(root, 'app/compiled');
-  for (const program of programs) {
-    const main = join(root, 'app/services', program, 'main.ts');
-    execFileSync(join(root, 'usr/local/bin/node'), [main, '--version'], {
+  for (const args of compilingRuns(join(root, 'app'), programs)) {
+    execFileSync(join(root, 'usr/local/bin/node'), args, {
       env: { NODE_COMPILE_CACHE: compiled, NODE_COMPILE_CACHE_PORTABLE: '1' },
       stdio: ['ignore', 'ignore', 'inherit'],
     });

@@ -49,7 +49,7 @@ import { measureScale } from './scale/scale.ts';
  * `npm run bench -- heap` summarizes the heap of an idle worker.
  *
  * `npm run bench -- backup` measures backup and restore beside the databases' own tools, at 1 and 10 GiB. GIB=1
- * LIFE=postgres measures less. STORE=s3 and ENCRYPTED=yes choose another destination than a plain PVC.
+ * LIFE=postgres ROUNDS=3 measures less. STORE=s3 and ENCRYPTED=yes choose another destination than a plain PVC.
  *
  * `npm run bench -- snapshots` times PostgreSQL's backup and restore on the four nodes, as snapshots and streamed, at GIB=1,5.
  *
@@ -65,7 +65,7 @@ try {
   if (process.argv[2] === 'load') await load();
   else if (process.argv[2] === 'price') await price();
   else if (process.argv[2] === 'heap') await measureHeap(await ownServers(), log);
-  else if (process.argv[2] === 'backup') await measureBackup(log);
+  else if (process.argv[2] === 'backup') await measureBackup(rounds, log);
   else if (process.argv[2] === 'scale') await measureScale(log);
   else if (process.argv[2] === 'crowd') await measureCrowd(rounds, log);
   else if (process.argv[2] === 'age') await measureAge(log);

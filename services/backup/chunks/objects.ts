@@ -1,4 +1,4 @@
-import { hash } from 'node:crypto';
+import { hash, subtle } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -18,7 +18,7 @@ import { free } from './memory.ts';
 /** A chunk's ids: that of a whole chunk, and then those of the patches that lead to it. */
 export type Chain = string[];
 
-/** A patch must be read with all before it. With daily backups, a chunk that keeps changing is stored anew weekly. */
+/** A patch must be read with all before it. With daily backups, a chunk that keeps changing is stored whole every week. */
 const maxPatches = 6;
 const maxChainBytes = 1.5 * maxChunkBytes;
 
@@ -61,13 +61,15 @@ const patchParams = {
 };
 
 /** With encryption the id depends on the key. It then reveals nothing, and no chunk is shared between keys. */
-export function idOf(data: Buffer, cipher: Cipher | undefined): string {
-  const digest = hash('sha256', data, 'buffer');
-  return (cipher?.sign(digest) ?? digest).toString('hex', 0, 20);
-}
+const idFrom = (digest: Buffer, cipher: Cipher | undefined): string =>
+  (cipher?.sign(digest) ?? digest).toString('hex', 0, 20);
+
+/** On a thread of libuv. Without the CPU's SHA instructions, hashing takes as long as compressing. */
+const idOf = async (data: Buffer, cipher: Cipher | undefined): Promise<string> =>
+  idFrom(Buffer.from(await subtle.digest('SHA-256', data as Buffer<ArrayBuffer>)), cipher);
 
 /** Tells whether two backups have the same encryption key. */
-export const keyIdOf = (cipher: Cipher | undefined): string => idOf(Buffer.alloc(0), cipher);
+export const keyIdOf = (cipher: Cipher | undefined): string => idFrom(hash('sha256', '', 'buffer'), cipher);
 
 /** For what the store cannot repeat by itself, such as an I/O error of a volume. */
 const pausesMs = [500, 1000, 2000, 4000, 8000];
@@ -158,7 +160,7 @@ export const readChunk = (place: ChunkPlace, chain: Chain): Promise<Buffer> =>
 async function readChain(place: ChunkPlace, chain: Chain): Promise<Buffer> {
   const links = await downloadChain(place, chain);
   const data = await computing(() => unpackChain(links));
-  if (idOf(data, place.cipher) === chain.at(-1)) return data;
+  if ((await computing(() => idOf(data, place.cipher))) === chain.at(-1)) return data;
   const name = pathOf(place, objectsOf(chain).at(-1) ?? '');
   throw new QuorateError('BACKUP_DAMAGED', `${name} failed its integrity check`);
 }
@@ -180,7 +182,7 @@ export async function writeChunk(
   similar: Chain | undefined,
 ): Promise<{ chain: Chain; storedBytes: number }> {
   const { store, cipher, signal } = place;
-  const id = idOf(data, cipher);
+  const id = await computing(() => idOf(data, cipher));
   const known = similar ?? [id];
   const links = await downloadChain(place, known).catch(unlessUnusable);
   const { chain, packed, isBaseIntact } = await computing(() => pack(place, { id, data }, known, links));
@@ -214,7 +216,7 @@ async function pack(
   try {
     if (known.at(-1) === id && base?.equals(data)) return { chain: known, isBaseIntact: true };
     // A patch to a damaged base would break when that base is repaired.
-    const isBaseIntact = base !== undefined && idOf(base, cipher) === known.at(-1);
+    const isBaseIntact = base !== undefined && (await idOf(base, cipher)) === known.at(-1);
     const patch = isBaseIntact ? await patchOf(data, base, sizes) : undefined;
     const packed = patch ?? kept(await compress(data, packing(data, wholeParams)));
     const again = await unpack({ name: id, packed }, patch && base);

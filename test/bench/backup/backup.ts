@@ -9,14 +9,18 @@ import { type Measured, podsIn, shell } from './measure.ts';
 
 type Log = (line: string) => void;
 
+interface Round extends Record<'native' | 'first' | 'unpacked' | 'restored', Measured> {
+  nativeBytes: number;
+}
+
 /** Backup and restore beside each database's own tool. The restored server must have the same rows. */
-export async function measureBackup(log: Log): Promise<void> {
+export async function measureBackup(rounds: number, log: Log): Promise<void> {
   const { GIB = '1,10', LIFE = 'postgres,mysql' } = process.env;
   for (const engine of LIFE.split(','))
     for (const gib of GIB.split(',').map(Number)) {
       const cleanups: (() => unknown)[] = [];
       try {
-        await measure(engine, gib, (cleanup) => void cleanups.push(cleanup), log);
+        await measure(engine, gib, rounds, (cleanup) => void cleanups.push(cleanup), log);
       } finally {
         for (const cleanup of cleanups.reverse()) await cleanup();
       }
@@ -33,7 +37,7 @@ async function placeOf(after: Cleanup): Promise<BackupDestination> {
   return { to: { s3: { bucket: 'backups', endpoint, forcePathStyle: true, secret: 's3' } }, ...encryption };
 }
 
-async function measure(engine: string, gib: number, after: Cleanup, log: Log): Promise<void> {
+async function measure(engine: string, gib: number, rounds: number, after: Cleanup, log: Log): Promise<void> {
   const dir = await mkdtemp(join(tmpdir(), 'quorate-bench-backup-'));
   after(() => rm(dir, { recursive: true, force: true }));
   const database = await (databases[engine] ?? assert.fail(`LIFE: no ${engine}`))(after);
@@ -43,7 +47,7 @@ async function measure(engine: string, gib: number, after: Cleanup, log: Log): P
   const cluster = { kind: engine, namespace: 'bench', name: 'large', uid: 'uid' };
   const jobFor = (day: number) => ({
     ...{ engine, cluster, to: place.to, isEncrypted: place.encryption !== undefined },
-    folder: `${engine}/bench/large/uid/2026010${day}T000000-1`,
+    folder: `${engine}/bench/large/${cluster.uid}/2026010${day}T000000-1`,
   });
   const { host, isAlone } = database;
   const take = (day: number) =>
@@ -51,49 +55,51 @@ async function measure(engine: string, gib: number, after: Cleanup, log: Log): P
   // Each step starts with nothing left to write.
   const settled = async (step: () => Promise<Measured>) => shell('sync').then(step);
 
-  const native = await settled(() => database.backUpNatively(join(dir, 'native')));
-  const nativeBytes = (await stat(join(dir, 'native/base.tar.zst'))).size;
-  const unpacked = await settled(() => shell(`cd ${dir}/native; zstd -dc base.tar.zst | tar -x; sync -f .`));
-  await rm(join(dir, 'native'), { recursive: true });
-  const first = await settled(() => take(1));
-  await database.change();
-  const second = await settled(() => take(2));
   const fetch = async (day: number) => {
     await rm(join(dir, 'data/backup'), { recursive: true, force: true });
     return settled(() =>
       runPod('fetch', { ...jobFor(day), dataFolder: '/data', share: { index: 0, of: 1 } }),
     );
   };
-  const [restored, restoredSecond] = [await fetch(1), await fetch(2)];
 
-  const [firstBytes = 0, secondBytes = 0] = [first.result?.storedBytes, second.result?.storedBytes];
-  const mib = (bytes = 0) => `${Math.round(bytes / 2 ** 20)} MiB`;
-  const row = (title: string, { seconds, cpuSeconds, memoryMib }: Measured, base?: Measured, size = '') => {
-    const ratio = base ? `${(seconds / base.seconds).toFixed(2)} x` : '';
-    const used = cpuSeconds
-      ? `${cpuSeconds.toFixed(1)} s CPU, ${Math.round(memoryMib ?? 0)} MiB of memory`
-      : '';
-    log(
-      `  ${title.padEnd(28)}${`${seconds.toFixed(1)} s`.padEnd(9)}${ratio.padEnd(8)}${size.padEnd(20)}${used}`,
+  // The speed of a shared machine drifts. So each round has both sides of each ratio, and a cluster of its own.
+  const all: Round[] = [];
+  while (all.length < rounds) {
+    cluster.uid = `uid-${all.length}`;
+    const native = await settled(() => database.backUpNatively(join(dir, 'native')));
+    const first = await settled(() => take(1));
+    const nativeBytes = (await stat(join(dir, 'native/base.tar.zst'))).size;
+    const unpacked = await settled(() =>
+      shell(`cd ${dir}/native; zstd -dc base.tar.zst | tar -x; sync -f .`),
     );
-  };
-  log(`${engine}, ${mib(first.result?.sizeBytes)}`);
-  row('native backup', native, undefined, mib(nativeBytes));
-  row(
-    'backup with verification',
-    first,
-    native,
-    `${mib(firstBytes)}, ${(firstBytes / nativeBytes).toFixed(2)} x`,
-  );
-  row(
-    'second, 1 % of rows changed',
-    second,
-    native,
-    `${mib(secondBytes)}, ${((100 * secondBytes) / firstBytes).toFixed(1)} %`,
-  );
-  row('native unpacking', unpacked);
-  row('restore of the first', restored, unpacked);
-  row('restore of the second', restoredSecond, unpacked);
+    await rm(join(dir, 'native'), { recursive: true });
+    all.push({ native, nativeBytes, first, unpacked, restored: await fetch(1) });
+  }
+  await database.change();
+  const second = await settled(() => take(2));
+  const restoredSecond = await fetch(2);
+
+  const { first, nativeBytes, restored } = all.at(-1) ?? assert.fail('ROUNDS must be at least 1');
+  const ofRounds = (title: string, read: (round: Round) => number): void =>
+    log(`  ${title.padEnd(36)}${all.map((round) => read(round).toFixed(2)).join(', ')}`);
+  const share = ({ result }: Measured, bytes = 0): string =>
+    `${((100 * (result?.storedBytes ?? 0)) / bytes).toFixed(1)} %`;
+  log(`${engine}, ${Math.round((first.result?.sizeBytes ?? 0) / 2 ** 20)} MiB`);
+  ofRounds('backup with verification, s', (each) => each.first.seconds);
+  ofRounds("  to the native tool's time", (each) => each.first.seconds / each.native.seconds);
+  ofRounds('restore, s', (each) => each.restored.seconds);
+  ofRounds("  to the native tool's time", (each) => each.restored.seconds / each.unpacked.seconds);
+  log(`  its size is ${share(first, nativeBytes)} of the native one's`);
+  log(`  after 1 % of the rows change, a second stores ${share(second, first.result?.storedBytes)} of that`);
+  for (const [title, { seconds, cpuSeconds = 0, memoryMib = 0 }] of Object.entries({
+    'first backup': first,
+    'second backup': second,
+    'restore of the first': restored,
+    'restore of the second': restoredSecond,
+  }))
+    log(
+      `  ${title.padEnd(36)}${seconds.toFixed(1)} s, ${cpuSeconds.toFixed(1)} s of CPU, ${Math.round(memoryMib)} MiB`,
+    );
 
   const wanted = await database.digest();
   await database.restart(join(dir, 'data'));

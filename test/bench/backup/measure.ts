@@ -3,10 +3,12 @@ import { once } from 'node:events';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { generateX25519Identity } from 'age-encryption';
+import { compilingRuns } from '../../../deploy/image/compile.ts';
 import { encryptionKey, folders } from '../../../libs/members/backup/job.ts';
 import { type JobPod, jobContainer } from '../../../libs/members/backup/pod.ts';
 import type { BackupDestination } from '../../../libs/members/backup/spec.ts';
 import { baseEnvironment, bubblewrapArguments } from '../../../libs/sandbox/node/bubblewrap.ts';
+import { allocatorSettings } from '../../../libs/service/runtime.ts';
 import { ownImage } from '../../../services/cli/toolchain/images.ts';
 
 export const membersPassword = 'members';
@@ -61,12 +63,27 @@ export async function podsIn(dir: string, place: BackupDestination) {
     [await write('credentials', credentials), folders.credentials],
   ].map(([source = '', target = '']) => ({ source, target, readOnly: false }));
   const [image = { root: '/', programs: {} }] = Object.values(ownImage());
+  const env = { ...baseEnvironment('bench'), ...allocatorSettings, NODE_COMPILE_CACHE: '/compiled' };
+  const compiled = { source: await write('compiled', {}), target: '/compiled' };
+  const boxed = (command: string[], readOnly = true): string[] =>
+    bubblewrapArguments(
+      {
+        image,
+        hostname: 'bench',
+        mounts: [...mounts, { ...compiled, readOnly }],
+        workingDirectory: '/',
+        command,
+      },
+      process.getuid?.() !== 0,
+    );
+  // The image has a compile cache. Without one, each start would first strip the types of all source files.
+  for (const args of compilingRuns('/app', ['backup']))
+    await timed('bwrap', boxed(['node', ...args], false), env);
   return async (command: JobPod['command'] | 'fetch', job: Job): Promise<Measured> => {
     const container = jobContainer({ name: command, image: '', command, job, place });
-    const box = { image, hostname: 'bench', mounts, workingDirectory: '/', command: container.command };
     await write('used', { ended: '' });
-    const { seconds } = await timed('bwrap', bubblewrapArguments(box, process.getuid?.() !== 0), {
-      ...baseEnvironment('bench'),
+    const { seconds } = await timed('bwrap', boxed(container.command), {
+      ...env,
       NODE_OPTIONS: `${heapOfPod} --import=${meter}`,
       ...Object.fromEntries(container.env.map(({ name, value }) => [name, value])),
     });
