@@ -70,7 +70,7 @@ const majorityLost: Situation = {
       blocked: {
         rule: 'no member is added unless a majority has its data: new members would start without any streams',
         evidence,
-        action: `save the members' data. For an empty cluster, ${howToStartEmpty({ rules, cluster })}`,
+        action: `save the members' data, or restore a backup. For an empty cluster, ${howToStartEmpty({ rules, cluster })}`,
       },
       requeueAfterMs: 10_000,
     };

@@ -48,7 +48,7 @@ an Upgrade resource, which continues after this command exits. The first failure
 Exit code: 0 started or only previewed, 1 not started.
 
 Example:
-  quorate upgrade ${engineNames[0]} --to 3.5 --wave 1,10%,50%`;
+  quorate upgrade ${engineNames[0]} --to 3.6 --wave 1,10%,50%`;
 
 export function addUpgrade(program: Command): void {
   program

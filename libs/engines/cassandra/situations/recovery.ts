@@ -33,7 +33,7 @@ export const allLost: Situation<World> = {
       blocked: {
         rule: 'no member is created after all members with data are lost: the cluster would start empty',
         evidence,
-        action: `restore the volumes; or ${howToStartEmpty(world)}`,
+        action: `restore the volumes or a backup; or ${howToStartEmpty(world)}`,
       },
       requeueAfterMs: 10_000,
     };

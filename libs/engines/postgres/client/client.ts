@@ -229,9 +229,10 @@ export const connectPostgres: Connect = (ip, options) => {
       return report.obstacles ? { ...report, ...(await recentBlockersOf(ip, ask)) } : report;
     },
 
-    volume: () => volumeOf(ask),
-    disk: async (hasAnswered) => (hasAnswered ? probedRarely(ip, () => diskOf(ask)) : undefined),
-    drift: driftCheck(ip, ask),
+    // A health poll makes all of these. In one session, they cost half as much.
+    volume: () => volumeOf(query),
+    disk: async (hasAnswered) => (hasAnswered ? probedRarely(ip, () => diskOf(query)) : undefined),
+    drift: driftCheck(ip, ask, query),
 
     async turnAway() {
       if (await queryValue<boolean>(isDetached)) return true;

@@ -24,10 +24,10 @@ const own = ['hot_standby_feedback', 'sync_replication_slots', 'synchronized_sta
 const readOnly = 'default_transaction_read_only';
 const reset = (name: string): string => `run ALTER SYSTEM RESET ${name}, then SELECT pg_reload_conf()`;
 
-export const driftCheck = (ip: string, ask: RunSql): DriftCheck => ({
+export const driftCheck = (ip: string, ask: RunSql, read: RunSql): DriftCheck => ({
   async find({ config, password }) {
     const [{ stored, altered, lockedUsers, revokedUsers } = { stored: null, altered: null }] =
-      await ask<Row>(query);
+      await read<Row>(query);
     const differing = (altered ?? []).filter(({ name, value }) => {
       if (name === 'wal_keep_size' && value.startsWith(`'${raisedMark}`)) return false;
       const line = config.split('\n').findLast((each) => each.startsWith(`${name} = `));

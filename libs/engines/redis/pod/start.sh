@@ -43,9 +43,11 @@ managed_users() {
 copy_nodes() { cp "/data/$1" /data/nodes.new && grep -q '^vars ' /data/nodes.new && sync /data/nodes.new && mv /data/nodes.new "/data/$2" && sync /data; }
 if [ -z "$PRIMARY" ]; then
   if [ -e /data/nodes.conf ] && [ -e /data/nodes.saved ] && ! grep -q '^vars ' /data/nodes.conf; then copy_nodes nodes.saved nodes.conf || exit 1; fi
+  rm -f /data/nodes.seen
   while sleep 1 && kill -0 ${$}; do
-    now=$(cat /data/nodes.conf)
-    [ "$now" = "${saved-}" ] || { copy_nodes nodes.conf nodes.saved && saved=$now; }
+    # Builtins, because each process costs an idle member CPU. The stamp precedes the copy, so no change is missed.
+    # shellcheck disable=SC3013 # dash and BusyBox have -nt
+    [ /data/nodes.seen -nt /data/nodes.conf ] || { echo >/data/nodes.seen && copy_nodes nodes.conf nodes.saved; } || rm -f /data/nodes.seen
   done >/dev/null 2>&1 &
 fi
 . libs/engines/redis/pod/cache.sh

@@ -19,6 +19,8 @@ test('a node whose nodes.conf was emptied by a power loss starts with the last o
       timeout: 60_000,
     });
   }
-  start('echo vars currentEpoch 7 >nodes.conf; until [ -e nodes.saved ]; do sleep 0.1; done; : >nodes.conf');
+  const reach = (epoch: number) =>
+    `echo vars currentEpoch ${epoch} >nodes.conf; until cmp -s nodes.conf nodes.saved; do sleep 0.1; done`;
+  start(`${reach(6)}; ${reach(7)}; : >nodes.conf`);
   assert.equal(start('cat nodes.conf'), 'vars currentEpoch 7\n');
 });
