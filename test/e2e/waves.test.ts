@@ -5,7 +5,7 @@ import { quorate } from './command-line.ts';
 import { openStage, statusOf } from './stage.ts';
 
 /**
- * The command of docs/operations/fleet-upgrades.md, with a real database. test/integration/teams covers waves of many
+ * The waves of docs/operations/fleet-upgrades.md, with a real database. test/integration/teams covers waves of many
  * clusters.
  */
 
