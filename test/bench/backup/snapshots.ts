@@ -5,7 +5,7 @@ import { play } from '../../explore/run/play.ts';
 import type { Run } from '../../explore/run/run.ts';
 import { openNodes } from '../../explore/run/site.ts';
 
-/** `npm run bench -- snapshots`, on four nodes that are up. It prints the rows of the table in docs/operations/snapshots.md. */
+/** `npm run bench -- snapshots`, on four nodes that are up. */
 
 const sizesGib = z
   .array(z.coerce.number().positive())
