@@ -194,6 +194,19 @@ test('a switchover whose target is lost ends after a minute, and never strikes l
   assert.equal((await cluster.roles())['example-1'], 'primary');
 });
 
+test('a stopping primary leaves its Service before its pod is deleted', async () => {
+  const cluster = await running('postgres');
+  cluster.edit({ stopped: true });
+  const { steps } = await cluster.pass();
+  const [pod] = steps.filter(({ step }) => step === 'deletePod');
+  const own = steps.filter(({ subject }) => subject === pod.subject);
+  assert.deepEqual(
+    own.map(({ step }) => step),
+    ['setLabels', 'deletePod'],
+  );
+  assert.deepEqual(own[0].args.labels, { 'quorate.io/role': null });
+});
+
 test('a cluster without PVCs is not stopped', async () => {
   const cluster = await running('etcd', { pod: {} });
   const before = cluster.uids();

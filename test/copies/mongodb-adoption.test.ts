@@ -266,7 +266,7 @@ test('a source without access control acknowledges no write once it is fenced, n
 
   const probe = clientOf(t, old.host, { localAddress: '127.0.0.1' });
   await probe.db('admin').command({ fsync: 1, lock: true });
-  await assert.rejects(adoption.fence(link).close(), /somebody else has locked/);
+  await assert.rejects(adoption.fence(link).close(), /another client has locked/);
   await adoption.fence(link).open();
   assert.equal((await probe.db('admin').command({ fsyncUnlock: 1 }))['lockCount'], 0);
 

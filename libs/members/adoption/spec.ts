@@ -3,7 +3,7 @@ import type { SourceSpec } from '../source/spec.ts';
 import type { SourceState } from '../source/state.ts';
 import { durationMs } from '../spec/duration.ts';
 
-/** `spec.source.adopt`: the source is a workload of this namespace, whose Services the cluster takes over. Pure. */
+/** `spec.source.adopt`: the source is a workload of this namespace, whose Services the cluster adopts. Pure. */
 
 /**
  * On each object that a cluster may change or keep. Whoever sets it can change that object anyway, so a manifest gives

@@ -1,13 +1,14 @@
-import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
+import type { ClusterStatus, Condition, Step } from '../../reconciler/contract.ts';
 import { obstacleTo } from '../arbiter/table.ts';
 import { isKept } from '../facts/facts.ts';
+import { setRole } from '../objects/role-labels.ts';
 import { deletions } from '../steps/deletions.ts';
 import { recordState } from '../steps/plan.ts';
 import { certificateSteps } from '../tls/certificates.ts';
 import { type Choice, pvcOfPod, type Situation, type World } from '../world.ts';
 
 /**
- * `spec.stopped` deletes the members' pods and nothing else. All stop at once, so that none fails over to another.
+ * `spec.stopped` deletes the members' pods, and no other object. All stop at once, so that none fails over to another.
  * Pure.
  */
 
@@ -24,6 +25,12 @@ const withoutPvc = (world: World): string[] =>
 /** The stop is in force or under way. A refused one leaves the cluster to its runbook. */
 export const isStopped = (world: World): boolean => isStopping(world) && withoutPvc(world).length === 0;
 
+/** The primary's Service leads to its pod until that is gone. A client that connects as the pod vanishes would wait for minutes. */
+const leaveRoleServices = ({ pods }: World, why: string): Step[] =>
+  pods
+    .filter(({ role }) => role)
+    .map((pod) => setRole(pod, null, `${why}, so it leaves the ${pod.role} Service`));
+
 export const stopped: Situation = {
   reason: 'Stopped',
   decide(world) {
@@ -36,7 +43,10 @@ export const stopped: Situation = {
       notes?.formed && (!notes.stop || notes.stop.startedAtMs)
         ? [recordState(world, { ...notes, stop: {} }, `${why}: recording the stop`)]
         : [];
-    const ending = deletions({ type: 'pod', objects: pods }, `${why}; its PVC is retained`);
+    const ending = [
+      ...leaveRoleServices(world, why),
+      ...deletions({ type: 'pod', objects: pods }, `${why}; its PVC is retained`),
+    ];
     return {
       message:
         pods.length > 0

@@ -39,7 +39,7 @@ function removeRole({ rules, template, nowMs }: World, role: string, pod: PodFac
 export const giveRole = (role: string, pod: PodFact): Step[] =>
   pod.role === role ? [] : [setRole(pod, role, `adding it to the ${role} Service`)];
 
-function setRole(
+export function setRole(
   { name, uid }: PodFact,
   role: string | null,
   why: string,

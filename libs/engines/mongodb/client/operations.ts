@@ -3,7 +3,7 @@ import type { Ask } from './backup-lock.ts';
 
 /**
  * A server has no command that closes a client's connection. But a driver always has a `hello` waiting at it, and if that
- * fails, the driver drops its whole pool and connects anew.
+ * fails, the driver drops its whole pool and reconnects.
  */
 
 export interface Operation {

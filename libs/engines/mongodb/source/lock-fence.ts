@@ -72,7 +72,7 @@ async function begin(
 export async function lock(ask: Ask): Promise<() => Promise<boolean>> {
   if ((await lockStamp(ask)) === undefined) {
     if ((await isFsyncLocked(ask)) && (await markerAt(ask)) === undefined)
-      throw new Error('somebody else has locked the source: run db.fsyncUnlock() there');
+      throw new Error('another client has locked the source: run db.fsyncUnlock() there');
     // What is left of an interrupted attempt.
     await unlock(ask);
     const documents = [{ _id: await processOf(ask), stamp: randomUUID() }];

@@ -7,7 +7,7 @@ import { raiseGtidMode } from './gtid-mode.ts';
 import { loginsOf } from './logins.ts';
 import { survey } from './survey.ts';
 
-/** Takes over a MySQL that runs in a StatefulSet or a Deployment. MariaDB is recognized, so that it gets its refusal. */
+/** Adopts a MySQL that runs in a StatefulSet or a Deployment. MariaDB is recognized, so that it gets its refusal. */
 export const adoption: AdoptionDriver = {
   images: /^(mysql|mysql-server|community-server|percona|percona-server|mariadb)$/,
   port: clientPort,

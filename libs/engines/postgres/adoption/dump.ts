@@ -1,5 +1,5 @@
 import { followByDump, type SourceLink, type SourceSession } from '../../../sdk/engine.ts';
-import { type Connections, connect, dumpName, rowOf } from '../source/connections.ts';
+import { type Connections, connect, endDumps, rowOf } from '../source/connections.ts';
 import { type Copy, copyOf, progressOn } from '../source/copy.ts';
 import { copyGlobals, dropDatabase, loadDatabase } from '../source/database.ts';
 import { admit, copiedDatabases } from '../source/logical.ts';
@@ -47,9 +47,7 @@ async function replaceAll(
   if ([...progress.values()].some(({ stage }) => stage === 'promoted'))
     throw new Error('the cluster is promoted');
   // The load of a lost pod runs on.
-  await target().ask(
-    `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = '${dumpName}'`,
-  );
+  await target().ask(endDumps);
   for (const name of progress.keys()) await dropDatabase(copy, name);
   const { databases } = await copiedDatabases(copy, new Map());
   await copyGlobals(copy);

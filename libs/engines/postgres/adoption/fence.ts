@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Fence, SourceLink } from '../../../sdk/plan.ts';
-import { alterSystem, dumpName, ownName, rowOf, sourceAt } from '../source/connections.ts';
+import { alterSystem, dumpName, endDumps, ownName, rowOf, sourceAt } from '../source/connections.ts';
 
 /**
  * The fence of an adopted source. Its settings are in postgresql.auto.conf, so they survive a restart. A client can override
@@ -64,9 +64,7 @@ export function fenceOf(link: Pick<SourceLink, 'server' | 'signal'>): Fence {
       const { [beforeSetting]: before } = await alteredSettings();
       if (before === undefined) return;
       // Its locks would hold up the clients' DDL.
-      await source.ask(
-        `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = '${dumpName}'`,
-      );
+      await source.ask(endDumps);
       const settings = JSON.parse(before) as Record<string, string | undefined>;
       for (const name of Object.keys(fenced).reverse()) await alterSystem(source, name, settings[name]);
       await record(undefined);

@@ -32,6 +32,8 @@ export interface Connections {
 /** Values of application_name: of this pod, and of the pg_dump and psql that it runs on the primary. */
 export const [ownName, dumpName] = ['quorate-source', 'quorate-dump'];
 
+export const endDumps = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = '${dumpName}'`;
+
 interface Connection {
   client: Client;
   connected: Promise<unknown>;
