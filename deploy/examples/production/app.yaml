@@ -1,5 +1,5 @@
 # An App for production, with independent Redis servers in place of your program.
-# It needs three nodes, a bucket, and two Secrets:
+# It needs three nodes, a default StorageClass that can expand, a bucket, and two Secrets:
 #   kubectl create secret generic backup-store --from-literal=AWS_ACCESS_KEY_ID=… --from-literal=AWS_SECRET_ACCESS_KEY=…
 #   age-keygen -o key && kubectl create secret generic backup-key --from-file=key
 # Keep a copy of that key elsewhere. Set the bucket, and size the volumes and resources for your load.

@@ -1,4 +1,5 @@
-# NATS for production. It needs three nodes, and a fourth to replace a member, a bucket, and two Secrets:
+# NATS for production.
+# It needs three nodes (four to replace a member), a default StorageClass that can expand, a bucket, and two Secrets:
 #   kubectl create secret generic backup-store --from-literal=AWS_ACCESS_KEY_ID=… --from-literal=AWS_SECRET_ACCESS_KEY=…
 #   age-keygen -o key && kubectl create secret generic backup-key --from-file=key
 # Keep a copy of that key elsewhere. Set the bucket, and size the volumes and resources for your load.
@@ -26,7 +27,7 @@ spec:
   backup:
     schedule: "0 3 * * *"                    # In UTC.
     keep: 14d
-    drill: weekly                            # A restore test, which needs room for a copy.
+    drill: weekly                            # A restore test, which needs three more members and volumes.
     recover: true                            # If it is created again, it starts from the newest backup.
     encryption: { secret: backup-key }
     to:
