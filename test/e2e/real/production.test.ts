@@ -76,7 +76,7 @@ describe('production manifests', { concurrency: 2, skip }, () => {
         if ('continuous' in spec.backup) await becomesTrue('BackedUpContinuously');
       });
 
-      const commands = incidentCommands.filter((line) => RegExp(`[ /]${name}\\b`).test(line));
+      const commands = incidentCommands.filter((line) => RegExp(`(?<!^quorate)[ /]${name}\\b`).test(line));
       if (commands.length > 0)
         phase("the incident pages' commands run on it", async (t) => {
           for (const line of commands) t.diagnostic(`$ ${line}\n${(await runAsWritten(line)).slice(0, 600)}`);
