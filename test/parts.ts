@@ -14,6 +14,8 @@ export interface Part {
   about: string;
   /** They run in order, until one fails. */
   commands: string[][];
+  /** The later commands also run after a failure. */
+  areIndependent?: true;
   env?: Record<string, string>;
   /** CPU-bound: runs at the lowest priority alongside the later parts, while they wait. */
   isBackground?: true;
@@ -69,8 +71,8 @@ async function runPart(part: Part, variables: Record<string, string>): Promise<R
     const streams = [child.stdout, child.stderr].flatMap((stream) => (stream ? text(stream) : []));
     const [[status], ...printed] = await Promise.all([once(child, 'exit'), ...streams]);
     held += printed.join('');
-    hasPassed = status === 0;
-    if (!hasPassed) break;
+    hasPassed &&= status === 0;
+    if (!hasPassed && !part.areIndependent) break;
   }
   if (isBackground) process.stdout.write(held);
   return { part, hasPassed, seconds: (performance.now() - startedMs) / 1000 };

@@ -48,6 +48,7 @@ export const releaseParts: (Part & { minutes: number })[] = [
       nodeTest(3, slowTests, 900_000),
       [node, 'test/faults/main.ts', '--quick', '--lanes', '3'],
     ],
+    areIndependent: true,
   },
   {
     name: 'lifecycles',
@@ -60,6 +61,7 @@ export const releaseParts: (Part & { minutes: number })[] = [
     minutes: 35,
     about: 'helm upgrade from the last release, under running clusters of each engine',
     commands: releases.slice(-1).flatMap(upgradesFrom),
+    areIndependent: true,
   },
   {
     name: 'nodes',

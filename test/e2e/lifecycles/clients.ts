@@ -51,13 +51,18 @@ export function startClients(
     return { ...defaults, ...entriesOf(await kube.get(resourceTypes.secret, namespace, `${cluster}-app`)) };
   }
 
-  async function refresh(): Promise<void> {
+  async function publishAddresses(): Promise<void> {
+    const binding = await bindingOf(name);
     const hosts = serviceHosts(
       [...known].flatMap(watched.services),
       [...known].flatMap(watched.pods),
       namespace,
     );
-    await application.refresh(await bindingOf(name), hosts);
+    await application.refresh(binding, hosts);
+  }
+
+  async function refresh(): Promise<void> {
+    await publishAddresses();
     if (isWriting || conditionOf(watched.resource(name), 'Available')?.status !== 'True') return;
     await application.prepare(members);
     await application.startWriting();
@@ -87,9 +92,11 @@ export function startClients(
     remember(writes = [...application.acknowledged]) {
       return async (cluster) => {
         known.add(cluster);
-        const stored = await retried(`${cluster} cannot be read`, async () =>
-          application.readAll(await bindingOf(cluster)),
-        );
+        const stored = await retried(`${cluster} cannot be read`, async () => {
+          // An App is read from the members that its name resolves to, and one may have just returned.
+          await publishAddresses();
+          return application.readAll(await bindingOf(cluster));
+        });
         assert.deepEqual(judgeWrites(writes, stored), []);
         return Object.values(stored);
       };
