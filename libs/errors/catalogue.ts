@@ -206,7 +206,11 @@ export const catalogue = {
   MEMBER_NOT_FOUND: entry(false, 'there is no such member', '`quorate status` shows the members.'),
   BACKUP_NOT_FOUND: entry(false, 'there is no such backup', '`kubectl get backups` lists the backups.'),
   CLIENT_MISSING: entry(false, 'a program could not be started', 'Install it on this machine, in PATH.'),
-  KEY_UNCLEAR: entry(false, 'the cluster name is ambiguous', 'Use <engine>/<namespace>/<name>.'),
+  KEY_UNCLEAR: entry(
+    false,
+    'the name matches no single cluster',
+    'List the clusters with "quorate status", and use <engine>/<namespace>/<name>.',
+  ),
   RECORDING_REFUSED: entry(
     false,
     'the file is not a valid recording',

@@ -31,5 +31,5 @@ test('a bare name is the one cluster of that name that is recorded, whichever en
   assert.equal(await meant('etcd/other/load'), 'etcd/other/load');
   assert.equal(await meant('etcd//load'), undefined);
   await assert.rejects(meant('shop'), /there are etcd\/default\/shop, toy\/default\/shop/);
-  await assert.rejects(meant('none'), /there is none of etcd\/default\/none, .*toy\/default\/none/);
+  await assert.rejects(meant('none'), /namespace default has none named none/);
 });

@@ -32,8 +32,11 @@ export async function onlyKey(
   const there = await Promise.all(keys.map(exists));
   const found = keys.filter((_key, index) => there[index]);
   if (found.length === 1) return found[0];
-  const [what, named] = found.length > 0 ? ['there are', found] : ['there is none of', keys];
-  throw new QuorateError('KEY_UNCLEAR', `${what} ${named.map(formatKey).join(', ')}`);
+  const none = `namespace ${keys[0]?.namespace} has none named ${keys[0]?.name}`;
+  throw new QuorateError(
+    'KEY_UNCLEAR',
+    found.length > 0 ? `there are ${found.map(formatKey).join(', ')}` : none,
+  );
 }
 
 /** As `onlyKey`, among the clusters that have records. */
