@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { after, describe } from 'node:test';
 import { promisify } from 'node:util';
 import { generateX25519Identity } from 'age-encryption';
@@ -33,16 +35,31 @@ const fitting = (engine: string) => ({
   },
 });
 
-const incidentCommands = ['application-hangs', 'slow-queries', 'disk-full']
-  .flatMap((page) => [
-    ...readFileSync(`docs/operations/${page}.md`, 'utf8').matchAll(/^```sh\n(.*?)^```$/gms),
-  ])
-  .flatMap(([, block = '']) => block.trim().split('\n'));
+const commandsOf = (...pages: string[]): string[] =>
+  pages
+    .flatMap((page) => [...readFileSync(`docs/${page}.md`, 'utf8').matchAll(/^```sh\n(.*?)^```$/gms)])
+    .map(([, block = '']) => block.trim());
+
+const incidentCommands = commandsOf(
+  ...['application-hangs', 'slow-queries', 'disk-full'].map((page) => `operations/${page}`),
+).flatMap((block) => block.split('\n'));
+
+const copyBackCommands = commandsOf('operations/backup-and-pitr', 'engines/mysql');
+
+/** The client's arguments before a statement. */
+const sqlFlags: Record<string, string[]> = { postgres: ['-tAc'], mysql: ['shop', '-Ne'] };
+
+const cwd = mkdtempSync(join(tmpdir(), 'quorate-production-'));
+after(() => rmSync(cwd, { recursive: true }));
 
 async function runAsWritten(command: string): Promise<string> {
-  const script = `quorate() { node services/cli/main.ts "$@"; }; ${command}`;
+  const script = `quorate() { node ${resolve('services/cli/main.ts')} "$@"; }; ${command}`;
   const env = { ...process.env, KUBECONFIG: stage.kubeconfigPath };
-  const running = promisify(execFile)('bash', ['-o', 'pipefail', '-c', script], { env, maxBuffer: 64 << 20 });
+  const running = promisify(execFile)('bash', ['-eo', 'pipefail', '-c', script], {
+    cwd,
+    env,
+    maxBuffer: 64 << 20,
+  });
   running.child.stdin?.end();
   return (await running).stdout;
 }
@@ -75,6 +92,22 @@ describe('production manifests', { concurrency: 2, skip }, () => {
         await quorate(stage, 'backup', name);
         if ('continuous' in spec.backup) await becomesTrue('BackedUpContinuously');
       });
+
+      if (engine in sqlFlags)
+        phase('a dropped table is copied back as the manual says', async () => {
+          const sql = (text: string) =>
+            quorate(stage, 'shell', name, '--', ...(sqlFlags[engine] ?? []), text);
+          const before = `${name}-before`;
+          await sql('CREATE TABLE invoices (id int PRIMARY KEY); INSERT INTO invoices VALUES (7)');
+          // Binlog timestamps have a resolution of one second.
+          const at = new Date(Date.now() + 1000);
+          await cluster.until('that time has passed', () => Date.now() > at.getTime() + 1000);
+          await sql('DROP TABLE invoices');
+          await quorate(stage, 'restore', name, '--to', before, '--name', before, '--at', at.toISOString());
+          await runAsWritten(copyBackCommands.find((block) => block.includes(before)) ?? 'false');
+          assert.equal(await sql('SELECT id FROM invoices'), '7\n');
+          await stage.kubectl('delete', cluster.kind, before, '--wait=false');
+        });
 
       const commands = incidentCommands.filter((line) => RegExp(`(?<!^quorate)[ /]${name}\\b`).test(line));
       if (commands.length > 0)
