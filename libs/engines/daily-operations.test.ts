@@ -199,12 +199,12 @@ test('a stopping primary leaves its Service before its pod is deleted', async ()
   cluster.edit({ stopped: true });
   const { steps } = await cluster.pass();
   const [pod] = steps.filter(({ step }) => step === 'deletePod');
-  const own = steps.filter(({ subject }) => subject === pod.subject);
+  const own = steps.filter(({ subject }) => subject === pod?.subject);
   assert.deepEqual(
     own.map(({ step }) => step),
     ['setLabels', 'deletePod'],
   );
-  assert.deepEqual(own[0].args.labels, { 'quorate.io/role': null });
+  assert.partialDeepStrictEqual(own[0]?.args, { labels: { 'quorate.io/role': null } });
 });
 
 test('a cluster without PVCs is not stopped', async () => {

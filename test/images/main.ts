@@ -49,7 +49,9 @@ async function provide(all: Ctr[], recipe: ImageRecipe, root: string): Promise<s
 }
 
 const isDefault = ({ reference }: ImageRecipe): boolean =>
-  Object.values(versions).some((each) => RegExp(`:v?${each.default}(-alpine)?$`).test(reference));
+  Object.values(versions).some(
+    (each) => 'default' in each && RegExp(`:v?${each.default}(-alpine)?$`).test(reference),
+  );
 
 /** The first recipe for a name wins: the chart's NATS may have the same tag as a tested version. */
 function recipesOf(only: string | undefined): ImageRecipe[] {

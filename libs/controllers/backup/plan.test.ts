@@ -103,7 +103,7 @@ test('the status shows the progress', () => {
     const { status, message } = planFor({ notes: begun, pods: pods(), progress });
     return [message, status?.['size']];
   };
-  assert.deepEqual(describe(null), ['pod daily-backup-1 is starting', undefined]);
+  assert.deepEqual(describe(null), ['pod daily-backup-1 is running, and reports no progress', undefined]);
   assert.deepEqual(describe({ doneBytes: 2048 }), ['2.0 KiB copied', '2.0 KiB']);
   assert.deepEqual(describe({ doneBytes: 2048, expectedBytes: 4096 }), [
     '2.0 KiB of about 4.0 KiB copied',

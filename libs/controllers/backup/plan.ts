@@ -216,10 +216,15 @@ function ownerOf({ resource: { group, version, kind } }: Asking, name: string, u
   return { apiVersion: `${group}/${version}`, kind, name, uid, controller: true, blockOwnerDeletion: true };
 }
 
-function running(notes: StoredBackup, { name, trouble }: BackupPodFact, { progress }: BackupFacts): Plan {
+function running(
+  notes: StoredBackup,
+  { name, phase, trouble }: BackupPodFact,
+  { progress }: BackupFacts,
+): Plan {
   const size = progress && sizeText(progress.doneBytes);
   const of = progress?.expectedBytes === undefined ? '' : ` of about ${sizeText(progress.expectedBytes)}`;
-  const message = trouble ?? (size === null ? `pod ${name} is starting` : `${size}${of} copied`);
+  const silent = `pod ${name} ${phase === 'Running' ? 'is running, and reports no progress' : 'is starting'}`;
+  const message = trouble ?? (size === null ? silent : `${size}${of} copied`);
   const plan = waiting(trouble ? 'PodWaiting' : 'Copying', message, askAgainMs, 'Running');
   return {
     ...plan,

@@ -106,6 +106,14 @@ describe('production manifests', { concurrency: 2, skip }, () => {
           await quorate(stage, 'restore', name, '--to', before, '--name', before, '--at', at.toISOString());
           await runAsWritten(copyBackCommands.find((block) => block.includes(before)) ?? 'false');
           assert.equal(await sql('SELECT id FROM invoices'), '7\n');
+          await stage.kubectl(
+            'patch',
+            cluster.kind,
+            before,
+            '--type=merge',
+            '-p',
+            '{"spec":{"deletionProtection":false}}',
+          );
           await stage.kubectl('delete', cluster.kind, before, '--wait=false');
         });
 

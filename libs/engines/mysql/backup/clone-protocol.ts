@@ -91,9 +91,17 @@ async function connect(donor: Donor) {
   return { request, ask, close };
 }
 
+/** A busy donor, or a backup pod that is short of CPU, can miss a login's timeout. That must not discard the whole copy. */
+const logInAgain = (donor: Donor, attemptsLeft = 5): ReturnType<Donor> =>
+  donor().catch((error: { code?: string }) =>
+    attemptsLeft > 1 && ['ETIMEDOUT', 'PROTOCOL_SEQUENCE_TIMEOUT'].includes(error.code ?? '')
+      ? logInAgain(donor, attemptsLeft - 1)
+      : Promise.reject(error),
+  );
+
 /** The end of each stage must be acknowledged on a second connection. */
 async function acknowledge(donor: Donor, locator: Buffer, state: Buffer): Promise<void> {
-  const { ask, close } = await connect(donor);
+  const { ask, close } = await connect(() => logInAgain(donor));
   try {
     const answer = Buffer.from(state);
     answer.writeUInt16BE(2, answer.length - 2);

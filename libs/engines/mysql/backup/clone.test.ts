@@ -42,10 +42,16 @@ const streamWith = (changes: Partial<typeof parts> = {}): Buffer =>
   framed(ok, locators, complete, ...Object.values({ ...parts, ...changes }).flat(), complete, complete);
 
 /** The texts in the archive. Every connection must be closed in the end. */
-async function cloned(stream: Buffer, acknowledged = framed(ok, complete, complete)): Promise<string> {
+async function cloned(
+  stream: Buffer,
+  acknowledged = framed(ok, complete, complete),
+  timeouts = 0,
+): Promise<string> {
   const answers = [stream, acknowledged];
   let open = 0;
   const donor: Donor = async () => {
+    if (open > 0 && timeouts-- > 0)
+      throw Object.assign(new Error('connect ETIMEDOUT'), { code: 'ETIMEDOUT' });
     const socket = new Duplex({ read() {}, write: (_block, _encoding, done) => done() });
     socket.push(answers.shift());
     socket.push(null);
@@ -62,6 +68,11 @@ test('the archive has the files, then the changed pages, then the redo log', asy
     'ibdata1 abcd efgh app/t.ibd rows .changes/2/ibdata1 CD .changes/0/app/t.ibd RO ' +
       '.changes/0/#innodb_redo/#ib_redo0 redo .changes/16/#innodb_redo/#ib_redo0 mysql/ #clone/#status_fix',
   );
+});
+
+test('a login that times out between two stages is repeated, but not for ever', async () => {
+  assert.equal(await cloned(streamWith(), undefined, 4), await cloned(streamWith()));
+  await assert.rejects(cloned(streamWith(), undefined, 5), /ETIMEDOUT/);
 });
 
 test('a stream that is cut fails', async () => {
