@@ -229,7 +229,7 @@ export const connectPostgres: Connect = (ip, options) => {
       return report.obstacles ? { ...report, ...(await recentBlockersOf(ip, ask)) } : report;
     },
 
-    // A health poll makes all of these. In one session, they cost half as much.
+    // A health poll makes all of these, so they share its session.
     volume: () => volumeOf(query),
     disk: async (hasAnswered) => (hasAnswered ? probedRarely(ip, () => diskOf(query)) : undefined),
     drift: driftCheck(ip, ask, query),
