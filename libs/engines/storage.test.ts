@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
+import { QuorateError } from '../errors/catalogue.ts';
 import { resourceTypeOf } from '../kube/definition.ts';
 import { type KubeObject, labels, resourceTypes } from '../kube/object.ts';
 import type { Facts } from '../members/facts/facts.ts';
@@ -182,6 +183,22 @@ test('new members get the grown size, also in another class, and a raised size s
   await settle();
   assert.deepEqual(shapes(), ['15Gi b']);
 });
+
+for (const name of ['postgres', 'etcd', 'kafka'] as const)
+  test(`${name}: a class that cannot expand refuses a larger size, but not the move to another class`, async () => {
+    const { node, pass, settle, change, shapes } = await running(name, { size: '10Gi', class: 'a' });
+    const { patch } = node.kube;
+    node.kube.patch = async (type, namespace, pvc, fields, ...more) => {
+      if (type === resourceTypes.claim && 'spec' in fields)
+        throw new QuorateError('KUBE_ADMISSION_REFUSED', `${pvc}: the storageclass must support resize`);
+      return patch(type, namespace, pvc, fields, ...more);
+    };
+    change({ size: '20Gi', class: 'a' });
+    await assert.rejects(pass(), /must support resize/);
+    change({ size: '20Gi', class: 'b' });
+    await settle();
+    assert.deepEqual(shapes(), ['20Gi b']);
+  });
 
 test('a reading from before an expansion, or of a shared file system, expands nothing', async () => {
   const { state, settle, shapes } = await running('postgres', { size: '10Gi', class: 'a', max: '999Gi' });

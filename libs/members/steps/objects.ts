@@ -155,16 +155,23 @@ export interface GrowPvc {
   uid: string;
   size: string;
   annotations?: Record<string, string>;
+  /** A storage move is replacing this PVC, so nothing is blocked if its class cannot expand. */
+  isReplaced?: true;
 }
 
 /** Expands a PVC. The StorageClass must allow that. */
-export function growPvc(args: GrowPvc, context: ActContext): Promise<StepOutcome> {
+export async function growPvc(args: GrowPvc, context: ActContext): Promise<StepOutcome> {
   const { name, uid, size, annotations } = args;
   const patch = {
     metadata: { uid, ...(annotations && { annotations }) },
     spec: { resources: { requests: { storage: size } } },
   };
-  return patchSeen('claim', name, patch, context);
+  try {
+    return await patchSeen('claim', name, patch, context);
+  } catch (error) {
+    if (!args.isReplaced || !isError(error, 'KUBE_ADMISSION_REFUSED')) throw error;
+    return { outcome: 'nothing', detail: 'it cannot be expanded, and is being replaced' };
+  }
 }
 
 export interface SetZone {

@@ -25,40 +25,41 @@ const staleErrorMs = 15 * 60_000;
 /** Storage that cannot expand must not block other steps, so these are independent. */
 export const followSpec = (world: World): Step[] =>
   viewsOf(world).flatMap((view) =>
-    view.claims
-      .filter(isBound)
-      .flatMap((claim) => [
-        ...(toSpec(view, claim) ?? whenFilling(view, claim, world)),
-        ...noted(view, claim),
-      ]),
+    view.claims.filter(isBound).flatMap((claim) => {
+      const growth = toSpec(view, claim) ?? whenFilling(view, claim, world);
+      return [...(growth ? [grow(world, claim, growth)] : []), ...noted(view, claim)];
+    }),
   );
 
-function toSpec(world: World, claim: PvcFact): Step[] | undefined {
-  const { name, uid, size } = claim;
+interface Growth extends Pick<GrowPvc, 'size' | 'annotations'> {
+  how: string;
+}
+
+function toSpec(world: World, claim: PvcFact): Growth | undefined {
+  const { size } = claim;
   const wanted = pvcSizeOf(templateOf(world, claim));
   const amount = amountOf(wanted ?? '');
   if (wanted === undefined || amount === undefined) return undefined;
   if ((amountOf(size ?? '') ?? amount) >= amount || isSameAmount(size ?? '', wanted)) return undefined;
-  return [grow({ name, uid, size: wanted }, `from ${size} to ${wanted}`)];
+  return { size: wanted, how: `from ${size} to ${wanted}` };
 }
 
 /** As with a host path or NFS. The size of the PVC then limits nothing. */
 export const sharesFileSystem = ({ facts }: World, claim: PvcFact): boolean =>
   (readingOf(facts, claim.name)?.capacityBytes ?? 0) > 1.25 * capacityOf(claim);
 
-function whenFilling(world: World, claim: PvcFact, whole: World): Step[] {
+function whenFilling(world: World, claim: PvcFact, whole: World): Growth | undefined {
   const { facts, template, nowMs } = world;
-  const { name, uid, growing } = claim;
-  if (template.maxSize === undefined || growing || sharesFileSystem(world, claim)) return [];
+  if (template.maxSize === undefined || claim.growing || sharesFileSystem(world, claim)) return undefined;
   const use = volumeUseOf(facts, claim);
-  if (!isFilling(use) && !hasFailedToWrite(whole, claim)) return [];
+  if (!isFilling(use) && !hasFailedToWrite(whole, claim)) return undefined;
   // From the measured size: a reading from before the last expansion then asks for nothing more.
   const next = quantityOf(factor * (use?.capacityBytes ?? capacityOf(claim)));
   const size = bytesOf(next) < bytesOf(template.maxSize) ? next : template.maxSize;
-  if (bytesOf(size) <= capacityOf(claim)) return [];
+  if (bytesOf(size) <= capacityOf(claim)) return undefined;
   const annotations = { [grownAtAnnotation]: new Date(nowMs).toISOString() };
   const because = use && isFilling(use) ? `it holds ${quantityOf(use.usedBytes)}` : 'it is full';
-  return [grow({ name, uid, size, annotations }, `from ${claim.size} to ${size}, because ${because}`)];
+  return { size, annotations, how: `from ${claim.size} to ${size}, because ${because}` };
 }
 
 /** Catches what an estimate misses, and members that cannot start. */
@@ -70,13 +71,13 @@ function hasFailedToWrite(world: World, { name, member = name, grownAtMs }: PvcF
   return hasFailed && fullPvcOf(world, member).name === name;
 }
 
-const grow = (args: GrowPvc, how: string): Step =>
-  sharedStep('growClaim', {
-    subject: args.name,
-    why: `PVC ${args.name}: expanding ${how}`,
-    args,
-    independent: true,
-  });
+function grow(world: World, { name, uid, member = name }: PvcFact, { how, ...growth }: Growth): Step {
+  const isMoving = world.outgoing !== undefined || world.notes?.storageMove !== undefined;
+  const isReplaced = isMoving && world.claims.some((data) => data.name === member && isOutdated(world, data));
+  const args: GrowPvc = { name, uid, ...growth, ...(isReplaced && { isReplaced }) };
+  const why = `PVC ${name}: expanding ${how}`;
+  return sharedStep('growClaim', { subject: name, why, args, independent: true });
+}
 
 /** Records the spec that the PVC satisfies, so that a later edit can be told from an old difference. */
 function noted(world: World, claim: PvcFact): Step[] {
