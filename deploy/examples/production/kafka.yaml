@@ -28,7 +28,7 @@ spec:
     clients: [{ podSelector: {} }]           # Only pods of this namespace may connect.
   monitoring: {}                             # Prometheus metrics, on the port "metrics".
   backup:
-    schedule: "0 3 * * *"                    # In UTC.
+    schedule: "0 3 * * *"                    # In UTC. There is no PITR, and a restore changes offsets.
     keep: 14d
     drill: weekly                            # A restore test, which needs three more members and volumes.
     recover: true                            # If it is created again, it starts from the newest backup.
