@@ -60,7 +60,11 @@ export class DefaultClients {
     const { cluster, application, timeline } = run;
     const pod = this.#hasAgent ? await findApplicationPod(cluster) : { launcher: [], isLost: () => false };
     if (!pod || this.#isOver) return;
-    const command = [...pod.launcher, ...application.resolver(), ...nodeClient(cluster.engine.name, everyMs)];
+    const command = [
+      ...pod.launcher,
+      ...application.resolver(),
+      ...nodeClient(cluster.engine.name, everyMs, 'workarounds'),
+    ];
     const tell = (line: string) => timeline.add('client', `${name}: ${line}`);
     tell('started');
     this.#running.set(name, { client: new DefaultClientProcess(command, binding, tell), login, pod });
@@ -81,7 +85,7 @@ export class DefaultClients {
     run.report([
       {
         rule: 'connection-stuck',
-        evidence: `it is Ready, but: ${this.stuck(sinceMs)[0] ?? 'no client runs'}`,
+        evidence: `it is Ready, but: ${this.stuck(sinceMs).join('; ') || 'no client runs'}`,
       },
     ]);
   }

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { Etcd3 } from 'etcd3';
-import { loadPrefix } from '../driver.ts';
+import { type Binding, loadPrefix } from '../driver.ts';
 import { loginOf } from '../drivers/support/login.ts';
 import type { StartClient } from './client.ts';
 
@@ -29,3 +29,9 @@ export const start: StartClient = (binding, options) => {
 };
 
 export const hasOneConnection = true;
+
+const noBreaker = { execute: async (call: () => unknown) => call() };
+
+/** A restarted member has lost its tokens. If the circuit breaker's trial request is refused for that, its retry waits for the trial. */
+export const workarounds = (binding: Binding): object | undefined =>
+  loginOf(binding).auth && { faultHandling: { host: () => noBreaker } };

@@ -4,17 +4,20 @@ import { textOf } from '../writer.ts';
 import type { StartClient } from './client.ts';
 
 /**
- * `main.ts ENGINE EVERY_MS [timeouts]`: four request handlers and a waiter, with the binding in the environment. Each prints
+ * `main.ts ENGINE EVERY_MS [timeouts | workarounds]`: four request handlers and a waiter, with the binding in the environment. Each prints
  * `NAME ok WAITED_MS` or `NAME error TEXT`. It ends with its input.
  */
 
-const [engine, every, withTimeouts] = process.argv.slice(2);
+const [engine, every, mode] = process.argv.slice(2);
 const [binding, everyMs] = [JSON.parse(process.env['BINDING'] ?? '') as Binding, Number(every)];
-const { start, hasOneConnection } = (await import(`./${engine}.ts`)) as {
+const { start, hasOneConnection, workarounds } = (await import(`./${engine}.ts`)) as {
   start: StartClient;
   hasOneConnection?: true;
+  /** What docs/operations/client-failover.md prescribes against a bug of the driver. */
+  workarounds?: (binding: Binding) => object | undefined;
 };
-const options = withTimeouts ? JSON.parse(binding['node-options'] ?? '{}') : undefined;
+const timeouts = mode === 'timeouts' ? JSON.parse(binding['node-options'] ?? '{}') : undefined;
+const options = mode === 'workarounds' ? workarounds?.(binding) : timeouts;
 const client = start(binding, options);
 const handlers = 4;
 
