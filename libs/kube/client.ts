@@ -26,6 +26,7 @@ export interface WatchableKube extends Kube {
       /** Defaults to all namespaces. */
       namespace?: string;
       labels?: Labels;
+      fields?: Record<string, string>;
       resourceVersion: string;
       /** The server ends the watch after so long. */
       timeoutSeconds: number;
@@ -229,13 +230,14 @@ export function connectKube(options: ConnectOptions): WatchableKube {
       if (reply.status >= 300) throw failureOf(reply);
       return 'deleted';
     },
-    async openWatch(type, { namespace, labels, resourceVersion, timeoutSeconds, signal }) {
+    async openWatch(type, { namespace, labels, fields, resourceVersion, timeoutSeconds, signal }) {
       const query = {
         watch: true,
         allowWatchBookmarks: true,
         timeoutSeconds,
         resourceVersion,
         ...(labels === undefined ? {} : { labelSelector: selectorOf(labels) }),
+        ...(fields && { fieldSelector: selectorOf(fields) }),
       };
       const path = pathOf(await served(type, signal), namespace);
       return requests.stream({ method: 'GET', path, query, signal });

@@ -24,6 +24,8 @@ export interface WatchOptions {
   namespace?: string;
   /** Only objects with all these labels. */
   labels?: Labels;
+  /** A field selector, by the path of each field. */
+  fields?: Record<string, string>;
   log: Log;
   signal: AbortSignal;
   /**
@@ -51,6 +53,7 @@ export async function* watchObjects(options: WatchOptions): AsyncGenerator<Chang
   const selector = {
     ...(namespace === undefined ? {} : { namespace }),
     ...(labels === undefined ? {} : { labels }),
+    ...(options.fields && { fields: options.fields }),
   };
   const refusal = createOutage(log, `Kubernetes API (${type.plural})`, pathOf(type, namespace));
   const { outage = refusal } = options;

@@ -1,11 +1,13 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
 import type { WatchableKube } from '../../libs/kube/client.ts';
 import { type KubeObject, labels, resourceTypes } from '../../libs/kube/object.ts';
 import { watchObjects } from '../../libs/kube/watch.ts';
+import { resetForMs } from '../../libs/members/clients/reset-order.ts';
+import { wait } from '../../libs/service/backoff.ts';
 import type { ProcessContext } from '../../libs/service/process.ts';
+import { dialling, portsOf } from './ended.ts';
 import { orderOf, toReset } from './fence.ts';
 import { connectionsTo } from './sockets.ts';
 
@@ -42,44 +44,77 @@ async function checkKernel(folder: string): Promise<void> {
   }
 }
 
-async function sweep({ kube, node, folder, log }: Agent, pods: KubeObject[]): Promise<void> {
-  const ports = new Set(pods.flatMap((pod) => orderOf(pod, Date.now())?.ports ?? []));
-  const connections = connectionsTo(ports, folder);
+async function sweep(agent: Agent, fenced: KubeObject[], ended: KubeObject[]): Promise<void> {
+  const { kube, node, folder, log } = agent;
+  const ports = [
+    ...fenced.flatMap((pod) => orderOf(pod, Date.now())?.ports ?? []),
+    ...ended.flatMap(portsOf),
+  ];
+  const connections = connectionsTo(new Set(ports), folder);
   const site = { kube, node, signal: AbortSignal.timeout(requestMs) };
-  await Promise.all(
-    pods.map(async (pod) => {
-      const reset = (await toReset(site, pod, connections)).filter((each) => each.reset());
-      if (reset.length === 0) return;
-      const member = `${pod.metadata.namespace}/${pod.metadata.name}`;
-      const clients = [...new Set(reset.map(({ from }) => from))];
-      log.info({ member, connections: reset.length, clients }, 'reset connections to a fenced member');
-    }),
-  );
+  async function resetAt(pod: KubeObject, choose: typeof toReset, message: string): Promise<void> {
+    const reset = (await choose(site, pod, connections)).filter((each) => each.reset());
+    if (reset.length === 0) return;
+    const member = `${pod.metadata.namespace}/${pod.metadata.name}`;
+    const clients = [...new Set(reset.map(({ from }) => from))];
+    log.info({ member, connections: reset.length, clients }, message);
+  }
+  await Promise.all([
+    ...fenced.map((pod) => resetAt(pod, toReset, 'reset connections to a fenced member')),
+    ...ended.map((pod) => resetAt(pod, dialling, 'reset attempts to connect to an ended member')),
+  ]);
 }
 
-/** Resets this node's connections to fenced members. It is in no packet's path, and leaves nothing behind in the kernel. */
+/** Resets this node's connections to fenced and ended members. It is in no packet's path, and leaves nothing behind in the kernel. */
 export async function runAgent(agent: Agent): Promise<void> {
   const { kube, node, folder, log, signal } = agent;
   await checkKernel(folder);
   log.info({ node }, 'service started');
 
-  const fenced = new Map<string | undefined, KubeObject>();
+  const [fenced, ended] = [new Map<string | undefined, KubeObject>(), new Set<KubeObject>()];
   const due = (): KubeObject[] => [...fenced.values()].filter((pod) => orderOf(pod, Date.now()));
-  let [isSweeping, changedMs] = [false, 0];
+  let [isSweeping, changedMs] = [false, -firstMs];
   const pauseMs = (): number => sweepEveryMs[performance.now() - changedMs < firstMs ? 'first' : 'later'];
+  let pause = new AbortController();
   async function keepSweeping(): Promise<void> {
-    for (isSweeping = true; due().length > 0 && !signal.aborted; await sleep(pauseMs()))
-      await sweep(agent, due()).catch((error) => log.warn({ reason: messageOf(error) }, 'sweep failed'));
+    for (isSweeping = true; due().length + ended.size > 0 && !signal.aborted; ) {
+      pause = new AbortController();
+      await sweep(agent, due(), [...ended]).catch((error) =>
+        log.warn({ reason: messageOf(error) }, 'sweep failed'),
+      );
+      await wait(pauseMs(), pause.signal);
+    }
     isSweeping = false;
   }
 
-  const watched = { kube, type: resourceTypes.pod, labels: { [labels.fenced]: 'true' }, log, signal };
-  for await (const change of watchObjects(watched)) {
-    if (change.type === 'listing') fenced.clear();
-    else if (change.type === 'listed') for (const pod of change.items) fenced.set(pod.metadata.uid, pod);
-    else if (change.type === 'deleted') fenced.delete(change.object.metadata.uid);
-    else fenced.set(change.object.metadata.uid, change.object);
-    changedMs = performance.now();
-    if (!isSweeping) void keepSweeping();
+  const pods = { kube, type: resourceTypes.pod, log, signal };
+  async function followFenced(): Promise<void> {
+    for await (const change of watchObjects({ ...pods, labels: { [labels.fenced]: 'true' } })) {
+      if (change.type === 'listing') fenced.clear();
+      else if (change.type === 'listed') for (const pod of change.items) fenced.set(pod.metadata.uid, pod);
+      else if (change.type === 'deleted') fenced.delete(change.object.metadata.uid);
+      else fenced.set(change.object.metadata.uid, change.object);
+      changedMs = performance.now();
+      // A failover does not wait for the slow sweeps of an earlier event.
+      pause.abort();
+      if (!isSweeping) void keepSweeping();
+    }
   }
+
+  /** By phase, so that no node lists all members. */
+  async function followEnded(phase: string): Promise<void> {
+    const members = {
+      ...pods,
+      labels: { [labels.member]: true as const },
+      fields: { 'status.phase': phase },
+    };
+    for await (const change of watchObjects(members)) {
+      if (change.type !== 'added') continue;
+      ended.add(change.object);
+      setTimeout(() => ended.delete(change.object), resetForMs).unref();
+      if (!isSweeping) void keepSweeping();
+    }
+  }
+
+  await Promise.all([followFenced(), followEnded('Succeeded'), followEnded('Failed')]);
 }

@@ -20,7 +20,9 @@ async function scene(spec = {}) {
   const fenced = await pod('db-1', '10.0.0.1', metadata, { nodeName: 'lost', ...spec });
   async function resets(from = '10.0.1.1', to = '10.0.0.1', port = 5432) {
     const site = { kube, node: 'here', signal: new AbortController().signal };
-    return (await toReset(site, fenced, [{ from, to, port, reset: () => true }])).length === 1;
+    return (
+      (await toReset(site, fenced, [{ from, to, port, isDialling: false, reset: () => true }])).length === 1
+    );
   }
   return { kube, pod, resets };
 }

@@ -5,13 +5,13 @@ import type { Connection } from './sockets.ts';
 
 /** Which connections to a fenced member may be reset. */
 
-interface Pod extends KubeObject {
-  spec?: { hostNetwork?: boolean };
+export interface Pod extends KubeObject {
+  spec?: { hostNetwork?: boolean; containers?: { ports?: { containerPort: number }[] }[] };
   status?: { phase?: string; podIP?: string; podIPs?: { ip: string }[] };
 }
 
 /** The status of a pod that has ended keeps addresses that are free again. */
-function addressesOf({ spec, status: { phase = '', podIP, podIPs } = {} }: Pod): string[] {
+export function addressesOf({ spec, status: { phase = '', podIP, podIPs } = {} }: Pod): string[] {
   if (!podIP || spec?.hostNetwork || ['Succeeded', 'Failed'].includes(phase)) return [];
   return podIPs?.map(({ ip }) => ip) ?? [podIP];
 }

@@ -11,6 +11,8 @@ export interface Connection {
   /** That of the server, also if the client has dialled a Service. */
   to: string;
   port: number;
+  /** The server has not answered its SYN. */
+  isDialling: boolean;
   /** The client's call fails with ECONNABORTED. Returns whether the socket was still open. */
   reset(): boolean;
 }
@@ -21,6 +23,7 @@ const [AF_INET, AF_INET6, IPPROTO_TCP] = [2, 10, 6];
 const [CTA_TUPLE_ORIG, CTA_TUPLE_REPLY, CTA_TUPLE_IP, CTA_TUPLE_PROTO] = [1, 2, 1, 2];
 /** ESTABLISHED, SYN_SENT, FIN_WAIT1 and FIN_WAIT2: those in which a client waits for its server. */
 const waitingStates = 0b110110;
+const SYN_SENT = 2;
 /** The pod has just ended, or its namespace is not mounted yet. */
 const gone = ['ENOENT', 'EINVAL'];
 
@@ -70,18 +73,19 @@ function destroy(namespace: string, family: number, id: Buffer): boolean {
 function* connectionsIn(namespace: string, ports: Set<number>, conntrack: Netlink): Generator<Connection> {
   using diag = tolerating(gone, () => openNetlink(namespace, NETLINK_SOCK_DIAG));
   for (const family of [AF_INET, AF_INET6]) {
-    const ids = diag
+    const sockets = diag
       ?.ask(SOCK_DIAG_BY_FAMILY, request(family), true)
       // Without an inode, its process has closed it.
       .filter((socket) => ports.has(socket.readUInt16BE(6)) && socket.readUInt32LE(68) !== 0)
-      .map((socket) => Buffer.from(socket.subarray(4, 52)))
+      .map((socket) => ({ state: socket[1], id: Buffer.from(socket.subarray(4, 52)) }))
       .toArray();
-    for (const id of ids ?? []) {
+    for (const { state, id } of sockets ?? []) {
       const [from, to] = [addressAt(id, 4, family), addressAt(id, 20, family)];
       yield {
         from: textOf(from),
         to: serverOf(conntrack, id, from, to),
         port: id.readUInt16BE(2),
+        isDialling: state === SYN_SENT,
         reset: () => destroy(namespace, family, id),
       };
     }

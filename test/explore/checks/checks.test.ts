@@ -68,6 +68,11 @@ test('3: Available is untrue after 30 s without a write, but may return just bef
     broken(() => ({ outage, resource, mustServe: false })),
     { 'available-untrue': 30 },
   );
+  const unresolved = { ...outage, error: 'getaddrinfo EAI_AGAIN db-primary' };
+  assert.deepEqual(
+    broken(() => ({ outage: unresolved, resource, mustServe: false })),
+    { 'available-untrue': 45 },
+  );
   assert.deepEqual(
     broken((second) => ({ ...(second < 50 && { outage }), ...(second > 42 && { resource }) })),
     {},

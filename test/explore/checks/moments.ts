@@ -45,6 +45,10 @@ interface Invariant {
 const failing = ({ atMs, outage }: Moment): string | undefined =>
   outage && `writes fail for ${Math.round((atMs - outage.sinceMs) / 1000)} s: ${outage.error}`;
 
+/** CoreDNS also caches that a deleted Service does not exist. */
+const dnsTtlMs = 30_000;
+const isUnresolved = ({ outage }: Moment): boolean => /getaddrinfo/.test(outage?.error ?? '');
+
 const needless = (disruption: Disruption, seen: (moment: Moment) => string[]): Invariant => ({
   rule: `needless-${disruption}`,
   graceMs: 0,
@@ -62,12 +66,12 @@ const invariants: Invariant[] = [
       stuck.length > 0 && `new connections work, but not those with default settings: ${some(stuck, 5)}`,
   },
   {
-    // Together 30 s. The second half lets endpoints, DNS and the client follow a cluster that has just returned.
+    // Together 30 s. The second half lets endpoints and the client follow a cluster that has just returned.
     rule: 'available-untrue',
     graceMs: 15_000,
     applies: ({ resource }) => resource,
     violation: (moment) =>
-      moment.atMs - (moment.outage?.sinceMs ?? moment.atMs) >= 15_000 &&
+      moment.atMs - (moment.outage?.sinceMs ?? moment.atMs) >= (isUnresolved(moment) ? dnsTtlMs : 15_000) &&
       isTrue(moment.resource, 'Available') &&
       `Available says "${conditionOf(moment.resource, 'Available')?.message}", but ${failing(moment)}`,
   },

@@ -284,6 +284,8 @@ export const connectPostgres: Connect = (ip, options) => {
     async follow(host, name, isSecured) {
       const conninfo = [
         `host=${host} port=${clientPort} user=${ownRole} passfile=${passwordFile} application_name=${name} connect_timeout=5`,
+        // The WAL receiver ignores connect_timeout, and a DNS cache may have the IP of the primary's former pod.
+        'tcp_user_timeout=5000',
         ownConnection,
         ...(isSecured ? [onlyTlsOptions] : []),
       ].join(' ');

@@ -1,0 +1,23 @@
+import { resourceTypes } from '../../libs/kube/object.ts';
+import { addressesOf, type Pod, type Site } from './fence.ts';
+import type { Connection } from './sockets.ts';
+
+/**
+ * A Service leads to an ended pod until kube-proxy has caught up, and its DNS name until the caches expire. A client that
+ * dials it then gets no answer, and Linux tries for two minutes.
+ */
+
+export const portsOf = ({ spec }: Pod): number[] =>
+  (spec?.containers ?? []).flatMap(({ ports = [] }) => ports.map(({ containerPort }) => containerPort));
+
+/** Those of `connections` that still dial this ended member. Throws if the API server does not answer. */
+export async function dialling(site: Site, pod: Pod, connections: Connection[]): Promise<Connection[]> {
+  const [addresses, ports] = [addressesOf({ ...pod, status: { ...pod.status, phase: '' } }), portsOf(pod)];
+  const stuck = connections.filter(
+    ({ to, port, isDialling }) => isDialling && addresses.includes(to) && ports.includes(port),
+  );
+  if (stuck.length === 0) return [];
+  const fields = { 'status.podIP': pod.status?.podIP ?? '' };
+  const { items } = await site.kube.list(resourceTypes.pod, { fields, signal: site.signal });
+  return items.some((holder) => addressesOf(holder).length > 0) ? [] : stuck;
+}
