@@ -9,8 +9,15 @@ export interface DefaultClient {
   wait?(onHeard: () => void): Promise<unknown>;
 }
 
-/** `options` is the binding's `node-options`, for a client that uses the suggested timeouts. */
-export type StartClient = (binding: Binding, options: object | undefined) => DefaultClient;
+/**
+ * `options` is the binding's `node-options`, for a client that uses the suggested timeouts. The workarounds are those of
+ * docs/operations/client-failover.md, for bugs of the driver.
+ */
+export type StartClient = (
+  binding: Binding,
+  options: object | undefined,
+  hasWorkarounds: boolean,
+) => DefaultClient;
 
 export const never: Promise<never> = new Promise(() => undefined);
 

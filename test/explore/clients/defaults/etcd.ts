@@ -1,15 +1,21 @@
 import { once } from 'node:events';
-import { Etcd3 } from 'etcd3';
-import { type Binding, loadPrefix } from '../driver.ts';
+import { Etcd3, type IOptions } from 'etcd3';
+import { loadPrefix } from '../driver.ts';
 import { loginOf } from '../drivers/support/login.ts';
 import type { StartClient } from './client.ts';
 
-export const start: StartClient = (binding, options) => {
+/** A restarted member has lost its tokens. If it refuses the circuit breaker's trial request, the retry waits for that trial. */
+const withoutBreaker = {
+  host: () => ({ execute: async (call: () => unknown) => call() }),
+} as unknown as NonNullable<IOptions['faultHandling']>;
+
+export const start: StartClient = (binding, options, hasWorkarounds) => {
   const { host, port, auth, tls } = loginOf(binding);
   const open = () =>
     new Etcd3({
       ...{ hosts: `${host}:${port}`, ...options },
       ...(auth && { auth }),
+      ...(auth && hasWorkarounds && { faultHandling: withoutBreaker }),
       ...(tls && { credentials: { rootCertificate: Buffer.from(tls.ca) } }),
     });
   const writer = open();
@@ -29,9 +35,3 @@ export const start: StartClient = (binding, options) => {
 };
 
 export const hasOneConnection = true;
-
-const noBreaker = { execute: async (call: () => unknown) => call() };
-
-/** A restarted member has lost its tokens. If the circuit breaker's trial request is refused for that, its retry waits for the trial. */
-export const workarounds = (binding: Binding): object | undefined =>
-  loginOf(binding).auth && { faultHandling: { host: () => noBreaker } };

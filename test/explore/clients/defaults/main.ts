@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Binding, lanes } from '../driver.ts';
 import { textOf } from '../writer.ts';
-import type { StartClient } from './client.ts';
+import type { DefaultClient, StartClient } from './client.ts';
 
 /**
  * `main.ts ENGINE EVERY_MS [timeouts | workarounds]`: four request handlers and a waiter, with the binding in the environment. Each prints
@@ -10,21 +10,19 @@ import type { StartClient } from './client.ts';
 
 const [engine, every, mode] = process.argv.slice(2);
 const [binding, everyMs] = [JSON.parse(process.env['BINDING'] ?? '') as Binding, Number(every)];
-const { start, hasOneConnection, workarounds } = (await import(`./${engine}.ts`)) as {
+const { start, hasOneConnection } = (await import(`./${engine}.ts`)) as {
   start: StartClient;
   hasOneConnection?: true;
-  /** What docs/operations/client-failover.md prescribes against a bug of the driver. */
-  workarounds?: (binding: Binding) => object | undefined;
 };
-const timeouts = mode === 'timeouts' ? JSON.parse(binding['node-options'] ?? '{}') : undefined;
-const options = mode === 'workarounds' ? workarounds?.(binding) : timeouts;
-const client = start(binding, options);
+const options = mode === 'timeouts' ? JSON.parse(binding['node-options'] ?? '{}') : undefined;
+const open = (): DefaultClient => start(binding, options, mode === 'workarounds');
+const client = open();
 const handlers = 4;
 
 /** Repeats a write until it succeeds, so that one shard that is down stops it. */
 async function handleRequests(index: number): Promise<never> {
   // One connection to any member would miss most faults.
-  const { write } = hasOneConnection ? start(binding, options) : client;
+  const { write } = hasOneConnection ? open() : client;
   console.log(`pool-${index} started`);
   for (let lane = (index * lanes) / handlers; ; lane = (lane + 1) % lanes) {
     const sinceMs = Date.now();

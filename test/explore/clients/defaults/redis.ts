@@ -5,7 +5,7 @@ import { loginOf, verifyAs } from '../drivers/support/login.ts';
 import { ignore } from '../drivers/support/scope.ts';
 import { never, type StartClient } from './client.ts';
 
-export const start: StartClient = (binding, options) => {
+export const start: StartClient = (binding, options, hasWorkarounds) => {
   const { host, port, auth, tls } = loginOf(binding);
   const redisOptions = { ...auth, ...(tls && { tls: { ...tls, ...verifyAs(host) } }), ...options };
   const open = (): Redis | Cluster =>
@@ -13,6 +13,12 @@ export const start: StartClient = (binding, options) => {
       ? new Cluster([{ host, port }], { redisOptions }).on('error', ignore)
       : new Redis({ host, port, ...redisOptions }).on('error', ignore);
   const [client, subscriber] = [open(), open()];
+  if (hasWorkarounds && subscriber instanceof Cluster && !tls) {
+    // Only a command makes it read the slots again. With TLS those have host names, and otherwise pod IPs.
+    setInterval(() => subscriber.ping().catch(ignore), 1000);
+    // It forgets its channels once it has lost all nodes.
+    subscriber.on('ready', () => subscriber.subscribe('explore').catch(ignore));
+  }
   const script = "redis.call('SET', KEYS[1], 'x') redis.call('PUBLISH', 'explore', '')";
   return {
     write: (lane) => client.eval(script, 1, `${loadPrefix}${prefixes[lane]}`),
