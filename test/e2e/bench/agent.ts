@@ -81,7 +81,10 @@ function agentPod(name: string, nodeName: string): object {
           // Exits on SIGTERM, which `sleep` as PID 1 would not.
           command: ['sh', '-c', 'trap exit TERM; sleep infinity & wait'],
           securityContext: { privileged: true, runAsUser: 0 },
-          volumeMounts: [{ name: 'node', mountPath: '/node', readOnly: true }],
+          // A private copy of the node's mounts would keep every volume mounted, also through a power loss.
+          volumeMounts: [
+            { name: 'node', mountPath: '/node', readOnly: true, mountPropagation: 'HostToContainer' },
+          ],
         },
       ],
       volumes: [{ name: 'node', hostPath: { path: '/' } }],
