@@ -79,6 +79,14 @@ test('3: Available is untrue after 30 s without a write, but may return just bef
   );
 });
 
+test('3: a starved primary is available as long as a patient client writes', () => {
+  const resource = saying('Available');
+  const writingUntil = (last: number) =>
+    broken((second) => ({ outage, resource, mustServe: false, slowWriteMs: Math.min(second, last) * 1000 }));
+  assert.deepEqual(writingUntil(1000), {});
+  assert.deepEqual(writingUntil(20), { 'available-untrue': 50 });
+});
+
 test('3: SpecApplied is untrue if a server has another setting', () => {
   const running = (work_mem: string, resource = saying('SpecApplied')) =>
     broken(() => ({
@@ -113,6 +121,19 @@ test('5: a replaced member makes no difference, but one label or setting does', 
   assert.equal(differences({ a: 'b' }, '1'), '');
   assert.match(differences({}, '1'), /now: 1 × Pod db-N labels\.a=b/);
   assert.match(differences({ a: 'b' }, '2'), /now: 1 × server x=2/);
+});
+
+test('5: neither does a replaced PgBouncer pod, or a PVC that was restored from a snapshot', () => {
+  const pvc = (spec: object) => ({ kind: 'PersistentVolumeClaim', metadata: { name: 'db-1' }, spec });
+  const [dataSource, member] = [{ kind: 'VolumeSnapshot', name: 'old' }, pod('db-1')];
+  const fresh = snapshotOf('db', [member, pod('db-pooler-1'), pvc({})], []);
+  const now = snapshotOf(
+    'db',
+    [member, pod('db-pooler-3'), pvc({ dataSource, dataSourceRef: dataSource })],
+    [],
+  );
+  assert.deepEqual(judgeEquality(fresh, now), []);
+  assert.equal(judgeEquality(fresh, snapshotOf('db', [member, pvc({})], [])).length, 1);
 });
 
 test('6: a new pod or a switchover is a disruption while the window is closed', () => {

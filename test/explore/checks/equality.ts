@@ -8,7 +8,7 @@ const followsFromPast = [
   // Quorate's bookkeeping, and that of Kubernetes.
   /^annotations\.(quorate\.io|[\w.]*kubernetes\.io)\//,
   /^labels\.(quorate\.io\/(member|role)|topology\.kubernetes\.io\/)/,
-  /^spec\.(nodeName|volumeName|clusterIPs?)\b/,
+  /^spec\.(nodeName|volumeName|clusterIPs?|dataSource(Ref)?)\b/,
   /\.kube-api-access-/,
   // A volume that another user has written to needs its permissions set once more.
   /\.fsGroupChangePolicy$/,
@@ -18,7 +18,7 @@ const followsFromPast = [
 
 /** A replacement has a new number, and a new pod a new IP. */
 const anonymous = (text: string, cluster: string): string =>
-  text.replace(RegExp(`\\b${cluster}-\\d+`, 'g'), `${cluster}-N`).replace(/\b\d+(\.\d+){3}\b/g, 'IP');
+  text.replace(RegExp(`\\b(${cluster}(-pooler)?)-\\d+`, 'g'), '$1-N').replace(/\b\d+(\.\d+){3}\b/g, 'IP');
 
 export function snapshotOf(cluster: string, objects: Seen[], settings: Record<string, string>[]): Snapshot {
   // PVCs of removed members are retained, and the binding Secrets of removed users are emptied.

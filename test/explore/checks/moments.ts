@@ -14,6 +14,8 @@ export interface Moment {
   binding: Record<string, string>;
   /** Set while the client's writes fail. */
   outage: Outage | undefined;
+  /** While a member is short of CPU: the last write of the applications with default settings, which have no timeout. */
+  slowWriteMs?: number | undefined;
   /** What does not work in the applications with default settings. */
   stuck?: string[];
   /** The members when the round began. Unset until the cluster has formed, and its clients write. */
@@ -45,6 +47,9 @@ interface Invariant {
 const failing = ({ atMs, outage }: Moment): string | undefined =>
   outage && `writes fail for ${Math.round((atMs - outage.sinceMs) / 1000)} s: ${outage.error}`;
 
+const withoutWriteMs = ({ atMs, outage, slowWriteMs = 0 }: Moment): number =>
+  outage ? atMs - Math.max(outage.sinceMs, slowWriteMs) : 0;
+
 /** CoreDNS also caches that a deleted Service does not exist. */
 const dnsTtlMs = 30_000;
 const isUnresolved = ({ outage }: Moment): boolean => /getaddrinfo/.test(outage?.error ?? '');
@@ -71,7 +76,7 @@ const invariants: Invariant[] = [
     graceMs: 15_000,
     applies: ({ resource }) => resource,
     violation: (moment) =>
-      moment.atMs - (moment.outage?.sinceMs ?? moment.atMs) >= (isUnresolved(moment) ? dnsTtlMs : 15_000) &&
+      withoutWriteMs(moment) >= (isUnresolved(moment) ? dnsTtlMs : 15_000) &&
       isTrue(moment.resource, 'Available') &&
       `Available says "${conditionOf(moment.resource, 'Available')?.message}", but ${failing(moment)}`,
   },

@@ -322,6 +322,7 @@ export const starve: Operation = {
     const { cluster, round, spec } = run;
     // Clients may time out.
     round.stopWrites();
+    round.isStarved = true;
     // A database that holds its own elections may hold one.
     if (cluster.engine.name !== 'postgres' && spec.current()['shards'] !== 1) {
       round.callFor('failover');

@@ -19,6 +19,7 @@ export const nodeClient = (engine: string, everyMs: number, ...rest: string[]): 
 
 /** A process that prints as clients/defaults/main.ts does, and what it has seen. */
 export class DefaultClientProcess {
+  lastWriteMs = 0;
   /** By handler, and for the waiter. `hasWorked` is unset until its first success. */
   readonly #last = new Map<string, { atMs: number; error?: string; hasWorked?: true }>();
   readonly #child: ChildProcess;
@@ -41,6 +42,7 @@ export class DefaultClientProcess {
     else if (outcome === 'ok') {
       const field = isWaiter ? 'waiterMs' : 'writeMs';
       this.#pauses[field] = Math.max(this.#pauses[field], Number(text));
+      if (!isWaiter) this.lastWriteMs = Date.now();
       if (Number(text) > 3000) tell(`${name} resumes after ${text} ms`);
       this.#last.set(name, { atMs: Date.now(), hasWorked: true });
     } else {

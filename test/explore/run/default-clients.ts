@@ -77,6 +77,10 @@ export class DefaultClients {
     );
   }
 
+  lastWriteMs(): number {
+    return Math.max(0, ...this.#running.values().map(({ client }) => client.lastWriteMs));
+  }
+
   /** A step must find their connections open. */
   async untilWorking(run: Run): Promise<void> {
     const sinceMs = Date.now();

@@ -46,6 +46,7 @@ export function momentOf(
     members: cluster.members,
     binding: application.binding,
     outage: application.pool.outage,
+    slowWriteMs: round.isStarved ? defaults.lastWriteMs() : undefined,
     stuck: round.steps > 0 ? defaults.stuck(undefined, cluster.engine.waiterLagMs) : [],
     mustServe: faults <= 1 && !mayStopWrites,
     settings: { wanted: wantedSettings(cluster), running },

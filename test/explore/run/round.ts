@@ -44,6 +44,7 @@ export class Round {
   /** By condition, its last reason for being unhealthy. */
   readonly reasons: Record<string, string | undefined> = {};
   mayStopWrites = false;
+  isStarved = false;
   /** Quorate cannot run, or clients cannot reach even a healthy cluster. */
   isStatusStale = false;
   /** See `Moment.undisturbed`. */
