@@ -21,12 +21,17 @@ case "$MEMBER_TLS" in *'"clients"'*)
   endpoint=hostname
   how='-p 6380 --tls --cacert /etc/redis-tls/ca.crt' ;;
 esac
-# A replica that restarts within its pod is not promoted until Quorate configures it again. So its primary need not wait for
-# replicas, even while Quorate is down.
-if [ -n "$PRIMARY" ] && grep -qsx "# $POD_UID" /data/redis.conf &&
-  grep '^replicaof ' /data/redis.conf | grep -qvx 'replicaof 127.0.0.1 1'; then
-  # shellcheck disable=SC2086 # $how is a list of flags
-  timeout 4 redis-cli -h "$PRIMARY" $how --no-auth-warning config set min-replicas-to-write 0
+stale=
+if [ -n "$PRIMARY" ] && grep -qsx "# $POD_UID" /data/redis.conf; then
+  if grep '^replicaof ' /data/redis.conf | grep -qvx 'replicaof 127.0.0.1 1'; then
+    # A replica that restarts within its pod is not promoted until Quorate configures it again. So its primary need not wait for
+    # replicas, even while Quorate is down.
+    # shellcheck disable=SC2086 # $how is a list of flags
+    timeout 4 redis-cli -h "$PRIMARY" $how --no-auth-warning config set min-replicas-to-write 0
+  elif grep -qxE 'min-replicas-to-write 1|replica-serve-stale-data no' /data/redis.conf; then
+    # A primary that does so is still in the primary Service, and may have lost writes that its replicas have.
+    stale='replica-serve-stale-data no'
+  fi
 fi
 # The last --bind wins. redis-cli in the pod connects to 127.0.0.1.
 case $POD_IP in *:*) set -- "$@" --bind :: 0.0.0.0 ;; esac
@@ -69,6 +74,7 @@ hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
   printf 'tcp-keepalive 30\n'
   # From 9 on, Valkey can load the snapshot of a later Redis than 7.2. It fails at a type that it does not know.
   case $(redis-server --version) in Valkey*' v='[78].*) ;; Valkey*) printf 'rdb-version-check relaxed\n' ;; esac
+  [ -z "$stale" ] || echo "$stale"
   cache_settings
   printf '%s' "$SETTINGS"
   # As the image's entrypoint does. A module that is loaded twice stops the server.

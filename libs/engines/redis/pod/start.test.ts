@@ -3,24 +3,46 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
 import { script } from '../../../members/scripts/load.ts';
 
-test('a node whose nodes.conf was emptied by a power loss starts with the last one', (t) => {
+/** Returns what runs the script on one volume, with a shell script as its server. */
+function member(t: TestContext) {
   const data = mkdtempSync(join(tmpdir(), 'quorate-redis-'));
   t.after(() => rmSync(data, { recursive: true, maxRetries: 3 }));
   // As Kubernetes expands it.
   const text = script('libs/engines/redis/pod/start.sh').replaceAll('/data', data).replaceAll('$$', '$');
-  function start(server: string): string {
+  writeFileSync(join(data, 'redis-cli'), '#!/bin/sh', { mode: 0o755 });
+  return (server: string, variables = {}): string => {
     writeFileSync(join(data, 'redis-server'), `#!/bin/sh\ncd ${data}\n${server}`, { mode: 0o755 });
     return execFileSync('sh', ['-c', text], {
-      env: { PATH: `${data}:${process.env['PATH']}` },
+      env: { PATH: `${data}:${process.env['PATH']}`, ...variables },
       encoding: 'utf8',
       timeout: 60_000,
     });
-  }
+  };
+}
+
+test('a node whose nodes.conf was emptied by a power loss starts with the last one', (t) => {
+  const start = member(t);
   const reach = (epoch: number) =>
     `echo vars currentEpoch ${epoch} >nodes.conf; until cmp -s nodes.conf nodes.saved; do sleep 0.1; done`;
   start(`${reach(6)}; ${reach(7)}; : >nodes.conf`);
   assert.equal(start('cat nodes.conf'), 'vars currentEpoch 7\n');
+});
+
+test('only a primary with replicas that restarts within its pod refuses stale reads', (t) => {
+  const start = member(t);
+  const refuses = (rewritten: string, POD_UID = 'a') =>
+    start(`[ "$1" = --version ] || { cat redis.conf; echo '${rewritten}' >>redis.conf; }`, {
+      PRIMARY: 'db-primary',
+      POD_UID,
+    }).includes('replica-serve-stale-data no');
+  const withReplicas = 'min-replicas-to-write 1';
+  assert.equal(refuses(''), false);
+  assert.equal(refuses(withReplicas), false, 'it had no replica');
+  assert.equal(refuses(''), true);
+  assert.equal(refuses('replicaof 10.0.0.2 6379'), true, 'it restarts once more');
+  assert.equal(refuses(withReplicas), false, 'it was a replica');
+  assert.equal(refuses('', 'b'), false, 'a new pod is in no Service');
 });
