@@ -13,8 +13,8 @@ export const start: StartClient = (binding, options, hasWorkarounds) => {
       ? new Cluster([{ host, port }], { redisOptions }).on('error', ignore)
       : new Redis({ host, port, ...redisOptions }).on('error', ignore);
   const [client, subscriber] = [open(), open()];
-  if (hasWorkarounds && subscriber instanceof Cluster && !tls) {
-    // Only a command makes it read the slots again. With TLS those have host names, and otherwise pod IPs.
+  if (hasWorkarounds && subscriber instanceof Cluster) {
+    // Only a command makes it read the slots again, which have pod IPs, or with TLS the members' names.
     setInterval(() => subscriber.ping().catch(ignore), 1000);
     // It forgets its channels once it has lost all nodes.
     subscriber.on('ready', () => subscriber.subscribe('explore').catch(ignore));
