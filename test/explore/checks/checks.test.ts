@@ -124,7 +124,11 @@ test('5: a replaced member makes no difference, but one label or setting does', 
 });
 
 test('5: neither does a replaced PgBouncer pod, or a PVC that was restored from a snapshot', () => {
-  const pvc = (spec: object) => ({ kind: 'PersistentVolumeClaim', metadata: { name: 'db-1' }, spec });
+  const pvc = (spec: Record<string, object>) => ({
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: 'db-1' },
+    spec,
+  });
   const [dataSource, member] = [{ kind: 'VolumeSnapshot', name: 'old' }, pod('db-1')];
   const fresh = snapshotOf('db', [member, pod('db-pooler-1'), pvc({})], []);
   const now = snapshotOf(
