@@ -7,7 +7,7 @@ import { watchObjects } from '../../libs/kube/watch.ts';
 import { resetForMs } from '../../libs/members/clients/reset-order.ts';
 import { wait } from '../../libs/service/backoff.ts';
 import type { ProcessContext } from '../../libs/service/process.ts';
-import { dialling, portsOf } from './ended.ts';
+import { portsOf, stranded } from './ended.ts';
 import { orderOf, toReset } from './fence.ts';
 import { connectionsTo } from './sockets.ts';
 
@@ -61,7 +61,7 @@ async function sweep(agent: Agent, fenced: KubeObject[], ended: KubeObject[]): P
   }
   await Promise.all([
     ...fenced.map((pod) => resetAt(pod, toReset, 'reset connections to a fenced member')),
-    ...ended.map((pod) => resetAt(pod, dialling, 'reset attempts to connect to an ended member')),
+    ...ended.map((pod) => resetAt(pod, stranded, 'reset connections to an ended member')),
   ]);
 }
 
