@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
-import { cpSync } from 'node:fs';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
+import { createCa, yearFrom } from '../../libs/certificates/ca.ts';
 import { backupDriver } from '../../libs/engines/zookeeper/backup/index.ts';
 import { connectZookeeper } from '../../libs/engines/zookeeper/client/client.ts';
 import { logIn } from '../../libs/engines/zookeeper/client/sasl.ts';
@@ -10,25 +11,31 @@ import { openSession, text, types } from '../../libs/engines/zookeeper/client/se
 import { downloads } from '../../libs/engines/zookeeper/local-programs.ts';
 import { ports, startScript } from '../../libs/engines/zookeeper/pod/start.ts';
 import { listenerSettings } from '../../libs/engines/zookeeper/tls.ts';
+import type { MemberTls } from '../../libs/sdk/plan.ts';
 import { download, foldersOf, isDownloaded } from '../../services/cli/toolchain/downloads.ts';
 import { loopbackHosts, scriptedMember } from '../support/start-script.ts';
 import { until } from '../support/wait.ts';
 
-/** Logins at a real server, started by the members' script. */
+/** Logins and TLS at a real server, started by the members' script. */
 
 const version = '3.9.6';
 const passwords = { password: `a "b" \\ $\{c} é\n;`, members: '0123456789abcdef' };
 
-test('spec.password locks out anonymous sessions and snapshots', { timeout: 600_000 }, async (t) => {
+async function installed(t: TestContext, tls?: MemberTls) {
   if (!isDownloaded('zookeeper', downloads, version))
     await download('zookeeper', downloads, version, () => {});
   const [host = ''] = loopbackHosts(1);
   const member = scriptedMember(t, host);
   for (const [target, source] of Object.entries(foldersOf('zookeeper', downloads, version)))
     cpSync(source, join(member.folder, target), { recursive: true });
-  const script = startScript(listenerSettings(undefined))
-    .replaceAll(/\/(apache-zookeeper-|conf:)/g, '/data/$1')
+  const script = startScript(listenerSettings(tls))
+    .replaceAll(/\/(apache-zookeeper-|conf:|etc\/zookeeper-tls)/g, '/data/$1')
     .replace('getent ahosts "$host"', 'true');
+  return { host, member, script };
+}
+
+test('spec.password locks out anonymous sessions and snapshots', { timeout: 600_000 }, async (t) => {
+  const { host, member, script } = await installed(t);
   const server = connectZookeeper(host, t.signal, { passwords });
   async function start(variables: Record<string, string>): Promise<void> {
     const all = { SETTINGS: '', QUORATE_PASSWORD: passwords.password, MEMBERS_PASSWORD: passwords.members };
@@ -73,4 +80,32 @@ test('spec.password locks out anonymous sessions and snapshots', { timeout: 600_
   await read();
   await server.protectRoot(false);
   assert.equal(await strangersSnapshot(), 200);
+});
+
+test('the size of the data is read over TLS, by the IP of the pod', { timeout: 600_000 }, async (t) => {
+  const files = { secret: 'db-tls', authority: 'ca.crt', certificate: 'tls.crt', key: 'tls.key' };
+  const { host, member, script } = await installed(t, { members: { files, isOnly: true } } as MemberTls);
+  const [name, ca] = ['db.shop.svc', await createCa('test', yearFrom(new Date()))];
+  const { certificate, key } = await ca.issue({
+    commonName: 'db',
+    usages: ['server', 'client'],
+    names: [name],
+  });
+  const folder = join(member.folder, 'etc/zookeeper-tls');
+  mkdirSync(folder, { recursive: true });
+  for (const [file, pem] of Object.entries({
+    'ca.crt': ca.certificate,
+    'tls.crt': certificate,
+    'tls.key': key,
+  }))
+    writeFileSync(join(folder, file), pem);
+  await member.start(script, ['1', host, `server.1=${host}:2888:3888:participant`], {
+    SETTINGS: '',
+    MEMBERS_PASSWORD: passwords.members,
+  });
+  const server = connectZookeeper(host, t.signal, { passwords, tls: { authority: ca.certificate, name } });
+  await until('it serves', () => server.look().catch(() => false), 120_000).catch(() =>
+    assert.fail(member.output()),
+  );
+  assert.ok(Number((await server.volume?.())?.usedBytes) > 0);
 });

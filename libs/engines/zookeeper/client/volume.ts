@@ -18,8 +18,9 @@ export async function volumeOf(
   const options = { host, port: ports.admin, path: '/commands/dirs', signal, agent: false };
   // An `import` of it would load Node's own undici into every service.
   const { request: requestPlain } = process.getBuiltinModule('node:http');
+  // Jetty refuses a Host header that the certificate does not cover.
   const request = tls
-    ? requestTls({ ...options, ca: tls.authority, servername: tls.name })
+    ? requestTls({ ...options, ca: tls.authority, servername: tls.name, headers: { host: tls.name } })
     : requestPlain(options);
   const [response] = (await once(request.end(), 'response')) as [IncomingMessage];
   const text = Buffer.concat(await response.toArray()).toString();
