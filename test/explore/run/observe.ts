@@ -34,6 +34,14 @@ function record({ cluster: { resource, members }, timeline, round }: Run): void 
   }
 }
 
+/** By docs/concepts/faults.md, a primary that is too short of CPU even for its readiness probe counts as frozen. */
+function excuseSilentPrimary({ cluster: { members }, round }: Run): void {
+  const silent = members.find((pod) => isPrimary(pod) && !isTrue(pod, 'Ready'));
+  if (!round.isStarved || !silent || members.length === 1 || round.calledFor.has('failover')) return;
+  round.callFor('failover');
+  round.hit.add(silent.metadata.name);
+}
+
 export function momentOf(
   { cluster, application, defaults, round }: Run,
   running: Moment['settings']['running'] = {},
@@ -80,6 +88,7 @@ export function observe(run: Run, hasDns: boolean): Promise<unknown> {
       await application.refresh(binding && entriesOf(binding), hasDns ? '' : await cluster.hosts());
       await run.attempt(run.defaults.refresh(run));
       record(run);
+      excuseSilentPrimary(run);
       for (const secret of cluster.secrets) secrets.learn(secret);
       run.report(secrets.search('the status', JSON.stringify(cluster.resource?.status ?? {})));
       run.report(judgeCopies(cluster.pods, String(sidecar['name']), [cluster.name, copyName]));

@@ -1,4 +1,4 @@
-about: The primary is so short of CPU that new connections time out. It still commits, so it is Available and stays the primary.
+about: The primary is so short of CPU that new connections time out. It is Available while it commits, and stays the primary while it is ready.
 engine: postgres
 start: { pooler: {} }
 steps:
