@@ -30,8 +30,16 @@ if [ -n "$PRIMARY" ] && grep -qsx "# $POD_UID" /data/redis.conf; then
     timeout 4 redis-cli -h "$PRIMARY" $how --no-auth-warning config set min-replicas-to-write 0
   elif grep -qxE 'min-replicas-to-write 1|replica-serve-stale-data no' /data/redis.conf; then
     # A primary that does so is still in the primary Service, and may have lost writes that its replicas have.
-    stale='replica-serve-stale-data no'
+    case $SETTINGS in *-serve-stale-data*) ;; *) stale='replica-serve-stale-data no' ;; esac
   fi
+fi
+# The default returns once it is the primary again, or in sync with the new one.
+if [ -n "$stale" ]; then
+  # shellcheck disable=SC2086 # $how is a list of flags
+  ask_self() { timeout 4 redis-cli -h "$POD_IP" $how --no-auth-warning "$@"; }
+  while sleep 1 && kill -0 ${$}; do
+    ask_self role | grep -qE '^(master|connected)$' && ask_self config set replica-serve-stale-data yes | grep -q OK && break
+  done >/dev/null 2>&1 &
 fi
 # The last --bind wins. redis-cli in the pod connects to 127.0.0.1.
 case $POD_IP in *:*) set -- "$@" --bind :: 0.0.0.0 ;; esac

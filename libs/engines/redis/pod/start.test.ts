@@ -12,7 +12,8 @@ function member(t: TestContext) {
   t.after(() => rmSync(data, { recursive: true, maxRetries: 3 }));
   // As Kubernetes expands it.
   const text = script('libs/engines/redis/pod/start.sh').replaceAll('/data', data).replaceAll('$$', '$');
-  writeFileSync(join(data, 'redis-cli'), '#!/bin/sh', { mode: 0o755 });
+  const client = `#!/bin/sh\ncd ${data}\ncase "$*" in *role) cat role ;; *) echo "$*" >>commands; echo OK ;; esac`;
+  writeFileSync(join(data, 'redis-cli'), client, { mode: 0o755 });
   return (server: string, variables = {}): string => {
     writeFileSync(join(data, 'redis-server'), `#!/bin/sh\ncd ${data}\n${server}`, { mode: 0o755 });
     return execFileSync('sh', ['-c', text], {
@@ -45,4 +46,16 @@ test('only a primary with replicas that restarts within its pod refuses stale re
   assert.equal(refuses('replicaof 10.0.0.2 6379'), true, 'it restarts once more');
   assert.equal(refuses(withReplicas), false, 'it was a replica');
   assert.equal(refuses('', 'b'), false, 'a new pod is in no Service');
+});
+
+test('it serves reads by default again once it is in sync, and a setting of the user is left alone', (t) => {
+  const start = member(t);
+  const run = (server: string, SETTINGS = '') =>
+    start(`[ "$1" = --version ] || { ${server}; }`, { PRIMARY: 'db-primary', POD_UID: 'a', SETTINGS });
+  run('echo min-replicas-to-write 1 >>redis.conf');
+  assert.match(
+    run('echo connected >role; until [ -s commands ]; do sleep 0.1; done; cat commands'),
+    /config set replica-serve-stale-data yes/,
+  );
+  assert.doesNotMatch(run('cat redis.conf', 'slave-serve-stale-data yes\n'), /serve-stale-data no/);
 });
