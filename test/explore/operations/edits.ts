@@ -48,6 +48,8 @@ export const edits: Record<string, Operation> = {
       const manifest = cluster.manifest(run.spec.current());
       round.stopWrites();
       round.callFor('restart');
+      // A DNS cache keeps the IP of the former Service, at which nothing answers.
+      round.silence = 'brief';
       if (run.spec.current()['persistence'] === false) round.mayLoseSince(0);
       // Its CA and generated passwords may be new.
       run.fresh = undefined;
