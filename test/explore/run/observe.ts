@@ -36,7 +36,9 @@ function record({ cluster: { resource, members }, timeline, round }: Run): void 
 
 /** By docs/concepts/faults.md, a primary that is too short of CPU even for its readiness probe counts as frozen. */
 function excuseSilentPrimary({ cluster: { members }, round }: Run): void {
-  const silent = members.find((pod) => isPrimary(pod) && !isTrue(pod, 'Ready'));
+  // It may lose its label in the same second.
+  const primary = round.before?.find(isPrimary)?.metadata.uid;
+  const silent = members.find((pod) => pod.metadata.uid === primary && !isTrue(pod, 'Ready'));
   if (!round.isStarved || !silent || members.length === 1 || round.calledFor.has('failover')) return;
   round.callFor('failover');
   round.hit.add(silent.metadata.name);
