@@ -10,8 +10,7 @@ cache_settings() {
   [ ! -e /data/appendonlydir ] || echo 'appendonly yes'
 }
 
-# shellcheck disable=SC2086 # $how is a list of flags
-ask_replica() { timeout 3 redis-cli $how --no-auth-warning -h "$@" 2>&1 | tr -d '\r'; }
+ask_replica() { ask 3 "$@" 2>&1 | tr -d '\r'; }
 
 # Prints "primary", "unknown", the offset of a replica that has this node's keys, or nothing if it has none to lose.
 state_of() {

@@ -21,13 +21,18 @@ case "$MEMBER_TLS" in *'"clients"'*)
   endpoint=hostname
   how='-p 6380 --tls --cacert /etc/redis-tls/ca.crt' ;;
 esac
+# ask SECONDS HOST COMMAND…
+ask() {
+  seconds=$1 && shift
+  # shellcheck disable=SC2086 # $how is a list of flags
+  timeout "$seconds" redis-cli $how --no-auth-warning -h "$@"
+}
 stale=
 if [ -n "$PRIMARY" ] && grep -qsx "# $POD_UID" /data/redis.conf; then
   if grep '^replicaof ' /data/redis.conf | grep -qvx 'replicaof 127.0.0.1 1'; then
     # A replica that restarts within its pod is not promoted until Quorate configures it again. So its primary need not wait for
     # replicas, even while Quorate is down.
-    # shellcheck disable=SC2086 # $how is a list of flags
-    timeout 4 redis-cli -h "$PRIMARY" $how --no-auth-warning config set min-replicas-to-write 0
+    ask 4 "$PRIMARY" config set min-replicas-to-write 0
   elif grep -qxE 'min-replicas-to-write 1|replica-serve-stale-data no' /data/redis.conf; then
     # A primary that does so is still in the primary Service, and may have lost writes that its replicas have.
     case $SETTINGS in *-serve-stale-data*) ;; *) stale='replica-serve-stale-data no' ;; esac
@@ -35,10 +40,8 @@ if [ -n "$PRIMARY" ] && grep -qsx "# $POD_UID" /data/redis.conf; then
 fi
 # The default returns once it is the primary again, or in sync with the new one.
 if [ -n "$stale" ]; then
-  # shellcheck disable=SC2086 # $how is a list of flags
-  ask_self() { timeout 4 redis-cli -h "$POD_IP" $how --no-auth-warning "$@"; }
   while sleep 1 && kill -0 ${$}; do
-    ask_self role | grep -qE '^(master|connected)$' && ask_self config set replica-serve-stale-data yes | grep -q OK && break
+    ask 4 "$POD_IP" role | grep -qE '^(master|connected)$' && ask 4 "$POD_IP" config set replica-serve-stale-data yes | grep -q OK && break
   done >/dev/null 2>&1 &
 fi
 # The last --bind wins. redis-cli in the pod connects to 127.0.0.1.
