@@ -1,5 +1,4 @@
-import { resourceTypes } from '../../libs/kube/object.ts';
-import { addressesOf, type Pod, type Site } from './fence.ts';
+import { addressesOf, holdersOf, type Pod, type Site } from './fence.ts';
 import type { Connection } from './sockets.ts';
 
 /**
@@ -19,8 +18,5 @@ export async function stranded(site: Site, pod: Pod, connections: Connection[]):
   const stuck = connections.filter(
     ({ to, port, isDialling }) => addresses.includes(to) && ports.includes(port) && (isDialling || to === ip),
   );
-  if (stuck.length === 0) return [];
-  const fields = { 'status.podIP': ip };
-  const { items } = await site.kube.list(resourceTypes.pod, { fields, signal: site.signal });
-  return items.some((holder) => addressesOf(holder).length > 0) ? [] : stuck;
+  return stuck.length > 0 && (await holdersOf(site, pod)).length === 0 ? stuck : [];
 }

@@ -42,13 +42,17 @@ async function exemptOn({ kube, node, signal }: Site, { metadata: member }: Kube
 }
 
 /**
- * A node that boots may give the member's IP to another pod. Clients learn that pod's IP from the API server. So if a read
- * that is later than the list of connections shows no such pod, none of them leads to one.
+ * The pods that have this pod's IP now. A node may give it to another pod, and clients learn that from the API server. So if
+ * a read that is later than the list of connections shows no such pod, none of them leads to one.
  */
-async function isStillFenced({ kube, signal }: Site, pod: Pod): Promise<boolean> {
+export async function holdersOf({ kube, signal }: Site, pod: Pod): Promise<KubeObject[]> {
   const fields = { 'status.podIP': pod.status?.podIP ?? '' };
   const { items } = await kube.list(resourceTypes.pod, { fields, signal });
-  const [holder, other] = items.filter((each) => addressesOf(each).length > 0);
+  return items.filter((each) => addressesOf(each).length > 0);
+}
+
+async function isStillFenced(site: Site, pod: Pod): Promise<boolean> {
+  const [holder, other] = await holdersOf(site, pod);
   return (
     !other && holder?.metadata.uid === pod.metadata.uid && Boolean(holder && orderOf(holder, Date.now()))
   );
