@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { generateKeyPairSync } from 'node:crypto';
 import { test } from 'node:test';
 import { commandsIn } from './advice.ts';
+import { silentPrimary } from './disruptions.ts';
 import { judgeEquality, snapshotOf } from './equality.ts';
 import { isLockedOut } from './lockout.ts';
 import { createMonitor, type Moment } from './moments.ts';
@@ -266,6 +267,17 @@ test('7: a failover, restart or replacement needs a step that calls for it', () 
   assert.deepEqual(found([pod('db-1'), pod('db-3')], { hit: new Set(['db-2']) }), ['needless-replacement']);
   assert.deepEqual(found([pod('db-1')], { calledFor: new Set(['restart']) }), []);
   assert.deepEqual(found([], { calledFor: new Set(['restart']) }), ['needless-restart']);
+});
+
+test('7: an unready primary excuses a failover only if it was the primary until then', () => {
+  const member = (role: string, status: string) => ({
+    ...pod('db-1', { 'quorate.io/role': role }),
+    status: { conditions: [{ type: 'Ready', status }] },
+  });
+  const [primary, demoted] = [member('primary', 'True'), member('replica', 'True')];
+  assert.equal(silentPrimary([primary], [member('replica', 'False')]), 'db-1');
+  assert.equal(silentPrimary([primary], [demoted]), undefined);
+  assert.equal(silentPrimary([demoted], [member('replica', 'False')]), undefined);
 });
 
 test('an outage does not show that a former password is refused', async () => {

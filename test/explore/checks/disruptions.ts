@@ -1,4 +1,4 @@
-import { isPrimary, type Seen, serverOf } from './objects.ts';
+import { isPrimary, isTrue, type Seen, serverOf } from './objects.ts';
 
 /** Checks 6 and 7: how the members differ from those of an earlier moment. */
 
@@ -15,6 +15,15 @@ export const restarts = (before: Seen[], members: Seen[]): string[] =>
     if (!now) return `${name} was deleted`;
     return serverOf(now)?.containerID === serverOf(pod)?.containerID ? [] : `${name} was restarted`;
   });
+
+/**
+ * The name of a primary that fails its readiness probe. It may have lost its label since the previous look. One that lost it
+ * earlier is unready because of the failover, and is no reason for it.
+ */
+export function silentPrimary(previous: Seen[], members: Seen[]): string | undefined {
+  const uid = previous.find(isPrimary)?.metadata.uid;
+  return members.find((pod) => pod.metadata.uid === uid && !isTrue(pod, 'Ready'))?.metadata.name;
+}
 
 export const failovers = (before: Seen[], members: Seen[]): string[] =>
   members

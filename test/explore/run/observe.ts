@@ -1,6 +1,7 @@
 import { messageOf } from '../../../libs/errors/catalogue.ts';
 import { resourceTypes } from '../../../libs/kube/object.ts';
 import { judgeCopies } from '../checks/copies.ts';
+import { silentPrimary } from '../checks/disruptions.ts';
 import type { Moment } from '../checks/moments.ts';
 import { conditionOf, entriesOf, flatten, isPrimary, isTrue, nodeOf, type Seen } from '../checks/objects.ts';
 import { judgeReads } from '../checks/writes.ts';
@@ -35,13 +36,12 @@ function record({ cluster: { resource, members }, timeline, round }: Run): void 
 }
 
 /** By docs/concepts/faults.md, a primary that is too short of CPU even for its readiness probe counts as frozen. */
-function excuseSilentPrimary({ cluster: { members }, round }: Run): void {
-  // It may lose its label in the same second.
-  const primary = round.before?.find(isPrimary)?.metadata.uid;
-  const silent = members.find((pod) => pod.metadata.uid === primary && !isTrue(pod, 'Ready'));
-  if (!round.isStarved || !silent || members.length === 1 || round.calledFor.has('failover')) return;
+function excuseSilentPrimary({ cluster: { members }, round }: Run, previous: Seen[]): void {
+  if (!round.isStarved || members.length === 1 || round.calledFor.has('failover')) return;
+  const silent = silentPrimary(previous, members);
+  if (!silent) return;
   round.callFor('failover');
-  round.hit.add(silent.metadata.name);
+  round.hit.add(silent);
 }
 
 export function momentOf(
@@ -84,13 +84,15 @@ export function observe(run: Run, hasDns: boolean): Promise<unknown> {
   }
 
   async function judge(): Promise<never> {
+    let previous: Seen[] = [];
     for (; ; await run.sleep(1000)) {
       const isRead = await run.attempt(cluster.refresh().then(() => true));
       const binding = cluster.secret(cluster.secretName('app'));
       await application.refresh(binding && entriesOf(binding), hasDns ? '' : await cluster.hosts());
       await run.attempt(run.defaults.refresh(run));
       record(run);
-      excuseSilentPrimary(run);
+      excuseSilentPrimary(run, previous);
+      previous = cluster.members;
       for (const secret of cluster.secrets) secrets.learn(secret);
       run.report(secrets.search('the status', JSON.stringify(cluster.resource?.status ?? {})));
       run.report(judgeCopies(cluster.pods, String(sidecar['name']), [cluster.name, copyName]));
