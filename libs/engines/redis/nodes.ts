@@ -3,7 +3,7 @@ import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
 import { whySwitchOver } from '../../members/nodes/state.ts';
 import { switchoverTargets } from '../../sdk/plan.ts';
 import { preStopSeconds } from './rules.ts';
-import { handOver } from './steps/plan.ts';
+import { switchoverTo } from './situations/switchover.ts';
 import { isReachable, type ReachableNode, type RedisSituation, type Shard, type World } from './topology.ts';
 
 /** Handles the loss or drain of a Kubernetes node. */
@@ -28,15 +28,15 @@ export const whySwitchover = (world: World, pod: PodFact): string | undefined =>
 export const switchover: RedisSituation = {
   reason: 'Switchover',
   decide(world) {
-    for (const shard of world.ring.isWhole ? world.ring.shards : []) {
+    const due = (world.ring.isWhole ? world.ring.shards : []).flatMap((shard) => {
       const { primary } = shard;
       const because = isReachable(primary) && whySwitchover(world, primary.pod);
       const [candidate] = switchoverTargets(world, primary.pod, linkedIn(shard));
-      if (!because || !candidate) continue;
+      if (!because || !candidate) return [];
       const why = `switchover from ${primary.name} to ${candidate.name}, because ${because}`;
-      return { message: why, about: [primary.name], steps: [handOver(candidate, why)], requeueAfterMs: 300 };
-    }
-    return undefined;
+      return switchoverTo(world, primary, candidate, why);
+    });
+    return due.find(({ steps }) => steps) ?? due[0];
   },
 };
 

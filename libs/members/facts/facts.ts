@@ -205,6 +205,8 @@ export interface PodFact extends OwnedFact {
   /** Absent in the records of earlier releases. */
   createdAtMs?: number;
   ip: string | null;
+  /** When it got its network. Kubernetes reports that from 1.29 on. */
+  ipSinceMs?: number;
   /** `null` until the pod is scheduled. */
   nodeName: string | null;
   phase: string;

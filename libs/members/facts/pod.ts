@@ -115,6 +115,7 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
     // A terminated container without a network does not even refuse connections, so a query would cost every reconcile
     // the full timeout.
     ip: (!container?.state?.terminated && status?.podIP) || null,
+    ...ipSince(status),
     nodeName: spec?.nodeName || null,
     phase: status?.phase ?? 'Pending',
     ready: conditionOf(status, 'Ready')?.status === 'True',
@@ -158,6 +159,11 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
     ...(isResizing(asked, container) && { isResizing: true }),
     endsByMs: deletionTimestamp === undefined ? null : timeOf(deletionTimestamp),
   };
+}
+
+function ipSince(status: PodStatus | undefined): Pick<PodFact, 'ipSinceMs'> {
+  const network = conditionOf(status, 'PodReadyToStartContainers');
+  return network?.status === 'True' ? { ipSinceMs: timeOf(network.lastTransitionTime) } : {};
 }
 
 /**

@@ -1,5 +1,5 @@
 import { hostOf, nodeOf, staying } from '../../../members/nodes/state.ts';
-import { follow, handOver } from '../steps/plan.ts';
+import { follow } from '../steps/plan.ts';
 import {
   isReachable,
   type Node,
@@ -9,6 +9,7 @@ import {
   type World,
   wantedReplicas,
 } from '../topology.ts';
+import { switchoverTo } from './switchover.ts';
 
 /** Assigns replicas to primaries so that no Kubernetes node or zone holds a whole shard. */
 
@@ -177,7 +178,7 @@ export const primariesSpread: RedisSituation = {
       const candidate = staying(world, replicas.filter(isReachable)).find(isBetter);
       if (!candidate) continue;
       const why = `switchover from ${primary.name} to ${candidate.name}, because its Kubernetes node or zone has half of the primaries`;
-      return { message: why, about: [primary.name], steps: [handOver(candidate, why)], requeueAfterMs: 500 };
+      return switchoverTo(world, primary, candidate, why);
     }
     return undefined;
   },

@@ -11,7 +11,6 @@ import {
 import { compareMinors, isSameVersion, minorOf } from '../../../members/spec/versions.ts';
 import { deleteUnused, setImage } from '../../../members/steps/plan.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
-import { handOver } from '../steps/plan.ts';
 import {
   isCache,
   isReachable,
@@ -21,6 +20,8 @@ import {
   type Shard,
   type World,
 } from '../topology.ts';
+import { switchoverTo } from './switchover.ts';
+
 /** Rolling updates for version and spec changes. */
 
 /** Later situations wait until every node is available and every replica has synced. */
@@ -148,7 +149,7 @@ export const rolling: RedisSituation = {
     const candidate = node === primary ? replicas.find(isReachable) : undefined;
     if (candidate) {
       const why = `switchover to in-sync replica ${candidate.name}, because primary ${primary.name} must restart`;
-      return { message: why, about: [primary.name], steps: [handOver(candidate, why)], requeueAfterMs: 500 };
+      return switchoverTo(world, primary, candidate, why);
     }
     const update = updateIn(world, node);
     if (!node.pod || !update) return undefined;
