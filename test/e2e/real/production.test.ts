@@ -1,10 +1,8 @@
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { after, describe } from 'node:test';
-import { promisify } from 'node:util';
 import { generateX25519Identity } from 'age-encryption';
 import { mergePatch } from '../../../libs/kube/merge-patch.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
@@ -14,6 +12,7 @@ import { quorate } from '../command-line.ts';
 import { chosenLifecycles } from '../lifecycles/all.ts';
 import { sequentialPhases } from '../lifecycles/lifecycle.ts';
 import { runningCluster } from '../lifecycles/running-cluster.ts';
+import { commandsIn, pageOf, runAsWritten } from '../manual.ts';
 import { secretOf } from '../postgres-source.ts';
 import { conditionOf, enforceRestricted, openStage } from '../stage.ts';
 import { startStoreForPods } from '../store-for-pods.ts';
@@ -35,10 +34,7 @@ const fitting = (engine: string) => ({
   },
 });
 
-const commandsOf = (...pages: string[]): string[] =>
-  pages
-    .flatMap((page) => [...readFileSync(`docs/${page}.md`, 'utf8').matchAll(/^```sh\n(.*?)^```$/gms)])
-    .map(([, block = '']) => block.trim());
+const commandsOf = (...pages: string[]): string[] => pages.map(pageOf).flatMap(commandsIn);
 
 const incidentCommands = commandsOf(
   ...['application-hangs', 'slow-queries', 'disk-full'].map((page) => `operations/${page}`),
@@ -52,17 +48,7 @@ const sqlFlags: Record<string, string[]> = { postgres: ['-tAc'], mysql: ['shop',
 const cwd = mkdtempSync(join(tmpdir(), 'quorate-production-'));
 after(() => rmSync(cwd, { recursive: true }));
 
-async function runAsWritten(command: string): Promise<string> {
-  const script = `quorate() { node ${resolve('services/cli/main.ts')} "$@"; }; ${command}`;
-  const env = { ...process.env, KUBECONFIG: stage.kubeconfigPath };
-  const running = promisify(execFile)('bash', ['-eo', 'pipefail', '-c', script], {
-    cwd,
-    env,
-    maxBuffer: 64 << 20,
-  });
-  running.child.stdin?.end();
-  return (await running).stdout;
-}
+const run = (command: string): Promise<string> => runAsWritten(command, cwd, stage.kubeconfigPath);
 
 // Each requests memory and CPU as in production, and its restore test as much again.
 describe('production manifests', { concurrency: 2, skip }, () => {
@@ -104,7 +90,7 @@ describe('production manifests', { concurrency: 2, skip }, () => {
           await cluster.until('that time has passed', () => Date.now() > at.getTime() + 1000);
           await sql('DROP TABLE invoices');
           await quorate(stage, 'restore', name, '--to', before, '--name', before, '--at', at.toISOString());
-          await runAsWritten(copyBackCommands.find((block) => block.includes(before)) ?? 'false');
+          await run(copyBackCommands.find((block) => block.includes(before)) ?? 'false');
           assert.equal(await sql('SELECT id FROM invoices'), '7\n');
           await stage.kubectl(
             'patch',
@@ -120,7 +106,7 @@ describe('production manifests', { concurrency: 2, skip }, () => {
       const commands = incidentCommands.filter((line) => RegExp(`(?<!^quorate)[ /]${name}\\b`).test(line));
       if (commands.length > 0)
         phase("the incident pages' commands run on it", async (t) => {
-          for (const line of commands) t.diagnostic(`$ ${line}\n${(await runAsWritten(line)).slice(0, 600)}`);
+          for (const line of commands) t.diagnostic(`$ ${line}\n${(await run(line)).slice(0, 600)}`);
           await cluster.servesAll();
         });
     });

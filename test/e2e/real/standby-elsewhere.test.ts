@@ -1,6 +1,13 @@
 import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { after, describe } from 'node:test';
+import { promisify } from 'node:util';
+import { parse } from 'yaml';
 import { entriesOf } from '../../../libs/members/auth/password.ts';
+import { onNode } from '../../kubernetes/nodes.ts';
 import { startWriter } from '../../support/writer.ts';
 import { realBenchOf, writeBench } from '../bench/bench.ts';
 import { createHelm } from '../bench/helm.ts';
@@ -8,6 +15,7 @@ import { createKubectl } from '../bench/kubectl.ts';
 import type { Seen } from '../cluster.ts';
 import { sequentialPhases } from '../lifecycles/lifecycle.ts';
 import { connectServer } from '../lifecycles/postgres.ts';
+import { commandsIn, pageOf, runAsWritten } from '../manual.ts';
 import { password, secretOf, sideOf, writesGoOn } from '../postgres-source.ts';
 import { chartArguments, install } from '../run/install.ts';
 import { readOptions } from '../run/options.ts';
@@ -65,6 +73,42 @@ async function sourceFor(follower: Site, { host, outside: { port, authority } }:
   return { source: { host, port, standby: true, tls: true, secret: 'other-ca' } };
 }
 
+async function replicated(from: Site, to: Site): Promise<void> {
+  const key = await from.sql(`INSERT INTO kept VALUES (gen_random_uuid(), '') RETURNING key`);
+  await to.until('it has the row', () => to.sql(`SELECT key FROM kept WHERE key = '${key}'`).catch(() => ''));
+}
+
+const eastNodes = ['node1', 'node2', 'node3'];
+const onWest = (verb: string) =>
+  promisify(execFile)('test/kubernetes/nodes/node.sh', [verb, '4'], {
+    env: { ...process.env, KUBE_SECOND: 'yes' },
+  });
+
+/** With a context for each site. */
+function kubeconfigOf(sites: Record<string, Site>): object {
+  const all = Object.entries(sites).map(([name, { stage }]) => {
+    const { clusters, users } = parse(readFileSync(stage.kubeconfigPath, 'utf8'));
+    const context = { cluster: name, user: name, namespace: stage.namespace };
+    return { cluster: { ...clusters[0], name }, user: { ...users[0], name }, context: { name, context } };
+  });
+  return {
+    ...{ apiVersion: 'v1', kind: 'Config' },
+    clusters: all.map(({ cluster }) => cluster),
+    users: all.map(({ user }) => user),
+    contexts: all.map(({ context }) => context),
+  };
+}
+
+/** Fills in the placeholders, and answers the prompts. */
+const answered = (block: string): string =>
+  block
+    .replace('WEST_HOST', west.host)
+    .replace('WEST_PORT', String(west.outside.port))
+    .replace(
+      /quorate .*/g,
+      (line) => `${line} ${/--force|--discard/.test(line) ? '--confirm orders' : '--yes'}`,
+    );
+
 describe('a standby in a second Kubernetes', { concurrency: 1 }, () => {
   const phase = sequentialPhases();
   // It tries both sides, so a side that wrongly takes writes would lose them.
@@ -84,10 +128,7 @@ describe('a standby in a second Kubernetes', { concurrency: 1 }, () => {
   async function replicates(from: Site, to: Site): Promise<void> {
     await to.follows();
     await writesGoOn(writer, from);
-    const key = await from.sql(`INSERT INTO kept VALUES (gen_random_uuid(), '') RETURNING key`);
-    await to.until('it has the row', () =>
-      to.sql(`SELECT key FROM kept WHERE key = '${key}'`).catch(() => ''),
-    );
+    await replicated(from, to);
     await assert.rejects(to.sql('CREATE TABLE split ()'), /read-only/);
     await writer.verify([from.address()]);
   }
@@ -129,5 +170,37 @@ describe('a standby in a second Kubernetes', { concurrency: 1 }, () => {
     const [, position = assert.fail(output)] = /\b(\d+:[0-9A-F]+\/[0-9A-F]+)\b/.exec(output) ?? [];
     assert.match(await east.quorate('promote', '--yes', '--after', position), /Promotion done/);
     await replicates(east, west);
+  });
+
+  phase("a region is lost and returns, with the manual's commands", async (t) => {
+    const folder = mkdtempSync(join(tmpdir(), 'quorate-regions-'));
+    t.after(() => rmSync(folder, { recursive: true }));
+    const both = join(folder, 'kubeconfig');
+    writeFileSync(both, JSON.stringify(kubeconfigOf({ east, west })));
+    const run = (block: string) => runAsWritten(answered(block), folder, both);
+    const [, section = ''] = pageOf('operations/disaster-recovery').split(/^## /m);
+    const [promote = '', demote = '', discard = '', back = ''] = commandsIn(section);
+    const has = (site: Site, key: string) => site.sql(`SELECT count(*) FROM kept WHERE key = '${key}'`);
+    await writer.stop();
+    await east.patch({ source: null });
+    await replicated(east, west);
+
+    await onWest('cut');
+    await east.sql(`INSERT INTO kept VALUES ('only-east', '')`);
+    for (const node of eastNodes) await onNode('off', node);
+    await onWest('join');
+    t.diagnostic(await run(promote));
+    await west.sql(`INSERT INTO kept VALUES ('only-west', '')`);
+
+    for (const node of eastNodes) await onNode('on', node);
+    await east.until('it answers', () => has(east, 'only-east').catch(() => ''));
+    t.diagnostic(await run(demote).catch(({ code, stdout }) => (code === 3 ? stdout : assert.fail(stdout))));
+    await east.until('it is Blocked', east.blocked);
+    t.diagnostic(await run(discard));
+    assert.match(readFileSync(join(folder, 'east.sql'), 'utf8'), /only-east/);
+    t.diagnostic(await run(back));
+    assert.deepEqual([await has(east, 'only-west'), await has(east, 'only-east')], ['1', '0']);
+    await replicated(east, west);
+    await writer.verify([east.address()]);
   });
 });
