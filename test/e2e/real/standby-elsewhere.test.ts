@@ -7,7 +7,7 @@ import { after, describe } from 'node:test';
 import { promisify } from 'node:util';
 import { parse } from 'yaml';
 import { entriesOf } from '../../../libs/members/auth/password.ts';
-import { onNode } from '../../kubernetes/nodes.ts';
+import { isUndisturbed, onNode } from '../../kubernetes/nodes.ts';
 import { startWriter } from '../../support/writer.ts';
 import { realBenchOf, writeBench } from '../bench/bench.ts';
 import { createHelm } from '../bench/helm.ts';
@@ -79,6 +79,9 @@ async function replicated(from: Site, to: Site): Promise<void> {
 }
 
 const eastNodes = ['node1', 'node2', 'node3'];
+async function bootEast(): Promise<void> {
+  for (const node of eastNodes) if (!isUndisturbed(node)) await onNode('on', node);
+}
 const onWest = (verb: string) =>
   promisify(execFile)('test/kubernetes/nodes/node.sh', [verb, '4'], {
     env: { ...process.env, KUBE_SECOND: 'yes' },
@@ -185,14 +188,19 @@ describe('a standby in a second Kubernetes', { concurrency: 1 }, () => {
     await east.patch({ source: null });
     await replicated(east, west);
 
+    // Its namespace cannot be deleted while the nodes are off.
+    t.after(bootEast);
     await onWest('cut');
     await east.sql(`INSERT INTO kept VALUES ('only-east', '')`);
     for (const node of eastNodes) await onNode('off', node);
     await onWest('join');
+    const lostMs = Date.now();
+    await west.until('it has lost its source', () => !west.holds('Replicating'));
+    t.diagnostic(`west noticed after ${Date.now() - lostMs} ms`);
     t.diagnostic(await run(promote));
     await west.sql(`INSERT INTO kept VALUES ('only-west', '')`);
 
-    for (const node of eastNodes) await onNode('on', node);
+    await bootEast();
     await east.until('it answers', () => has(east, 'only-east').catch(() => ''));
     t.diagnostic(await run(demote).catch(({ code, stdout }) => (code === 3 ? stdout : assert.fail(stdout))));
     await east.until('it is Blocked', east.blocked);
