@@ -105,6 +105,7 @@ function kubeconfigOf(sites: Record<string, Site>): object {
 /** Fills in the placeholders, and answers the prompts. */
 const answered = (block: string): string =>
   block
+    .replace('NAMESPACE', west.stage.namespace)
     .replace('WEST_HOST', west.host)
     .replace('WEST_PORT', String(west.outside.port))
     .replace(
