@@ -42,13 +42,14 @@ export const backups: Record<string, Operation> = {
     },
   },
   'await-backup': { run: completeBackup },
-  /** In place, while the history goes on. */
+  /** In place, while the history goes on. With `name: pitr`, to the current time. */
   restore: {
-    async run(run) {
+    async run(run, step) {
       const backup = await completeBackup(run);
       if (!backup) return;
-      run.round.mayLoseSince(backup.beganMs);
-      await restoreInPlace(run, `--backup ${backup.name}`);
+      const at = step.name === 'pitr' ? new Date() : undefined;
+      run.round.mayLoseSince(at?.getTime() ?? backup.beganMs);
+      await restoreInPlace(run, at ? `--at ${at.toISOString()}` : `--backup ${backup.name}`);
     },
   },
   /** In place, and undone once its first member exists. Unless the restore was faster, no write may be lost. */
