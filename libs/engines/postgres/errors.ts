@@ -3,8 +3,8 @@ import { entry, errorsOf } from '../../errors/catalogue.ts';
 const entries = {
   POSTGRES_UNREACHABLE: entry(
     true,
-    'the PostgreSQL server is unreachable',
-    'Check that the member is running and its port is reachable. Quorate retries.',
+    'the PostgreSQL server is unavailable',
+    'Check that the member is running, has disk space and memory, and that its port is reachable. Quorate retries.',
   ),
   POSTGRES_LOGIN_REFUSED: entry(
     true,
