@@ -19,7 +19,7 @@
     createPod spec.containers.command: &scripted cassandra kafka mongodb mysql nats postgres redis session zookeeper
     createPod spec.containers.env: etcd mongodb mysql nats postgres zookeeper
     createPod spec.containers.lifecycle: postgres redis session
-    createPod spec.containers.livenessProbe: kafka postgres
+    createPod spec.containers.livenessProbe: kafka mysql postgres
     createPod spec.containers.readinessProbe: kafka mysql postgres redis session zookeeper
     createPod spec.containers.securityContext: *scripted
     createPod spec.initContainers: *scripted
@@ -230,7 +230,7 @@
     createPod metadata.annotations: zookeeper
     createPod spec.containers.command: mongodb
     createPod spec.containers.env: zookeeper
-    createPod spec.containers.livenessProbe: kafka
+    createPod spec.containers.livenessProbe: kafka mysql
     createPod spec.containers.readinessProbe: cassandra kafka mongodb
     createPod spec.containers.startupProbe: cassandra kafka mongodb mysql postgres standby
     createPod spec.shareProcessNamespace: cassandra mongodb
@@ -238,7 +238,7 @@
     createPod metadata.annotations: zookeeper
     createPod spec.containers.command: mongodb zookeeper
     createPod spec.containers.env: zookeeper
-    createPod spec.containers.livenessProbe: kafka
+    createPod spec.containers.livenessProbe: kafka mysql
     createPod spec.containers.readinessProbe: cassandra kafka mongodb
     createPod spec.containers.startupProbe: cassandra kafka mongodb mysql postgres staging standby
     createPod spec.initContainers: staging

@@ -204,7 +204,8 @@ function process({ cluster, spec, number, template: { tls } }: NewMember<MysqlSp
     livenessProbe: {
       exec: { command: ['sh', '-c', `! ${asked(isStuck)} | grep hangs`] },
       periodSeconds: 30,
-      timeoutSeconds: 5,
+      // Only the server's answer may fail it. The query has its own limit, but a member that is short of CPU is slow to start it.
+      timeoutSeconds: 120,
       failureThreshold: 2,
       // A stuck server may not shut down, and its data survives a kill.
       terminationGracePeriodSeconds: 10,
