@@ -209,7 +209,8 @@ function overdueBackup({ resource, template, nowMs }: World): string | undefined
 function reported(type: ConditionType, last: Outcome | undefined, none: string | undefined): Condition[] {
   if (!last) return none ? [describe(type, 'NoneYet', none)] : [];
   const { isComplete, lastComplete } = last;
-  const before = lastComplete ? `. Last complete backup: ${endOf(lastComplete)}` : '';
+  const stop = last.message.endsWith('.') ? '' : '.';
+  const before = lastComplete ? `${stop} Last complete backup: ${endOf(lastComplete)}` : '';
   return [
     describe(
       type,

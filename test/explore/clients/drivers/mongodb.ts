@@ -102,8 +102,13 @@ export const driver: Driver = {
       const collation = String(version).startsWith('7.') ? { locale: 'simple' } : undefined;
       for (const { db, command } of Array.from({ length: count }, () =>
         drawCommand(random, 'workload', collation),
-      ))
+      )) {
+        // By docs/engines/mongodb.md, a dump refuses a capped clustered collection.
+        const name = command['convertToCapped'] ?? command['cloneCollectionAsCapped'];
+        const isClustered = { name, 'options.clusteredIndex': { $exists: true } };
+        if (name && (await client.db(db).listCollections(isClustered).hasNext())) continue;
         await client.db(db).command(command).catch(ignore);
+      }
     }),
   dump: (access) => briefly(async () => dumpOf(await openAsAdmin(access, 'member'), 'workload')),
   changeUserPassword: on('primary', 'app', { updateUser: 'reports', pwd: passwordByHand }),
