@@ -7,6 +7,7 @@ import { promisify } from 'node:util';
 import { example } from '../../libs/engines/etcd/example.ts';
 import { thingsToTry } from '../../services/cli/show/things-to-try.ts';
 import { olderVersion as version } from '../support/etcd-versions.ts';
+import { shellBlocksIn } from '../support/manual.ts';
 import { until } from '../support/wait.ts';
 import { adoptCluster } from './cluster.ts';
 import { conditionOf, openStage, statusOf } from './stage.ts';
@@ -249,7 +250,7 @@ test('every command of the README and the quickstart works as written, and then 
 }, async () => {
   const pages = await Promise.all(['README.md', 'docs/quickstart.md'].map((path) => readFile(path, 'utf8')));
   const text = pages.join('');
-  const blocks = [...text.matchAll(/^```sh\n([\s\S]*?)^```$/gm)].map(([, block = '']) => block);
+  const blocks = shellBlocksIn(text);
   const inline = [...text.matchAll(/`((?:kubectl|npx quorate) [^`]+)`/g)].map(([, line = '']) => line);
   const lines = [...blocks.join('').split('\n'), ...inline].map((line) => line.trim());
   // real/installed.test.ts covers the commands for an installed Quorate.

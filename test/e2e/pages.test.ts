@@ -7,6 +7,7 @@ import { after, describe, test } from 'node:test';
 import { promisify } from 'node:util';
 import { parse } from 'yaml';
 import type { KubeObject } from '../../libs/kube/object.ts';
+import { shellBlocksIn } from '../support/manual.ts';
 import { until } from '../support/wait.ts';
 import { openStage } from './stage.ts';
 
@@ -24,7 +25,7 @@ const options = { cwd: folder, env: { ...environment, KUBECONFIG: stage.kubeconf
 async function follow(text: string): Promise<string> {
   for (const [, name = '', yaml = ''] of text.matchAll(/^`([\w-]+\.yaml)`\n\n```yaml\n([\s\S]*?)^```$/gm))
     await writeFile(join(folder, name), yaml);
-  const commands = [...text.matchAll(/^```sh\n([\s\S]*?)^```$/gm)].map(([, block]) => block).join('');
+  const commands = shellBlocksIn(text).join('');
   const { stdout } = await promisify(execFile)('/bin/sh', ['-ec', commands], options);
   return stdout;
 }

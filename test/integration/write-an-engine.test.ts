@@ -7,6 +7,7 @@ import { kill } from 'node:process';
 import { after, test } from 'node:test';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { programVariables } from '../../services/cli/toolchain/programs.ts';
+import { shellBlocksIn } from '../support/manual.ts';
 import { until } from '../support/wait.ts';
 
 /** Follows docs/development/write-an-engine.md literally, in a fresh copy of the project. */
@@ -94,9 +95,7 @@ test('following the page as written yields a running database', {
   await writeFile(join(folder, 'tsconfig.page.json'), JSON.stringify(only));
   await follow('tsc --noEmit --project tsconfig.page.json');
 
-  const lines = [...page.matchAll(/^```sh\n([\s\S]*?)^```$/gm)].flatMap(([, block = '']) =>
-    block.trim().split('\n'),
-  );
+  const lines = shellBlocksIn(page).flatMap((block) => block.trim().split('\n'));
   assert.ok(lines.length >= 8, 'the page has commands');
   for (const line of lines) await follow(line);
 });

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { createKubectl } from '../e2e/bench/kubectl.ts';
+import { shellBlocksIn } from '../support/manual.ts';
 import { until } from '../support/wait.ts';
 import { execute, variableOf } from './nodes.ts';
 import { pushQuorate } from './registry.ts';
@@ -19,7 +20,7 @@ const sql = (pod: string, text: string) =>
 /** Runs one block of a section. */
 function follow(heading: string, block = 0) {
   const section = page.split(/^## /m).find((each) => each.startsWith(`${heading}\n`)) ?? '';
-  const commands = [...section.matchAll(/```sh\n(.*?)```/gs)][block]?.[1];
+  const commands = shellBlocksIn(section)[block];
   return execute('bash', '-eo', 'pipefail', '-c', commands ?? assert.fail(`"${heading}" has no such block`));
 }
 

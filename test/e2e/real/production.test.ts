@@ -8,11 +8,11 @@ import { mergePatch } from '../../../libs/kube/merge-patch.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { zookeeperWithMetrics } from '../../images/monitoring.ts';
 import { objectsIn } from '../../support/chart.ts';
+import { pageOf, runAsWritten, shellBlocksIn } from '../../support/manual.ts';
 import { quorate } from '../command-line.ts';
 import { chosenLifecycles } from '../lifecycles/all.ts';
 import { sequentialPhases } from '../lifecycles/lifecycle.ts';
 import { runningCluster } from '../lifecycles/running-cluster.ts';
-import { commandsIn, pageOf, runAsWritten } from '../manual.ts';
 import { secretOf } from '../postgres-source.ts';
 import { conditionOf, enforceRestricted, openStage } from '../stage.ts';
 import { startStoreForPods } from '../store-for-pods.ts';
@@ -34,7 +34,11 @@ const fitting = (engine: string) => ({
   },
 });
 
-const commandsOf = (...pages: string[]): string[] => pages.map(pageOf).flatMap(commandsIn);
+const commandsOf = (...pages: string[]): string[] =>
+  pages
+    .map(pageOf)
+    .flatMap(shellBlocksIn)
+    .map((block) => block.trim());
 
 const incidentCommands = commandsOf(
   ...['application-hangs', 'slow-queries', 'disk-full'].map((page) => `operations/${page}`),

@@ -7,8 +7,9 @@ import { promisify } from 'node:util';
 
 export const pageOf = (name: string): string => readFileSync(`docs/${name}.md`, 'utf8');
 
-export const commandsIn = (text: string): string[] =>
-  [...text.matchAll(/^ *```sh\n(.*?)^ *```$/gms)].map(([, block = '']) => block.trim());
+/** Each ends with a newline. A block in a list is indented. */
+export const shellBlocksIn = (text: string): string[] =>
+  [...text.matchAll(/^ *```sh\n(.*?)^ *```$/gms)].map(([, block = '']) => block);
 
 export async function runAsWritten(command: string, cwd: string, KUBECONFIG: string): Promise<string> {
   const script = `quorate() { node ${resolve('services/cli/main.ts')} "$@"; }; ${command}`;
