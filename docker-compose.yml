@@ -10,7 +10,7 @@
 # The services share the k3s network namespace, to reach pod IPs and the kubeconfig's API server at https://127.0.0.1:6443.
 # So their health and metrics ports must differ, and they must be restarted whenever k3s restarts.
 x-service: &service
-  image: quorate:0.4.0
+  image: quorate:0.5.0
   build:
     context: .
     dockerfile: deploy/Dockerfile
