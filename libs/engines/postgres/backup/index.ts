@@ -6,12 +6,13 @@ import { messageOf } from '../../../errors/catalogue.ts';
 import type { MemberOptions } from '../../../members/auth/credentials.ts';
 import { countLasting } from '../../../members/backup/counts.ts';
 import type { BackupAccess, BackupDriver, OpenSnapshot } from '../../../reconciler/backup.ts';
-import { partsOf, script } from '../../../sdk/plan.ts';
+import { partsOf } from '../../../sdk/plan.ts';
 import { connectPostgres, type PostgresServer } from '../client/client.ts';
 import { sqlRunner } from '../client/connection.ts';
 import { postgresError } from '../errors.ts';
 import { hasAllData, isAhead, type Position, type ServerFact } from '../facts.ts';
 import { restoredFile, restoredFolder } from '../pod/files.ts';
+import { maskScript } from '../pod/mask.ts';
 import { assertCanBackUp, baseBackupOf } from './base-backup.ts';
 import { backupModeOn, checkpointTimeoutMs } from './snapshot.ts';
 import { tablesOf } from './tables.ts';
@@ -31,7 +32,7 @@ interface Server {
 /** Takes a base backup from a replica that has every acknowledged write, or else from the primary. */
 export const backupDriver: BackupDriver = {
   smallest: { members: 1 },
-  maskScript: script('libs/engines/postgres/pod/mask.sh'),
+  maskScript,
   isUnpacked: true,
 
   async copy(hosts, access) {

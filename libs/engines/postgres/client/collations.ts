@@ -29,11 +29,9 @@ export const majorAt = async (run: Run): Promise<number> =>
   (await run<{ major: number }>(`SELECT current_setting('server_version_num')::int / 10000 AS major`))[0]
     ?.major ?? 0;
 
-/** Those that a database uses. Its owner may have functions of the same names. */
+/** Those that a database uses. */
 export const collationsIn = (run: Run, major: number): Promise<Collation[]> =>
-  run(
-    `SET search_path = pg_catalog; ${named} ${major < 15 ? '' : `UNION ALL ${own}`} ORDER BY 1 NULLS FIRST`,
-  );
+  run(`${named} ${major < 15 ? '' : `UNION ALL ${own}`} ORDER BY 1 NULLS FIRST`);
 
 export const isStale = ({ recorded, actual }: Collation): boolean => recorded !== actual;
 

@@ -4,6 +4,7 @@ import type { MemberOptions, TrustedName } from '../../../members/auth/credentia
 import { ownRole } from '../account.ts';
 import { postgresError } from '../errors.ts';
 import { clientPort } from '../pod/files.ts';
+import { loginOptions, loginSettings, ownersSettings, parserSettings } from '../session-settings.ts';
 import { createClient } from './driver.ts';
 
 export const tlsOptions = (tls: TrustedName | undefined) =>
@@ -31,7 +32,7 @@ export async function openClient(config: ClientConfig, signal: AbortSignal): Pro
   async function as(user: string): Promise<Client> {
     signal.throwIfAborted();
     // If spec.config sets this timeout, it also hits a live client that reads nothing, such as a backup whose storage stalls.
-    const options = `-c tcp_user_timeout=0 ${config.options ?? ''}`;
+    const options = `${config.options ?? ''} ${loginOptions({ ...loginSettings, ...parserSettings, tcp_user_timeout: 0 })}`;
     const client = createClient({ port: clientPort, ...config, options, user });
     const end = () => void client.end().catch(() => undefined);
     // A lost connection also rejects its pending queries.
@@ -85,7 +86,7 @@ export function sqlSessions(
   { timeoutMs, signal, password, tls, lingerMs = 50 }: SessionOptions,
 ): { run: RunSql; query: <Row extends object>(text: string) => Promise<Row[]>; endSession(): void } {
   const limits = { connectionTimeoutMillis: timeoutMs, query_timeout: timeoutMs };
-  const config = { host, password, application_name: 'quorate', options: ownSettings, ...limits };
+  const config = { host, password, application_name: 'quorate', ...limits };
   const end = (client: Client | undefined): void => void client?.end().catch(() => undefined);
   let idle: { client: Client; timer: NodeJS.Timeout } | undefined;
   function takeIdle(): Client | undefined {
@@ -94,15 +95,27 @@ export function sqlSessions(
     clearTimeout(taken?.timer);
     return taken?.client;
   }
+  let overridden: Record<string, string> | undefined;
+  /** Undoes the settings of a user's database, which could end the session. */
+  async function optionsFor(database: string): Promise<string> {
+    if (database === 'postgres') return ownSettings;
+    overridden ??= Object.fromEntries(
+      (await execute<{ name: string; value: string }>(ownersSettings, 'postgres', true)).map(
+        ({ name, value }) => [name, value],
+      ),
+    );
+    return `${loginOptions(overridden)} ${ownSettings}`;
+  }
   async function execute<Row extends object>(
     text: string,
     database: string,
     isShared: boolean,
   ): Promise<Row[]> {
+    const options = await optionsFor(database);
     if (!isShared) end(takeIdle());
     let client = takeIdle();
     try {
-      client ??= await openClient({ ...config, database, ...tlsOptions(tls) }, signal);
+      client ??= await openClient({ ...config, options, database, ...tlsOptions(tls) }, signal);
       const rows = [await client.query<Row>(text)].flat().at(-1)?.rows ?? [];
       if (isShared && !idle) idle = { client, timer: setTimeout(() => end(takeIdle()), lingerMs) };
       else end(client);

@@ -49,8 +49,7 @@ function privilegesFor(grant: Grant): string {
         GRANT ${sequences} ON ALL SEQUENCES IN SCHEMA %1$I TO %2$I', found_name, grantee);
     END LOOP;
   END`;
-  // The database's owner could otherwise have a superuser run its functions.
-  return `SET search_path = pg_catalog, pg_temp; DO ${escapeLiteral(block)}`;
+  return `DO ${escapeLiteral(block)}`;
 }
 
 /**
@@ -66,7 +65,7 @@ export async function grantContents(run: RunSql, database: string, owner: string
         GRANT ${sequences} ON ALL SEQUENCES IN SCHEMA %1$I TO %2$I', found_name, grantee);
     END LOOP;
   END`;
-  await run(`SET search_path = pg_catalog, pg_temp; DO ${escapeLiteral(block)}`, database);
+  await run(`DO ${escapeLiteral(block)}`, database);
 }
 
 /** A group role outlasts its database, and has no privileges in the next one of that name. */

@@ -10,11 +10,14 @@ import {
   hasTables,
   obstaclesIn,
   type Skipped,
+  textsOf,
   unloggedRows,
   unreplicatedIn,
 } from '../source/catalog.ts';
 import { forgetting } from '../source/copy.ts';
 import { reservedWorkers, workerLimits } from '../source/settings.ts';
+import { dropApplier } from '../user-code/applier.ts';
+import { pgUpgradeObstaclesIn } from '../user-code/catalog.ts';
 import type { RunSql } from './connection.ts';
 import { hasFreeSpace } from './disk-space.ts';
 import { escapeLiteral } from './driver.ts';
@@ -66,6 +69,7 @@ async function diskSpaceProblem(ask: RunSql): Promise<string | undefined> {
 
 export async function upgradeBlockersOf(ask: RunSql): Promise<UpgradeBlockers> {
   let [logical, unreplicated, filled]: [string[], Skipped[], number] = [[], [], 0];
+  const physical: string[] = [];
   for (const name of await databasesOf(ask)) {
     const database = { run: <Row extends object>(text: string) => ask<Row>(text, name) };
     if (await hasTables(database)) filled += 1;
@@ -76,6 +80,7 @@ export async function upgradeBlockersOf(ask: RunSql): Promise<UpgradeBlockers> {
         .map((text) => `database ${name}: ${text}`),
     );
     unreplicated = unreplicated.concat(await unreplicatedIn(database));
+    physical.push(...(await textsOf(database, pgUpgradeObstaclesIn)));
   }
   // The target lacks the last line by which an inert copy has no workers. See pod/inert.sh.
   const ofTarget = `CASE WHEN setting = '0' AND current_setting('quorate.inert', true) = 'on' THEN
@@ -106,7 +111,7 @@ export async function upgradeBlockersOf(ask: RunSql): Promise<UpgradeBlockers> {
       ...logical,
       ...byKind(others).map((text) => `logical replication leaves out ${text}`),
     ],
-    physicalObstacles: ofBoth,
+    physicalObstacles: [...ofBoth, ...physical],
   };
 }
 
@@ -183,7 +188,7 @@ export const upgradeAdmin = (
         for (const statement of [
           `ALTER SUBSCRIPTION ${name} DISABLE`,
           `ALTER SUBSCRIPTION ${name} SET (slot_name = NONE)`,
-          `DROP SUBSCRIPTION ${name}`,
+          `DROP SUBSCRIPTION ${name}; ${dropApplier(database)}`,
         ])
           await ask(`SET session_replication_role = replica; ${statement}`, database);
       }

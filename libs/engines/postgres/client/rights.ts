@@ -40,8 +40,7 @@ const isHandMade = (catalog: string): string =>
 export async function rightsThrough(run: RunSql, database: string, owner: string): Promise<Right[]> {
   if (!(await hasOtherOwner(run, database, owner))) return [];
   return run<Right>(
-    `SET search_path = pg_catalog, pg_temp;
-    SELECT what || ' of ' || pg_get_userbyid(owner) AS text, pg_get_userbyid(owner) AS on, true AS "isRole" FROM (
+    `SELECT what || ' of ' || pg_get_userbyid(owner) AS text, pg_get_userbyid(owner) AS on, true AS "isRole" FROM (
       SELECT 'the function ' || proname, proowner FROM pg_proc JOIN pg_language ON pg_language.oid = prolang
         WHERE (prosecdef OR NOT lanpltrusted AND lanname <> 'internal') AND ${isHandMade('pg_proc')}
       UNION SELECT 'the view ' || relname, relowner FROM pg_class

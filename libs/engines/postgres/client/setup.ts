@@ -2,6 +2,7 @@ import type { Client } from 'pg';
 import { messageOf, type Setup, setupLimitMs } from '../../../sdk/plan.ts';
 import { isPostgresError, postgresError } from '../errors.ts';
 import { isSameLocale, localeOf } from '../locale.ts';
+import { createExtension, createExtensionsAsSuperuser } from '../user-code/extensions.ts';
 import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
 
@@ -34,9 +35,6 @@ function initBlock({ database, initSql }: Setup): string {
 
 /** Opens a session of the database's owner. */
 export type LogIn = () => Promise<Client>;
-
-const createExtension = (name: string): string =>
-  `CREATE EXTENSION IF NOT EXISTS ${escapeIdentifier(name)} CASCADE`;
 
 /**
  * A tenant's SQL gets no session of a superuser, which a cursor WITH HOLD could use at the commit. Its owner cannot write the
@@ -97,10 +95,9 @@ export async function setUpDatabase(run: RunSql, setup: Setup, logIn: LogIn): Pr
     // An attempt whose worker has died may still be running.
     `SELECT pg_catalog.pg_advisory_xact_lock(pg_catalog.hashtext('${outcomeSetting}'))`,
     ...(owner ? [] : [record(version)]),
-    'SET search_path = public',
-    ...extensions.map(createExtension),
-    'SET search_path = pg_catalog, pg_temp',
-    ...(initSql.length > 0 && !owner ? [initBlock(setup)] : []),
+    ...(extensions.length > 0 ? [createExtensionsAsSuperuser(extensions)] : []),
+    // The commit would read a cursor WITH HOLD as the superuser.
+    ...(initSql.length > 0 && !owner ? [initBlock(setup), 'CLOSE ALL'] : []),
   ];
   try {
     await checkLocale(run, setup);

@@ -25,7 +25,7 @@ const isPaused = `subname = ANY (current_setting('${pausedSetting}', true)::name
 
 /** One transaction, which waits for no replica and fires no event trigger. */
 const changing = (which: string, change: string, record: string): string =>
-  `SET search_path = pg_catalog; SET synchronous_commit = local; SET session_replication_role = replica; DO ${escapeLiteral(
+  `SET synchronous_commit = local; SET session_replication_role = replica; DO ${escapeLiteral(
     `DECLARE names name[] := ARRAY(SELECT subname FROM ${usersSubscriptions} WHERE ${which}); one name; BEGIN
       FOREACH one IN ARRAY names LOOP EXECUTE format('ALTER SUBSCRIPTION %I ${change}', one); END LOOP;
       EXECUTE format('ALTER DATABASE %I ${record}', current_database(), names); END`,

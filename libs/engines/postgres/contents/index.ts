@@ -14,7 +14,10 @@ import { escapeLiteral } from '../client/driver.ts';
 import { isDesignated } from '../client/query.ts';
 import { clientPort } from '../pod/files.ts';
 import { databasesOf, isReplicated, isUsers, relationName, relations } from '../source/catalog.ts';
-import { memberConfig, openPool, type Server } from '../source/connections.ts';
+import { memberConfig, openPool, rowOf, type Server, systemOf } from '../source/connections.ts';
+import { firstRowOf, isReadableByOwner, type Reader } from '../user-code/as-owner.ts';
+import { hasPlannerCode } from '../user-code/catalog.ts';
+import { firstRowAsStandIn } from '../user-code/stand-in.ts';
 import { inventoryOf } from './inventory.ts';
 
 /** The server computes the checksums. No statement reads more than one range, so no lock or snapshot is held for long. */
@@ -33,10 +36,17 @@ interface Rows extends Range, Bounds<string[]> {
 
 const hasRows = `relkind IN ('r', 'm') AND relispopulated AND relpersistence <> 't' AND pg_class.oid >= 16384`;
 
+/** Why the rows of a table in pg_class are not compared, or null. */
+const whySkipped = (hasWritable: boolean): string => `CASE WHEN relpersistence = 'u' THEN 'it is unlogged'
+  WHEN NOT ${hasPlannerCode} THEN NULL
+  WHEN NOT ${hasWritable} THEN 'its indexes or statistics call a user''s function, so it is read only together with a writable primary'
+  WHEN NOT (${isReadableByOwner}) THEN 'its indexes or statistics call a user''s function, and its owner may not read all its rows' END`;
+
 const tablesWhere = (
   condition: string,
+  hasWritable: boolean,
 ): string => `SELECT ${relationName} AS table, pg_table_size(pg_class.oid)::float8 AS bytes,
-  relfilenode::text AS file, CASE relpersistence WHEN 'u' THEN 'it is unlogged' END AS skipped, key.*,
+  relfilenode::text AS file, ${whySkipped(hasWritable)} AS skipped, key.*,
   (SELECT string_agg(quote_ident(attname), ', ' ORDER BY attname) FROM pg_attribute
     WHERE attrelid = pg_class.oid AND attnum > 0 AND NOT attisdropped) AS columns
   FROM ${relations} LEFT JOIN LATERAL (
@@ -68,13 +78,32 @@ export interface Scope {
   hasCounters?: boolean;
 }
 
+/** Where the functions are created by which a table is read as its owner. See user-code/as-owner.ts. */
+interface Owners {
+  writable: Server | undefined;
+  isReplica: boolean;
+}
+
 export function contentsOf(
   server: Server,
   { databases, isLogical = false, isDumped = false, hasCounters = true }: Scope = {},
+  { writable, isReplica }: Owners = { writable: server, isReplica: false },
 ): Contents<Rows> {
+  const hasWritable = writable !== undefined;
+  const readers = new Map<string, Reader>();
+  function readerOf(database: string): Reader {
+    const reader = readers.get(database) ?? {
+      session: server(database),
+      writable: writable?.(database),
+      isReplica,
+      tablesWithCode: new Set(),
+    };
+    readers.set(database, reader);
+    return reader;
+  }
   const ofLogical = isDumped
-    ? [tablesWhere(`relkind = 'r' AND ${isUsers}`), wholeLargeObjects]
-    : [tablesWhere(isReplicated)];
+    ? [tablesWhere(`relkind = 'r' AND ${isUsers}`, hasWritable), wholeLargeObjects]
+    : [tablesWhere(isReplicated, hasWritable)];
   const names = async (): Promise<string[]> =>
     databases ?? (await databasesOf(server())).map(({ name }) => name);
   return {
@@ -83,7 +112,7 @@ export function contentsOf(
     async tables() {
       const found: Rows[] = [];
       for (const database of await names())
-        for (const query of isLogical ? ofLogical : [tablesWhere(hasRows), largeObjects])
+        for (const query of isLogical ? ofLogical : [tablesWhere(hasRows, hasWritable), largeObjects])
           for (const row of await server(database).run<Rows>(query))
             found.push({ ...row, database, name: `table ${database}.${row.table}` });
       return found;
@@ -91,27 +120,29 @@ export function contentsOf(
 
     split: (range, items) =>
       splitByKey(range, async (rest) => {
-        const { key, database } = rest;
+        const { key, database, table } = rest;
         if (!key) return undefined;
-        const [row] = await server(database).run<{ next: string[] }>(
+        const row = await firstRowOf<{ next: string[] | null }>(
+          readerOf(database),
+          table,
           `SELECT ARRAY[${key.map((name) => `${name}::text`).join()}] AS next
             FROM (SELECT ${key.join()} ${rowsIn(rest)} ORDER BY ${key.join()} OFFSET ${items} LIMIT 1) AS each`,
         );
-        return row?.next;
+        return row?.next ?? undefined;
       }),
 
     async checksum(range) {
-      const [row] = await server(range.database).run<Checksum>(
-        `SELECT count(*)::float8 AS count, sum(hashint4(xmin::text::oid::int)) AS stamp,
-          coalesce(sum(('x' || left(md5(ROW(${range.columns ?? ''})::text), 15))::bit(60)::bigint), 0) AS sum ${rowsIn(range)}`,
+      const row = await firstRowOf<Checksum>(
+        readerOf(range.database),
+        range.table,
+        `SELECT count(*)::float8 AS count, sum(hashint4(xmin::text::oid::int))::text AS stamp,
+          coalesce(sum(('x' || left(md5(ROW(${range.columns ?? ''})::text), 15))::bit(60)::bigint), 0)::text AS sum ${rowsIn(range)}`,
       );
       return row as Checksum;
     },
 
     async holds(query, database = 'app') {
-      const [row = {}] = await server(database).run(
-        `SET LOCAL search_path TO DEFAULT; SET LOCAL TimeZone TO DEFAULT; SET TRANSACTION READ ONLY; ${query}`,
-      );
+      const row = await firstRowAsStandIn(server(database), query);
       return Object.values(row)[0] === true;
     },
   };
@@ -130,7 +161,26 @@ const primaryOf = (hosts: string[], access: BackupAccess): Promise<string> =>
         .length > 0,
   );
 
+/** The primaries that are open, by system identifier. A replica has that of its primary, also in a standby cluster. */
+const primaries = new Map<string, Server>();
+
+/** A comparison opens the primary first. */
+async function ownersFor(server: Server, { signal }: BackupAccess): Promise<Owners> {
+  const system = await systemOf(server());
+  const { isReplica } = await rowOf<{ isReplica: boolean }>(
+    server(),
+    'SELECT pg_is_in_recovery() AS "isReplica"',
+  );
+  if (isReplica) return { writable: primaries.get(system), isReplica };
+  primaries.set(system, server);
+  signal.addEventListener('abort', () => primaries.get(system) === server && primaries.delete(system));
+  return { writable: server, isReplica };
+}
+
 export const contentsDriver: ContentsDriver = {
-  open: async (hosts, access) => contentsOf(await serverAt(await primaryOf(hosts, access), access)),
+  async open(hosts, access) {
+    const server = await serverAt(await primaryOf(hosts, access), access);
+    return contentsOf(server, {}, await ownersFor(server, access));
+  },
   replicaSets: async (hosts, access) => oneReplicaSet(await primaryOf(hosts, access), hosts),
 };

@@ -3,6 +3,7 @@ import { ownRole } from '../account.ts';
 import { isUsers, relationName, relations } from '../source/catalog.ts';
 import type { Database } from '../source/connections.ts';
 import { resultSettings } from '../source/settings.ts';
+import { applierPrefix, applierTrigger } from '../user-code/applier.ts';
 
 /** The objects of a server, from its catalogs. The queries run on PostgreSQL 10 and later. */
 
@@ -94,14 +95,15 @@ const ofDatabase = columnsOf([
     FROM pg_default_acl WHERE ${granted('defaclacl')} IS DISTINCT FROM ${granted(`acldefault(replace(defaclobjtype::text, 'S', 's')::"char", defaclrole)`)}`,
   ...plainCatalogs.map(
     (name) =>
-      `SELECT type, identity, '', '' FROM pg_${name}, pg_identify_object('pg_${name}'::regclass, oid, 0) WHERE ${isUsersIn(`pg_${name}`)}`,
+      `SELECT type, identity, '', '' FROM pg_${name}, pg_identify_object('pg_${name}'::regclass, oid, 0) WHERE ${isUsersIn(`pg_${name}`)}
+        AND identity <> '${applierTrigger}'`,
   ),
 ]);
 
 /** What a new session of a client gets. A setting of this session's own role hides that. */
 export const settingsQuery = `SELECT name, reset_val AS value FROM pg_settings WHERE name IN ('${resultSettings.join("', '")}')`;
 
-export const isListedRole = `rolname !~ '^pg_' AND rolname <> '${ownRole}'`;
+export const isListedRole = `rolname !~ '^pg_' AND rolname <> '${ownRole}' AND rolname !~ '^${applierPrefix}'`;
 
 const isUsersRole = `rolname !~ '^(pg_|quorate-)'`;
 

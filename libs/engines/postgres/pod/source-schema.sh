@@ -1,6 +1,7 @@
 #!/bin/sh
 # Run by COPY TO PROGRAM on the primary during a logical copy. Dumps the schema of the database $FROM. If $LOAD is "schema", it is
 # loaded into $INTO, and with "data" the rows are too. The file $RESULT then has "ok" and the schema's digest, or the error.
+# $GUARD and $UNGUARD are the SQL of user-code/guard.ts.
 
 set -u
 umask 077
@@ -13,11 +14,11 @@ dump() {
 }
 
 run() {
-  PGOPTIONS='-c default_transaction_read_only=off -c synchronous_commit=local -c session_replication_role=replica -c client_min_messages=error' \
+  PGOPTIONS='-c default_transaction_read_only=off -c synchronous_commit=local -c session_replication_role=replica -c client_min_messages=error -c lc_messages=C' \
     psql --dbname="$INTO" --no-psqlrc --quiet --set=ON_ERROR_STOP=1 "$@" >/dev/null 2>>"$RESULT.log"
 }
 
-load() {
+load_guarded() {
   case $LOAD in
   schema) run --file="$RESULT.sql" ;;
   data)
@@ -26,6 +27,13 @@ load() {
       [ -e "$RESULT.dumped" ] && run --command=ANALYZE
     ;;
   esac
+}
+
+load() {
+  [ -n "$LOAD" ] || return 0
+  printf %s "$GUARD" | run && load_guarded
+  loaded=$?
+  printf %s "$UNGUARD" | run && return $loaded
 }
 
 # $EXCLUDED matches the lines of excluded extensions, and those of Quorate's own publication.

@@ -1,4 +1,5 @@
 import { listed } from '../../../sdk/plan.ts';
+import { hasCode, hasPlannerCode, isUser } from '../user-code/catalog.ts';
 import type { Database } from './connections.ts';
 
 /** What a logical copy reads from the source's catalogs. The queries run on PostgreSQL 10 and later. */
@@ -86,7 +87,10 @@ export const obstaclesIn = async (database: Pick<Database, 'run'>): Promise<stri
   ...(await violatedChecks(database)),
 ];
 
-/** The copy has each constraint before it gets the rows, so it refuses those from before a NOT VALID. */
+/**
+ * The copy has each constraint before it gets the rows, so it refuses those from before a NOT VALID. Where the search would run a
+ * user's code, that is left to the replication, whose error names the constraint.
+ */
 async function violatedChecks(database: Pick<Database, 'run'>): Promise<string[]> {
   const searches = await database.run<{ query: string; problem: string }>(
     `SELECT format('SELECT FROM ONLY %s WHERE NOT (%s) LIMIT 1', ${relationName}, pg_get_expr(conbin, conrelid)) AS query,
@@ -94,7 +98,8 @@ async function violatedChecks(database: Pick<Database, 'run'>): Promise<string[]
       FROM ${relations} JOIN pg_constraint ON conrelid = pg_class.oid
       WHERE contype = 'c' AND NOT convalidated AND to_jsonb(pg_constraint) ->> 'conenforced' IS DISTINCT FROM 'false'
         AND ${isReplicated} AND has_table_privilege(pg_class.oid, 'SELECT') AND has_schema_privilege(relnamespace, 'USAGE')
-        AND NOT row_security_active(pg_class.oid)`,
+        AND NOT row_security_active(pg_class.oid)
+        AND NOT (${hasPlannerCode} OR ${isUser('relowner')} AND ${hasCode('conbin', 'relowner')})`,
   );
   const problems: string[] = [];
   for (const { query, problem } of searches)

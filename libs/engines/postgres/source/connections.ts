@@ -9,6 +9,7 @@ import { tlsOptions } from '../client/connection.ts';
 import { createClient, escapeLiteral } from '../client/driver.ts';
 import { clientSessions } from '../client/query.ts';
 import { clientPort, withConnections } from '../pod/files.ts';
+import { loginOptions, loginSettings, parserSettings } from '../session-settings.ts';
 
 /** The source pod's connections to both sides. They are reused, because it asks up to ten times a second. */
 
@@ -46,7 +47,7 @@ const [connectTimeoutMs, queryTimeoutMs, idleMs] = [3000, 10_000, 3000];
 /** Both sides must print equal values as equal text, whatever their versions and settings. These are set after the login, which leaves the defaults in `reset_val`. */
 const shared = {
   ...{
-    search_path: 'pg_catalog',
+    ...parserSettings,
     row_security: 'off',
     default_transaction_read_only: 'off',
     statement_timeout: 0,
@@ -75,15 +76,10 @@ const own = {
   ...{ log_parameter_max_length: 0, 'pg_stat_statements.track': 'none', 'pgaudit.log': 'none' },
 };
 
-const optionsOf = (settings: object): string =>
-  Object.entries(settings)
-    .map(([name, value]) => `-c ${name}=${value}`)
-    .join(' ');
-
 const sharedSettings = `${Object.entries(shared)
-  .map(([name, value]) => `SET ${name} = '${value}'`)
+  .map(([name, value]) => `SET ${name} = ${value === parserSettings.search_path ? value : `'${value}'`}`)
   .join('; ')};
-  SELECT set_config(name, '0', false) FROM pg_settings WHERE name IN ('jit', 'max_parallel_workers_per_gather')`;
+  SELECT set_config(name, '0', false) FROM pg_settings WHERE name IN ('jit', 'max_parallel_workers_per_gather', 'idle_session_timeout', 'transaction_timeout')`;
 
 export function serverOf({ server, settings, access }: SourceLink): SourceServer {
   if (!server) throw new Error('spec.source has no host');
@@ -103,8 +99,11 @@ export const restartCodes = ['ECONNREFUSED', 'ECONNRESET', '57P01', '57P03'];
 /** The SQLSTATE, or the system's error code. */
 export const codeOf = (error: unknown): string => (error as { cause?: { code?: string } }).cause?.code ?? '';
 
-/** Returns a function that makes a server of a config. The signal closes all connections. */
-export function openPool(signal: AbortSignal): (configOf: () => ClientConfig) => Server {
+/** Returns a function that makes a server of a config. The signal closes all connections. Unless `isLasting`, an idle one closes too. */
+export function openPool(
+  signal: AbortSignal,
+  { isLasting = false } = {},
+): (configOf: () => ClientConfig) => Server {
   const open = new Map<string, Connection>();
   const close = (key: string, client: Client): void => {
     if (open.get(key)?.client === client) open.delete(key);
@@ -134,7 +133,7 @@ export function openPool(signal: AbortSignal): (configOf: () => ClientConfig) =>
     try {
       await connected;
       const rows = [await client.query<Row>(request)].flat().at(-1)?.rows ?? [];
-      connection.idle = setTimeout(() => close(key, client), idleMs).unref();
+      if (!isLasting) connection.idle = setTimeout(() => close(key, client), idleMs).unref();
       return rows;
     } catch (cause) {
       close(key, client);
@@ -151,7 +150,7 @@ export function openPool(signal: AbortSignal): (configOf: () => ClientConfig) =>
 }
 
 export const memberConfig = (host: string, { password, tls }: BackupAccess): ClientConfig => ({
-  ...{ host, port: clientPort, user: ownRole, password, options: optionsOf(own) },
+  ...{ host, port: clientPort, user: ownRole, password, options: loginOptions({ ...loginSettings, ...own }) },
   ...tlsOptions(tls && { authority: tls.authority, name: host }),
 });
 
@@ -168,7 +167,7 @@ function foreignConfig({
     port,
     user,
     password,
-    options: optionsOf({ synchronous_commit: 'local' }),
+    options: loginOptions({ synchronous_commit: 'local' }),
     ...(tls && { ssl: sourceTls(tls) }),
   };
 }
@@ -180,15 +179,15 @@ export const sourceAt = (link: Pick<SourceLink, 'server' | 'signal'>): Server =>
     return foreignConfig(link.server);
   });
 
-export function connect(link: SourceLink, signal = link.signal): Connections {
-  const serverWith = openPool(signal);
+export function connect(link: SourceLink, signal = link.signal, options = { isLasting: false }): Connections {
+  const serverWith = openPool(signal, options);
 
   function sourceConfig(): ClientConfig {
     const { host, port, username = 'postgres', password = '', tls } = serverOf(link);
     // See conninfo.ts: members verify the source in the same way.
     const ssl = tls && sourceTls({ ...tls, ...(link.isStandby && { mode: 'verify-ca' }) });
     const login = link.isStandby
-      ? { user: ownRole, password: link.access().password }
+      ? { user: ownRole, password: link.access().password, options: loginOptions(loginSettings) }
       : { user: username, password };
     return { host, port, ...login, ...(ssl && { ssl }) };
   }
@@ -202,6 +201,14 @@ export function connect(link: SourceLink, signal = link.signal): Connections {
     },
   };
 }
+
+/**
+ * For DDL on a source. A superuser fires no event trigger. Another role cannot avoid them, and they expect the database's own search
+ * path. So the statement must qualify its names.
+ */
+export const onSource = (statement: string): string =>
+  `SELECT set_config('session_replication_role', 'replica', true) WHERE current_setting('is_superuser')::bool;
+  SET LOCAL search_path TO DEFAULT; ${statement}`;
 
 /** The only row of a query. */
 export async function rowOf<Row extends object>(

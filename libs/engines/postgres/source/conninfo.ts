@@ -1,6 +1,7 @@
 import type { SourceServer } from '../../../reconciler/source.ts';
 import { ownRole } from '../account.ts';
 import { databaseFolder, ownConnection, passwordFile, sourceAuthorityFile } from '../pod/files.ts';
+import { loginOptions } from '../session-settings.ts';
 
 /** How members connect to the source. A connection string never holds a password. Pure. */
 
@@ -32,12 +33,18 @@ export const conninfoOf = (fields: Record<string, string | number>): string =>
 export const migrationConninfo = (
   { host, port, username = 'postgres', tls }: SourceServer,
   dbname: string,
+  settings: Record<string, string> = {},
 ): string =>
   conninfoOf({
     ...{ host, port, user: username, dbname, passfile: migrationPasswordFile, connect_timeout: 10 },
     ...{ keepalives_idle: 10, keepalives_interval: 5, keepalives_count: 4 },
     // The copy must fail rather than omit rows, and must not be cancelled for its length.
-    options: '-c row_security=off -c statement_timeout=0 -c idle_in_transaction_session_timeout=0',
+    options: loginOptions({
+      row_security: 'off',
+      statement_timeout: 0,
+      idle_in_transaction_session_timeout: 0,
+      ...settings,
+    }),
     // With a CA file, libpq would verify in the mode require too.
     ...(tls && {
       sslmode: tls.mode ?? 'verify-full',

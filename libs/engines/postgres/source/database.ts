@@ -4,6 +4,9 @@ import { partsOf } from '../../../members/spec/versions.ts';
 import { escapeIdentifier, escapeLiteral } from '../client/driver.ts';
 import { managedSetting } from '../client/users.ts';
 import { schemaDigest } from '../contents/inventory.ts';
+import { applierFor, dropApplier } from '../user-code/applier.ts';
+import { isUser } from '../user-code/catalog.ts';
+import { guardLoad, unguard } from '../user-code/guard.ts';
 import {
   hasTables,
   isUnpublishable,
@@ -13,7 +16,7 @@ import {
   textsOf,
   unpublishedIn,
 } from './catalog.ts';
-import { type Database, dumpName, rowOf, runProgram, serverOf, systemOf } from './connections.ts';
+import { type Database, dumpName, onSource, rowOf, runProgram, serverOf, systemOf } from './connections.ts';
 import { conninfoOf, migrationConninfo, shellWord, temporaryFile } from './conninfo.ts';
 import {
   assertIsTarget,
@@ -36,20 +39,29 @@ const isLasting = (name: string): boolean => ['postgres', 'template1'].includes(
 
 /** pg_dump runs on the primary, whose version can read any source. Returns the schema's digest, or the error. */
 export async function dumpSchema(
-  { link, target, settings, isUpgrade }: Copy,
+  { link, source, target, settings, isUpgrade }: Copy,
   name: string,
   load?: 'schema' | 'data',
 ): Promise<{ schema: string } | { error: string }> {
   const result = temporaryFile(randomBytes(4).toString('hex'));
+  const { encoding } = await rowOf<{ encoding: string }>(
+    source(),
+    'SELECT pg_encoding_to_char(encoding) AS encoding FROM pg_database WHERE datname = $1',
+    [name],
+  );
   const options = [
+    // The database's owner could choose another one, which the guard refuses.
+    `--encoding=${encoding}`,
     ...(isUpgrade ? [] : ['--no-publications --no-subscriptions --no-tablespaces']),
     ...(isLasting(name) ? ['--clean --if-exists'] : []),
   ];
   const excluded = [publicationOf(link), ...(settings.exclude?.extensions ?? [])].join('|');
   const variables = {
-    FROM: migrationConninfo(serverOf(link), name),
+    FROM: migrationConninfo(serverOf(link), name, { standard_conforming_strings: 'on' }),
     INTO: load ? conninfoOf({ dbname: name }) : '',
     LOAD: load ?? '',
+    GUARD: load ? guardLoad : '',
+    UNGUARD: load ? unguard : '',
     OPTIONS: options.join(' '),
     SCHEMA_ONLY: name === 'template1' ? '' : '--schema-only',
     EXCLUDED: `^(CREATE|ALTER|DROP|COMMENT ON) (EXTENSION|PUBLICATION) (IF (NOT )?EXISTS )?"?(${excluded})[" ;]`,
@@ -64,6 +76,22 @@ export async function dumpSchema(
   const text = bytes.toString().trim();
   const [, schema] = /^ok ([0-9a-f]{16})$/.exec(text) ?? [];
   return schema ? { schema } : { error: text.replace(/\s+/g, ' ') };
+}
+
+/** While the load is guarded, a client could call another user's function with that user's rights. */
+async function loadDump(copy: Copy, name: string, load: 'schema' | 'data'): ReturnType<typeof dumpSchema> {
+  const limit = (connections: number) =>
+    copy.target().run(`ALTER DATABASE ${escapeIdentifier(name)} CONNECTION LIMIT ${connections}`);
+  await limit(0);
+  await copy
+    .target()
+    .ask(
+      `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = $1 AND ${isUser('usesysid')}`,
+      [name],
+    );
+  const dumped = await dumpSchema(copy, name, load);
+  await limit(-1);
+  return dumped;
 }
 
 function creation({ name, encoding, collate, ctype, provider, locale }: SourceDatabase): string {
@@ -118,8 +146,8 @@ export async function loadDatabase(
   await target().run(
     `ALTER DATABASE ${escapeIdentifier(name)} SET ${progressSetting} = ''; ALTER DATABASE ${escapeIdentifier(name)} RESET ${managedSetting}`,
   );
-  const template = isUpgrade && name === 'postgres' && (await dumpSchema(copy, 'template1', 'schema'));
-  const dumped = template && 'error' in template ? template : await dumpSchema(copy, name, load);
+  const template = isUpgrade && name === 'postgres' && (await loadDump(copy, 'template1', 'schema'));
+  const dumped = template && 'error' in template ? template : await loadDump(copy, name, load);
   if ('error' in dumped) return dumped.error;
   await copyAccess(copy, name);
   const loaded = await schemaDigest(target(name));
@@ -145,9 +173,6 @@ async function closing({ source, target }: Copy, name: string): Promise<string[]
     ...(await renewingGrants(target())),
   ];
 }
-
-/** DDL fires the source's event triggers, which expect the database's own search_path. */
-const onSource = (statement: string): string => `SET LOCAL search_path TO DEFAULT; ${statement}`;
 
 /** Takes the tables that have lost their replica identity out of the publication. Returns whether there were any. */
 export async function withdrawKeyless({ link, source }: Copy, name: string): Promise<boolean> {
@@ -184,17 +209,24 @@ export async function subscribe(copy: Copy, name: string, progress: Progress): P
     `SELECT pg_create_logical_replication_slot($1, 'pgoutput') WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = $1)`,
     [slot],
   );
+  const applier = await applierFor(target(name), {
+    database: name,
+    subscription: slot,
+    major: partsOf(link.version).major,
+  });
   const options = [
     'create_slot = false',
     // The source forgets what is confirmed, so the replicas must have it first. Otherwise a failover would lose it.
     `synchronous_commit = ${copy.isUpgrade ? 'off' : 'on'}`,
-    // As a table's owner, the worker would be subject to its row security policies.
-    ...(partsOf(link.version).major >= 16 ? ['run_as_owner = true'] : []),
+    ...applier.options,
   ];
   const conninfo = escapeLiteral(migrationConninfo(serverOf(link), name));
   await target(name).run(
-    `CREATE SUBSCRIPTION ${slot} CONNECTION ${conninfo} PUBLICATION ${publication} WITH (${options.join(', ')});
-    ${recording(name, { ...progress, stage: 'subscribed' })}`,
+    [
+      `CREATE SUBSCRIPTION ${slot} CONNECTION ${conninfo} PUBLICATION ${publication} WITH (${options.join(', ')})`,
+      ...applier.statements,
+      recording(name, { ...progress, stage: 'subscribed' }),
+    ].join('; '),
   );
 }
 
@@ -209,7 +241,8 @@ export async function unsubscribe({ link, target, isUpgrade }: Copy, database: s
   const changes = ['DISABLE', 'SET (slot_name = NONE)', `CONNECTION 'host=/nonexistent'`];
   for (const { name } of found) {
     await target(database).run(changes.map((change) => `ALTER SUBSCRIPTION ${name} ${change}`).join('; '));
-    await target(database).run(`DROP SUBSCRIPTION ${name}`);
+    const isOwn = name === slotOf(link, database);
+    await target(database).run(`DROP SUBSCRIPTION ${name}; ${isOwn ? dropApplier(database) : ''}`);
   }
   return found.map(({ oid }) => oid);
 }

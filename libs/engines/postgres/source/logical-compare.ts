@@ -2,6 +2,7 @@ import type { Contents, Pair } from '../../../sdk/plan.ts';
 import { contentsOf } from '../contents/index.ts';
 import { schemaDigest } from '../contents/inventory.ts';
 import { textsOf } from './catalog.ts';
+import type { Server } from './connections.ts';
 import { type Copy, progressOn } from './copy.ts';
 import { unmatchedSettings } from './role-settings.ts';
 import { keptRoles, ownedBySpec } from './roles.ts';
@@ -12,8 +13,10 @@ import { catchUp } from './subscriptions.ts';
 /**
  * A restored expression may print otherwise than on the source. So each side's schema is compared with its own from the
  * time of the copy: the source's by `schemaChange`, and the target's here.
+ *
+ * The sessions of `lastingSource` outlast the comparison. What they create moves the source's position, which must come to rest.
  */
-export async function logicalPair(copy: Copy, isAtRest: boolean): Promise<Pair> {
+export async function logicalPair(copy: Copy, isAtRest: boolean, lastingSource: Server): Promise<Pair> {
   const { source, target } = copy;
   const progress = await progressOn(target());
   // Sequences are not replicated, and keep moving until the source is at rest.
@@ -36,7 +39,10 @@ export async function logicalPair(copy: Copy, isAtRest: boolean): Promise<Pair> 
     },
   });
   return {
-    source: withSchemas(contentsOf(source, scope), async (_name, loaded) => loaded),
+    source: withSchemas(
+      contentsOf(source, scope, { writable: lastingSource, isReplica: false }),
+      async (_name, loaded) => loaded,
+    ),
     copy: withSchemas(contentsOf(target, scope), (name) => schemaDigest(target(name))),
     catchUp: () => catchUp(copy),
     ignores: await ignoredIn(copy, scope.databases),

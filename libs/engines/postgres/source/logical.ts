@@ -80,6 +80,8 @@ export function logicalCopy(link: SourceLink, connections: Connections): Logical
   >();
   const [subscriptionsOf, locked] = [subscriptionWatch(), new Set<string>()];
 
+  const lastingSource = connect(link, link.signal, { isLasting: true }).source;
+
   async function updateGlobals(copy: Copy): Promise<void> {
     for (const role of await copyGlobals(copy)) locked.add(role);
   }
@@ -169,7 +171,7 @@ export function logicalCopy(link: SourceLink, connections: Connections): Logical
     locked,
     follow: blockingRepeated(follow, (problem) => ({ isCaughtUp: false, problem })),
     compare: blockingRepeated(compare, (words) => [words]),
-    contents: (isAtRest, signal) => logicalPair(copyOf(link, connect(link, signal)), isAtRest),
+    contents: (isAtRest, signal) => logicalPair(copyOf(link, connect(link, signal)), isAtRest, lastingSource),
     remedy: `mend the copy; or, ${startOver({ link, isUpgrade: link.settings['upgrade'] !== undefined })}`,
   };
 }

@@ -4,7 +4,8 @@ import { type Collation, collationsIn, isStale, majorAt, refreshing } from '../c
 import { contentsOf } from '../contents/index.ts';
 import { databaseFolder, dataFolder, restartFile } from '../pod/files.ts';
 import { pgUpgradeCheck, upgradeName } from '../pod/major-upgrade.ts';
-import { databasesOf } from './catalog.ts';
+import { pgUpgradeObstaclesIn } from '../user-code/catalog.ts';
+import { databasesOf, textsOf } from './catalog.ts';
 import {
   type Connections,
   codeOf,
@@ -94,6 +95,11 @@ export function physicalCopy(
     async compare(isAtRest) {
       const copy = copyOf(link, connections);
       if ((await stateOf(copy)).replayed !== null) {
+        // The plan has checked this too, but clients could write since then.
+        const obstacles: string[] = [];
+        for (const { name } of [{ name: 'template1' }, ...(await databasesOf(copy.source()))])
+          obstacles.push(...(await textsOf(copy.source(name), pgUpgradeObstaclesIn)));
+        if (obstacles.length > 0) return obstacles;
         if (!isAtRest) await runProgram(copy.target(), pgUpgradeCheck);
         else await convert(copy, cutover());
       }

@@ -3,6 +3,7 @@ import { ownRole } from '../account.ts';
 import { escapeIdentifier, escapeLiteral } from '../client/driver.ts';
 import { managedSetting, managedUsers } from '../client/users.ts';
 import { isListedRole, memberships } from '../contents/inventory.ts';
+import { applierPrefix } from '../user-code/applier.ts';
 import { type Skipped, textsOf } from './catalog.ts';
 import { codeOf, type Database, rowOf } from './connections.ts';
 import type { Copy } from './copy.ts';
@@ -85,7 +86,7 @@ async function makeEqual({ source, target }: Copy, query: string, values?: unkno
 /** `objects` has the columns `object` and `acl`. In a migration, Quorate's groups follow from `spec.users`. */
 const grantsOn = (objects: string, { isUpgrade }: Copy): string => `SELECT
   format('GRANT %s ON %s TO %s%s', privilege_type, object, who, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END) AS make,
-  CASE WHEN ${isUpgrade} OR who !~ '^"quorate-' THEN format('REVOKE %s ON %s FROM %s CASCADE', privilege_type, object, who) END AS undo
+  CASE WHEN who !~ '^"${isUpgrade ? applierPrefix : 'quorate-'}' THEN format('REVOKE %s ON %s FROM %s CASCADE', privilege_type, object, who) END AS undo
   FROM (${objects}) AS each, aclexplode(nullif(acl, '{}')), concat(CASE grantee WHEN 0 THEN 'PUBLIC' ELSE quote_ident(pg_get_userbyid(grantee)) END) AS who`;
 
 function definitionOf(

@@ -1,4 +1,6 @@
 import { escapeLiteral } from '../client/driver.ts';
+import { hasPlannerCode } from '../user-code/catalog.ts';
+import { firstRowAsStandIn } from '../user-code/stand-in.ts';
 import { isUsers, relationName, relations, textsOf } from './catalog.ts';
 import type { Database } from './connections.ts';
 
@@ -28,15 +30,23 @@ export async function copySequences(source: Database, target: Database): Promise
 
 /** Without the source: moves each ascending sequence past the values in the column that owns it. It reads no foreign table. */
 export async function advanceSequences(target: Database): Promise<void> {
-  const statements = await textsOf(
-    target,
-    `SELECT format('SELECT setval(%L, top) FROM (SELECT max(%I) AS top FROM ONLY %s) AS used, %1$s WHERE top >= last_value AND top <= %4$s',
-        seqrelid::regclass, attname, part::regclass, seqmax)
+  const columns = await target.run<{ sequence: string; query: string; max: string; hasCode: boolean }>(
+    `SELECT seqrelid::regclass::text AS sequence, seqmax AS max, "hasCode",
+        format('SELECT pg_catalog.max(%I)::pg_catalog.text AS top FROM ONLY %s', attname, part::regclass) AS query
       FROM pg_sequence JOIN pg_depend ON classid = 'pg_class'::regclass AND objid = seqrelid AND deptype IN ('a', 'i')
       JOIN pg_attribute ON refclassid = 'pg_class'::regclass AND attrelid = refobjid AND attnum = refobjsubid,
       LATERAL (WITH RECURSIVE tree (part) AS (SELECT attrelid UNION SELECT inhrelid FROM pg_inherits JOIN tree ON inhparent = part)
-        SELECT part FROM tree JOIN pg_class ON pg_class.oid = part WHERE relkind = 'r') AS stored
+        SELECT part, ${hasPlannerCode} AS "hasCode" FROM tree JOIN pg_class ON pg_class.oid = part WHERE relkind = 'r') AS stored
       WHERE seqincrement > 0 AND atttypid IN ('int2'::regtype, 'int4'::regtype, 'int8'::regtype)`,
   );
-  for (const statement of statements) await target.run(statement);
+  for (const { sequence, query, max, hasCode } of columns) {
+    const [used] = hasCode
+      ? [await firstRowAsStandIn<{ top: string }>(target, query)]
+      : await target.run<{ top: string }>(query);
+    await target.run(`SELECT setval($1, $2) FROM ${sequence} WHERE $2 BETWEEN last_value AND $3`, [
+      sequence,
+      used?.top,
+      max,
+    ]);
+  }
 }

@@ -1,0 +1,20 @@
+import { script } from '../../../sdk/plan.ts';
+import { loginOptions, loginSettings, parserSettings } from '../session-settings.ts';
+import { shellWord } from '../source/conninfo.ts';
+import { guardMask, unguard } from '../user-code/guard.ts';
+
+const variables = {
+  GUARD: guardMask,
+  UNGUARD: unguard,
+  OWN_OPTIONS: loginOptions({
+    ...loginSettings,
+    ...parserSettings,
+    default_transaction_read_only: 'off',
+    lc_messages: 'C',
+  }),
+};
+
+export const maskScript = [
+  ...Object.entries(variables).map(([name, value]) => `${name}=${shellWord(value)}`),
+  script('libs/engines/postgres/pod/mask.sh'),
+].join('\n');
