@@ -1,5 +1,5 @@
 import type { Kube, ReadableKube } from '../kube/kube.ts';
-import { type KubeObject, labels, type OwnerReference } from '../kube/object.ts';
+import { type KubeObject, labels, type OwnerReference, type ResourceType, refersTo } from '../kube/object.ts';
 import { formatAnnotation, refuseNewer, stateFormat } from './format.ts';
 
 /**
@@ -77,13 +77,16 @@ function ofPvc(stored: Annotations, claim: KubeObject): Annotations {
 
 /**
  * f25e926 made the cluster the owner of its PVCs, so Kubernetes deletes them with it. For such a PVC, the owner references that are to
- * stay; else `undefined`.
+ * stay; else `undefined`. Pass the cluster's `kind` before you remove any, because another controller can have its name.
  */
-export function otherOwnersOf({ metadata }: KubeObject): OwnerReference[] | undefined {
+export function otherOwnersOf(
+  { metadata }: KubeObject,
+  kind?: Pick<ResourceType, 'group' | 'kind'>,
+): OwnerReference[] | undefined {
   const { ownerReferences = [], labels: found } = metadata;
-  const others = ownerReferences.filter(
-    ({ controller, name }) => !controller || name !== found?.[labels.cluster],
-  );
+  const isCluster = (owner: OwnerReference): boolean =>
+    owner.name === found?.[labels.cluster] && (!kind || refersTo(owner, kind));
+  const others = ownerReferences.filter((owner) => !owner.controller || !isCluster(owner));
   return others.length < ownerReferences.length ? others : undefined;
 }
 

@@ -161,6 +161,22 @@ export function controllerOf({ metadata }: KubeObject): OwnerReference | undefin
   }
 }
 
+/**
+ * Whether the reference names an object of this kind, and with `name`, of that name. Other API groups have kinds with the same
+ * names as Quorate's, such as `User` and `Cluster`. The version is irrelevant.
+ */
+export function refersTo(
+  owner: OwnerReference | undefined,
+  { group, kind }: Pick<ResourceType, 'group' | 'kind'>,
+  name?: string,
+): boolean {
+  if (owner?.kind !== kind || groupOf(owner.apiVersion) !== group) return false;
+  return name === undefined || owner.name === name;
+}
+
+/** Empty for the core group. */
+export const groupOf = (apiVersion: string): string => apiVersion.split('/').at(-2) ?? '';
+
 /** `v1` or `group/version`, as in an object's `apiVersion`. */
 export function apiVersionOf(type: ResourceType): string {
   return type.group === '' ? type.version : `${type.group}/${type.version}`;

@@ -567,7 +567,11 @@ tenancy:
     tests: libs/members/tenants/guards.test.ts
     guards:
       the Secret has no owner: ["!isOf(origin, present)", false]
+  - file: libs/kube/object.ts
+    tests: libs/members/tenants/guards.test.ts
+    guards:
       the Secret is of another User: ["owner.name === name", true]
+      the Secret is of a User of another API group: ["groupOf(owner.apiVersion) !== group", false]
   - file: libs/members/tenants/revocation.ts
     tests: libs/members/tenants/guards.test.ts
     guards:

@@ -5,6 +5,7 @@ import {
   type KubeObject,
   labels,
   type ResourceType,
+  refersTo,
   resourceTypes,
 } from '../../kube/object.ts';
 import { type RestoreSpec, restoreType } from '../../members/backup/restore-resource.ts';
@@ -31,7 +32,7 @@ export async function withInert(
   const { annotations = {} } = source?.metadata ?? {};
   const own = context.resource?.metadata.annotations?.[inertAnnotation];
   // A staging copy is restored from its scratch cluster.
-  const isScratch = source && controllerOf(source)?.kind === restoreType.kind;
+  const isScratch = source && refersTo(controllerOf(source), restoreType);
   const asked = own ?? annotations[isScratch ? inertAnnotation : inertCopiesAnnotation];
   // With `replace`, the cluster may be production itself.
   const isDisposable = (spec.drill || spec.cluster.temporary) && !spec.cluster.replace;

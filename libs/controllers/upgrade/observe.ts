@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import type { ReadableKube } from '../../kube/kube.ts';
 import { mergePatch } from '../../kube/merge-patch.ts';
-import { apiVersionOf, type KubeObject } from '../../kube/object.ts';
+import { type KubeObject, refersTo } from '../../kube/object.ts';
 import { restoreType } from '../../members/backup/restore-resource.ts';
 import { readAs } from '../../members/backup/state.ts';
 import { stateAnnotation } from '../../members/state.ts';
@@ -36,9 +36,7 @@ export async function chosenClusters(
 
 /** A drill's cluster lives for minutes, and must keep the backup's version. */
 const isOfDrill = ({ metadata: { ownerReferences = [] } }: KubeObject): boolean =>
-  ownerReferences.some(
-    ({ apiVersion, kind }) => apiVersion === apiVersionOf(restoreType) && kind === restoreType.kind,
-  );
+  ownerReferences.some((owner) => refersTo(owner, restoreType));
 
 const askedAtOnce = 5;
 

@@ -115,7 +115,7 @@ export function pvcFact(rules: Rules, claim: KubeObject): PvcFact {
   const spec = claim['spec'] as PvcSpec | undefined;
   const status = claim['status'] as { phase?: string } | undefined;
   const [afterDelete, keepUntilMs] = [afterDeleteOf(rules, claim), keepUntilOf(claim)];
-  const otherOwners = otherOwnersOf(claim);
+  const otherOwners = otherOwnersOf(claim, rules.resource);
   return {
     ...ownedFact(rules, claim),
     resourceVersion,

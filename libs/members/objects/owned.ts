@@ -1,4 +1,11 @@
-import { controllerOf, type KubeObject, labels, type OwnerReference } from '../../kube/object.ts';
+import {
+  controllerOf,
+  groupOf,
+  type KubeObject,
+  labels,
+  type OwnerReference,
+  refersTo,
+} from '../../kube/object.ts';
 import { type Cluster, type ClusterName, memberNumber } from '../names.ts';
 import type { Rules } from '../rules.ts';
 
@@ -74,17 +81,18 @@ export const metadata = (rules: Rules, cluster: Cluster, name: string, group?: s
 });
 
 /** It belongs to a deleted resource with the same name, so Kubernetes is about to delete it. */
-export function isOfPredecessor(object: KubeObject, { kind, name, uid }: Partial<OwnerReference>): boolean {
+export function isOfPredecessor(
+  object: KubeObject,
+  { apiVersion = '', kind = '', name = '', uid }: Partial<OwnerReference>,
+): boolean {
   const owner = controllerOf(object) ?? object.metadata.ownerReferences?.[0];
-  return owner?.kind === kind && owner?.name === name && owner?.uid !== uid;
+  return refersTo(owner, { group: groupOf(apiVersion), kind }, name) && owner?.uid !== uid;
 }
 
 /** The resource that the object belongs to, whatever its labels say. */
 export function ownerOf({ resource }: Rules, object: KubeObject): OwnerReference | undefined {
   const owner = controllerOf(object);
-  return owner?.kind === resource.kind && owner.apiVersion.startsWith(`${resource.group}/`)
-    ? owner
-    : undefined;
+  return refersTo(owner, resource) ? owner : undefined;
 }
 
 /** Whether Quorate made it for this cluster. A restore of the namespace keeps its labels, and drops its owner references. */

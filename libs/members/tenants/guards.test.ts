@@ -111,7 +111,11 @@ withheld(
 );
 
 const secret = () => ({
-  metadata: { ownerReferences: [{ kind: 'User', name: origin.name, controller: true }] },
+  metadata: {
+    ownerReferences: [
+      { apiVersion: 'quorate.io/v1alpha1', kind: 'User', name: origin.name, controller: true },
+    ],
+  },
 });
 
 withheld(
@@ -122,6 +126,8 @@ withheld(
       .outcome === 'done',
   {
     'the Secret has no owner': (it) => it.metadata.ownerReferences.pop(),
+    'the Secret is of a User of another API group': (it) =>
+      set(it.metadata.ownerReferences[0], { apiVersion: 'rabbitmq.com/v1beta1' }),
     'the Secret is of another User': (it) => set(it.metadata.ownerReferences[0], { name: 'other' }),
   },
 );

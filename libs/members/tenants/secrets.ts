@@ -1,6 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import { apiVersionOf, controllerOf, type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
+import {
+  apiVersionOf,
+  controllerOf,
+  type KubeObject,
+  labels,
+  refersTo,
+  resourceTypes,
+} from '../../kube/object.ts';
 import type { ActContext, ObserveContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
 import { type Address, bindingEntries, changedAtAnnotation } from '../auth/binding.ts';
 import { dataOf, entriesOf } from '../auth/password.ts';
@@ -35,7 +42,7 @@ type Reading = Pick<ObserveContext, 'kube' | 'signal'>;
 function isOf({ name }: Origin, secret: KubeObject): boolean {
   const owner = controllerOf(secret);
   return owner
-    ? owner.kind === 'User' && owner.name === name
+    ? refersTo(owner, typeOf('User'), name)
     : secret.metadata.annotations?.[userAnnotation] === name;
 }
 

@@ -7,7 +7,7 @@ import { entriesOf } from '../auth/password.ts';
 import type { CertificateFact, CertificatesFact, IssuanceFact, PeriodFact } from '../facts/facts.ts';
 import { shapedFact, timeOf } from '../facts/objects.ts';
 import { answer } from '../facts/observe.ts';
-import { isMadeFor, isOfPredecessor } from '../objects/owned.ts';
+import { isMadeFor, isOfPredecessor, ownerReference } from '../objects/owned.ts';
 import type { Rules } from '../rules.ts';
 import { type CertificateFiles, caSecretName, ownCertificate } from './certificates.ts';
 import { isGiven, issuerAnnotation, parseIssuer } from './issuer.ts';
@@ -22,7 +22,7 @@ export interface ReadSecret {
 
 /** Reads each Secret once. */
 export function secretReader(rules: Rules, { key, kube, resource, signal }: ObserveContext): ReadSecret {
-  const owner = { kind: rules.resource.kind, name: key.name, uid: resource?.metadata.uid ?? '' };
+  const owner = ownerReference(rules, { ...key, uid: resource?.metadata.uid ?? '' });
   const read = new Map<string, Promise<KubeObject | undefined>>();
   async function get(name: string): Promise<KubeObject | undefined> {
     const known = read.get(name) ?? kube.get(resourceTypes.secret, key.namespace, name, signal);

@@ -1,6 +1,6 @@
 import { databases } from '../../../libs/engines/index.ts';
 import type { ReadableKube } from '../../../libs/kube/kube.ts';
-import { type KubeObject, resourceTypes } from '../../../libs/kube/object.ts';
+import { type KubeObject, refersTo, resourceTypes } from '../../../libs/kube/object.ts';
 import { parseWorkload, sourceSelector, workloadType } from '../../../libs/members/adoption/workloads.ts';
 import { repositoryOf } from '../../../libs/members/spec/image.ts';
 import type { AdoptionDriver, Login } from '../../../libs/reconciler/adoption.ts';
@@ -114,8 +114,9 @@ async function findSourcePod(
   });
   const [pod, ...others] = items.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
   const { ownerReferences = [], labels = {} } = pod?.metadata ?? {};
+  const replicaSet = `${name}-${labels['pod-template-hash']}`;
   const isOwn = ownerReferences.some(
-    (owner) => owner.uid === uid || owner.name === `${name}-${labels['pod-template-hash']}`,
+    (owner) => owner.uid === uid || refersTo(owner, { group: 'apps', kind: 'ReplicaSet' }, replicaSet),
   );
   return isOwn && others.length === 0 ? pod : undefined;
 }

@@ -1,8 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
+import { databases } from '../../../libs/engines/index.ts';
 import { isError, messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
-import { labels, resourceTypes } from '../../../libs/kube/object.ts';
+import { controllerOf, type KubeObject, labels, refersTo, resourceTypes } from '../../../libs/kube/object.ts';
 import { foreignServiceOf, workloadOf } from '../../../libs/members/adoption/facts.ts';
 import { servicePatch, sliceName } from '../../../libs/members/adoption/services.ts';
 import {
@@ -110,6 +111,10 @@ async function stop(place: Place, adopter: Adopter): Promise<void> {
   });
 }
 
+/** The cluster's resource may be deleted already, so its kind is unknown. */
+const isOfCluster = (object: KubeObject, cluster: string): boolean =>
+  databases.some(({ resource }) => refersTo(controllerOf(object), resource, cluster));
+
 async function restoreServices(place: Place, cluster: string): Promise<void> {
   const { kube, namespace } = place;
   for (const object of await listIn(place, resourceTypes.service)) {
@@ -119,7 +124,7 @@ async function restoreServices(place: Place, cluster: string): Promise<void> {
     await kube.patch(resourceTypes.service, namespace, name, patch);
     try {
       const slice = await kube.get(resourceTypes.endpointSlice, namespace, sliceName(name));
-      if (slice?.metadata.ownerReferences?.some((owner) => owner.name === cluster))
+      if (slice && isOfCluster(slice, cluster))
         await kube.delete(resourceTypes.endpointSlice, namespace, sliceName(name), {
           uid: slice.metadata.uid ?? '',
         });

@@ -4,7 +4,7 @@ import { exampleCluster } from '../../../libs/engines/names.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
-import { controllerOf, labels, resourceTypes } from '../../../libs/kube/object.ts';
+import { controllerOf, labels, refersTo, resourceTypes } from '../../../libs/kube/object.ts';
 import { canReplace, replaceAnnotation } from '../../../libs/members/nodes/state.ts';
 import { obstacleIn } from '../daily/operations.ts';
 import { namespaceFrom } from '../records/arguments.ts';
@@ -46,7 +46,7 @@ async function replace(member: string, options: ReplaceOptions): Promise<void> {
     const pod = await kube.get(resourceTypes.pod, namespace, member);
     const { [labels.engine]: engineName = '', [labels.member]: number } = pod?.metadata.labels ?? {};
     const [engine, owner] = [engineOf(engineName), pod && controllerOf(pod)];
-    if (!engine || !owner || number === undefined)
+    if (!engine || !owner || !refersTo(owner, engine.resource) || number === undefined)
       throw new QuorateError('NOT_FOUND', `there is no member ${member} in namespace ${namespace}`);
     if (!canReplace(engine))
       throw new QuorateError(

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { isError } from '../../../errors/catalogue.ts';
-import { type KubeObject, resourceTypes } from '../../../kube/object.ts';
+import { type KubeObject, refersTo, resourceTypes } from '../../../kube/object.ts';
 import type { ObserveContext } from '../../../reconciler/contract.ts';
 import { digest } from '../../../reconciler/digest.ts';
 import { amountOf } from '../../spec/quantity.ts';
@@ -65,7 +65,7 @@ export function snapshotFact({ metadata, status }: KubeObject, volume: SnapshotV
     sizeBytes: amountOf(String(restoreSize)) ?? 0,
     isCut: Boolean(creationTime) || readyToUse,
     isReady: readyToUse && !deletionTimestamp,
-    isProvisional: ownerReferences.some(({ kind }) => kind === resourceTypes.pod.kind),
+    isProvisional: ownerReferences.some((owner) => refersTo(owner, resourceTypes.pod)),
     ...(error && { error }),
     record: readAs(snapshotRecord, annotations[recordAnnotation] ?? ''),
   };
