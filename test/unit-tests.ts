@@ -21,6 +21,7 @@ export const isolatedTests: string[] = globSync([
   'libs/kube/{rate-limit,request}.test.ts',
   'libs/members/{adoption/dump,client/answer-timeout,facts/silence}.test.ts',
   'libs/queue/lock.test.ts',
+  'libs/reconciler/engine-calls.test.ts',
   'libs/store/services.test.ts',
   'services/cli/{commands/events,records/keys}.test.ts',
   'test/compat/outside-engines.test.ts',

@@ -11,6 +11,7 @@ Annotations that you set on a cluster:
   back-to: Confirms the rollback of a major upgrade to this version, without the writes since.
   inert: "What is off in a copy: `none`, or a list of `server`, `sidecars`, `expiry` and `egress`. Also on a Restore, for the cluster that it restores."
   inert-copies: The value of `quorate.io/inert` for this cluster's drills and other copies.
+  retry: Any new value runs work again that is held back with the reason `WorkerCrashed`.
   undo-restore: The name of an unfinished Restore in place. The old data returns. Quorate removes it.
   maintenance-until: A time, until which a maintenance window is open.
   restart-at: A time. From then on, older pods are restarted one at a time. It can stay afterwards.

@@ -192,6 +192,21 @@ export const catalogue = {
     'this worker lost the lock of its task',
     'Another worker takes over. If this is frequent, check the workers and Redis for CPU starvation.',
   ),
+  ANSWER_TOO_LARGE: entry(
+    true,
+    'an answer is larger than Quorate reads',
+    'Make the named server or SQL return less. See docs/reference/limits.md.',
+  ),
+  DEADLINE_EXCEEDED: entry(
+    true,
+    'a call has not returned in time, and was abandoned',
+    "Quorate retries. If it recurs, report it to the engine's authors: their code ignores its abort signal.",
+  ),
+  WORKER_CRASHED: entry(
+    false,
+    'the same work has repeatedly ended its worker',
+    "Find the cause in the worker's last state and log, such as OOMKilled. Then set the cluster's annotation quorate.io/retry to a new value, or edit its spec.",
+  ),
   DECISION_UNREADABLE: entry(
     false,
     'a decision record does not match the published format',

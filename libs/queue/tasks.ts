@@ -1,5 +1,6 @@
 import type { ServerAccess } from '../service/access.ts';
 import type { Log } from '../service/log.ts';
+import { type Beginning, type Begun, beginAttempt, endAttempt } from './attempts.ts';
 import { ensureDue } from './due.ts';
 import { type JobRun, takeTurn } from './periodic-job.ts';
 import { answered, keysOf, lateMs, openRedis } from './redis.ts';
@@ -15,6 +16,10 @@ export interface Tasks {
   ensure(key: string): Promise<void>;
   /** Runs a periodic job if it is due, see `takeTurn`. */
   takeTurn(name: string, periodMs: number, work: (turn: JobRun) => Promise<void>): Promise<void>;
+  /** Notes that work begins which might end the process, unless it is held back. See attempts.ts. */
+  beginAttempt(beginning: Beginning): Promise<Begun>;
+  /** Notes that the process has survived that work. */
+  endAttempt(id: string): Promise<void>;
   /** As last known. */
   connected(): boolean;
   counts(): Promise<{ waiting: number; running: number; delayed: number }>;
@@ -60,6 +65,14 @@ export function connectTasks(
     async takeTurn(name, periodMs, work) {
       await tried;
       await takeTurn(redis, kube, { name, periodMs, log }, work);
+    },
+    async beginAttempt(beginning) {
+      await tried;
+      return answered(beginAttempt(redis, kube, beginning));
+    },
+    async endAttempt(id) {
+      await tried;
+      await answered(endAttempt(redis, kube, id));
     },
     connected: () => redis.status === 'ready',
     async counts() {

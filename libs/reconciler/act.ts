@@ -1,6 +1,8 @@
 import { catalogue, describeError, messageOf, QuorateError } from '../errors/catalogue.ts';
+import { type Attempt, unrecorded } from './attempts.ts';
 import type { ActContext, Engine, Step } from './contract.ts';
 import type { Decision, StepRecord } from './decision.ts';
+import { runStep, shortened } from './engine-calls.ts';
 import { withoutSecrets } from './quoted-secrets.ts';
 
 /**
@@ -13,6 +15,7 @@ export async function act(
   context: ActContext,
   now: () => number,
   known: unknown,
+  attempt: Attempt = unrecorded,
 ): Promise<{ records: StepRecord[]; error?: NonNullable<Decision['error']> }> {
   const records: StepRecord[] = [];
   let error: Decision['error'];
@@ -32,13 +35,14 @@ export async function act(
         throw new Error(`${step} is refused: it is the second disruptive step of one plan`);
       const action = engine.steps[step];
       if (!action) throw new Error(`engine ${engine.name} has no step ${step}`);
-      const result = await action(args, context);
+      const what = subject === undefined ? `the step ${step}` : `the step ${step} on ${subject}`;
+      const result = await attempt(what, () => runStep(what, action, args, context));
       records.push({ ...reported, ...result, durationMs: now() - startedMs });
       stopped = result.outcome === 'moved';
     } catch (thrown) {
       const failure = describeFailure(thrown, context.signal);
       const { namespace, name } = context.key;
-      error = { ...failure, message: withoutSecrets(failure.message, known, [namespace, name]) };
+      error = { ...failure, message: shortened(withoutSecrets(failure.message, known, [namespace, name])) };
       records.push({ ...reported, outcome: 'failed', detail: error.message, durationMs: now() - startedMs });
       stopped = !independent;
     }

@@ -58,6 +58,18 @@ const refusals: Partial<Record<ErrorCode, { reason: Reason; rule: string }>> = {
     reason: 'SpecUnfit',
     rule: 'Quorate does not act while it cannot record its decisions',
   },
+  ANSWER_TOO_LARGE: {
+    reason: 'AnswerTooLarge',
+    rule: 'Quorate reads no answer beyond its size limit',
+  },
+  DEADLINE_EXCEEDED: {
+    reason: 'DeadlineExceeded',
+    rule: 'every observation and step has a deadline',
+  },
+  WORKER_CRASHED: {
+    reason: 'WorkerCrashed',
+    rule: 'work that ends its worker is not repeated without limit',
+  },
   KUBE_WEBHOOK_FAILED: {
     reason: 'WebhookFailed',
     rule: 'writes wait until the admission webhook responds',

@@ -75,6 +75,8 @@ export interface Related {
   clusterOf(object: KubeObject): string | undefined;
   /** The cluster's namespace, if it can differ from the object's. */
   namespaceOf?(object: KubeObject): string | undefined;
+  /** What the watcher keeps of an object, if users can make it large. */
+  abridge?(object: KubeObject): KubeObject;
 }
 
 /** A health poll: checks whether the members of an idle cluster have changed. */

@@ -2,6 +2,7 @@ import { currentObject, withCurrentObjects } from '../compat/objects.ts';
 import type { ReadableKube } from '../kube/kube.ts';
 import type { KubeObject } from '../kube/object.ts';
 import type { Engine, ObserveContext, Observed } from './contract.ts';
+import { runObserve } from './engine-calls.ts';
 
 /** The facts for a forecast, and every object read for them. `isThere`: the cluster has members to query. */
 export async function observeForForecast(
@@ -11,7 +12,7 @@ export async function observeForForecast(
 ): Promise<Pick<Observed, 'facts' | 'objects'>> {
   const memory = remembering(withCurrentObjects(context.kube));
   const resource = context.resource && currentObject(context.resource);
-  const look = () => engine.observe({ ...context, resource, kube: memory.kube, isForForecast: true });
+  const look = () => runObserve(engine, { ...context, resource, kube: memory.kube, isForForecast: true });
   let facts = await look();
   // A process's first queries are its slowest, so a member counts as unreachable only after two attempts.
   if (isThere && engine.margin?.(facts)?.away.length !== 0) facts = await look();

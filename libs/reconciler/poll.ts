@@ -1,6 +1,7 @@
 import type { Engine } from './contract.ts';
 import type { Decision } from './decision.ts';
 import { digest } from './digest.ts';
+import { runPoll } from './engine-calls.ts';
 import { replay } from './replay.ts';
 
 /**
@@ -60,7 +61,7 @@ export async function changedSince(
   const { look } = engine;
   const changed = Object.entries(baseline.members).map(async ([name, { address, said }]) => {
     try {
-      return look && digest(await look.ask(address, signal)) === said ? [] : [name];
+      return look && digest(await runPoll(look, address, signal)) === said ? [] : [name];
     } catch {
       // The reconcile finds and records the cause.
       return [name];

@@ -1,7 +1,6 @@
 import { currentObject, withCurrentObjects } from '../compat/objects.ts';
 import { QuorateError } from '../errors/catalogue.ts';
 import { resourceTypeOf } from '../kube/definition.ts';
-import { unlessAborted } from '../kube/exchange.ts';
 import { type ClusterKey, formatKey } from '../kube/key.ts';
 import type { Kube } from '../kube/kube.ts';
 import type { KubeObject, ResourceType } from '../kube/object.ts';
@@ -15,11 +14,13 @@ import {
 } from './accepted-spec.ts';
 import { act, checkHeld, describeFailure } from './act.ts';
 import { hasApproval, inForce, type Ruling, requiresApproval, rule } from './approval.ts';
+import { type Attempt, attemptsOn, unrecorded } from './attempts.ts';
 import { type Elsewhere, elsewhere, mainChannel } from './channel.ts';
 import { withCommandsOf } from './command-fields.ts';
 import type { Engine, Plan } from './contract.ts';
 import { decide } from './decide.ts';
 import { type Approval, type Decision, decisionFormat } from './decision.ts';
+import { runObserve, shortened } from './engine-calls.ts';
 import { healthOf } from './health.ts';
 import { withInheritedMetadata } from './inherited-metadata.ts';
 import { nextStatus, type WrittenStatus } from './next-status.ts';
@@ -49,6 +50,8 @@ export interface ReconcileOptions {
   now: () => number;
   /** Aborted when this worker no longer holds the task. */
   signal: AbortSignal;
+  /** Without it, work that has ended an earlier process is tried again like any other. */
+  attempt?: Attempt;
 }
 
 /**
@@ -107,8 +110,7 @@ async function attemptReconcile(options: ReconcileOptions, acceptancesLeft: numb
     }
     const stored = read && currentObject(read);
     const planFor = async (resource: KubeObject | undefined) => {
-      // A driver may ignore the signal.
-      const facts = plainJson(await unlessAborted(engine.observe({ key, kube, resource, signal }), signal));
+      const facts = await runObserve(engine, { key, kube, resource, signal });
       decision.facts = recorded(facts);
       decision.nowMs = now();
       decision.durationMs.observe = decision.nowMs - startedMs;
@@ -122,7 +124,9 @@ async function attemptReconcile(options: ReconcileOptions, acceptancesLeft: numb
       decision.plan = recorded(plan);
       return { resource, given, facts, plan };
     };
-    const { edited, refusal, resource, given, facts, plan } = await planInForce(engine, stored, planFor);
+    const attempt = attemptsOn(stored, options.attempt ?? unrecorded);
+    const planned = await attempt('the observation', () => planInForce(engine, stored, planFor));
+    const { edited, refusal, resource, given, facts, plan } = planned;
     const isNew = edited && isDatabase(engine) && !requiresApproval(edited) && !isAccepted(edited);
     if (isNew && plan.status && acceptancesLeft > 0) {
       // Record the spec before acting on it, so that the cluster never reverts to an older one. The write invalidates
@@ -144,13 +148,14 @@ async function attemptReconcile(options: ReconcileOptions, acceptancesLeft: numb
       edited && ruling?.steps ? { ...engine, steps: { acceptSpec: annotate(type, edited) } } : engine;
     const known = [given, edited?.['spec'], facts];
     const context = { key, kube: withInheritedMetadata(kube, key, resource), resource, signal };
-    const acted = await act(acting, ruling?.steps ?? plan.steps, context, now, known);
+    const acted = await act(acting, ruling?.steps ?? plan.steps, context, now, known, attempt);
     decision.steps = acted.records;
     if (acted.error) decision.error = acted.error;
     decision.durationMs.act = now() - plannedMs;
     if (read && isNothingNew(decision, read)) decision.nothingNew = true;
   } catch (error) {
-    decision.error = describeFailure(error, signal);
+    const failure = describeFailure(error, signal);
+    decision.error = { ...failure, message: shortened(failure.message) };
   }
   return decision;
 }

@@ -15,7 +15,7 @@ export interface Health {
   stuck(): string[];
 }
 
-/** Far more than the sum of a reconcile's timeouts. */
+/** More than the deadlines of an observation and a step together, see libs/reconciler/limits.ts. */
 const stuckAfterMs = 10 * 60_000;
 
 export function createHealth(nowMs: () => number = () => performance.now()): Health {

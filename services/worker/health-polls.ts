@@ -21,10 +21,10 @@ const noteSchema = z.object({
 const byline = ({ name, version: engineVersion }: Engine): string => `${version} ${name} ${engineVersion}`;
 
 /** The longest polling interval. */
-const longestMs = 10_000;
+export const longestMs = 10_000;
 
 /** The polling interval of critical members. */
-const criticalMs = 2000;
+export const criticalMs = 2000;
 
 /** Polls are stateless, so the clock selects those that query all members. The window allows for a late one. */
 function dueIn({ members, critical }: PollBaseline, nowMs: number): PollBaseline {

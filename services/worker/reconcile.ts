@@ -4,13 +4,14 @@ import { type ClusterKey, parseKey } from '../../libs/kube/key.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
 import type { PollHandler } from '../../libs/queue/health-polls.ts';
 import type { TaskHandler } from '../../libs/queue/run.ts';
+import type { Attempt } from '../../libs/reconciler/attempts.ts';
 import type { Engine } from '../../libs/reconciler/contract.ts';
 import type { Decision } from '../../libs/reconciler/decision.ts';
 import { runReconcile } from '../../libs/reconciler/reconcile.ts';
 import type { Scope } from '../../libs/reconciler/scope.ts';
 import type { Log } from '../../libs/service/log.ts';
 import type { Tracing } from '../../libs/service/tracing.ts';
-import type { Polls } from './health-polls.ts';
+import { criticalMs, longestMs, type Polls } from './health-polls.ts';
 import { startReconcileSpan } from './spans.ts';
 
 /** The requeue delay after a late record. */
@@ -28,9 +29,11 @@ export function reconcile(options: {
   tracing: Tracing;
   scope: Scope;
   looks: Polls;
+  /** See crash-guard.ts. */
+  attempt: Attempt;
   log: Log;
 }): TaskHandler {
-  const { kube, engines, record, worker, digestKey, tracing, scope, looks, log } = options;
+  const { kube, engines, record, worker, digestKey, tracing, scope, looks, attempt, log } = options;
   return async (task, signal) => {
     const key = parseKey(task.key);
     const engine = engines.find(({ name }) => name === key?.engine);
@@ -59,11 +62,17 @@ export function reconcile(options: {
       digestKey,
       now: Date.now,
       signal,
+      attempt: (what, work, id) => attempt(what, work, `${task.key} ${id}`),
     });
     span.end(decision, Date.now());
     const isRecorded = await record(key, decision, signal);
     const { plan, error } = decision;
     const fields = { key: task.key, decision: decision.id, traceId: decision.traceId };
+    if (error?.code === 'WORKER_CRASHED' && plan) {
+      // A failed task backs off for up to 30 s, and a lost primary must be noticed as soon as ever.
+      const hasCritical = Boolean(engine.look?.critical?.(decision.facts).length);
+      return { requeueAfterMs: hasCritical ? criticalMs : longestMs };
+    }
     if (error) {
       log.debug({ ...fields, ...error }, 'reconcile failed');
       throw new QuorateError('PASS_FAILED', error.message, fields);

@@ -13,6 +13,7 @@ import type { Log } from '../../libs/service/log.ts';
 import { reportKubes } from '../../libs/service/metrics.ts';
 import { createOutage, shareOutage } from '../../libs/service/outage.ts';
 import type { Service } from '../../libs/service/run.ts';
+import { crashGuard } from './crash-guard.ts';
 import { dispatch } from './dispatch.ts';
 import type { Term } from './election.ts';
 import { createPolls } from './health-polls.ts';
@@ -77,6 +78,7 @@ export function workerService(engines: Engine[], term?: Term): Service<typeof wo
         engines,
         scope,
         looks,
+        attempt: crashGuard(tasks, kubeLog),
         worker: instance,
         digestKey,
         tracing,

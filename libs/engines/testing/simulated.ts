@@ -2,6 +2,7 @@ import { labels, resourceTypes } from '../../kube/object.ts';
 import { anyProgram } from '../../members/simulator/any-program.ts';
 import { type SimulatedNode, type Simulator, simulatedNode } from '../../members/simulator/node.ts';
 import { scenarioWith } from '../../members/testing/scenario.ts';
+import { unrecorded } from '../../reconciler/attempts.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import type { Decision } from '../../reconciler/decision.ts';
 import { runReconcile } from '../../reconciler/reconcile.ts';
@@ -87,10 +88,14 @@ export function simulated(name: Simulated, more: object = {}): SimulatedCluster 
 }
 
 /** One whole reconcile of a worker, a tick later. */
-export function reconcileOnce(engine: Engine, { kube, tick, nowMs }: SimulatedNode): Promise<Decision> {
+export function reconcileOnce(
+  engine: Engine,
+  { kube, tick, nowMs }: SimulatedNode,
+  attempt = unrecorded,
+): Promise<Decision> {
   const key = { engine: engine.name, namespace: 'default', name: 'example' };
   const names = { id: 'pass', traceId: 'trace', worker: 'test', wokenBy: [], digestKey: 'a key' };
   const { signal } = new AbortController();
   tick();
-  return runReconcile({ engine, kube, key, scope: everything, now: nowMs, signal, ...names });
+  return runReconcile({ engine, kube, key, scope: everything, now: nowMs, signal, attempt, ...names });
 }

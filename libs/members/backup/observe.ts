@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import { controllerOf, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import { type Answer, labelsOf, type ObserveContext } from '../../reconciler/contract.ts';
+import { jsonOf } from '../client/http.ts';
 import type { Facts } from '../facts/facts.ts';
 import { ownImage } from '../facts/installation.ts';
 import { answer } from '../facts/observe.ts';
@@ -127,7 +128,7 @@ export async function pollJobPod<MemberStatus>(
   try {
     const timeout = AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs)]);
     const reply = await fetch(`http://${addressOf(ip, progressPort)}/`, { signal: timeout });
-    return schema.safeParse(await reply.json()).data ?? null;
+    return schema.safeParse(await jsonOf(reply)).data ?? null;
   } catch {
     // The pod has just started or stopped. Progress is optional.
     return null;

@@ -1,5 +1,7 @@
 import type { StepAction } from '../../reconciler/contract.ts';
+import { withDeadline } from '../../reconciler/deadline.ts';
 import { digest } from '../../reconciler/digest.ts';
+import { limits } from '../../reconciler/limits.ts';
 import type { Credentials } from '../auth/credentials.ts';
 import type { DriftFact } from '../situations/drift.ts';
 import { expiring } from './expiring.ts';
@@ -72,7 +74,9 @@ export function driftWatch(open: Open, credentials: ReadonlyMap<string, Credenti
     const password = passwords?.other === undefined ? passwords?.password : undefined;
     const connection = open(ip, signal);
     try {
-      return connection.drift && (await run(connection.drift, { ...member, password }));
+      if (!connection.drift) return undefined;
+      const checking = run(connection.drift, { ...member, password });
+      return await withDeadline("the engine's drift check", limits.memberCallMs, checking);
     } finally {
       connection.close?.();
     }

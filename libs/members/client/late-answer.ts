@@ -1,3 +1,4 @@
+import { withReadLimit } from '../../reconciler/read-limit.ts';
 import type { DiskReading } from '../disks/reading.ts';
 import { defaultFailoverAfterMs } from '../disks/track.ts';
 import { answerTimeoutMs } from './answer-timeout.ts';
@@ -56,7 +57,8 @@ export async function queryWithLateAnswer<Result extends Report>(
       if (late?.ok) lateAnswers.set(address, late, performance.now());
       else lateAnswers.delete(address);
     };
-    const ended = query(defaultFailoverAfterMs).then(end, () => end());
+    // It outlasts the call that has started it, and with it that call's limit.
+    const ended = withReadLimit({}, () => query(defaultFailoverAfterMs)).then(end, () => end());
     pending.set(address, { timedOut: { ...report }, sinceMs: performance.now(), ended });
   }
   return withLateAnswer(address, report);

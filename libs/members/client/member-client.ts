@@ -1,4 +1,6 @@
 import type { Answer } from '../../reconciler/contract.ts';
+import { unlessLate, withDeadline } from '../../reconciler/deadline.ts';
+import { limits } from '../../reconciler/limits.ts';
 import type { Credentials, MemberOptions } from '../auth/credentials.ts';
 import type { DiskReading } from '../disks/reading.ts';
 import { answer } from '../facts/observe.ts';
@@ -39,25 +41,29 @@ export interface MemberClient<Open, MemberStatus> {
 /** For several logins. */
 const driftTimeoutMs = 5000;
 
-/** Opens a connection, reads the member's state, and closes it. With `address`, it adds the volume use and the disk's state. */
+/**
+ * Opens a connection, reads the member's state, and closes it. With `address`, it adds the volume use and the disk's state. Each
+ * call of the connection is abandoned after `limitMs`, because a driver may ignore its own timeout.
+ */
 export async function queryOnce<Value>(
   open: () => Connection<Value>,
   address?: string,
+  limitMs = limits.memberCallMs,
 ): Promise<Answer<Value> & { volume?: VolumeReading; disk?: DiskReading }> {
   let member: Connection<Value> | undefined;
   const lateMs = performance.now() + 0.9 * answerTimeoutMs();
   try {
     const report = await answer(() => {
       member = open();
-      return member.look();
+      return withDeadline("the engine's look()", limitMs, member.look());
     });
     if (address === undefined) return report;
     if (!report.ok) forgetReading(address);
     // First, because the next query may wait for the disk.
-    const disk = await member
-      ?.disk?.(report.ok, !report.ok && performance.now() > lateMs)
-      .catch(readingOfError);
-    const volume = report.ok && member?.volume && (await measured(address, member.volume.bind(member)));
+    const probe = member?.disk?.(report.ok, !report.ok && performance.now() > lateMs).catch(readingOfError);
+    const disk = await unlessLate(limitMs, probe);
+    const measuring = report.ok && member?.volume ? measured(address, member.volume.bind(member)) : undefined;
+    const volume = await unlessLate(limitMs, measuring);
     return { ...report, ...(volume && { volume }), ...(disk && { disk }) };
   } finally {
     member?.close?.();
@@ -79,6 +85,7 @@ export const memberClient = <Client extends Connection<unknown>>(
         () =>
           open(ip, AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)])) as Connection<ValueOf<Client>>,
         ip,
+        2 * timeoutMs,
       ),
     ),
 });
@@ -99,6 +106,10 @@ export const timedClient = <Client extends Connection<unknown>>(
   open: (open, ip, signal) => open(ip, { timeoutMs: answerTimeoutMs(), signal }),
   ask: (open, ip, signal) =>
     queryWithLateAnswer(ip, (timeoutMs) =>
-      queryOnce(() => open(ip, { timeoutMs, signal }) as Connection<ValueOf<Client>>, ip),
+      queryOnce(
+        () => open(ip, { timeoutMs, signal }) as Connection<ValueOf<Client>>,
+        ip,
+        Math.max(limits.memberCallMs, 2 * timeoutMs),
+      ),
     ),
 });

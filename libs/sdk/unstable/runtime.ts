@@ -13,6 +13,8 @@ export {
 } from '../../members/client/disk-probe.ts';
 export { type DriftCheck, refusesPassword } from '../../members/client/drift.ts';
 export { expiring, RecentlyUsed } from '../../members/client/expiring.ts';
+export { jsonOf } from '../../members/client/http.ts';
+export { withInitSqlLimit } from '../../members/client/init-sql.ts';
 export { canReach, isClosedPort } from '../../members/client/proxied.ts';
 export { closeAfterEnd, framesOf, knock, openSocket } from '../../members/client/socket.ts';
 export { type Bounds, checksumOf, type Field, hashOf, splitByKey } from '../../members/contents/checksum.ts';

@@ -1,8 +1,9 @@
 import type { Engine } from '../../../libs/reconciler/contract.ts';
 import { toyEngine } from '../engine/engine.ts';
+import { fatalToyEngine } from '../engine/fatal.ts';
 
 /** Only the minimal engine. ALL_ENGINES adds the real ones, for resource measurements. */
 export const engines: Engine[] = [
-  toyEngine as Engine,
+  (process.env['FATAL_TOYS'] ? fatalToyEngine : toyEngine) as Engine,
   ...(process.env['ALL_ENGINES'] ? (await import('../../../libs/engines/index.ts')).engines : []),
 ];

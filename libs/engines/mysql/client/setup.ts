@@ -1,4 +1,5 @@
 import type { Connection as Session } from 'mysql2/promise';
+import { withInitSqlLimit } from '../../../sdk/engine.ts';
 import { messageOf, type Setup, setupLimitMs } from '../../../sdk/plan.ts';
 import { isMysqlError, mysqlError } from '../errors.ts';
 import { membersUser } from '../pod/start.ts';
@@ -51,7 +52,8 @@ export async function setUpDatabase(ask: Ask, setup: Setup, logIn: () => Promise
   const record = (outcome: string) => setAttributes(ask, membersUser, { setups: { [database]: outcome } });
   try {
     if (locale) await ask(`ALTER DATABASE \`${database}\` ${localeClause(locale)}`);
-    await runInitSql(ask, setup, logIn);
+    const tooLarge = (error: unknown) => Promise.reject(mysqlError('MYSQL_REFUSED', messageOf(error)));
+    await withInitSqlLimit(() => runInitSql(ask, setup, logIn), tooLarge);
     await record(version);
   } catch (error) {
     if (!isMysqlError(error, 'MYSQL_REFUSED')) throw error;

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Connection, Credentials } from '../../../sdk/engine.ts';
-import { addressOf, coarse, hasCpu, readingOfSilence } from '../../../sdk/engine.ts';
+import { addressOf, coarse, hasCpu, jsonOf, readingOfSilence } from '../../../sdk/engine.ts';
 import { natsError } from '../errors.ts';
 import { type NatsMemberStatus, ports } from '../rules.ts';
 import { connectAsClient, connectAsSystem } from './login.ts';
@@ -79,7 +79,7 @@ export function connectMember(ip: string, signal: AbortSignal, { passwords, tls 
 
   async function ask<Body>(path: string): Promise<{ ok: boolean; body: Body }> {
     const response = await fetch(`http://${addressOf(ip, ports.monitor)}/${path}`, { signal });
-    return { ok: response.ok, body: (await response.json()) as Body };
+    return { ok: response.ok, body: (await jsonOf(response)) as Body };
   }
 
   async function request(

@@ -1,4 +1,5 @@
 import type { Client } from 'pg';
+import { withInitSqlLimit } from '../../../sdk/engine.ts';
 import { messageOf, type Setup, setupLimitMs } from '../../../sdk/plan.ts';
 import { isPostgresError, postgresError } from '../errors.ts';
 import { isSameLocale, localeOf } from '../locale.ts';
@@ -104,9 +105,9 @@ export async function setUpDatabase(run: RunSql, setup: Setup, logIn: LogIn): Pr
   ];
   try {
     await checkLocale(run, setup);
-    await run(transaction.join('; '), database);
+    await withInitSqlLimit(() => run(transaction.join('; '), database), refused);
     if (!owner) return;
-    await runAsTenant(run, setup, logIn);
+    await withInitSqlLimit(() => runAsTenant(run, setup, logIn), refused);
     await run(record(version));
   } catch (error) {
     const message = messageOf(error);
