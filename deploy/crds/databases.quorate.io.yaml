@@ -52,10 +52,12 @@ spec:
                       type: string
                       pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                       description: Name of the cluster.
+                      maxLength: 2048
                     namespace:
                       description: Namespace of the cluster. Defaults to that of this resource.
                       type: string
                       pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                      maxLength: 2048
                   required:
                     - kind
                     - name
@@ -74,16 +76,20 @@ spec:
                   description: Default character set of its new tables, e.g. utf8mb4.
                   type: string
                   pattern: ^[a-z0-9_]{1,64}$
+                  maxLength: 2048
                 collation:
                   description: Default collation of its new tables, e.g. utf8mb4_bin.
                   type: string
                   pattern: ^[a-z0-9_]{1,64}$
+                  maxLength: 2048
                 initSql:
                   description: SQL that runs once in this database, as its owner. Later changes have no effect.
                   type: array
                   items:
                     type: string
                     pattern: ^[^\0]+$
+                    maxLength: 2048
+                  maxItems: 682
                 extensions:
                   description: Extensions to create in this database. The image must have them. Removing one from the list does
                     not drop it.
@@ -91,6 +97,8 @@ spec:
                   items:
                     type: string
                     pattern: ^[a-z0-9][a-z0-9_-]{0,62}$
+                    maxLength: 2048
+                  maxItems: 682
                 locale:
                   description: Locale of this database. Defaults to the cluster's. It is fixed when the database is created.
                   type: object
@@ -106,6 +114,7 @@ spec:
                       type: string
                       pattern: ^[A-Za-z][A-Za-z0-9_.@-]{0,84}$
                       description: The locale, e.g. "en_US.UTF-8" for libc or "de-DE" for icu. The encoding is always UTF8.
+                      maxLength: 2048
                   required:
                     - name
                 deletionPolicy:

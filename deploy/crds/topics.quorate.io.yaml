@@ -50,10 +50,12 @@ spec:
                       type: string
                       pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                       description: Name of the cluster.
+                      maxLength: 2048
                     namespace:
                       description: Namespace of the cluster. Defaults to that of this resource.
                       type: string
                       pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                      maxLength: 2048
                   required:
                     - kind
                     - name
@@ -80,6 +82,10 @@ spec:
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
+                    maxLength: 2048
+                    maxItems: 0
+                    maxProperties: 0
+                  maxProperties: 341
                 sharedWith:
                   description: Other namespaces, whose Users may have this topic in "reads".
                   maxItems: 100
@@ -87,6 +93,7 @@ spec:
                   items:
                     type: string
                     pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                    maxLength: 2048
                 deletionPolicy:
                   default: Retain
                   description: With Delete, deleting this resource deletes the data.

@@ -3037,10 +3037,12 @@ spec:
                       type: string
                       pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                       description: Name of the cluster.
+                      maxLength: 2048
                     namespace:
                       description: Namespace of the cluster. Defaults to that of this resource.
                       type: string
                       pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                      maxLength: 2048
                   required:
                     - kind
                     - name
@@ -3059,16 +3061,20 @@ spec:
                   description: Default character set of its new tables, e.g. utf8mb4.
                   type: string
                   pattern: ^[a-z0-9_]{1,64}$
+                  maxLength: 2048
                 collation:
                   description: Default collation of its new tables, e.g. utf8mb4_bin.
                   type: string
                   pattern: ^[a-z0-9_]{1,64}$
+                  maxLength: 2048
                 initSql:
                   description: SQL that runs once in this database, as its owner. Later changes have no effect.
                   type: array
                   items:
                     type: string
                     pattern: ^[^\0]+$
+                    maxLength: 2048
+                  maxItems: 682
                 extensions:
                   description: Extensions to create in this database. The image must have them. Removing one from the list does
                     not drop it.
@@ -3076,6 +3082,8 @@ spec:
                   items:
                     type: string
                     pattern: ^[a-z0-9][a-z0-9_-]{0,62}$
+                    maxLength: 2048
+                  maxItems: 682
                 locale:
                   description: Locale of this database. Defaults to the cluster's. It is fixed when the database is created.
                   type: object
@@ -3091,6 +3099,7 @@ spec:
                       type: string
                       pattern: ^[A-Za-z][A-Za-z0-9_.@-]{0,84}$
                       description: The locale, e.g. "en_US.UTF-8" for libc or "de-DE" for icu. The encoding is always UTF8.
+                      maxLength: 2048
                   required:
                     - name
                 deletionPolicy:
@@ -15091,10 +15100,12 @@ spec:
                       type: string
                       pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                       description: Name of the cluster.
+                      maxLength: 2048
                     namespace:
                       description: Namespace of the cluster. Defaults to that of this resource.
                       type: string
                       pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                      maxLength: 2048
                   required:
                     - kind
                     - name
@@ -15121,6 +15132,10 @@ spec:
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
+                    maxLength: 2048
+                    maxItems: 0
+                    maxProperties: 0
+                  maxProperties: 341
                 sharedWith:
                   description: Other namespaces, whose Users may have this topic in "reads".
                   maxItems: 100
@@ -15128,6 +15143,7 @@ spec:
                   items:
                     type: string
                     pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                    maxLength: 2048
                 deletionPolicy:
                   default: Retain
                   description: With Delete, deleting this resource deletes the data.
@@ -15488,10 +15504,12 @@ spec:
                       type: string
                       pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                       description: Name of the cluster.
+                      maxLength: 2048
                     namespace:
                       description: Namespace of the cluster. Defaults to that of this resource.
                       type: string
                       pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                      maxLength: 2048
                   required:
                     - kind
                     - name
@@ -15509,14 +15527,17 @@ spec:
                   default: 1h
                   description: How long the previous password still works, if the database can have two.
                   x-kubernetes-int-or-string: true
+                  maxLength: 2048
                 secret:
                   description: Secret with the user's password. Changing the Secret changes the password in the database.
                   type: string
                   minLength: 1
+                  maxLength: 2048
                 secretKey:
                   description: The key of the password in that Secret. Defaults to "password".
                   type: string
                   pattern: ^[\w.-]{1,253}$
+                  maxLength: 2048
                 externalPassword:
                   description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                     and the binding has no password.
@@ -15542,6 +15563,7 @@ spec:
                     required:
                       - database
                       - access
+                  maxItems: 1024
                 database:
                   description: The database in its binding Secret. Defaults to the first that it owns, or else to that of its
                     first grant.
@@ -15572,14 +15594,20 @@ spec:
                   type: array
                   items:
                     type: string
+                    maxLength: 2048
                 actsAs:
                   description: Another user, whose databases and objects it shares. Either login can then run the migrations.
                   type: string
+                  maxLength: 2048
                 settings:
                   description: "Defaults for its sessions, e.g. {search_path: shop, statement_timeout: 30s}."
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
+                    maxLength: 2048
+                    maxItems: 0
+                    maxProperties: 0
+                  maxProperties: 341
                 privileges:
                   description: MySQL's own privileges.
                   maxItems: 50
@@ -15590,11 +15618,13 @@ spec:
                       privilege:
                         type: string
                         description: As in GRANT, e.g. ALL, RELOAD or CREATE VIEW.
+                        maxLength: 2048
                       database:
                         description: It need not exist. "test_*" matches all names that start with "test_". Without it, the privilege
                           is global.
                         type: string
                         pattern: ^[\w-]{1,63}\*?$
+                        maxLength: 2048
                     required:
                       - privilege
                 roles:
@@ -15608,10 +15638,12 @@ spec:
                         type: string
                         pattern: ^[A-Za-z][\w-]{0,62}$
                         description: Name of the role, e.g. dbAdmin.
+                        maxLength: 2048
                       database:
                         description: The database of the role. Defaults to admin.
                         type: string
                         pattern: ^[\w-]{1,63}$
+                        maxLength: 2048
                     required:
                       - role
                 access:
@@ -15626,12 +15658,16 @@ spec:
                   items:
                     type: string
                     pattern: ^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$
+                    maxLength: 2048
+                  maxItems: 682
                 channels:
                   description: Patterns of the Pub/Sub channels that the user can access. Defaults to all.
                   type: array
                   items:
                     type: string
                     pattern: ^[A-Za-z0-9_.:/@{}*?=+-]{1,200}$
+                    maxLength: 2048
+                  maxItems: 682
                 rules:
                   description: ACL rules for commands, which apply last, e.g. "+client|list". "+@all" makes it an administrator.
                   maxItems: 100
@@ -15639,6 +15675,7 @@ spec:
                   items:
                     type: string
                     pattern: ^[+-]@?[a-z][a-z0-9_|.-]{0,62}$
+                    maxLength: 2048
                 manageTopics:
                   description: Lets it create, change and delete the topics of "writes", as Kafka Streams and Kafka Connect do.
                   type: boolean
@@ -15674,6 +15711,7 @@ spec:
                         description: Its name, with an optional trailing "*". Defaults to all.
                         type: string
                         pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                        maxLength: 2048
                     required:
                       - operation
                       - resource
@@ -15687,12 +15725,16 @@ spec:
                   items:
                     type: string
                     pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                    maxLength: 2048
+                  maxItems: 682
                 writes:
                   description: Topics that the user can write to and create. "shop*" matches all names that start with "shop".
                   type: array
                   items:
                     type: string
                     pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                    maxLength: 2048
+                  maxItems: 682
                 groups:
                   description: The user's consumer groups and transactional IDs. Defaults to those that start with the user
                     name. "shop*" matches all names that start with "shop".
@@ -15700,6 +15742,8 @@ spec:
                   items:
                     type: string
                     pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                    maxLength: 2048
+                  maxItems: 682
                 quotas:
                   description: Kafka throttles the user beyond these rates.
                   type: object

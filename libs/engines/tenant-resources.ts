@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { initSql } from '../members/auth/setup.ts';
 import { usersWithGrants } from '../members/auth/users.ts';
+import { abridged } from '../members/tenants/abridged.ts';
 import {
   clusterNamedIn,
   deletionPolicy,
@@ -79,6 +80,7 @@ export function withTenantResources(engine: Engine): Engine {
         resource,
         clusterOf: (object) => clusterNamedIn(object, kind)?.name,
         namespaceOf: (object) => clusterNamedIn(object, kind)?.namespace,
+        abridge: abridged,
       }),
     );
   return related.length > 0 ? { ...engine, related } : engine;

@@ -1,9 +1,9 @@
 import type { Readable } from 'node:stream';
-import { QuorateError } from '../errors/catalogue.ts';
+import { isError, QuorateError } from '../errors/catalogue.ts';
 import { openAccess } from './access.ts';
 import { runCommand } from './exec.ts';
 import { failureOf, isAbsent, type Reply, unreachable } from './failure.ts';
-import type { Kube, Listed } from './kube.ts';
+import type { Kube, Listed, ListOptions } from './kube.ts';
 import {
   apiVersionOf,
   type KubeObject,
@@ -125,24 +125,35 @@ export function connectKube(options: ConnectOptions): WatchableKube {
   async function listOne(
     type: ResourceType,
     namespace: string | undefined,
-    { labels, fields, signal }: NonNullable<Parameters<Kube['list']>[1]>,
+    { labels, fields, keep = (kept, page) => kept.concat(page), signal }: ListOptions,
   ): Promise<Listed> {
-    const items: KubeObject[] = [];
+    let items: KubeObject[] = [];
+    let limit = pageSize;
     const selector = {
       ...(labels && { labelSelector: selectorOf(labels) }),
       ...(fields && { fieldSelector: selectorOf(fields) }),
     };
     let next: string | undefined;
     for (;;) {
-      const query = { ...selector, limit: pageSize, ...(next ? { continue: next } : {}) };
-      const page = await object(type, { method: 'GET', at: [namespace], query, signal });
+      const query = { ...selector, limit, ...(next ? { continue: next } : {}) };
+      const page = await object(type, { method: 'GET', at: [namespace], query, signal }).catch(
+        (error: unknown) => {
+          if (!isError(error, 'ANSWER_TOO_LARGE') || limit === 1) throw error;
+        },
+      );
+      if (!page) {
+        // Users choose the size of their objects.
+        limit = Math.ceil(limit / 8);
+        continue;
+      }
       const { resourceVersion = '', continue: more } = page.metadata as {
         resourceVersion?: string;
         continue?: string;
       };
       // Items of a list come without their kind.
       const typed = { apiVersion: apiVersionOf(type), kind: type.kind };
-      for (const item of (page['items'] ?? []) as KubeObject[]) items.push({ ...item, ...typed });
+      const listed = ((page['items'] ?? []) as KubeObject[]).map((item) => ({ ...item, ...typed }));
+      items = keep(items, listed);
       if (!more) return { items, resourceVersion };
       next = more;
     }

@@ -1,6 +1,7 @@
 import type { ResourceDefinition } from './definition.ts';
 import { apiVersionOf, type KubeObject, labels, resourceTypes } from './object.ts';
 import { structuralSchemaOf } from './schema.ts';
+import { withSizeBounds } from './size-bounds.ts';
 
 /** Generates a CRD from zod schemas. Deterministic. */
 export function crdOf(definition: ResourceDefinition): KubeObject {
@@ -35,7 +36,8 @@ export function crdOf(definition: ResourceDefinition): KubeObject {
   };
 }
 
-function rootSchemaOf({ description, spec, status }: ResourceDefinition): object {
+function rootSchemaOf({ description, spec, maxSpecBytes, status }: ResourceDefinition): object {
+  const specSchema = structuralSchemaOf(spec);
   return {
     description,
     type: 'object',
@@ -47,7 +49,7 @@ function rootSchemaOf({ description, spec, status }: ResourceDefinition): object
       },
       kind: { type: 'string', description: 'The kind of this object.' },
       metadata: { type: 'object' },
-      spec: structuralSchemaOf(spec),
+      spec: maxSpecBytes === undefined ? specSchema : withSizeBounds(specSchema, maxSpecBytes),
       status: structuralSchemaOf(status),
     },
   };

@@ -29,6 +29,8 @@ export interface ResourceDefinition {
   /** What `kubectl explain` says of the kind. */
   description: string;
   spec: z.ZodType;
+  /** The longest spec that is served, as JSON. The CRD then refuses every text, list and map that cannot be part of one. */
+  maxSpecBytes?: number;
   status: z.ZodType;
   printerColumns: PrinterColumn[];
   scale?: ScalePaths;

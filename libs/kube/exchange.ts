@@ -1,5 +1,6 @@
 import type { Readable } from 'node:stream';
 import type { Dispatcher } from 'undici';
+import { QuorateError } from '../errors/catalogue.ts';
 
 /** One HTTP request. An abort rejects immediately with the signal's reason, also while connecting. */
 export type Exchange<Body> = (
@@ -14,11 +15,15 @@ export interface Response<Body> {
   body: Body;
 }
 
-/** Reads the whole body, without the stream and the error object that undici's `request` allocates. */
+/** Ten objects of the largest size that an API server stores by default. */
+const maxBodyMib = 16;
+
+/** Reads the whole body, or throws ANSWER_TOO_LARGE, without the stream and the error object that undici's `request` allocates. */
 export const forText: Exchange<string> = async (dispatcher, request, signal) => {
   signal.throwIfAborted();
   const { promise, resolve, reject } = Promise.withResolvers<Response<string>>();
   const blocks: Buffer[] = [];
+  let bytes = 0;
   let head = { statusCode: 0, headers: {} };
   let running: Dispatcher.DispatchController | undefined;
   const onAbort = () => {
@@ -35,7 +40,13 @@ export const forText: Exchange<string> = async (dispatcher, request, signal) => 
       onResponseStart(_controller, statusCode, headers) {
         head = { statusCode, headers };
       },
-      onResponseData: (_controller, block) => void blocks.push(block),
+      onResponseData(controller, block) {
+        blocks.push(block);
+        bytes += block.length;
+        if (bytes <= maxBodyMib * 1024 * 1024) return;
+        const detail = `${request.method} ${request.path} has exceeded the limit of ${maxBodyMib} MiB for the Kubernetes API`;
+        controller.abort(new QuorateError('ANSWER_TOO_LARGE', detail));
+      },
       onResponseEnd: () => resolve({ ...head, body: Buffer.concat(blocks).toString() }),
       onResponseError: (_controller, error) => reject(error),
     });

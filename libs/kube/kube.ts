@@ -12,6 +12,16 @@ export interface DeletePreconditions {
   gracePeriodSeconds?: number;
 }
 
+export interface ListOptions {
+  namespace?: string;
+  labels?: Labels;
+  /** A field selector, by the path of each field. */
+  fields?: Record<string, string>;
+  /** Gets what was kept so far and the next page, and returns what to keep. So a long list is never in memory at once. */
+  keep?(kept: KubeObject[], page: KubeObject[]): KubeObject[];
+  signal?: AbortSignal;
+}
+
 export interface Listed {
   items: KubeObject[];
   resourceVersion: string;
@@ -23,6 +33,7 @@ export interface Listed {
  * - KUBE_UNREACHABLE (no response, 5xx), KUBE_BUSY (429)
  * - KUBE_CONFLICT (409 on a precondition), KUBE_EXISTS (409 on create)
  * - KUBE_QUOTA_EXCEEDED, KUBE_ADMISSION_REFUSED, KUBE_WEBHOOK_FAILED (admission)
+ * - ANSWER_TOO_LARGE, see exchange.ts
  * - KUBE_INVALID (400, 422), KUBE_FORBIDDEN (RBAC), KUBE_REFUSED (other 4xx)
  *
  * Its `fields` are `status`, `reason`, `message` and `retryAfterSeconds`, which all later requests honour.
@@ -37,11 +48,7 @@ export interface Kube {
     name: string,
     signal?: AbortSignal,
   ): Promise<KubeObject | undefined>;
-  list(
-    type: ResourceType,
-    /** `fields`: a field selector, by the path of each field. */
-    options?: { namespace?: string; labels?: Labels; fields?: Record<string, string>; signal?: AbortSignal },
-  ): Promise<Listed>;
+  list(type: ResourceType, options?: ListOptions): Promise<Listed>;
   create(type: ResourceType, object: KubeObject, signal?: AbortSignal): Promise<KubeObject>;
   /** Has the API server validate and admit the object as in `create`. Nothing is stored. Resolves to the admitted object, if that is known. */
   dryRunCreate(type: ResourceType, object: KubeObject, signal?: AbortSignal): Promise<unknown>;

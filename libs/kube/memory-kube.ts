@@ -104,7 +104,10 @@ export function createMemoryKube({
             path.split('.').reduce((part: unknown, field) => Object(part)[field], item) === value,
         ),
       );
-      return { items: copyOf(chosen), resourceVersion: String(version) };
+      return {
+        items: options.keep?.([], copyOf(chosen)) ?? copyOf(chosen),
+        resourceVersion: String(version),
+      };
     },
     async create(type, object, signal) {
       signal?.throwIfAborted();

@@ -26,6 +26,8 @@ export interface WatchOptions {
   labels?: Labels;
   /** A field selector, by the path of each field. */
   fields?: Record<string, string>;
+  /** Applied to each object as soon as it is read. */
+  abridge?: ((object: KubeObject) => KubeObject) | undefined;
   log: Log;
   signal: AbortSignal;
   /**
@@ -50,6 +52,8 @@ const settledMs = 1000;
  */
 export async function* watchObjects(options: WatchOptions): AsyncGenerator<Change, void> {
   const { kube, type, namespace, labels, log, signal, silenceMs = 60_000, random = Math.random } = options;
+  const { abridge = (object) => object } = options;
+  const keep = (kept: KubeObject[], page: KubeObject[]): KubeObject[] => kept.concat(page.map(abridge));
   const selector = {
     ...(namespace === undefined ? {} : { namespace }),
     ...(labels === undefined ? {} : { labels }),
@@ -66,7 +70,7 @@ export async function* watchObjects(options: WatchOptions): AsyncGenerator<Chang
     try {
       if (version === undefined) {
         yield { type: 'listing' };
-        const listed = await kube.list(type, { ...selector, signal });
+        const listed = await kube.list(type, { ...selector, keep, signal });
         yield { type: 'listed', items: listed.items };
         version = listed.resourceVersion;
       }
@@ -85,7 +89,7 @@ export async function* watchObjects(options: WatchOptions): AsyncGenerator<Chang
           refusal.end();
         }, settledMs);
       for await (const event of eventsOf(stream, type, silenceMs, end)) {
-        if (event.type !== 'bookmark') yield { type: event.type, object: event.object };
+        if (event.type !== 'bookmark') yield { type: event.type, object: abridge(event.object) };
         version = event.object.metadata.resourceVersion;
       }
       if (performance.now() - openedMs < settledMs) {

@@ -157,6 +157,7 @@ export function createFollower(options: FollowerOptions): Follower {
           ...(namespace === undefined ? {} : { namespace }),
           ...(kind.engine === undefined && !kind.related ? { labels: ours } : {}),
           ...(silenceMs === undefined ? {} : { silenceMs }),
+          abridge: kind.related?.[0]?.abridge,
           log,
           outage,
           signal,

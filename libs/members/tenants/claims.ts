@@ -1,8 +1,9 @@
 import type { KubeObject } from '../../kube/object.ts';
 import type { Reason } from '../../reconciler/contract.ts';
+import { omittedFrom } from './abridged.ts';
 import { type Claim, type Deletion, type Report, reportFor, type Verdict } from './facts.ts';
 import type { TenantCondition } from './resources.ts';
-import { maxResources, owns, prefixOf, type Tenant, type TenantKind } from './spec.ts';
+import { maxResources, maxSpecBytes, owns, prefixOf, type Tenant, type TenantKind } from './spec.ts';
 
 /** Decides which resource holds each name, alike for all three kinds. Pure. */
 
@@ -11,8 +12,6 @@ export const deleteDataFinalizer = 'quorate.io/delete-data';
 
 /** On such a resource, once it has been Ready: the data that it holds. Nothing else is ever deleted. */
 export const ownsAnnotation = 'quorate.io/owns';
-
-const maxSpecBytes = 2048;
 
 export interface Host {
   /** The cluster, as `KIND NAMESPACE/NAME`. */
@@ -62,6 +61,8 @@ function claimOf(kind: TenantKind, object: KubeObject, wantsFinalizer: boolean):
   const others = finalizers.filter((each) => each !== deleteDataFinalizer);
   const wanted = wantsFinalizer ? [...others, deleteDataFinalizer] : others;
   const { reason, message = '', lastUpdateTime = '', lastTransitionTime: time = '' } = ready ?? {};
+  // A patch replaces the whole list.
+  const changesFinalizers = wanted.length !== finalizers.length && !omittedFrom(object).finalizers;
   const isRenamed = hasBinding(object) && !showsName(object, nameOf(kind, object));
   return {
     origin: { kind, namespace, name, uid, generation, ...(isRenamed && { isRenamed }) },
@@ -72,7 +73,7 @@ function claimOf(kind: TenantKind, object: KubeObject, wantsFinalizer: boolean):
     ...(ready?.observedGeneration !== undefined && {
       transition: { isReady: ready.status === 'True', time },
     }),
-    ...(wanted.length !== finalizers.length && { finalizers: { resourceVersion, wanted } }),
+    ...(changesFinalizers && { finalizers: { resourceVersion, wanted } }),
   };
 }
 
@@ -99,7 +100,7 @@ const conflict = (name: string, other: string, rest: string): Refusal => [
   name === other ? `${name} ${rest}` : `${name} collides with ${other}, which ${rest}`,
 ];
 
-const ageOf = ({ metadata }: KubeObject): string => `${metadata.creationTimestamp} ${metadata.name}`;
+export const ageOf = ({ metadata }: KubeObject): string => `${metadata.creationTimestamp} ${metadata.name}`;
 
 /** Only a resource that holds a name shows it. */
 const showsName = (object: KubeObject, name: string): boolean => Object(object['status']).name === name;
@@ -181,12 +182,15 @@ export function admit(
       held.set(keyOf(name), { name, by: object.metadata.name });
       counts.set(namespace, (counts.get(namespace) ?? 0) + 1);
       const spec = specOf(object);
-      const isTooLong = JSON.stringify(spec).length > maxSpecBytes;
+      const isTooLong = omittedFrom(object).spec || JSON.stringify(spec).length > maxSpecBytes;
       const [deletes, record] = [spec['deletionPolicy'] === 'Delete', recordOf(host, object, name)];
       const isUnrecorded = deletes && object.metadata.annotations?.[ownsAnnotation] !== record;
       found.holders.push({
         ...{ object, spec, tenant: tenantOf(host, namespace) },
         claim: { ...claimOf(kind, object, deletes), ...(isUnrecorded && { record }) },
+        ...(omittedFrom(object).finalizers && {
+          problem: `metadata.finalizers: is longer than ${maxSpecBytes} bytes`,
+        }),
         ...(isTooLong && { problem: `the spec is longer than ${maxSpecBytes} bytes` }),
       });
     }

@@ -4,10 +4,12 @@ import type { Answer, ObserveContext } from '../../reconciler/contract.ts';
 import { answer } from '../facts/answer.ts';
 import type { Facts } from '../facts/facts.ts';
 import type { Rules } from '../rules.ts';
+import { abridged } from './abridged.ts';
 import { admitAccess } from './access.ts';
 import type { Host } from './claims.ts';
 import { noTenants, type TenantsFact } from './facts.ts';
 import { clusterNamedIn, typeOf } from './resources.ts';
+import { shortlist } from './shortlist.ts';
 import type { TenantKind, WithTenants } from './spec.ts';
 
 /** Reads the resources that name a cluster. */
@@ -53,20 +55,25 @@ export async function listResources(
 ): Promise<KubeObject[]> {
   const known = new Set([key.namespace, ...recordedOn(resource), ...(tenants ?? []).map((t) => t.namespace)]);
   const scopes = tenants && known.size <= maxLists ? [...known].map((namespace) => ({ namespace })) : [{}];
+  function isOfCluster(object: KubeObject): boolean {
+    const { namespace, name } = clusterNamedIn(object, rules.resource.kind) ?? {};
+    const isRead = !tenants || known.has(object.metadata.namespace ?? '');
+    return namespace === key.namespace && name === key.name && isRead;
+  }
+  const keep = (kept: KubeObject[], page: KubeObject[]): KubeObject[] =>
+    shortlist({ namespace: key.namespace, tenants }, kind, [
+      ...kept,
+      ...page.filter(isOfCluster).map(abridged),
+    ]);
   const lists = scopes.map((scope) =>
-    kube.list(typeOf(kind), { ...scope, signal }).catch((error: unknown) => {
+    kube.list(typeOf(kind), { ...scope, keep, signal }).catch((error: unknown) => {
       // The CRD is not installed.
       if (isError(error, 'KUBE_REFUSED') && error.fields['status'] === 404) return { items: [] };
       throw error;
     }),
   );
-  return (await Promise.all(lists))
-    .flatMap(({ items }) => items)
-    .filter((object) => {
-      const { namespace, name } = clusterNamedIn(object, rules.resource.kind) ?? {};
-      const isRead = !tenants || known.has(object.metadata.namespace ?? '');
-      return namespace === key.namespace && name === key.name && isRead;
-    });
+  // A forecast adds the resources that are being edited.
+  return (await Promise.all(lists)).flatMap(({ items }) => items).filter(isOfCluster);
 }
 
 /** Adds the resources of another kind. `holding`: the namespaces of those that hold a name. */

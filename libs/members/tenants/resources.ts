@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { ResourceDefinition } from '../../kube/definition.ts';
 import type { KubeObject, ResourceType } from '../../kube/object.ts';
 import { duration } from '../spec/duration.ts';
-import { objectName, type TenantKind } from './spec.ts';
+import { maxSpecBytes, objectName, type TenantKind } from './spec.ts';
 
 /** What the kinds User, Database and Topic have in common. */
 
@@ -108,6 +108,7 @@ export function tenantResource(
     );
   return {
     ...{ group, version, kind, plural, singular: kind.toLowerCase(), shortNames: [], description, status },
+    maxSpecBytes,
     spec: z.object({ cluster: clusterOf(clusterKinds), name, ...fields }),
     printerColumns: [
       column('Cluster', '.spec.cluster.name', 'Name of the cluster.'),

@@ -8,6 +8,9 @@ import { z } from 'zod';
 /** A decision record lists all Users and Databases. */
 export const maxResources = { User: 250, Database: 250, Topic: 10_000 };
 
+/** The spec of one such resource, as JSON. */
+export const maxSpecBytes = 2048;
+
 export type TenantKind = keyof typeof maxResources;
 
 const limit = (kind: TenantKind) =>
