@@ -35,6 +35,9 @@ const policies = group(
     forbidHostNetwork: policy('Refuses `spec.hostNetwork`.'),
     forbidExternalAccess: policy('Refuses `spec.externalAccess`.'),
     forbidClusterIssuers: policy('Refuses a ClusterIssuer in `spec.tls.issuerRef`.'),
+    forbidBorrowedSecrets: policy(
+      'Refuses a User whose `spec.secret` names a Secret that its author may not read.',
+    ),
     allowedImages: z
       .array(z.string().min(1))
       .default([])

@@ -335,6 +335,8 @@ policies:
   forbidExternalAccess: false
   # Refuses a ClusterIssuer in `spec.tls.issuerRef`.
   forbidClusterIssuers: false
+  # Refuses a User whose `spec.secret` names a Secret that its author may not read.
+  forbidBorrowedSecrets: false
   # Prefixes of the images that a spec may name, e.g. `example.com/databases/`. If empty, all are
   # allowed.
   allowedImages: []

@@ -140,3 +140,40 @@ test('each policy refuses with its name, and a cluster from before it can still 
     /requireTls/,
   );
 });
+
+test('forbidBorrowedSecrets lets a User name only a Secret that its author may read', async () => {
+  const rendered = await helmOf(stage.bench)(
+    ...['template', 'borrowed', 'deploy/helm/quorate', '--namespace', namespace],
+    ...['--api-versions', 'admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy'],
+    ...['--set', 'policies.forbidBorrowedSecrets=true', '--show-only', 'templates/user-secrets-policy.yaml'],
+  );
+  for (const object of parseAllDocuments(rendered).map((each) => each.toJS())) {
+    await stage.apply(object);
+    after(() => stage.feed('delete', object));
+  }
+  const rights = {
+    users: ['--verb=get,create,patch', '--resource=users.quorate.io'],
+    own: ['--verb=get', '--resource=secrets', '--resource-name=own'],
+  };
+  for (const [role, rules] of Object.entries(rights)) {
+    await stage.kubectl('create', 'role', role, ...rules);
+    await stage.kubectl('create', 'rolebinding', role, `--role=${role}`, '--user=team');
+  }
+  const user = (name: string, spec: object) => ({
+    ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'User', metadata: { name } },
+    spec: { cluster: { kind: 'Postgres', name: 'shop' }, ...spec },
+  });
+  const asTeam = (manifest: object): Promise<string> =>
+    stage.feed('apply', manifest, '--dry-run=server', '--as=team').then(
+      () => '',
+      ({ stderr }) => String(stderr),
+    );
+  const isRefused = async (manifest: object) => /policies.forbidBorrowedSecrets/.test(await asTeam(manifest));
+  await until('the policy is in force', () => isRefused(user('new', { secret: 'other' })));
+  await until('the roles are bound', async () => (await asTeam(user('new', { secret: 'own' }))) === '');
+  assert.equal(await asTeam(user('new', {})), '');
+
+  await stage.apply(user('given', { secret: 'other' }));
+  assert.ok(await isRefused(user('given', { secret: 'other', secretKey: 'token' })));
+  await stage.kubectl('annotate', 'users.quorate.io', 'given', 'team=shop', '--as=team');
+});
