@@ -22,6 +22,8 @@ export async function assertFloodsFail(
     await t.test(title, async () => {
       const outcome = await outcomeOf({ ...tenantSetup(sql), attempt: title });
       assert.match(outcome, new RegExp(`^${title} .*limit of 4 MiB for the output of initSql`));
-      assert.ok(process.resourceUsage().maxRSS - beforeKib < maxGrowthKib);
+      const grownKib = process.resourceUsage().maxRSS - beforeKib;
+      t.diagnostic(`${title}: the process has grown by ${Math.round(grownKib / 1024)} MiB`);
+      assert.ok(grownKib < maxGrowthKib);
     });
 }

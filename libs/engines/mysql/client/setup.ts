@@ -4,6 +4,7 @@ import { messageOf, type Setup, setupLimitMs } from '../../../sdk/plan.ts';
 import { isMysqlError, mysqlError } from '../errors.ts';
 import { membersUser } from '../pod/start.ts';
 import { attributesOf, setAttributes } from './accounts.ts';
+import { runWithoutRows } from './driver.ts';
 import type { Ask } from './rights.ts';
 import { codeOf } from './session.ts';
 
@@ -30,7 +31,7 @@ async function runInitSql(ask: Ask, setup: Setup, logIn: () => Promise<Session>)
   const session = await logIn().catch(refused);
   try {
     for (const [index, sql] of [...initSql.entries()].slice(done)) {
-      await session.query({ sql, timeout: Math.max(1, endMs - Date.now()) }).catch(refused);
+      await runWithoutRows(session, { sql, timeout: Math.max(1, endMs - Date.now()) }).catch(refused);
       await record(index + 1);
     }
     await record('done');
