@@ -1,8 +1,10 @@
 import type { Connection as Session } from 'mysql2/promise';
+import { withInitSqlLimit } from '../../../sdk/engine.ts';
 import { messageOf, type Setup, setupLimitMs } from '../../../sdk/plan.ts';
 import { isMysqlError, mysqlError } from '../errors.ts';
 import { membersUser } from '../pod/start.ts';
 import { attributesOf, setAttributes } from './accounts.ts';
+import { runWithoutRows } from './driver.ts';
 import type { Ask } from './rights.ts';
 import { codeOf } from './session.ts';
 
@@ -29,7 +31,7 @@ async function runInitSql(ask: Ask, setup: Setup, logIn: () => Promise<Session>)
   const session = await logIn().catch(refused);
   try {
     for (const [index, sql] of [...initSql.entries()].slice(done)) {
-      await session.query({ sql, timeout: Math.max(1, endMs - Date.now()) }).catch(refused);
+      await runWithoutRows(session, { sql, timeout: Math.max(1, endMs - Date.now()) }).catch(refused);
       await record(index + 1);
     }
     await record('done');
@@ -51,7 +53,8 @@ export async function setUpDatabase(ask: Ask, setup: Setup, logIn: () => Promise
   const record = (outcome: string) => setAttributes(ask, membersUser, { setups: { [database]: outcome } });
   try {
     if (locale) await ask(`ALTER DATABASE \`${database}\` ${localeClause(locale)}`);
-    await runInitSql(ask, setup, logIn);
+    const tooLarge = (error: unknown) => Promise.reject(mysqlError('MYSQL_REFUSED', messageOf(error)));
+    await withInitSqlLimit(() => runInitSql(ask, setup, logIn), tooLarge);
     await record(version);
   } catch (error) {
     if (!isMysqlError(error, 'MYSQL_REFUSED')) throw error;
