@@ -136,11 +136,14 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
     };
   }
 
+  const ownSteps = definition.steps?.(connect, (ip) => credentials.get(ip)?.passwords, now);
+  const changeAccess = definition.checksDrift && !isSimulated && ownSteps?.['changeAccess'];
   const actions = {
     ...sharedSteps(rules),
     ...(definition.checksDrift && { correctDrift: drifts.correct }),
     ...(rules.switchesOver && { awaitService: awaitService(isSimulated) }),
-    ...definition.steps?.(connect, (ip) => credentials.get(ip)?.passwords, now),
+    ...ownSteps,
+    ...(changeAccess && { changeAccess: drifts.thenEndingSessions(changeAccess) }),
   };
 
   return {

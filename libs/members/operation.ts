@@ -1,4 +1,4 @@
-import type { ClusterStatus, Reason } from '../reconciler/contract.ts';
+import type { ClusterStatus, Reason, Step } from '../reconciler/contract.ts';
 import type { AccessFact } from './auth/users.ts';
 import type { Replacing } from './nodes/replace.ts';
 import type { Survives } from './nodes/survival.ts';
@@ -23,6 +23,8 @@ export interface Operation<
   causes?(world: Where): Cause[];
   /** With `Rules.tenants`: the users on each member that is changed for them. Empty while none answers. */
   access?(world: Where): AccessFact[];
+  /** The steps that take logins and rights away. They run beside a repair or a scaling, which may take hours. */
+  withdrawals?(world: Where): Step[];
   /** @deprecated Report replica sets with `Rules.health`. */
   survives?: Survives<Where>;
   /** Why the switchover in `notes.switchover` cannot start. Such a request is refused at once. */

@@ -1,5 +1,6 @@
 import type { Step } from '../reconciler/contract.ts';
 import { adoptionDueMs, adoptionSteps } from './adoption/objects.ts';
+import { mayRun } from './arbiter/in-force.ts';
 import type { Turn } from './arbiter/order.ts';
 import { isIdle } from './arbiter/runbook.ts';
 import { ensurePasswordCopy } from './auth/password-copy.ts';
@@ -16,7 +17,7 @@ import { ensureEgressPolicy, ensureNetworkPolicy } from './objects/network-polic
 import { recordWorking } from './rollout/trial.ts';
 import { sessionSteps } from './sessions/plan.ts';
 import { recordWorkingConfig } from './situations/config-rollback.ts';
-import { driftSteps } from './situations/drift.ts';
+import { driftSteps, revokedSessionSteps } from './situations/drift.ts';
 import { sourceSteps } from './source/pod.ts';
 import { isReopening } from './source/state.ts';
 import { isOpen } from './state.ts';
@@ -54,6 +55,13 @@ export function withUpkeep<Where extends World>(
   const isForming = notes?.formed === false && world.pods.length > 0;
   const tenants = tenantSteps(world, operation.access?.(world) ?? []);
   const sessions = sessionSteps(world, choice);
+  // A plan with a disruptive step is followed by another at once.
+  const mayWithdraw =
+    isOpen(notes) &&
+    mayRun(world, 'repair') &&
+    choice[1].class !== 'guard' &&
+    !has('changeAccess') &&
+    !own.some(({ disruptive }) => disruptive);
   const steps = [
     ...fenceSteps(world),
     ...ensurePvcs(seen).filter(({ subject }) => !noted.includes(subject ?? '')),
@@ -68,6 +76,8 @@ export function withUpkeep<Where extends World>(
     ...ensureEgressPolicy(seen, !isOpen(notes) && has('createPod')),
     // Before the runbook's steps, which may keep failing for a member that cannot rejoin.
     ...sessions.steps,
+    ...(mayWithdraw ? (operation.withdrawals?.(world) ?? []) : []),
+    ...revokedSessionSteps(world),
     ...own,
     ...labelDownloads(seen),
     ...(isForming ? certificateSteps(world).filter(({ step }) => !has(step)) : []),

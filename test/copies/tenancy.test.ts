@@ -106,12 +106,9 @@ test('PostgreSQL', async (t) => {
       await replica.logIn('shop_api', 'shop_old'),
     ];
     await admin.endUser('shop_api');
-    const revokedUsers = await until(
-      'the replica knows',
-      async () => (await replica.admin.drift?.find(expected))?.revokedUsers,
-    );
+    await until('the replica knows', async () => (await replica.admin.drift?.find(expected))?.revokedUsers);
     await reader.query('SELECT * FROM s.t');
-    await replica.admin.drift?.correct({ revokedUsers }, expected);
+    await replica.admin.drift?.endRevokedSessions?.([]);
     for (const client of [writer, reader]) await assert.rejects(client.query('SELECT * FROM s.t'));
     await admin.dropDatabase?.('shop_old');
     await assert.rejects(ask('SELECT 1', 'shop_old'), /does not exist/);
@@ -186,7 +183,7 @@ test('MySQL', async (t) => {
     // As a revocation arrives on a secondary.
     await sql(`ALTER USER shop_api ATTRIBUTE '{"quorate": null, "quorateRevoked": true}'`);
     assert.deepEqual(await found(), { settings: {}, revokedUsers: ['shop_api'] });
-    await admin.drift?.correct({ revokedUsers: ['shop_api'] }, expected);
+    await admin.drift?.endRevokedSessions?.([]);
     await assert.rejects(client.query(count));
     await admin.endUser('shop_api');
     const [, duringCall] = await Promise.all([

@@ -43,7 +43,7 @@ import {
 } from './situations/recovery.ts';
 import { healthyUntilRepair, repaired, repairing } from './situations/repairs.ts';
 import { joining, leaving, left, ringNoted, scalingOut } from './situations/scaling.ts';
-import { access, passwordSet, securingSuperuser, usersChanged } from './situations/users.ts';
+import { access, passwordSet, securingSuperuser, usersChanged, withdrawals } from './situations/users.ts';
 import { withTls } from './tls.ts';
 import { numbersIn, ringOf, type World } from './topology.ts';
 
@@ -102,6 +102,7 @@ const moving = [joining, cleaningUp, left, removingDeadNode].map(({ reason }) =>
 export const plan = planBy<CassandraSpec, CassandraMemberStatus, World>({
   rules: cassandraRules,
   access,
+  withdrawals,
   whyIrreplaceable,
   surge: 'drain',
   whyUnsettled,

@@ -76,6 +76,7 @@ import {
   quotasChanged,
   usersChanged,
   usersUnread,
+  withdrawals,
   wrongSubject,
 } from './situations/users.ts';
 import { withTls } from './tls.ts';
@@ -183,6 +184,7 @@ const runbook: Situation<World>[] = [
 
 export const plan = planBy<KafkaSpec, KafkaMemberStatus, World>({
   rules: kafkaRules,
+  withdrawals,
   access,
   whyIrreplaceable,
   surge: 'drain',

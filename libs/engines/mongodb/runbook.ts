@@ -3,7 +3,7 @@ import { certificateFirst } from '../../members/situations/certificates.ts';
 import { configCorrected, configReloaded } from '../../members/situations/config.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
 import { stateOutdated } from '../../members/situations/state.ts';
-import { accessAt, usersUpdated } from '../../members/situations/users.ts';
+import { accessAt, usersUpdated, withdrawalsAt } from '../../members/situations/users.ts';
 import {
   change,
   correctingDown,
@@ -160,6 +160,7 @@ const runbook: Situation<World>[] = [
 export const plan = planBy<MongodbSpec, MongodbMemberStatus, World>({
   rules: mongodbRules,
   access: accessAt(usersAt),
+  withdrawals: withdrawalsAt<World, MongodbActions>(usersAt),
   see: (world) => see(withVoterConfig(withTls(world))),
   runbook,
   status: (world, reason, decided) =>

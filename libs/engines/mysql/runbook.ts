@@ -3,7 +3,7 @@ import { certificateFirst } from '../../members/situations/certificates.ts';
 import { configCorrected } from '../../members/situations/config.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
 import { awaitingClients } from '../../members/situations/tls.ts';
-import { accessAt, usersUpdated } from '../../members/situations/users.ts';
+import { accessAt, usersUpdated, withdrawalsAt } from '../../members/situations/users.ts';
 import { withoutUnusedTlsOption, withTlsMode } from '../../members/tls/modes.ts';
 import {
   amending,
@@ -157,6 +157,9 @@ const runbook: Situation<World>[] = [
 const planWithLines = planBy<MysqlSpec, MysqlStatus, World>({
   rules: mysqlRules,
   access: setups.withSetups(accessAt(usersAt)),
+  withdrawals: withdrawalsAt<World, ReturnType<typeof mysqlSteps>>((world) =>
+    isClosed(world) ? undefined : usersAt(world),
+  ),
   causes: setups.causes,
   see(plain) {
     const world = withoutUnusedTlsOption(withTlsMode(plain));

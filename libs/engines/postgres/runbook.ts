@@ -3,7 +3,7 @@ import { withEnsuredObjects } from '../../members/objects/ensure.ts';
 import { allLost } from '../../members/situations/bootstrap.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
-import { accessAt, usersUpdated } from '../../members/situations/users.ts';
+import { accessAt, usersUpdated, withdrawalsAt } from '../../members/situations/users.ts';
 import { partsOf } from '../../members/spec/versions.ts';
 import { amending, meanwhile } from '../../members/world.ts';
 import {
@@ -31,7 +31,7 @@ import {
   versionProven,
 } from '../../sdk/plan.ts';
 import { configText, loweredLimits, walRetention } from './config.ts';
-import { fencingStandbys, type PostgresStatus } from './facts.ts';
+import { fencingStandbys, hasAllData, type PostgresStatus } from './facts.ts';
 import { localeLine } from './locale.ts';
 import { switchover, whyIrreplaceable, whyNoSwitchover } from './nodes.ts';
 import { formedLine } from './pod/files.ts';
@@ -126,6 +126,17 @@ const usersAt = ({ primary }: World) =>
 
 const usersChanged = usersUpdated<World, PostgresActions>(usersAt);
 
+function commits(world: World): boolean {
+  const report = world.primary?.report;
+  return (
+    report !== undefined &&
+    hasAllData(report) &&
+    !report.isAwaited &&
+    !awaitsReplica(world) &&
+    world.notes?.leader?.heir === undefined
+  );
+}
+
 /** Pausing during an upgrade's switchover would leave writes blocked, so the switchover finishes first. */
 const pausedAfterSwitchover: Situation<World> = {
   reason: paused.reason,
@@ -219,6 +230,9 @@ function withOwnLines(world: Omit<World, 'keptLimits'>): Pick<World, 'template' 
 export const plan = planBy<PostgresSpec, PostgresStatus, World>({
   rules: postgresRules,
   access: setups.withSetups(accessAt(usersAt)),
+  withdrawals: withdrawalsAt<World, PostgresActions>((world) =>
+    commits(world) ? usersAt(world) : undefined,
+  ),
   see(seen) {
     const world = withTls(seen);
     const { wantedVersion, template } = world;

@@ -48,7 +48,13 @@ async function readResources(
   authority: string | undefined,
 ) {
   const waiting = claims.filter(({ claim }) => (claim.shown?.reason ?? 'Pending') === 'Pending');
-  const some = new Set([...nextUsers(context, waiting, ' waiting'), ...nextUsers(context, claims, ' all')]);
+  // In a list of their own, so that no team can crowd them out.
+  const losing = claims.filter(({ hasWithdrawnRight }) => hasWithdrawnRight);
+  const some = new Set([
+    ...nextUsers(context, losing, ' losing'),
+    ...nextUsers(context, waiting, ' waiting'),
+    ...nextUsers(context, claims, ' all'),
+  ]);
   const read = [...some].map(async ({ claim: { origin }, user, rotation }) => {
     function entriesFor(password: string, preferred: string | undefined): Promise<Record<string, string>> {
       const address = addressOfUser(rules, context.key, template, user, preferred);

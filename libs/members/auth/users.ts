@@ -209,9 +209,10 @@ export interface AccessChange {
   databases: Database[];
   /** These users can no longer log in. Their data is kept. */
   ended: string[];
-  /** For these two, see tenants/revocation.ts. */
+  /** For these three, see tenants/revocation.ts. */
   assigned?: { name: string; namespace: string; prefix: string }[];
   withdrawn?: string[];
+  formerOwners?: Record<string, string>;
   dropped?: Deletion[];
   /** Set if a change is for a resource, whose status tells of a failure. */
   nowMs?: number;
@@ -252,20 +253,33 @@ export function outdatedUsers(
   });
 }
 
-/** `undefined` if the database matches the spec and the resources as far as possible. */
+/**
+ * `undefined` if the database matches the spec and the resources as far as possible. With `isWithdrawalOnly`, it leaves out what
+ * can take nothing away: new users and databases. It also deletes no data.
+ */
 export function accessChange(
   world: World,
   present: AccessFact,
+  { isWithdrawalOnly = false } = {},
 ): (AccessChange & { why: string }) | undefined {
   const { template, facts, nowMs } = world;
   const { users: some = [], databases: others = [] } = template;
   const [versions, resting] = [versionsIn(world), restingIn(facts, nowMs)];
-  const isDue = ({ origin }: User | Database) => !origin || !resting.has(origin.uid);
+  function isDue(each: User | Database): boolean {
+    const exists = Object.hasOwn('owner' in each ? present.databases : present.users, each.name);
+    return (exists || !isWithdrawalOnly) && !(each.origin && resting.has(each.origin.uid));
+  }
   const asked = new Map(some.map((user) => [user.name, user]));
   // A resource that is refused, or has no password yet, must not keep alive the sessions of an earlier user of that name.
   for (const { name, origin } of refusedIn(facts)) if (resting.has(origin.uid)) asked.delete(name);
   for (const { user, secrets } of tenantsIn(facts).users)
     if (user.tenantPrefix && !user.isBound && secrets && !versions[user.name]) asked.delete(user.name);
+  // Nor may a User keep a withdrawn right by making its own change impossible.
+  for (const { user, claim, hasWithdrawnRight, secrets, forbidden } of tenantsIn(facts).users) {
+    const isStuck =
+      resting.has(claim.origin.uid) || forbidden !== undefined || (secrets && !versions[user.name]);
+    if (hasWithdrawnRight && isStuck) asked.delete(user.name);
+  }
   const isComing = (user: User | undefined) => user && typeof versions[user.name] === 'string' && isDue(user);
   const isThere = (owner: string) =>
     owner === template.user || Object.hasOwn(present.users, owner) || isComing(asked.get(owner));
@@ -279,7 +293,7 @@ export function accessChange(
       ...(tenantPrefix && !hasPrefix(tenantPrefix, present.databases[name] ?? '') && { tenantPrefix }),
     }));
   const users = outdatedUsers(world, present, databases).filter(isDue);
-  const dropped = deletionsDue(facts, 'Database', nowMs);
+  const dropped = isWithdrawalOnly ? [] : deletionsDue(facts, 'Database', nowMs);
   const change: AccessChange = {
     users,
     databases,

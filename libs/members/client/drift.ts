@@ -1,4 +1,5 @@
-import type { StepAction } from '../../reconciler/contract.ts';
+import { resourceTypes } from '../../kube/object.ts';
+import { labelsOf, type StepAction } from '../../reconciler/contract.ts';
 import { withDeadline } from '../../reconciler/deadline.ts';
 import { digest } from '../../reconciler/digest.ts';
 import { limits } from '../../reconciler/limits.ts';
@@ -28,6 +29,11 @@ export interface DriftCheck {
   respells?: true;
   find(expected: Expected): Promise<Found>;
   correct(drift: DriftFact, expected: Expected): Promise<void>;
+  /**
+   * Ends the sessions of these users, and those that `find` would report in `revokedUsers`. Without it, the database must take a
+   * right from open sessions by itself.
+   */
+  endRevokedSessions?(users: string[]): Promise<void>;
   /** Whether it refuses the password of a user of `spec.users`. A replica, which may lag, never does. */
   checkUser?(name: string, password: string): Promise<Pick<Found, 'password'>>;
 }
@@ -97,6 +103,7 @@ export function driftWatch(open: Open, credentials: ReadonlyMap<string, Credenti
 
   const correct: StepAction<{ ip: string; drift: DriftFact }> = async ({ ip, drift }, { signal }) => {
     const hasChanged = await at(ip, signal, async (check, expected) => {
+      if (drift.revokedUsers) await check.endRevokedSessions?.([]);
       const before = await check.find(expected);
       await check.correct(drift, expected);
       const { settings } = await check.find({ ...expected, password: undefined });
@@ -130,5 +137,29 @@ export function driftWatch(open: Open, credentials: ReadonlyMap<string, Credenti
     return refused;
   };
 
-  return { find, correct, refusedUsers };
+  /**
+   * Follows a change of users with the end of their sessions on every member. A revoked user's own query could keep a replica from
+   * replaying the revocation. A member that is missed here reports the sessions in its next poll.
+   */
+  const thenEndingSessions =
+    (change: StepAction<{ ended: string[] }>): StepAction<{ ended: string[] }> =>
+    async (args, context) => {
+      const { kube, key, signal } = context;
+      try {
+        return await change(args, context);
+      } finally {
+        const pods = await kube
+          .list(resourceTypes.pod, { namespace: key.namespace, labels: labelsOf(key), signal })
+          .catch(() => undefined);
+        const ips = (pods?.items ?? []).flatMap(
+          ({ status }) => (status as { podIP?: string } | undefined)?.podIP ?? [],
+        );
+        for (const ip of ips) clean.delete(ip);
+        await Promise.allSettled(
+          ips.map((ip) => at(ip, signal, async (check) => check.endRevokedSessions?.(args.ended))),
+        );
+      }
+    };
+
+  return { find, correct, refusedUsers, thenEndingSessions };
 }

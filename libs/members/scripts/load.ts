@@ -18,3 +18,10 @@ export const script = (path: string): string =>
 /** Defines a shell function that prints these lines. Shell variables in them are expanded when it is called. */
 export const printFunction = (name: string, lines: string[]): string =>
   `${name}() {\ncat <<LINES\n${lines.join('\n')}\nLINES\n}`;
+
+/** A word for a POSIX shell. */
+export const shellWord = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
+
+/** The script, after assignments of these shell variables. */
+export const withVariables = (variables: Record<string, string>, text: string): string =>
+  [...Object.entries(variables).map(([name, value]) => `${name}=${shellWord(value)}`), text].join('\n');

@@ -22,7 +22,7 @@ export interface DriftFact {
   readOnly?: string;
   /** Managed users that cannot log in, whatever their password. */
   lockedUsers?: string[];
-  /** Revoked users that still have a session. A revocation replicates, but the end of the sessions does not. */
+  /** Users with a session from before they lost their login or a right. That loss replicates, but the end of the sessions does not. */
   revokedUsers?: string[];
 }
 
@@ -44,18 +44,33 @@ const isPutBack = (world: World, pod: PodFact): boolean => mayRun(world, 'repair
 export function driftSteps(world: World, [, decided]: Choice): Step[] {
   if (hasOwnSteps(decided) || decided.class === 'guard') return [];
   const [pod, drift] =
-    drifted(world).find(
-      ([member, each]) => isPutBack(world, member) && (namesIn(each) !== '' || each.revokedUsers),
-    ) ?? [];
+    drifted(world).find(([member, each]) => isPutBack(world, member) && namesIn(each) !== '') ?? [];
   if (!pod?.ip || !drift) return [];
-  const why =
-    namesIn(drift) === ''
-      ? `${pod.name}: ending the sessions of the revoked user ${drift.revokedUsers?.join(', ')}`
-      : `${pod.name}: putting back ${namesIn(drift)}, changed on the server`;
+  const why = `${pod.name}: putting back ${namesIn(drift)}, changed on the server`;
+  const { revokedUsers: _ended, ...others } = drift;
   return [
-    sharedStep('correctDrift', { subject: pod.name, why, args: { ip: pod.ip, drift }, independent: true }),
+    sharedStep('correctDrift', {
+      subject: pod.name,
+      why,
+      args: { ip: pod.ip, drift: others },
+      independent: true,
+    }),
   ];
 }
+
+/** On all members at once, whatever else goes on: also on one that is unready, and in a standby. */
+export const revokedSessionSteps = (world: World): Step[] =>
+  world.pods.flatMap(({ name, ip }) => {
+    const { revokedUsers }: DriftFact = world.facts.members[name]?.drift ?? {};
+    if (!ip || !revokedUsers || !mayRun(world, 'repair')) return [];
+    const why = `${name}: ending the sessions of ${revokedUsers.join(', ')}, after a revocation`;
+    return sharedStep('correctDrift', {
+      subject: name,
+      why,
+      args: { ip, drift: { revokedUsers } },
+      independent: true,
+    });
+  });
 
 const reported = (world: World, textOf: (drift: DriftFact, pod: PodFact) => unknown): string =>
   drifted(world)

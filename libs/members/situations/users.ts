@@ -1,3 +1,4 @@
+import type { Step } from '../../reconciler/contract.ts';
 import type { ArgsOf } from '../../reconciler/step.ts';
 import { type AccessChange, type AccessFact, accessChange } from '../auth/users.ts';
 import { sharedStep } from '../steps/builder.ts';
@@ -29,21 +30,33 @@ export const accessAt =
   (world: Where): AccessFact[] =>
     [leaderOf(world)?.access ?? []].flat();
 
+type LeaderOf<Where, Actions extends { changeAccess: unknown }> = (
+  world: Where,
+) => Leader<Actions['changeAccess']> | undefined;
+
+const stepFor = (
+  { name, place }: Leader<unknown>,
+  { why, ...change }: AccessChange & { why: string },
+): Step => sharedStep('changeAccess', { subject: name, why, args: { ...place, ...change } });
+
 /** Users and databases are changed on the primary, and reach the other members by replication. */
 export const usersUpdated = <Where extends World, Actions extends { changeAccess: unknown }>(
-  leaderOf: (world: Where) => Leader<Actions['changeAccess']> | undefined,
+  leaderOf: LeaderOf<Where, Actions>,
 ): Situation<Where> => ({
   reason: 'UsersChanged',
   decide(world) {
     const leader = leaderOf(world);
     const change = leader && accessChange(world, leader.access);
     if (!change) return leader && unread(world, leader.access);
-    const { why, ...args } = change;
-    const step = sharedStep('changeAccess', {
-      subject: leader.name,
-      why,
-      args: { ...leader.place, ...args },
-    });
-    return { message: why, steps: [step] };
+    return { message: change.why, steps: [stepFor(leader, change)] };
   },
 });
+
+/** For `Operation.withdrawals`. `leaderOf` must be `undefined` while the primary takes no writes. */
+export const withdrawalsAt =
+  <Where extends World, Actions extends { changeAccess: unknown }>(leaderOf: LeaderOf<Where, Actions>) =>
+  (world: Where): Step[] => {
+    const leader = leaderOf(world);
+    const change = leader && accessChange(world, leader.access, { isWithdrawalOnly: true });
+    return change ? [{ ...stepFor(leader, change), independent: true }] : [];
+  };

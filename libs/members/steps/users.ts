@@ -1,5 +1,11 @@
-import type { ClusterKey } from '../../kube/key.ts';
-import { controllerOf, type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
+import {
+  controllerOf,
+  groupOf,
+  type KubeObject,
+  labels,
+  refersTo,
+  resourceTypes,
+} from '../../kube/object.ts';
 import type { ActContext, StepOutcome } from '../../reconciler/contract.ts';
 import { entriesOf } from '../auth/password.ts';
 import { userBindingName } from '../auth/user-bindings.ts';
@@ -46,8 +52,11 @@ export interface UserAdmin extends RightsReader {
 const unfinished = '000000000000';
 
 /** A copy of the Secret has its labels too, but not this owner. */
-const isOfCluster = (secret: KubeObject, { engine, name }: ClusterKey): boolean =>
-  controllerOf(secret)?.name === name && secret.metadata.labels?.[labels.engine] === engine;
+function isOfCluster(secret: KubeObject, { key, resource }: ActContext): boolean {
+  const { apiVersion = '', kind = '' } = resource ?? {};
+  const isOwned = refersTo(controllerOf(secret), { group: groupOf(apiVersion), kind }, key.name);
+  return isOwned && secret.metadata.labels?.[labels.engine] === key.engine;
+}
 
 export async function loginOf(user: User, context: ActContext): Promise<Login | undefined> {
   if (user.origin) return readLogin(context, user.origin, givenPasswordOf(user));
@@ -55,75 +64,158 @@ export async function loginOf(user: User, context: ActContext): Promise<Login | 
   return password === undefined ? undefined : { password };
 }
 
-/** Applies changed users and databases. `secret` keys the password versions. */
-export const changeAccess: typeof applyAccess = (...given) => unlessReported(applyAccess(...given));
+/** After failures have taken this long, the server itself is at fault, and the step ends. */
+const failuresLimitMs = 10_000;
 
-async function applyAccess(
+/** Runs changes one after the other. A failure concerns only the user or database that it names. */
+function separately({ signal }: ActContext) {
+  const errors = new Map<string, unknown>();
+  let failedMs = 0;
+  return {
+    errors,
+    async attempt(subject: string, change: () => Promise<unknown> | undefined): Promise<void> {
+      if (failedMs > failuresLimitMs) return;
+      const beganMs = performance.now();
+      try {
+        await change();
+      } catch (error) {
+        if (signal.aborted) throw error;
+        errors.set(subject, error);
+        failedMs += performance.now() - beganMs;
+      }
+    },
+  };
+}
+
+class ChangedSecret extends Error {}
+
+/**
+ * Applies changed users and databases. `secret` keys the password versions.
+ *
+ * 1. Logins are revoked first, and then what their owners have left running.
+ * 2. Then come users, databases and rights, and last the deletion of data.
+ *
+ * No failure holds up another user or database. What depends on a failed one is left for the next reconcile.
+ */
+export async function changeAccess(
   keeper: UserAdmin,
-  { users, databases, ended, assigned = [], withdrawn, dropped = [], nowMs }: AccessChange,
+  {
+    users,
+    databases,
+    ended,
+    assigned = [],
+    withdrawn = [],
+    formerOwners = {},
+    dropped = [],
+    nowMs,
+  }: AccessChange,
   secret: string,
   context: ActContext,
 ): Promise<StepOutcome> {
-  const { key, kube, signal } = context;
   const acting = { context, nowMs };
-  for (const user of users) {
-    const { name, version, withRights = version, rules } = user;
-    const login = await loginOf(user, context);
-    if (!login || passwordVersion(textOf(login), secret) !== version)
-      return { outcome: 'moved', detail: `Secret ${user.secret} has changed meanwhile` };
-    await onBehalfOf(user, acting, async () => {
-      // The options of the name's last holder must not pass to a tenant, and are no reason to refuse it.
-      if (user.tenantPrefix) await keeper.keepOptions?.(name, {});
-      await checkAdoption(keeper, user);
-    });
-    const stored = keeper.keepGrants ? unfinished : withRights;
-    const previous = user.origin && (login.previous ?? null);
-    await onBehalfOf(user, { ...acting, secrets: Object.values(login) }, () =>
-      keeper.keepUser(name, user.externalPassword ? null : login.password, stored, rules, previous),
-    );
-  }
+  const { attempt, errors } = separately(context);
+  const hasFailed = (kind: 'user' | 'database', name = ''): boolean => errors.has(`${kind} ${name}`);
+
+  for (const name of ended) await attempt(`user ${name}`, () => revokeLogin(keeper, name, context));
+  // An owner that still logs in could set up more.
+  for (const name of withdrawn)
+    if (!hasFailed('user', formerOwners[name]))
+      await attempt(`database ${name}`, () => keeper.withdrawDatabases?.([name]));
+
+  for (const user of users) await attempt(`user ${user.name}`, () => keepLogin(keeper, user, secret, acting));
   for (const each of databases)
-    await onBehalfOf(each, acting, async () => {
-      await checkAdoption(keeper, each);
-      await keeper.keepDatabase(each.name, each.owner, each.origin !== undefined, each.locale);
-    });
-  for (const { name, namespace, prefix } of assigned)
-    await keeper.assignDatabase?.(name, namespace, (each) => hasPrefix(prefix, each));
-  for (const user of users) {
-    const { name, grants = [], options = {}, version, withRights = version, origin } = user;
-    await onBehalfOf(user, acting, async () => {
-      await keeper.keepOptions?.(name, options, origin && origin.namespace !== key.namespace);
-      await keeper.keepGrants?.(name, grants, withRights);
-    });
-  }
-  for (const name of ended) {
-    // Secrets are never listed, so only the database knows of this one.
-    const binding = await kube.get(
-      resourceTypes.secret,
-      key.namespace,
-      userBindingName(key.name, name),
-      signal,
-    );
-    // `a_b` may have been renamed to `a-b`, which has this Secret now.
-    if (binding && isOfCluster(binding, key) && (entriesOf(binding)['username'] ?? name) === name) {
-      const { uid = '' } = binding.metadata;
-      // Quorate may not delete Secrets. This one goes with its cluster.
-      await kube.patch(
-        resourceTypes.secret,
-        key.namespace,
-        binding.metadata.name,
-        { metadata: { uid }, data: null },
-        signal,
+    if (!hasFailed('user', each.owner))
+      await attempt(`database ${each.name}`, () =>
+        onBehalfOf(each, acting, async () => {
+          await checkAdoption(keeper, each);
+          await keeper.keepDatabase(each.name, each.owner, each.origin !== undefined, each.locale);
+        }),
       );
-    }
+  const undone = databases.filter(
+    ({ name, owner }) => hasFailed('user', owner) || hasFailed('database', name),
+  );
+  const isUndone = (database: string): boolean => undone.some(({ name }) => name === database);
+  for (const { name, namespace, prefix } of assigned)
+    if (!isUndone(name))
+      await attempt(`database ${name}`, () =>
+        keeper.assignDatabase?.(name, namespace, (each) => hasPrefix(prefix, each)),
+      );
+  for (const user of users)
+    if (!hasFailed('user', user.name))
+      await attempt(`user ${user.name}`, () =>
+        onBehalfOf(user, acting, () => keepRights(keeper, user, isUndone, context)),
+      );
+  for (const each of dropped)
+    await attempt(`database ${each.name}`, () =>
+      deleteData(each, acting, (name) => keeper.dropDatabase?.(name)),
+    );
+  return outcomeOf([...errors.values()]);
+}
+
+/** Throws the first failure that no resource has reported. */
+async function outcomeOf(errors: unknown[]): Promise<StepOutcome> {
+  const changed = errors.find((error) => error instanceof ChangedSecret);
+  const reported: StepOutcome[] = [];
+  for (const error of errors)
+    if (!(error instanceof ChangedSecret)) reported.push(await unlessReported(Promise.reject(error)));
+  return changed ? { outcome: 'moved', detail: changed.message } : (reported[0] ?? { outcome: 'done' });
+}
+
+type ChangedUser = AccessChange['users'][number];
+
+async function keepLogin(
+  keeper: UserAdmin,
+  user: ChangedUser,
+  secret: string,
+  acting: { context: ActContext; nowMs: number | undefined },
+): Promise<void> {
+  const { name, version, withRights = version, rules } = user;
+  const login = await loginOf(user, acting.context);
+  if (!login || passwordVersion(textOf(login), secret) !== version)
+    throw new ChangedSecret(`Secret ${user.secret} has changed meanwhile`);
+  await onBehalfOf(user, acting, async () => {
+    // The options of the name's last holder must not pass to a tenant, and are no reason to refuse it.
+    if (user.tenantPrefix) await keeper.keepOptions?.(name, {});
+    await checkAdoption(keeper, user);
+  });
+  const stored = keeper.keepGrants ? unfinished : withRights;
+  const previous = user.origin && (login.previous ?? null);
+  await onBehalfOf(user, { ...acting, secrets: Object.values(login) }, () =>
+    keeper.keepUser(name, user.externalPassword ? null : login.password, stored, rules, previous),
+  );
+}
+
+/** `isUndone`: the database is not as the plan expects it. The user then stays unfinished, and keeps its grants until the next reconcile. */
+async function keepRights(
+  keeper: UserAdmin,
+  { name, grants = [], options = {}, version, withRights = version, origin }: ChangedUser,
+  isUndone: (database: string) => boolean,
+  { key }: ActContext,
+): Promise<void> {
+  await keeper.keepOptions?.(name, options, origin && origin.namespace !== key.namespace);
+  if (!grants.some(({ database }) => isUndone(database))) await keeper.keepGrants?.(name, grants, withRights);
+}
+
+/** The server's record of the user goes last, so an interrupted revocation is repeated. A failure does not spare the login. */
+async function revokeLogin(keeper: UserAdmin, name: string, context: ActContext): Promise<void> {
+  try {
+    await emptyBinding(name, context);
+  } finally {
     try {
       await keeper.keepOptions?.(name, {});
     } finally {
       await keeper.endUser(name);
     }
   }
-  // After the logins, which could set up more.
-  if (withdrawn) await keeper.withdrawDatabases?.(withdrawn);
-  for (const each of dropped) await deleteData(each, acting, (name) => keeper.dropDatabase?.(name));
-  return { outcome: 'done' };
+}
+
+/** Secrets are never listed, so only the database knows of this one. Quorate may not delete it: it goes with its cluster. */
+async function emptyBinding(user: string, context: ActContext): Promise<void> {
+  const { key, kube, signal } = context;
+  const name = userBindingName(key.name, user);
+  const binding = await kube.get(resourceTypes.secret, key.namespace, name, signal);
+  // `a_b` may have been renamed to `a-b`, which has this Secret now.
+  if (!binding || !isOfCluster(binding, context) || (entriesOf(binding)['username'] ?? user) !== user) return;
+  const { uid = '' } = binding.metadata;
+  await kube.patch(resourceTypes.secret, key.namespace, name, { metadata: { uid }, data: null }, signal);
 }

@@ -5,7 +5,7 @@ import { metricsUser } from '../monitoring/source.ts';
 import type { Rules } from '../rules.ts';
 import { durationMs } from '../spec/duration.ts';
 import { admit, type Holder, type Host, isBound } from './claims.ts';
-import { type Bounds, confined } from './confinement.ts';
+import { type Bounds, confined, rightsAllowed } from './confinement.ts';
 import { noTenants, reportFor, type TenantsFact, type UserClaim, type Verdict } from './facts.ts';
 import { passwordFields } from './resources.ts';
 import { prefixOf, type TenantKind, type WithTenants } from './spec.ts';
@@ -54,7 +54,7 @@ function userOf(rules: Rules, host: Host, base: object, holder: Holder, bounds: 
   if (origin.name.length > maxResourceName) return `metadata.name: is longer than ${maxResourceName}`;
   if (name.startsWith('quorate')) return `spec.name: ${name} is reserved: choose another name`;
   const defaults = userDefaults?.(name, tenant && prefixOf(tenant));
-  const { fields, denied } = confined(host, holder, { ...defaults, ...asked }, bounds);
+  const { fields, denied, allowed } = confined(host, holder, { ...defaults, ...asked }, bounds);
   const { database: standard } = rules.template(base);
   const granted = new Set([fields['grants'] ?? []].flat().map((grant) => String(Object(grant).database)));
   const hasGivenPassword = Boolean(asked['secret'] ?? asked['externalPassword']);
@@ -78,6 +78,7 @@ function userOf(rules: Rules, host: Host, base: object, holder: Holder, bounds: 
         user.rules && { rules: [...user.rules, ...extraRules, ...((fields['rules'] ?? []) as string[])] }),
     },
     ...(denied.length > 0 && { denied }),
+    ...(allowed.length > 0 && { allowed }),
     rotation: timing.data.rotation ?? '',
     keepPreviousMs: durationMs(String(timing.data.keepPreviousPassword)) ?? 0,
   };
@@ -158,10 +159,22 @@ export function admitAccess(
       );
       continue;
     }
-    const user = userOf(rules, host, base, holder, boundsIn(holder.claim.origin.namespace));
-    if (typeof user !== 'string') found.users.push(user);
+    const bounds = boundsIn(holder.claim.origin.namespace);
+    const user = userOf(rules, host, base, holder, bounds);
+    const { allowedRights } = holder.claim;
+    const stillAllowed = rightsAllowed(holder, bounds);
+    const hasWithdrawnRight = allowedRights?.some((right) => !stillAllowed.includes(right));
+    if (typeof user !== 'string')
+      found.users.push({ ...user, ...(hasWithdrawnRight && { hasWithdrawnRight }) });
+    else if (hasWithdrawnRight)
+      refuse(
+        holder,
+        'InvalidSpec',
+        `${user}. Its login is revoked until then, because a right that it had was withdrawn`,
+      );
     else {
-      found.kept.push(holder.claim.name);
+      // A tenant's new resource knows nothing of the rights that an earlier one of its name has had.
+      if (!holder.tenant || isBound(holder) || allowedRights) found.kept.push(holder.claim.name);
       refuse(holder, 'InvalidSpec', user);
     }
   }

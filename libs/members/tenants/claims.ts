@@ -63,6 +63,7 @@ function claimOf(kind: TenantKind, object: KubeObject, wantsFinalizer: boolean):
   const { reason, message = '', lastUpdateTime = '', lastTransitionTime: time = '' } = ready ?? {};
   // A patch replaces the whole list.
   const changesFinalizers = wanted.length !== finalizers.length && !omittedFrom(object).finalizers;
+  const { allowedRights } = (object['status'] ?? {}) as Pick<Claim, 'allowedRights'>;
   const isRenamed = hasBinding(object) && !showsName(object, nameOf(kind, object));
   return {
     origin: { kind, namespace, name, uid, generation, ...(isRenamed && { isRenamed }) },
@@ -73,6 +74,7 @@ function claimOf(kind: TenantKind, object: KubeObject, wantsFinalizer: boolean):
     ...(ready?.observedGeneration !== undefined && {
       transition: { isReady: ready.status === 'True', time },
     }),
+    ...(allowedRights && showsName(object, nameOf(kind, object)) && { allowedRights }),
     ...(changesFinalizers && { finalizers: { resourceVersion, wanted } }),
   };
 }

@@ -31,13 +31,24 @@ function atMost(asked: unknown, limits: unknown): unknown {
   return { ...fields, ...Object.fromEntries(capped) };
 }
 
+const rightOf = (field: string, entry: unknown): string =>
+  entry === true ? field : `${field} ${textOf(entry)}`;
+
+/** All that the cluster's owner and other namespaces have given a tenant, in the form of `status.allowedRights`. */
+export const rightsAllowed = ({ tenant }: Holder, { shared }: Bounds): string[] =>
+  [tenant?.allow ?? {}, shared].flatMap((fields) =>
+    Object.keys(fields).flatMap((field) => listIn(fields, field).map((entry) => rightOf(field, entry))),
+  );
+
+/** `allowed`: the rights that it has only by `rightsAllowed`. */
 export function confined(
   host: Host,
   { tenant }: Holder,
   asked: Fields,
   { restricted, peers, shared }: Bounds,
-): { fields: Fields; denied: string[] } {
+): { fields: Fields; denied: string[]; allowed: string[] } {
   const denied: string[] = [];
+  const allowed: string[] = [];
   function isAllowed(given: string, entry: unknown): boolean {
     const field = given === 'actsAs' ? 'memberOf' : given;
     const isRestricted = restricted.includes(field);
@@ -48,7 +59,12 @@ export function confined(
         ? owns(tenant, name)
         : !host.tenants?.some((each) => reaches(name, each));
     const granted = [...listIn(tenant?.allow, field), ...listIn(shared, field)];
-    if (isOwn || granted.some((each) => isDeepStrictEqual(each, entry))) return true;
+    if (isOwn) return true;
+    const right = granted.find((each) => isDeepStrictEqual(each, entry));
+    if (right !== undefined) {
+      allowed.push(rightOf(field, right));
+      return true;
+    }
     denied.push(entry === true ? field : isRestricted ? textOf(entry) : name);
     return false;
   }
@@ -56,5 +72,5 @@ export function confined(
     if (Array.isArray(value)) return [[field, value.filter((entry) => isAllowed(field, entry))]];
     return value && restricted.includes(field) && !isAllowed(field, value) ? [] : [[field, value]];
   });
-  return { fields: atMost(Object.fromEntries(kept), tenant?.limits) as Fields, denied };
+  return { fields: atMost(Object.fromEntries(kept), tenant?.limits) as Fields, denied, allowed };
 }

@@ -30,6 +30,8 @@ export interface Claim {
   finalizers?: { resourceVersion: string; wanted: string[] };
   /** Its record of ownership, if that is to be written once it is Ready. */
   record?: string;
+  /** `status.allowedRights`: what a User may have on the server by its tenant's `allow`. In a report, what is to be written. */
+  allowedRights?: string[];
 }
 
 export interface Verdict {
@@ -53,6 +55,10 @@ export interface UserClaim {
   user: User;
   /** Rights that it asks for and may not have. */
   denied?: string[];
+  /** Rights that it asks for, and has only by its tenant's `allow`. */
+  allowed?: string[];
+  /** The server may still give it a right that is no longer allowed. */
+  hasWithdrawnRight?: true;
   rotation: string;
   keepPreviousMs: number;
   /** Absent unless it was this user's turn to be read. */
@@ -109,10 +115,19 @@ export const mayRevoke = (facts: Pick<Facts, 'tenants'>, name: string): boolean 
   facts.tenants?.ok !== false && !tenantsIn(facts).kept.includes(name);
 
 /** `undefined` if the resource says so already. */
-export function reportFor(claim: Claim, verdict: Verdict): Report | undefined {
-  const isShown = claim.shown?.reason === verdict.reason && claim.shown.message === verdict.message;
+export function reportFor(
+  claim: Claim,
+  verdict: Verdict,
+  allowedRights = claim.allowedRights,
+): Report | undefined {
+  const isShown =
+    claim.shown?.reason === verdict.reason &&
+    claim.shown.message === verdict.message &&
+    String(allowedRights ?? '') === String(claim.allowedRights ?? '');
   const isRecordDue = claim.record !== undefined && verdict.reason === 'Reconciled';
-  return isShown && !claim.finalizers && !isRecordDue ? undefined : { ...claim, verdict };
+  return isShown && !claim.finalizers && !isRecordDue
+    ? undefined
+    : { ...claim, verdict, ...(allowedRights && { allowedRights }) };
 }
 
 /** A change that the database has refused rests this long, so that one team cannot hold up the cluster's other work. */

@@ -109,6 +109,16 @@ function progressOf(
   return { verdict, steps: [sharedStep('expireUserPassword', { ...common, why, args: target })] };
 }
 
+/** A right is listed from before it is given until the server is known to have lost it. */
+function allowedRightsOf(
+  { claim, user, allowed = [], secrets }: UserClaim,
+  outdated: Set<string> | undefined,
+): string[] | undefined {
+  const isApplied = secrets?.password === 'current' && outdated?.has(user.name) === false;
+  const rights = [...new Set([...allowed, ...(isApplied ? [] : (claim.allowedRights ?? []))])].sort();
+  return rights.length > 0 || user.tenantPrefix ? rights : undefined;
+}
+
 function setupVerdict({ unfinished = {} }: AccessFact, database: string): Verdict {
   if (!Object.hasOwn(unfinished, database)) return ready;
   const message = unfinished[database];
@@ -135,16 +145,24 @@ export function tenantSteps(world: World, present: AccessFact[]): { steps: Step[
     outdated: new Set(present.flatMap((each) => outdatedUsers(world, each).map(({ name }) => name))),
     has: (name: string) => name === template.database || Object.hasOwn(first.databases, name),
   };
-  const ofUsers = users.map((each) => ({ claim: each.claim, ...progressOf(world, each, database) }));
+  const ofUsers = users.map((each) => ({
+    claim: each.claim,
+    allowedRights: allowedRightsOf(each, database?.outdated),
+    ...progressOf(world, each, database),
+  }));
   const refused = new Set(refusedIn(facts).map(({ name }) => name));
   const ofDatabases = databases.map(({ claim, database: { name, owner } }) => {
     const waiting = failureOf(claim) ?? pending(`waiting for its owner ${owner}, or for the cluster`);
     const isUsable = first?.databases[name] === owner && !refused.has(owner);
     return { claim, verdict: !first ? unknown(claim) : isUsable ? setupVerdict(first, name) : waiting };
   });
-  const all = [...ofUsers, ...ofDatabases];
+  const all: { claim: Claim; verdict: Verdict; allowedRights?: string[] | undefined }[] = [
+    ...ofUsers,
+    ...ofDatabases,
+  ];
   const due = all.flatMap(
-    ({ claim, verdict: { reason, message } }) => reportFor(claim, { reason, message }) ?? [],
+    ({ claim, verdict: { reason, message }, allowedRights }) =>
+      reportFor(claim, { reason, message }, allowedRights) ?? [],
   );
   const { recorded, needed } = namespaces;
   const why = 'recording the namespaces that have Users, Databases or Topics';

@@ -79,6 +79,12 @@ const status = z
     conditions: z.array(condition).optional().describe('Current conditions.'),
     observedGeneration: z.number().int().optional().describe('The metadata.generation that it is based on.'),
     name: z.string().optional().describe('The name in the database.'),
+    allowedRights: z
+      .array(z.string())
+      .optional()
+      .describe(
+        "The rights that a User has by the allow of its tenant, or by another namespace's sharedWith.",
+      ),
     binding: z
       .object({ name: z.string().describe('Name of the Secret.') })
       .optional()

@@ -12,7 +12,7 @@ export function tenancyChange(
   { spec, facts }: World,
   { databases, tenantDatabases }: AccessFact,
   created: Database[],
-): Pick<AccessChange, 'assigned' | 'withdrawn'> {
+): Pick<AccessChange, 'assigned' | 'withdrawn' | 'formerOwners'> {
   if (!tenantDatabases || facts.tenants?.ok === false) return {};
   const tenants = ((spec as WithTenants).tenants ?? []).filter(({ maxUsers }) => maxUsers);
   const withdrawn = Object.entries(tenantDatabases).flatMap(([name, namespace]) =>
@@ -28,5 +28,11 @@ export function tenancyChange(
       ? { name, namespace: tenant.namespace, prefix: prefixOf(tenant) }
       : [];
   });
-  return { ...(assigned.length > 0 && { assigned }), ...(withdrawn.length > 0 && { withdrawn }) };
+  const formerOwners = Object.fromEntries(
+    Object.entries(databases).filter(([name]) => withdrawn.includes(name)),
+  );
+  return {
+    ...(assigned.length > 0 && { assigned }),
+    ...(withdrawn.length > 0 && { withdrawn, formerOwners }),
+  };
 }

@@ -20,7 +20,7 @@ function unlessOutdated(error: unknown): void {
 }
 
 async function write(report: Report, nowMs: number, { kube, signal }: ActContext): Promise<void> {
-  const { origin, verdict, finalizers, record, transition, isRefused } = report;
+  const { origin, verdict, finalizers, record, transition, isRefused, allowedRights } = report;
   const { kind, namespace, name, uid, generation: observedGeneration } = origin;
   const isReady = verdict.reason === 'Reconciled';
   const annotations =
@@ -47,6 +47,7 @@ async function write(report: Report, nowMs: number, { kube, signal }: ActContext
   const status = {
     ...{ conditions: [ready], observedGeneration, name: isRefused ? null : report.name },
     ...((origin.isRenamed || verdict.reason === 'AdoptionRefused') && { binding: null }),
+    ...(kind === 'User' && { allowedRights: isRefused ? null : (allowedRights ?? null) }),
     ...(kind === 'User' && isReady && { binding: { name: bindingSecretOf(name) } }),
   };
   await kube.patchStatus(typeOf(kind), namespace, name, { metadata: { uid }, status }, signal);

@@ -49,7 +49,7 @@ export { listensOn, readinessBy, startsListeningOn } from '../../members/objects
 export { leaveService } from '../../members/objects/role-labels.ts';
 export { auxiliaryTarget, statelessVerdict } from '../../members/rollout/auxiliary.ts';
 export { fallenBack } from '../../members/rollout/target.ts';
-export { printFunction, script } from '../../members/scripts/load.ts';
+export { printFunction, script, shellWord, withVariables } from '../../members/scripts/load.ts';
 export { withoutVoters, withVoterConfig } from '../../members/scripts/voters.ts';
 export { endSessionsOf, recordDeparture } from '../../members/sessions/plan.ts';
 export { notBootstrappedWith } from '../../members/situations/bootstrap.ts';

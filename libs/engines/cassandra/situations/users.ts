@@ -1,5 +1,5 @@
 import type { Situation } from '../../../members/index.ts';
-import { accessAt, usersUpdated } from '../../../members/situations/users.ts';
+import { accessAt, usersUpdated, withdrawalsAt } from '../../../members/situations/users.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { app } from '../resource.ts';
 import { type CassandraActions, cassandraStep } from '../steps/builder.ts';
@@ -48,4 +48,5 @@ function usersAt({ ring: { members } }: World) {
 }
 
 export const usersChanged = usersUpdated<World, CassandraActions>(usersAt);
+export const withdrawals = withdrawalsAt<World, CassandraActions>(usersAt);
 export const access = accessAt(usersAt);

@@ -1,5 +1,5 @@
 import type { Decided, Situation } from '../../../members/index.ts';
-import { usersUpdated } from '../../../members/situations/users.ts';
+import { usersUpdated, withdrawalsAt } from '../../../members/situations/users.ts';
 import { hasBootstrapped } from '../../../members/state.ts';
 import { certificateIn, ownCertificate } from '../../../members/tls/certificates.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
@@ -60,6 +60,7 @@ function usersAt(world: World) {
 }
 
 export const usersChanged = usersUpdated<World, KafkaActions>(usersAt);
+export const withdrawals = withdrawalsAt<World, KafkaActions>(usersAt);
 
 const askedIn = ({ spec, facts }: World): KafkaUser[] => [
   ...(spec.users ?? []),

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { messageOf } from '../../../errors/catalogue.ts';
 import { countLasting } from '../../../members/backup/counts.ts';
 import type { BackupAccess, BackupDriver, OpenBackup, OpenSnapshot } from '../../../reconciler/backup.ts';
-import { script } from '../../../sdk/plan.ts';
 import { connectMysql } from '../client/client.ts';
 import { openSession, sessionWith } from '../client/session.ts';
 import { mysqlError } from '../errors.ts';
 import { isServing, type ServerFact } from '../facts.ts';
+import { maskScript } from '../pod/mask.ts';
 import { dumpName, restoredFolder } from '../pod/start.ts';
 import { canRestore } from '../upgrade-path.ts';
 import { currentFile, log } from './binlog.ts';
@@ -33,7 +33,7 @@ interface Server {
 export const backupDriver: BackupDriver = {
   program: dumpingProgram,
   smallest: { members: 1 },
-  maskScript: script('libs/engines/mysql/pod/mask.sh'),
+  maskScript,
   isUnpacked: true,
 
   copy: (hosts, access) => copyAll(hosts, access, false),

@@ -3,6 +3,7 @@ import { rolesIn } from '../../../sdk/plan.ts';
 import { membersUser } from '../pod/start.ts';
 import { type AccountOptions, accountOptions, type Privilege } from '../users.ts';
 import { allOf, attributesOf, endSessions, isPlainName, setAttributes } from './accounts.ts';
+import { endAfterWithdrawal } from './revocation.ts';
 import type { Ask } from './rights.ts';
 
 const global = (...names: string[]): Privilege[] => names.map((privilege) => ({ privilege }));
@@ -35,6 +36,8 @@ export async function keepOptions(ask: Ask, name: string, options: AccountOption
   const before = accountOptions.parse(JSON.parse(text ?? '{}'));
   const lost = without(privilegesIn(before), privilegesIn(options));
   const lostRoles = without(rolesIn(before), rolesIn(options));
+  // With RELOAD, one of its sessions could hold the global read lock.
+  if (lost.some(({ database }) => database === undefined)) await endSessions(ask, name);
   for (const each of lost)
     await statementFor(ask, each)
       .then((what) => ask(`REVOKE IF EXISTS ${what} FROM ?`, [name]))
@@ -42,9 +45,8 @@ export async function keepOptions(ask: Ask, name: string, options: AccountOption
         if (!wasNeverGiven(error)) throw error;
       });
   for (const role of lostRoles) await ask('REVOKE IF EXISTS ? FROM ?', [role, name]);
-  // A session keeps its global privileges and its roles.
-  if (lost.length + lostRoles.length > 0) await endSessions(ask, name);
   if (lost.length > 0) await restoreOwnership(ask, name);
+  if (lost.length + lostRoles.length > 0) await endAfterWithdrawal(ask, name);
   if ((before.connectionLimit ?? options.connectionLimit) !== undefined)
     await ask(`ALTER USER ? WITH MAX_USER_CONNECTIONS ${Number(options.connectionLimit ?? 0)}`, [name]);
   // Recorded first, so that no privilege is ever given without a record. As text, it is replaced and not merged.

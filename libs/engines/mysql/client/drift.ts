@@ -1,9 +1,9 @@
 import { type DriftCheck, refusesPassword } from '../../../sdk/engine.ts';
 import { variablesIn } from '../config.ts';
 import { isMysqlError } from '../errors.ts';
-import { endSessions } from './accounts.ts';
 import { createConnection } from './driver.ts';
 import { staysReadOnly } from './read-only.ts';
+import { endRevokedSessions } from './revocation.ts';
 import { sessionWith } from './session.ts';
 import { literalOf, setVariables } from './set-variables.ts';
 import { userDrift } from './users.ts';
@@ -75,8 +75,8 @@ export const driftCheck = (host: string, ask: Ask): DriftCheck => ({
     };
   },
   checkUser: (name, password) => checkLogin(host, ask, name, password),
-  async correct({ settings = [], password: isRefused, revokedUsers = [] }, { config, password }) {
-    for (const name of revokedUsers) await endSessions(ask, name);
+  endRevokedSessions: (users) => endRevokedSessions(ask, users),
+  async correct({ settings = [], password: isRefused }, { config, password }) {
     for (const [name, value] of Object.entries(variablesIn(config)).filter(([each]) =>
       settings.includes(each),
     )) {

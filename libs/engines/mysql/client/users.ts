@@ -10,6 +10,7 @@ import {
   setAttributes,
   attributesOf as storedAttributes,
 } from './accounts.ts';
+import { endAfterWithdrawal, revokedUsersAt } from './revocation.ts';
 import { type Ask, rightsOf, rightsThrough } from './rights.ts';
 import { localeClause } from './setup.ts';
 
@@ -50,27 +51,16 @@ const attributesOf = storedAttributes<{
   databases: Record<string, string>;
 }>;
 
-/** While an event or another user's session runs a stored program, it is listed under the definer's user and host. */
-const sessions = "information_schema.processlist WHERE command <> 'Connect' AND LEFT(host, 1) <> '%'";
-
 /** `DriftFact`'s lists of users. A secondary may lag behind an unlock. */
 export async function userDrift(ask: Ask): Promise<{ lockedUsers?: string[]; revokedUsers?: string[] }> {
-  const having = async (attribute: string, condition: string): Promise<string[]> =>
-    (
-      await ask<{ name: string }>(`SELECT user AS name FROM mysql.user WHERE host = '%'
-      AND JSON_VALUE(user_attributes, '$.metadata.${attribute}') IS NOT NULL AND ${condition} ORDER BY user`)
-    ).map(({ name }) => name);
-  const lockedUsers = await having(
-    'quorate',
-    "'Y' IN (account_locked, password_expired) AND NOT @@super_read_only",
-  );
-  // The list of sessions does not tell the accounts of one name apart.
-  const revokedUsers = await having(
-    'quorateRevoked',
-    `user IN (SELECT user FROM ${sessions})
-    AND user NOT IN (SELECT user FROM mysql.user WHERE account_locked = 'N')`,
-  );
-  return { ...(lockedUsers.length > 0 && { lockedUsers }), ...(revokedUsers.length > 0 && { revokedUsers }) };
+  const locked = await ask<{ name: string }>(`SELECT user AS name FROM mysql.user WHERE host = '%'
+    AND JSON_VALUE(user_attributes, '$.metadata.quorate') IS NOT NULL
+    AND 'Y' IN (account_locked, password_expired) AND NOT @@super_read_only ORDER BY user`);
+  const revokedUsers = await revokedUsersAt(ask);
+  return {
+    ...(locked.length > 0 && { lockedUsers: locked.map(({ name }) => name) }),
+    ...(revokedUsers.length > 0 && { revokedUsers }),
+  };
 }
 
 /** Replaces the privileges that the user's attribute `grants` lists. */
@@ -87,8 +77,7 @@ async function replaceGrants(ask: Ask, name: string, grants: Grant[]): Promise<v
   });
   for (const { lost, database } of revocations)
     await ask(`REVOKE IF EXISTS ${lost.join(', ')} ON ${await allOf(ask, database)} FROM ?`, [name]);
-  // A session keeps its privileges on its current database.
-  if (revocations.length > 0) await endSessions(ask, name);
+  if (revocations.length > 0) await endAfterWithdrawal(ask, name);
   // Recorded first, so that no privilege is ever given without a record.
   await ask('ALTER USER ? ATTRIBUTE ?', [name, JSON.stringify({ grants })]);
   for (const { database, access } of grants)
@@ -110,6 +99,11 @@ async function setTenant(ask: Ask, name: string, namespace: string | null): Prom
     membersUser,
     JSON.stringify({ tenantDatabases: { [name]: namespace } }),
   ]);
+}
+
+async function revokeOwnership(ask: Ask, database: string, owner: string): Promise<void> {
+  await ask(`REVOKE IF EXISTS ALL ON ${await allOf(ask, database)} FROM ? IGNORE UNKNOWN USER`, [owner]);
+  await endAfterWithdrawal(ask, owner);
 }
 
 export const userAdmin = (ask: Ask): UserAdmin => ({
@@ -148,9 +142,7 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
       [name, membersUser],
     );
     if (before?.owner && before.owner !== owner && before.owner !== 'root')
-      await ask(`REVOKE IF EXISTS ALL ON ${await allOf(ask, name)} FROM ? IGNORE UNKNOWN USER`, [
-        before.owner,
-      ]);
+      await revokeOwnership(ask, name, before.owner);
     if (owner !== 'root') await ask(`GRANT ALL ON ${await allOf(ask, name)} TO ?`, [owner]);
     await ask('ALTER USER ? ATTRIBUTE ?', [membersUser, JSON.stringify({ databases: { [name]: owner } })]);
   },
@@ -159,8 +151,7 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
     await ask(`DROP DATABASE IF EXISTS \`${name}\``);
     // A privilege outlasts its database, and would let the owner create it again.
     const { databases: { [name]: owner = 'root' } = {} } = await attributesOf(ask, membersUser);
-    if (owner !== 'root')
-      await ask(`REVOKE IF EXISTS ALL ON ${await allOf(ask, name)} FROM ? IGNORE UNKNOWN USER`, [owner]);
+    if (owner !== 'root') await revokeOwnership(ask, name, owner);
     await setAttributes(ask, membersUser, { databases: { [name]: null }, tenantDatabases: { [name]: null } });
   },
 
@@ -170,6 +161,8 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
   },
 
   async endUser(name) {
+    // With RELOAD, one of them could hold the global read lock.
+    await endSessions(ask, name);
     await ask('ALTER USER ? ACCOUNT LOCK', [name]);
     await replaceGrants(ask, name, []);
     await endSessions(ask, name);

@@ -8,6 +8,7 @@ import {
 } from '../../../sdk/engine.ts';
 import { serverAt } from '../source/group.ts';
 import { atHost, keptOpen, quoted, type Session } from '../source/sessions.ts';
+import { invokerRoutines } from '../user-code.ts';
 import { rightsAt } from './rights.ts';
 import { checksumAt, keyAfter, type Rows, tablesAt } from './rows.ts';
 import { schemaAt } from './schema.ts';
@@ -40,10 +41,18 @@ async function holds(
   query: string,
   database: string | undefined,
 ): Promise<boolean> {
-  await ask('SET SESSION sql_mode = DEFAULT, time_zone = DEFAULT, transaction_read_only = ON');
-  if (database !== undefined) await ask(`USE ${quoted(database)}`);
-  const rows = await askWithin(0)(query);
-  return Object.values(rows[0] ?? {})[0] === 1;
+  const routines = await ask<{ statement: string }>(invokerRoutines);
+  try {
+    for (const { statement } of routines) await ask(`${statement} DEFINER`);
+    await ask('SET SESSION sql_mode = DEFAULT, time_zone = DEFAULT, transaction_read_only = ON');
+    if (database !== undefined) await ask(`USE ${quoted(database)}`);
+    const rows = await askWithin(0)(query);
+    return Object.values(rows[0] ?? {})[0] === 1;
+  } finally {
+    // The drill may compare the routines again.
+    await ask('SET SESSION transaction_read_only = OFF');
+    for (const { statement } of routines) await ask(`${statement} INVOKER`);
+  }
 }
 
 const primaryOf = (hosts: string[], access: BackupAccess): Promise<string> =>

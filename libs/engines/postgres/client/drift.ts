@@ -2,7 +2,8 @@ import { type DriftCheck, refusesPassword } from '../../../sdk/engine.ts';
 import { raisedMark } from '../slots.ts';
 import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
-import { endRevokedSessions, userDrift, verifierFor } from './users.ts';
+import { endRevokedSessions } from './revocation.ts';
+import { userDrift, verifierFor } from './users.ts';
 
 /** ALTER SYSTEM overrides spec.config. Its file is read as text, because this session overrides some settings itself. */
 const query = `SELECT ${userDrift},
@@ -62,8 +63,8 @@ export const driftCheck = (ip: string, ask: RunSql, read: RunSql): DriftCheck =>
       async (given) => row?.stored === (await verifierFor(ask, name, given)),
     );
   },
-  async correct({ settings = [], password: isRefused, revokedUsers }, { password }) {
-    if (revokedUsers) await ask(endRevokedSessions);
+  endRevokedSessions: (users) => endRevokedSessions(ask, users),
+  async correct({ settings = [], password: isRefused }, { password }) {
     for (const name of settings) await ask(`ALTER SYSTEM RESET ${escapeIdentifier(name)}`);
     if (settings.length > 0) await ask('SELECT pg_reload_conf()');
     if (isRefused && password)

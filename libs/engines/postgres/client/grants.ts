@@ -3,6 +3,7 @@ import { digest } from '../../../reconciler/digest.ts';
 import { ownRole } from '../account.ts';
 import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
+import { runAgainst, stampWithdrawal } from './revocation.ts';
 
 /** A grant is membership in a group role for that database and level. Privileges given by hand are never touched. */
 
@@ -84,14 +85,18 @@ export async function replaceGrants(run: RunSql, name: string, grants: Grant[]):
     `SELECT rolname AS name FROM pg_auth_members JOIN pg_roles ON pg_roles.oid = roleid
       WHERE pg_get_userbyid(member) = ${escapeLiteral(name)} AND rolname ~ '^(${Object.values(prefixes).join('|')})'`,
   );
-  for (const grant of grants) await run(privilegesFor(grant), grant.database);
   const wanted = grants.map(groupOf);
-  const statements = [
-    ...wanted.map((group) => `GRANT ${escapeIdentifier(group)} TO ${role}`),
-    ...present.flatMap(({ name: group }) =>
-      wanted.includes(group) ? [] : `REVOKE ${escapeIdentifier(group)} FROM ${role}`,
-    ),
-  ];
-  // One transaction, so that a change of the level interrupts no read.
-  if (statements.length > 0) await run(statements.join('; '));
+  // A user with `readWrite` loses nothing with the group for `read`.
+  const covered = grants.flatMap((grant) => [groupOf(grant), groupOf({ ...grant, access: 'read' })]);
+  const { withdrawn = [], raised = [] } = Object.groupBy(
+    present.map((group) => group.name).filter((group) => !wanted.includes(group)),
+    (group) => (covered.includes(group) ? 'raised' : 'withdrawn'),
+  );
+  const revoke = (group: string): string => `REVOKE ${escapeIdentifier(group)} FROM ${role}`;
+  const grant = (group: string): string => `GRANT ${escapeIdentifier(group)} TO ${role}`;
+  // First, because the owner of a database can hold up the grants in it.
+  if (withdrawn.length > 0) await runAgainst(run, name, [...withdrawn.map(revoke), stampWithdrawal(name)]);
+  for (const each of grants) await run(privilegesFor(each), each.database);
+  // One transaction, so that a higher level interrupts no read.
+  if (wanted.length > 0) await run([...wanted.map(grant), ...raised.map(revoke)].join('; '));
 }

@@ -2,6 +2,7 @@ import { rolesIn } from '../../../sdk/plan.ts';
 import type { RoleOptions } from '../users.ts';
 import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
+import { runAgainst, stampWithdrawal } from './revocation.ts';
 import { settingName, settingValue } from './settings.ts';
 
 /** A role's options are recorded in this setting, in the transaction that gives them. Only a superuser can change it. */
@@ -62,17 +63,15 @@ export async function keepOptions(
   const [before, wanted] = [partsOf(name, JSON.parse(row?.text ?? '{}')), partsOf(name, options)];
   if (before.length + wanted.length === 0) return;
   const lost = before.filter(({ key }) => !wanted.some((each) => each.key === key));
-  if (lost.length > 0) {
-    await run(lost.map(({ take }) => take).join('; '));
-    // A WAL sender is checked only at its login.
-    if (lost.some(({ key }) => key === 'replication'))
-      await run(
-        `SELECT pg_terminate_backend(pid) FROM pg_stat_replication WHERE usename = ${escapeLiteral(name)}`,
-      );
-  }
+  const losesRight = lost.some(({ key, isSetting }) => !isSetting && key !== 'limit');
+  if (lost.length > 0)
+    await runAgainst(run, name, [
+      ...lost.map(({ take }) => take),
+      ...(losesRight ? [stampWithdrawal(name)] : []),
+    ]);
   const record = `ALTER ROLE ${role} ${wanted.length > 0 ? `SET ${optionsSetting} = ${escapeLiteral(JSON.stringify(options))}` : `RESET ${optionsSetting}`}`;
   const given = wanted.map(({ give, isSetting }) =>
     isSetting && isTenant ? `SET LOCAL ROLE ${role}; ${give}; RESET ROLE` : give,
   );
-  await run([record, ...given].join('; '));
+  await runAgainst(run, name, [record, ...given]);
 }

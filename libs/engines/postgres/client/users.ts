@@ -4,6 +4,13 @@ import { progressSetting } from '../source/copy.ts';
 import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
 import { grantContents, privateSetting, renewGrants, replaceGrants } from './grants.ts';
+import {
+  endRevokedSessions,
+  revokedSetting,
+  revokedUsers,
+  runAgainst,
+  stampWithdrawal,
+} from './revocation.ts';
 import { hasOtherOwner, rightsOf, rightsThrough } from './rights.ts';
 import { keepOptions } from './role-options.ts';
 
@@ -17,21 +24,11 @@ export const managedUsers = `(SELECT json_object_agg(rolname, split_part(line, '
 export const managedDatabases = `(SELECT json_object_agg(datname, CASE line WHEN '${managedSetting}=migrated' THEN 'app' ELSE pg_get_userbyid(datdba) END) FROM pg_db_role_setting
   JOIN pg_database ON pg_database.oid = setdatabase, unnest(setconfig) AS line WHERE setrole = 0 AND ${isKept})`;
 
-/** Tells a role that Quorate has revoked from one that was locked by hand. */
-const revokedSetting = 'quorate.revoked';
-
-const rolesWith = (setting: string): string =>
-  `SELECT rolname FROM pg_db_role_setting JOIN pg_roles ON oid = setrole, unnest(setconfig) AS line
-    WHERE setdatabase = 0 AND line LIKE '${setting}=%'`;
-
-const revokedSessions = `pg_stat_activity WHERE usename IN (${rolesWith(revokedSetting)} AND NOT rolcanlogin)`;
-
 /** The columns of `DriftFact`'s lists of users. A replica may lag behind an unlock. */
-export const userDrift = `(SELECT json_agg(DISTINCT usename) FROM ${revokedSessions}) AS "revokedUsers",
-  (SELECT json_agg(DISTINCT rolname) FROM (${rolesWith(managedSetting)} AND NOT pg_is_in_recovery()
-    AND (NOT rolcanlogin OR rolconnlimit = 0 OR rolvaliduntil < now())) AS locked) AS "lockedUsers"`;
-
-export const endRevokedSessions = `SELECT pg_terminate_backend(pid) FROM ${revokedSessions}`;
+export const userDrift = `${revokedUsers} AS "revokedUsers",
+  (SELECT json_agg(DISTINCT rolname) FROM pg_db_role_setting JOIN pg_roles ON oid = setrole, unnest(setconfig) AS line
+    WHERE setdatabase = 0 AND ${isKept} AND NOT pg_is_in_recovery()
+      AND (NOT rolcanlogin OR rolconnlimit = 0 OR rolvaliduntil < now())) AS "lockedUsers"`;
 
 /**
  * The verifier for the role's password. It keeps the salt, so it changes only with the password: PgBouncer logs in with keys
@@ -55,6 +52,11 @@ function localeClause(
   return `TEMPLATE template0 LOCALE ${escapeLiteral(name)} ${hasProviders ? 'LOCALE_PROVIDER libc' : ''}`;
 }
 
+/** A session in template1 holds up every CREATE DATABASE. Before version 15, it can also leave functions there for the next team. */
+const closeTemplate = (run: RunSql): Promise<unknown> =>
+  run(`REVOKE ALL ON DATABASE template1 FROM PUBLIC; COMMIT;
+    SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = 'template1' AND NOT has_database_privilege(usesysid, datid, 'CONNECT')`);
+
 export const userAdmin = (run: RunSql, isTrue: (expression: string) => Promise<boolean>): UserAdmin => ({
   rightsOf: (name) => rightsOf(run, name),
   rightsThrough: (name, owner) => rightsThrough(run, name, owner),
@@ -64,23 +66,29 @@ export const userAdmin = (run: RunSql, isTrue: (expression: string) => Promise<b
     const isThere = await isTrue(`EXISTS (SELECT FROM pg_roles WHERE rolname = ${escapeLiteral(name)})`);
     const login =
       password === null ? '' : `PASSWORD ${escapeLiteral(await verifierFor(run, name, password))}`;
-    await run(
-      `${isThere ? 'ALTER' : 'CREATE'} ROLE ${role} LOGIN ${login}; ALTER ROLE ${role} RESET ${revokedSetting}`,
-    );
-    for (const each of roles) await run(`GRANT ${escapeIdentifier(each)} TO ${role}`);
-    await run(`ALTER ROLE ${role} SET ${managedSetting} = ${escapeLiteral(version)}`);
+    await runAgainst(run, name, [
+      `${isThere ? 'ALTER' : 'CREATE'} ROLE ${role} LOGIN ${login}`,
+      `ALTER ROLE ${role} RESET ${revokedSetting}`,
+      ...roles.map((each) => `GRANT ${escapeIdentifier(each)} TO ${role}`),
+      `ALTER ROLE ${role} SET ${managedSetting} = ${escapeLiteral(version)}`,
+    ]);
   },
 
   keepOptions: (name, options, isTenant) => keepOptions(run, name, options, isTenant),
 
   async keepGrants(name, grants, version) {
     await replaceGrants(run, name, grants);
-    await run(`ALTER ROLE ${escapeIdentifier(name)} SET ${managedSetting} = ${escapeLiteral(version)}`);
+    await runAgainst(run, name, [
+      `ALTER ROLE ${escapeIdentifier(name)} SET ${managedSetting} = ${escapeLiteral(version)}`,
+    ]);
   },
 
   async keepDatabase(name, owner, isPrivate, locale) {
     const [database, role] = [escapeIdentifier(name), escapeIdentifier(owner)];
-    const isThere = await isTrue(`EXISTS (SELECT FROM pg_database WHERE datname = ${escapeLiteral(name)})`);
+    const [present] = await run<{ owner: string; isSuperuser: boolean }>(
+      `SELECT rolname AS owner, rolsuper AS "isSuperuser" FROM pg_database JOIN pg_roles ON pg_roles.oid = datdba WHERE datname = ${escapeLiteral(name)}`,
+    );
+    const isThere = present !== undefined;
     // A database is listed for its grants too, and app is only the default owner.
     const isMigrated = `EXISTS (SELECT FROM pg_db_role_setting JOIN pg_database ON pg_database.oid = setdatabase
       WHERE datname = ${escapeLiteral(name)} AND setconfig::text LIKE '%${progressSetting}=%' AND '${managedSetting}=yes' <> ALL (setconfig))`;
@@ -91,11 +99,17 @@ export const userAdmin = (run: RunSql, isTrue: (expression: string) => Promise<b
     const clause = locale
       ? localeClause(locale, await isTrue("current_setting('server_version_num')::int >= 150000"))
       : '';
-    await run(
-      isThere
-        ? `ALTER DATABASE ${database} OWNER TO ${role}`
-        : `CREATE DATABASE ${database} OWNER ${role} ${clause}`,
-    );
+    const changeOwner = `ALTER DATABASE ${database} OWNER TO ${role}`;
+    if (!present) {
+      if (isPrivate) await closeTemplate(run);
+      await run(`CREATE DATABASE ${database} OWNER ${role} ${clause}`);
+    } else if (present.owner === owner || present.isSuperuser) await run(changeOwner);
+    // The former owner of a private database loses CONNECT.
+    else
+      await runAgainst(run, present.owner, [
+        changeOwner,
+        ...(isPrivate ? [stampWithdrawal(present.owner)] : []),
+      ]);
     if (isPrivate) await run(`REVOKE ALL ON DATABASE ${database} FROM PUBLIC`);
     if (isPrivate && !isThere) await run(`ALTER DATABASE ${database} SET ${privateSetting} = 'yes'`);
     await renewGrants(run, name);
@@ -110,10 +124,13 @@ export const userAdmin = (run: RunSql, isTrue: (expression: string) => Promise<b
 
   async endUser(name) {
     const role = escapeIdentifier(name);
-    await run(`ALTER ROLE ${role} NOLOGIN; ALTER ROLE ${role} SET ${revokedSetting} = 'yes'`);
-    await run(endRevokedSessions);
+    await runAgainst(run, name, [
+      `ALTER ROLE ${role} NOLOGIN`,
+      `ALTER ROLE ${role} SET ${revokedSetting} = 'yes'`,
+    ]);
+    await endRevokedSessions(run, []);
     await replaceGrants(run, name, []);
-    await run(`ALTER ROLE ${role} RESET ${managedSetting}`);
+    await runAgainst(run, name, [`ALTER ROLE ${role} RESET ${managedSetting}`]);
   },
 });
 

@@ -1,6 +1,5 @@
-import { script } from '../../../sdk/plan.ts';
+import { script, withVariables } from '../../../sdk/plan.ts';
 import { loginOptions, loginSettings, parserSettings } from '../session-settings.ts';
-import { shellWord } from '../source/conninfo.ts';
 import { guardMask, unguard } from '../user-code/guard.ts';
 
 const variables = {
@@ -14,7 +13,4 @@ const variables = {
   }),
 };
 
-export const maskScript = [
-  ...Object.entries(variables).map(([name, value]) => `${name}=${shellWord(value)}`),
-  script('libs/engines/postgres/pod/mask.sh'),
-].join('\n');
+export const maskScript = withVariables(variables, script('libs/engines/postgres/pod/mask.sh'));

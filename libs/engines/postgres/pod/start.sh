@@ -94,7 +94,9 @@ own_role=$(cat <<SQL
 DO 'BEGIN CREATE ROLE "quorate-admin"; EXCEPTION WHEN duplicate_object THEN NULL; END'; ALTER ROLE "quorate-admin" SUPERUSER LOGIN REPLICATION CONNECTION LIMIT -1 VALID UNTIL 'infinity' PASSWORD '$MEMBERS_PASSWORD'; ALTER ROLE "quorate-admin" RESET ALL
 SQL
 )
-asks() { psql "$primary" --no-psqlrc --tuples-only --no-align --command "$1"; }
+# Before version 15, every user can put operators into the schema public of the database postgres.
+query() { PGOPTIONS='-c search_path=pg_catalog' psql --no-psqlrc --tuples-only --no-align "$@"; }
+asks() { query --dbname="$primary" --command "$1"; }
 
 # The designated primary of a standby is in recovery, and only it has a restore_command.
 is_primary() { [ "$(asks "SELECT NOT pg_is_in_recovery() OR current_setting('restore_command') = 'false'")" = t ]; }
@@ -247,7 +249,7 @@ as_before_promotion() {
 
 # A temporary replication slot retains WAL on the primary until this server has replayed what was written during the base backup
 # and is streaming.
-is_up_to_date() { [ "$(psql --no-psqlrc --tuples-only --no-align --command "SELECT NOT pg_is_in_recovery() OR
+is_up_to_date() { [ "$(query --command "SELECT NOT pg_is_in_recovery() OR
   EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming')" 2>/dev/null)" = t ]; }
 hold_log() {
   # Release the slot of an earlier attempt.

@@ -53,6 +53,3 @@ export const migrationConninfo = (
   });
 
 export const passwordEntry = (password: string): string => `*:*:*:*:${password.replace(/[:\\]/g, '\\$&')}\n`;
-
-/** A word for a POSIX shell. */
-export const shellWord = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;

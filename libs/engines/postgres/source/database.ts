@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import { script } from '../../../members/scripts/load.ts';
 import { partsOf } from '../../../members/spec/versions.ts';
+import { script, shellWord, withVariables } from '../../../sdk/plan.ts';
 import { escapeIdentifier, escapeLiteral } from '../client/driver.ts';
 import { managedSetting } from '../client/users.ts';
 import { schemaDigest } from '../contents/inventory.ts';
@@ -17,7 +17,7 @@ import {
   unpublishedIn,
 } from './catalog.ts';
 import { type Database, dumpName, onSource, rowOf, runProgram, serverOf, systemOf } from './connections.ts';
-import { conninfoOf, migrationConninfo, shellWord, temporaryFile } from './conninfo.ts';
+import { conninfoOf, migrationConninfo, temporaryFile } from './conninfo.ts';
 import {
   assertIsTarget,
   type Copy,
@@ -67,8 +67,7 @@ export async function dumpSchema(
     EXCLUDED: `^(CREATE|ALTER|DROP|COMMENT ON) (EXTENSION|PUBLICATION) (IF (NOT )?EXISTS )?"?(${excluded})[" ;]`,
     RESULT: result,
   };
-  const assignments = Object.entries(variables).map(([variable, value]) => `${variable}=${shellWord(value)}`);
-  await runProgram(target(), [`export PGAPPNAME=${dumpName}`, ...assignments, schemaScript].join('\n'));
+  await runProgram(target(), `export PGAPPNAME=${dumpName}\n${withVariables(variables, schemaScript)}`);
   const { bytes } = await rowOf<{ bytes: Buffer }>(target(), 'SELECT pg_read_binary_file($1) AS bytes', [
     result,
   ]);
