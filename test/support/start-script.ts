@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import { randomInt } from 'node:crypto';
-import { chmodSync, chownSync, mkdtempSync, rmSync } from 'node:fs';
+import { chmodSync, chownSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
@@ -14,6 +14,18 @@ const fsGroup = 54_320;
 /** Without capabilities. */
 const asPod = (uid: number): string[] =>
   isRoot ? ['setpriv', `--reuid=${uid}`, `--regid=${fsGroup}`, '--clear-groups', '--'] : [];
+
+/** This machine's files, and the folder at /data. */
+function withDataFolder(folder: string): string[] {
+  const others = readdirSync('/').filter(
+    (name) => !['data', 'dev', 'proc'].includes(name) && existsSync(`/${name}`),
+  );
+  return [
+    ...[process.env['BWRAP'] ?? 'bwrap', '--die-with-parent', '--unshare-pid', '--unshare-ipc'],
+    ...others.flatMap((name) => ['--bind', `/${name}`, `/${name}`]),
+    ...['--dev', '/dev', '--chmod', '1777', '/dev/shm', '--proc', '/proc', '--bind', folder, '/data', '--'],
+  ];
+}
 
 /** Members use fixed ports, so each gets an address of its own. */
 export function loopbackHosts(count: number): string[] {
@@ -31,8 +43,13 @@ export interface ScriptedMember {
   output(): string;
 }
 
-/** The default uid has no passwd entry. */
-export function scriptedMember(t: TestContext, host: string, uid = 54_321): ScriptedMember {
+/** The default uid has no passwd entry. `mountsData`: for SQL that names /data too. `stop` then kills the server. */
+export function scriptedMember(
+  t: TestContext,
+  host: string,
+  uid = 54_321,
+  { mountsData = false } = {},
+): ScriptedMember {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-member-'));
   if (isRoot) chownSync(folder, 0, fsGroup);
   chmodSync(folder, 0o2775);
@@ -50,7 +67,16 @@ export function scriptedMember(t: TestContext, host: string, uid = 54_321): Scri
     async start(script, args, variables) {
       await endChild(child, 'SIGTERM');
       const text = script.replaceAll(/\/data\b/g, folder).replaceAll('0.0.0.0', host);
-      const command = [...asPod(uid), ...bound, 'sh', '-c', text, 'member', ...args];
+      const command = [
+        ...(mountsData ? withDataFolder(folder) : []),
+        ...asPod(uid),
+        ...bound,
+        'sh',
+        '-c',
+        text,
+        'member',
+        ...args,
+      ];
       child = spawnAsContainer(command, { env: { PATH: `${process.env['PATH']}:/usr/sbin`, ...variables } });
       for (const stream of [child.stdout, child.stderr])
         stream?.on('data', (text: Buffer) => {

@@ -19,6 +19,7 @@ export const checkOf = {
   'outside-window': 6,
   'secret-shown': 6,
   'copy-acts': 6,
+  'right-gained': 6,
   'needless-failover': 7,
   'needless-restart': 7,
   'needless-replacement': 7,

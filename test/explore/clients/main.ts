@@ -84,6 +84,7 @@ const calls = {
   /** Returns whether the driver has `read`. */
   prepare: (replicas: number) =>
     connected(binding, (connection) => connection.prepare(replicas).then(() => 'read' in connection)),
+  plantCanaries: async () => driver.plantCanaries?.(binding),
   readAll: (from: Binding) => connected(from, (connection) => connection.readAll()),
   settings: (access: Access) => driver.settings(access),
   role: async (access: Access) => driver.role?.(access),

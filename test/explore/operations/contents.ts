@@ -1,3 +1,4 @@
+import { reachingCanaries } from '../../support/canaries.ts';
 import { isTrue } from '../checks/objects.ts';
 import type { Run } from '../run/run.ts';
 import type { Operation } from './operation.ts';
@@ -53,8 +54,18 @@ export const contents: Record<string, Operation> = {
     async run(run, { name = '1' }) {
       const { cluster } = run;
       const continuous = cluster.engine.schema.properties?.['backup']?.properties?.['continuous'] && true;
+      const query = reachingCanaries[cluster.engine.name]?.query;
+      const drillQueries = query && [{ query }];
       await run.spec.add(
-        { backup: { to: { claim: { name: 'backups' } }, schedule: '0 3 1 1 *', drill: 'daily', continuous } },
+        {
+          backup: {
+            to: { claim: { name: 'backups' } },
+            schedule: '0 3 1 1 *',
+            drill: 'daily',
+            continuous,
+            ...(drillQueries && { drillQueries }),
+          },
+        },
         false,
       );
       if (!continuous) await run.command(`quorate backup ${cluster.key} --no-wait`);

@@ -1,3 +1,4 @@
+import { reachingCanaries } from '../../support/canaries.ts';
 import { some } from '../checks/finding.ts';
 import { conditionOf, entriesOf, isCurrent, isTrue } from '../checks/objects.ts';
 import { judgeWrites } from '../checks/writes.ts';
@@ -21,7 +22,7 @@ export const maskedTables: Record<string, string> = { postgres: 'explore', mysql
 /** Each new `comment` starts a refresh. */
 function refresh({ cluster }: Run, comment: string): Promise<unknown> {
   const of = { kind: cluster.engine.type.kind, name: cluster.name };
-  const mask = `UPDATE ${maskedTables[cluster.engine.name]} SET value = '${masked}'; -- ${comment}`;
+  const mask = `UPDATE ${maskedTables[cluster.engine.name]} SET value = '${masked}'; ${reachingCanaries[cluster.engine.name]?.mask} -- ${comment}`;
   return cluster.kube.apply(type, cluster.manifest({ of, mask }, copyName, type));
 }
 
@@ -46,6 +47,7 @@ export const staging: Record<string, Operation> = {
         await readCopy(run);
         const [seen] = await cluster.list(type);
         run.timeline.track('result', 'StagingCopy', conditionOf(seen, 'Complete')?.message ?? '');
+        run.search('the StagingCopy', JSON.stringify(seen?.status ?? {}));
         return isCurrent(seen) && (isTrue(seen, 'Complete') || isTrue(seen, 'Failed')) && seen;
       };
       if (backup) {

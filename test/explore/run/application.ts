@@ -99,6 +99,7 @@ export class Application {
 
   async prepare(members: number): Promise<void> {
     this.reads = await this.#client.call('prepare', Math.min(members, 3));
+    await this.#client.call('plantCanaries');
   }
 
   async startWriting(): Promise<void> {

@@ -94,7 +94,7 @@ export function observe(run: Run, hasDns: boolean): Promise<unknown> {
       excuseSilentPrimary(run, previous);
       previous = cluster.members;
       for (const secret of cluster.secrets) secrets.learn(secret);
-      run.report(secrets.search('the status', JSON.stringify(cluster.resource?.status ?? {})));
+      run.search('the status', JSON.stringify(cluster.resource?.status ?? {}));
       run.report(judgeCopies(cluster.pods, String(sidecar['name']), [cluster.name, copyName]));
       // These writers have no node agent, and a member that wakes up answers before Quorate can end its sessions.
       const missed = application.missed
@@ -149,7 +149,6 @@ export async function searchForSecrets(run: Run): Promise<string> {
     'the status of a Backup': await statuses('Backup'),
     'the status of a Restore': await statuses('Restore'),
   };
-  for (const [place, text] of Object.entries(texts))
-    run.report(run.secrets.search(place, JSON.stringify(text ?? '')));
+  for (const [place, text] of Object.entries(texts)) run.search(place, JSON.stringify(text ?? ''));
   return ofPods;
 }

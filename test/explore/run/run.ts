@@ -8,6 +8,7 @@ import type { Finding, Rule } from '../checks/finding.ts';
 import { createMonitor } from '../checks/moments.ts';
 import { type Fields, isPrimary } from '../checks/objects.ts';
 import { type CommandResult, judgeCommand } from '../checks/operations.ts';
+import { judgeCanaries } from '../checks/rights.ts';
 import { createSecretSearch } from '../checks/secrets.ts';
 import type { Role } from '../clients/driver.ts';
 import { allowEdit } from './allowances.ts';
@@ -117,6 +118,11 @@ export class Run {
     }
   }
 
+  /** Check 6, for whatever Quorate or a server shows. */
+  search(place: string, text: string): void {
+    this.report([...this.secrets.search(place, text), ...judgeCanaries(place, text)]);
+  }
+
   giveUp(evidence: string): false {
     this.report([{ rule: 'never-ready', evidence }]);
     return false;
@@ -185,8 +191,7 @@ export class Run {
     const mayFail = mayRefuse || this.round.isHindered || this.round.restores > 0;
     if (name === 'quorate') this.report(judgeCommand(line, result, mayFail));
     // kubectl prints what it was asked for, and a preview may quote the user's own manifest.
-    if (name === 'quorate' && !input)
-      this.report(this.secrets.search(`the output of ${line}`, result.output));
+    if (name === 'quorate' && !input) this.search(`the output of ${line}`, result.output);
     return result;
   }
 

@@ -32,7 +32,7 @@ export async function openClient(config: ClientConfig, signal: AbortSignal): Pro
   async function as(user: string): Promise<Client> {
     signal.throwIfAborted();
     // If spec.config sets this timeout, it also hits a live client that reads nothing, such as a backup whose storage stalls.
-    const options = `${config.options ?? ''} ${loginOptions({ ...loginSettings, ...parserSettings, tcp_user_timeout: 0 })}`;
+    const options = `${config.options ?? ''} ${loginOptions({ ...loginSettings, ...parserSettings, tcp_user_timeout: 0, jit: 'off' })}`;
     const client = createClient({ port: clientPort, ...config, options, user });
     const end = () => void client.end().catch(() => undefined);
     // A lost connection also rejects its pending queries.

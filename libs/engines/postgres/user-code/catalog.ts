@@ -71,8 +71,9 @@ export const hasPlannerCode = `(${isUser('pg_class.relowner')} AND (
 export const pgUpgradeObstaclesIn = `SELECT format(
     'database %s: pg_upgrade would call the functions in %s %s of %I as a superuser: set spec.majorUpgrade to logical, or check those functions and give them to postgres',
     current_database(), kind, name, pg_get_userbyid(owner)) FROM (
-    SELECT relowner, 'table', oid::regclass::text FROM pg_class WHERE relkind IN ('r', 'p') AND ${isUser('relowner')} AND (
-      EXISTS (SELECT FROM pg_constraint WHERE contype = 'f' AND pg_class.oid IN (conrelid, confrelid)) AND ${hasPlannerCode}
+    SELECT relowner, 'table', oid::regclass::text FROM pg_class WHERE relkind IN ('r', 'p') AND ${isUser('relowner')}
+      AND EXISTS (SELECT FROM pg_proc WHERE ${isUser('proowner')}) AND (
+      oid IN (SELECT unnest(ARRAY[conrelid, confrelid]) FROM pg_constraint WHERE contype = 'f') AND ${hasPlannerCode}
       OR ${dependsOnUsersFunction('pg_class', 'pg_class.oid')}
       OR EXISTS (SELECT FROM pg_attrdef JOIN pg_attribute ON attrelid = adrelid AND attnum = adnum WHERE adrelid = pg_class.oid
         AND to_jsonb(pg_attribute) ->> 'attgenerated' <> '' AND ${dependsOnUsersFunction('pg_attrdef', 'pg_attrdef.oid')})

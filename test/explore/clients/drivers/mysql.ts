@@ -1,4 +1,5 @@
 import { createConnection, type RowDataPacket } from 'mysql2';
+import { mysqlCanaries } from '../../../support/canaries.ts';
 import { drawStatement } from '../../workloads/mysql.ts';
 import type { Access, Binding, Driver } from '../driver.ts';
 import { loginOf, passwordByHand } from './support/login.ts';
@@ -92,6 +93,18 @@ export const driver: Driver = {
       for (let left = count; left > 0; left--) await query(drawStatement(random)).catch(ignore);
     }),
   changeUserPassword: onPrimary(`ALTER USER reports IDENTIFIED BY '${passwordByHand}'`),
+  // The binding's user is root, so it acts for an owner.
+  plantCanaries: (binding) =>
+    briefly(async () => {
+      const query = await open(binding);
+      const anOwner = [
+        'DROP DATABASE IF EXISTS aviary',
+        'CREATE DATABASE aviary',
+        'CREATE USER IF NOT EXISTS keeper ACCOUNT LOCK',
+        'GRANT ALL ON aviary.* TO keeper',
+      ];
+      for (const sql of [...anOwner, ...mysqlCanaries('aviary', 'keeper')]) await query(sql);
+    }),
   byHand: {
     'change-setting': statement('SET PERSIST max_connections = 137'),
     'change-password': onPrimary(`ALTER USER CURRENT_USER() IDENTIFIED BY '${passwordByHand}'`),

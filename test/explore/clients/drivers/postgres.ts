@@ -1,4 +1,5 @@
 import pg from 'pg';
+import { postgresCanaries } from '../../../support/canaries.ts';
 import { drawStatement, withIdentities } from '../../workloads/postgres.ts';
 import type { Access, Binding, Driver } from '../driver.ts';
 import { asAdmin, loginOf, passwordByHand } from './support/login.ts';
@@ -81,6 +82,12 @@ export const driver: Driver = {
       await client.query('SET ROLE postgres');
       for (let left = count; left > 0; left--)
         await client.query(`${drawStatement(random)}; ${withIdentities}`).catch(ignore);
+    }),
+  plantCanaries: (binding) =>
+    briefly(async () => {
+      const client = await open(binding);
+      const [{ found }] = (await client.query("SELECT to_regclass('canary_view') AS found")).rows;
+      if (found === null) await client.query(postgresCanaries().join('; '));
     }),
   changeUserPassword: onMember(`ALTER ROLE reports PASSWORD '${passwordByHand}'`),
   byHand: {
