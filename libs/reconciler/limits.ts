@@ -18,7 +18,7 @@ export const limits = {
   /** A poll that takes longer only leads to a reconcile. */
   pollMs: 10_000,
   /** One call of a member's `Connection`, if its driver has only a timeout for each query. */
-  memberCallMs: 30_000,
+  memberCallMs: 60_000,
 };
 
 export const inMebibytes = (bytes: number): string => `${bytes / mebibyte} MiB`;

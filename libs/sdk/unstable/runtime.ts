@@ -36,3 +36,4 @@ export { loginOf } from '../../members/steps/users.ts';
 export { coarse, ofFiles } from '../../members/storage/measure.ts';
 export { asFact, batchSize, hostOf, listResources, withMore } from '../../members/tenants/observe.ts';
 export { deleteData, unlessReported } from '../../members/tenants/status.ts';
+export { withDeadline } from '../../reconciler/deadline.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../errors/catalogue.ts';
-import { expiring } from '../../../sdk/engine.ts';
+import { expiring, withDeadline } from '../../../sdk/engine.ts';
 import { isPostgresError } from '../errors.ts';
 import type { UpgradeBlockers } from '../facts.ts';
 import { dataFolder, settingsFile, withConnections } from '../pod/files.ts';
@@ -110,13 +110,20 @@ export async function upgradeBlockersOf(ask: RunSql): Promise<UpgradeBlockers> {
   };
 }
 
+/** Less than a member's whole answer may take. */
+const blockersLimitMs = 50_000;
+
 const recent = expiring<UpgradeBlockers>(10_000);
 
 /** They take queries in each database. A lock or a dropped database must not make the primary look lost. */
 export async function recentBlockersOf(ip: string, ask: RunSql): Promise<UpgradeBlockers> {
   const known = recent.get(ip, performance.now());
   if (known) return known;
-  const found = await upgradeBlockersOf(ask).catch((error: unknown) => {
+  const found = await withDeadline(
+    'the check of all databases',
+    blockersLimitMs,
+    upgradeBlockersOf(ask),
+  ).catch((error: unknown) => {
     const obstacles = [`the prechecks fail: ${messageOf(error)}`];
     return { obstacles, physicalObstacles: obstacles };
   });

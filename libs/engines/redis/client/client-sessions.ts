@@ -6,11 +6,27 @@ export const ownClientName = 'quorate';
 /** The probes and the preStop hook log in as `health`. A replica or backup is a normal client until its SYNC. */
 const spared = new RegExp(` (name=${ownClientName}|user=health|cmd=replconf)( |$)`);
 
+/**
+ * A client chooses the length of its name, so the list can exceed the limit of a connection. It is read on one of its own, and
+ * is empty then: nobody is spared, and the switchover goes on.
+ */
+async function listClients(redis: Redis): Promise<string[]> {
+  const lister = redis.duplicate().on('error', () => undefined);
+  try {
+    const list = String(await lister.call('CLIENT', 'LIST', 'TYPE', 'normal'));
+    // So that it is not counted among the ended sessions.
+    await lister.quit();
+    return list.trim().split('\n');
+  } catch {
+    return [];
+  } finally {
+    lister.disconnect();
+  }
+}
+
 /** Ends the sessions of clients, including subscribers and blocked ones. Returns their number. */
 export async function endClientSessions(redis: Redis): Promise<number> {
-  const lines = String(await redis.call('CLIENT', 'LIST', 'TYPE', 'normal'))
-    .trim()
-    .split('\n');
+  const lines = await listClients(redis);
   const clients = lines.filter((line) => !spared.test(line));
   // Each CLIENT KILL scans all connections, so one for each client is the exception. None ends its own caller.
   const filters =
