@@ -374,6 +374,11 @@ spec:
                 name:
                   description: The name in the database.
                   type: string
+                allowedRights:
+                  description: The rights that a User has by the allow of its tenant, or by another namespace's sharedWith.
+                  type: array
+                  items:
+                    type: string
                 binding:
                   description: A User's connection Secret, as the Service Binding Specification expects it.
                   type: object

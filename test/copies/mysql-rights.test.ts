@@ -5,7 +5,7 @@ import { createConnection } from 'mysql2/promise';
 import { backupDriver } from '../../libs/engines/mysql/backup/index.ts';
 import { connectMysql } from '../../libs/engines/mysql/client/client.ts';
 import { contentsDriver } from '../../libs/engines/mysql/contents/index.ts';
-import { gainsIn, mysqlCanaries, reachingCanaries } from '../support/canaries.ts';
+import { gainsIn, mysqlCanaries, reachingCanaries } from '../explore/workloads/canaries.ts';
 import { assertEqual } from './copying.ts';
 import { password, primaryFor } from './mysql/servers.ts';
 import { optionsOf } from './postgres-server.ts';

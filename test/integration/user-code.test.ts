@@ -24,7 +24,7 @@ import {
   morePostgresCanaries,
   postgresCanaries,
   reachingCanaries,
-} from '../support/canaries.ts';
+} from '../explore/workloads/canaries.ts';
 import { installForTests } from '../support/install.ts';
 import { until } from '../support/wait.ts';
 

@@ -1,4 +1,4 @@
-import { gainsIn } from '../../support/canaries.ts';
+import { gainsIn } from '../workloads/canaries.ts';
 import type { Finding } from './finding.ts';
 
 /** Check 6: the canaries are in every history from its start, so each operation runs over them without being listed. */

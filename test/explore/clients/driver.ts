@@ -75,7 +75,7 @@ export interface Driver {
   changeSchema?(access: Access, random: Random, count: number): Promise<void>;
   /** That database on one member, if the workload has no `dumpScript`. */
   dump?(access: Access): Promise<string>;
-  /** Plants those of test/support/canaries.ts, as the owner of a database. It can be repeated. */
+  /** Plants those of test/explore/workloads/canaries.ts, as the owner of a database. It can be repeated. */
   plantCanaries?(binding: Binding): Promise<void>;
   /** That of the user `reports`. */
   changeUserPassword?(access: Access): Promise<void>;

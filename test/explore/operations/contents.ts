@@ -1,6 +1,6 @@
-import { reachingCanaries } from '../../support/canaries.ts';
 import { isTrue } from '../checks/objects.ts';
 import type { Run } from '../run/run.ts';
+import { reachingCanaries } from '../workloads/canaries.ts';
 import type { Operation } from './operation.ts';
 
 /** Random schema changes, and the comparisons that must then find every copy equal. */

@@ -1,9 +1,9 @@
-import { reachingCanaries } from '../../support/canaries.ts';
 import { some } from '../checks/finding.ts';
 import { conditionOf, entriesOf, isCurrent, isTrue } from '../checks/objects.ts';
 import { judgeWrites } from '../checks/writes.ts';
 import type { Run } from '../run/run.ts';
 import { copyName } from '../run/surroundings.ts';
+import { reachingCanaries } from '../workloads/canaries.ts';
 import { completeBackup } from './backups.ts';
 import type { Operation } from './operation.ts';
 

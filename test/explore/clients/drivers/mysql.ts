@@ -1,5 +1,5 @@
 import { createConnection, type RowDataPacket } from 'mysql2';
-import { mysqlCanaries } from '../../../support/canaries.ts';
+import { mysqlCanaries } from '../../workloads/canaries.ts';
 import { drawStatement } from '../../workloads/mysql.ts';
 import type { Access, Binding, Driver } from '../driver.ts';
 import { loginOf, passwordByHand } from './support/login.ts';

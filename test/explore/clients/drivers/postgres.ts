@@ -1,5 +1,5 @@
 import pg from 'pg';
-import { postgresCanaries } from '../../../support/canaries.ts';
+import { postgresCanaries } from '../../workloads/canaries.ts';
 import { drawStatement, withIdentities } from '../../workloads/postgres.ts';
 import type { Access, Binding, Driver } from '../driver.ts';
 import { asAdmin, loginOf, passwordByHand } from './support/login.ts';
