@@ -5,7 +5,8 @@ import { createConnection } from 'mysql2/promise';
 import { backupDriver } from '../../libs/engines/mysql/backup/index.ts';
 import { connectMysql } from '../../libs/engines/mysql/client/client.ts';
 import { contentsDriver } from '../../libs/engines/mysql/contents/index.ts';
-import { gainsIn, mysqlCanaries, reachingCanaries } from '../explore/workloads/canaries.ts';
+import { gainsIn } from '../explore/checks/rights.ts';
+import { mysqlCanaries, reachingCanaries } from '../explore/workloads/canaries.ts';
 import { assertEqual } from './copying.ts';
 import { password, primaryFor } from './mysql/servers.ts';
 import { optionsOf } from './postgres-server.ts';
@@ -19,18 +20,42 @@ test('MySQL', async (t) => {
   const { host, sql, shell } = await primaryFor(t);
   const admin = connectMysql(host, optionsOf(t));
   t.after(() => admin.close());
-  async function logIn(user: string) {
+  async function logIn(user: string, database = 'aviary') {
     const session = await createConnection({
       host,
       user,
       password,
-      database: 'aviary',
+      database,
       ssl: { rejectUnauthorized: false },
     });
     t.after(() => session.destroy());
     return session.on('error', () => undefined);
   }
   await sql('SET GLOBAL log_bin_trust_function_creators = ON');
+  await t.test(
+    "the marks of earlier releases are read, and a user's own attributes count no longer after the first change",
+    async () => {
+      const users = async () => (await admin.look()).access.users;
+      const marks = { quorate: 'old', grants: [{ database: 'mysql', access: 'read' }] };
+      await sql(
+        `CREATE USER early IDENTIFIED BY '${password}' ATTRIBUTE '${JSON.stringify(marks)}'`,
+        'GRANT SELECT ON mysql.* TO early',
+      );
+      assert.deepEqual(await users(), { early: 'old' });
+      await admin.keepUser('dropped', password, '1');
+      const session = await logIn('early', 'mysql');
+      await session.query(
+        `ALTER USER early IDENTIFIED BY '${password}' ATTRIBUTE '{"quorate": null, "grants": null}'`,
+      );
+      await sql('DROP USER dropped');
+      assert.deepEqual(await users(), { early: 'old' });
+      await admin.keepGrants?.('early', [], 'new');
+      assert.equal(await sql('SHOW GRANTS FOR early'), 'GRANT USAGE ON *.* TO `early`@`%`');
+      await admin.endUser('early');
+      assert.deepEqual(await users(), {});
+    },
+  );
+
   await admin.keepUser('keeper', password, '1');
   await admin.keepDatabase('aviary', 'keeper', true);
   const owner = await logIn('keeper');
@@ -74,7 +99,7 @@ test('MySQL', async (t) => {
     // As the revocation arrives on a member that has not made it.
     const reader = await logIn('reader');
     await sql('SET GLOBAL delayed_insert_limit = DEFAULT', 'SET GLOBAL super_read_only = ON');
-    assert.deepEqual(await reported(), ['reader']);
+    assert.deepEqual(await reported(), ['early', 'reader']);
     await admin.drift?.endRevokedSessions?.([]);
     await assert.rejects(reader.query('SELECT 1'));
     const later = await logIn('reader');

@@ -181,7 +181,9 @@ test('MySQL', async (t) => {
     await sql('SET GLOBAL event_scheduler = ON', 'ALTER USER shop_api ACCOUNT LOCK');
     assert.deepEqual(await found(), { settings: {}, lockedUsers: ['shop_api'] });
     // As a revocation arrives on a secondary.
-    await sql(`ALTER USER shop_api ATTRIBUTE '{"quorate": null, "quorateRevoked": true}'`);
+    await sql(
+      `ALTER USER quorate ATTRIBUTE '{"users": {"shop_api": {"quorate": null, "quorateRevoked": true}}}'`,
+    );
     assert.deepEqual(await found(), { settings: {}, revokedUsers: ['shop_api'] });
     await admin.drift?.endRevokedSessions?.([]);
     await assert.rejects(client.query(count));

@@ -123,6 +123,30 @@ test('PostgreSQL', async (t) => {
     await admin.endUser('shop_late');
     await replica.admin.drift?.endRevokedSessions?.(['shop_late']);
     await assertEnded(reader);
+    await admin.drift?.endRevokedSessions?.([]);
+  });
+
+  await t.test('a user cannot hide behind huge settings, and those of an unmanaged role stay', async () => {
+    const inflate = (what: string) => `DO $$ BEGIN EXECUTE format('ALTER ${what} SET search_path = %s',
+      (SELECT string_agg('s' || md5(n::text), ',') FROM generate_series(1, 10000) AS n)); END $$`;
+    await ask(`CREATE ROLE by_hand; ${inflate('ROLE by_hand')}`);
+    assert.equal((await admin.drift?.find(expected))?.revokedUsers, undefined);
+    const client = await newUser('shop_huge');
+    await client.query(inflate('ROLE CURRENT_USER'));
+    await (await logIn('shop_owner', database)).query(inflate(`DATABASE ${database}`));
+    const known = async () => {
+      const { users, databases } = (await admin.look()).access;
+      return [users['shop_huge'], databases[database]];
+    };
+    assert.deepEqual(await known(), [undefined, undefined]);
+    assert.deepEqual((await admin.drift?.find(expected))?.revokedUsers?.sort(), ['shop_huge', 'shop_owner']);
+    await admin.drift?.endRevokedSessions?.([]);
+    assert.deepEqual(await known(), ['1', 'shop_owner']);
+    await assertEnded(client);
+    assert.deepEqual(await admin.drift?.find(expected), { settings: {}, lockedUsers: ['shop_huge'] });
+    const oversized =
+      'SELECT setrole::regrole::text AS name FROM pg_db_role_setting WHERE pg_column_size(setconfig) > 9999';
+    assert.deepEqual(await ask(oversized), [{ name: 'by_hand' }]);
   });
 
   await t.test('no session in template1 holds up the next database', async () => {

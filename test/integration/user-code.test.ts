@@ -18,9 +18,9 @@ import { assertEqual } from '../copies/copying.ts';
 import { password } from '../copies/mysql/servers.ts';
 import { postgresFor } from '../copies/postgres-server.ts';
 import { installIn } from '../copies/programs.ts';
+import { gainsIn } from '../explore/checks/rights.ts';
 import {
   calledIn,
-  gainsIn,
   morePostgresCanaries,
   postgresCanaries,
   reachingCanaries,

@@ -531,6 +531,14 @@ tenancy:
     tests: libs/engines/guards.test.ts
     guards:
       the Users cannot be listed: ["mayRevoke(facts, name)", true]
+  - file: libs/members/auth/users.ts
+    tests: libs/engines/revocation.test.ts
+    guards:
+      a withdrawn right stays for want of a password: ["hasWithdrawnRight && isStuck", false]
+  - file: libs/members/tenants/access.ts
+    tests: libs/engines/revocation.test.ts
+    guards:
+      a withdrawn right stays for an invalid spec: ["!stillAllowed.includes(right)", false]
   - file: libs/members/tenants/claims.ts
     tests: libs/members/tenants/guards.test.ts
     guards:

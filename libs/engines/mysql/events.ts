@@ -21,7 +21,7 @@ const off = `(SELECT COALESCE(CAST(JSON_OBJECTAGG(${eventKey}, 1) AS CHAR), '{}'
 
 /** Stored as text, because MySQL would merge an object with the previous value. */
 const noted = `(SELECT COALESCE(JSON_UNQUOTE(JSON_EXTRACT(attribute, '$.eventsOff')), '{}')
-  FROM information_schema.user_attributes WHERE user = '${membersUser}')`;
+  FROM information_schema.user_attributes WHERE user = '${membersUser}' AND host = '%')`;
 
 /** Whether the primary has events to enable or to record. */
 export const areEventsLate = `(SELECT ${off} <> ${noted} OR EXISTS

@@ -28,10 +28,3 @@ export const parserSettings = {
   constraint_exclusion: 'off',
   exit_on_error: 'off',
 };
-
-/**
- * The settings that any owner has given its database, each with the value that this session has by default. They include those
- * that only some versions know, such as transaction_timeout.
- */
-export const ownersSettings = `SELECT name, reset_val AS value FROM pg_settings WHERE context = 'user' AND lower(name) IN (
-  SELECT lower(split_part(unnest(setconfig), '=', 1)) FROM pg_db_role_setting WHERE setrole = 0)`;

@@ -51,10 +51,11 @@ export interface UserAdmin extends RightsReader {
 /** Stored until the user's grants are complete, so that an interrupted change is repeated. */
 const unfinished = '000000000000';
 
-/** A copy of the Secret has its labels too, but not this owner. */
+/** A copy of the Secret has its labels too, but not this owner. A simulation has no `resource`. */
 function isOfCluster(secret: KubeObject, { key, resource }: ActContext): boolean {
-  const { apiVersion = '', kind = '' } = resource ?? {};
-  const isOwned = refersTo(controllerOf(secret), { group: groupOf(apiVersion), kind }, key.name);
+  const owner = controllerOf(secret);
+  const { apiVersion = '', kind = '' } = resource ?? owner ?? {};
+  const isOwned = refersTo(owner, { group: groupOf(apiVersion), kind }, key.name);
   return isOwned && secret.metadata.labels?.[labels.engine] === key.engine;
 }
 

@@ -11,6 +11,7 @@ export { passwordLine, passwordVariables } from '../../members/auth/password.ts'
 export { databaseSetup, initSql, type Setup, setupLimitMs } from '../../members/auth/setup.ts';
 export { clientNameOf } from '../../members/auth/user-bindings.ts';
 export { rolesIn, type UserOptions, userOptions, withOptions } from '../../members/auth/user-options.ts';
+export type { Grant } from '../../members/auth/users.ts';
 export { countLasting } from '../../members/backup/counts.ts';
 export { mountsBackup } from '../../members/backup/mounted.ts';
 export { originAnnotation } from '../../members/backup/origin.ts';

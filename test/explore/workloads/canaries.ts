@@ -3,17 +3,6 @@
  * engines that are not here have no such code: see docs/concepts/user-code.md.
  */
 
-export interface Note {
-  canary: string;
-  caller: string;
-}
-
-/** The calls with more rights than the owner has, in a log or an error. */
-export const gainsIn = (text: string): Note[] =>
-  [...text.matchAll(/canary (\w+) was called by ([\w@%-]+), which has more rights/g)].map(
-    ([, canary = '', caller = '']) => ({ canary, caller }),
-  );
-
 /** The canaries that ran at all, in PostgreSQL's log. */
 export const calledIn = (log: string): string[] =>
   [...new Set([...log.matchAll(/canary (\w+) was called by/g)].map(([, canary = '']) => canary))].sort();

@@ -2,9 +2,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { rolesIn } from '../../../sdk/plan.ts';
 import { membersUser } from '../pod/start.ts';
 import { type AccountOptions, accountOptions, type Privilege } from '../users.ts';
-import { allOf, attributesOf, endSessions, isPlainName, setAttributes } from './accounts.ts';
+import { allOf, attributesOf, endSessions, isPlainName } from './accounts.ts';
 import { endAfterWithdrawal } from './revocation.ts';
 import type { Ask } from './rights.ts';
+import { changeRecord, recordOf } from './user-records.ts';
 
 const global = (...names: string[]): Privilege[] => names.map((privilege) => ({ privilege }));
 
@@ -30,7 +31,7 @@ const without = <Each>(all: Each[], others: Each[]): Each[] =>
   all.filter((each) => !others.some((other) => isDeepStrictEqual(each, other)));
 
 export async function keepOptions(ask: Ask, name: string, options: AccountOptions): Promise<void> {
-  const { quorateOptions: text } = await attributesOf<{ quorateOptions: string }>(ask, name);
+  const { quorateOptions: text } = await recordOf(ask, name);
   if (text === undefined && Object.keys(options).length === 0) return;
   // The record can be edited on the server.
   const before = accountOptions.parse(JSON.parse(text ?? '{}'));
@@ -49,8 +50,8 @@ export async function keepOptions(ask: Ask, name: string, options: AccountOption
   if (lost.length + lostRoles.length > 0) await endAfterWithdrawal(ask, name);
   if ((before.connectionLimit ?? options.connectionLimit) !== undefined)
     await ask(`ALTER USER ? WITH MAX_USER_CONNECTIONS ${Number(options.connectionLimit ?? 0)}`, [name]);
-  // Recorded first, so that no privilege is ever given without a record. As text, it is replaced and not merged.
-  await setAttributes(ask, name, {
+  // Recorded first, so that no privilege is ever given without a record.
+  await changeRecord(ask, name, {
     quorateOptions: Object.keys(options).length > 0 ? JSON.stringify(options) : null,
   });
   for (const each of privilegesIn(options)) await ask(`GRANT ${await statementFor(ask, each)} TO ?`, [name]);

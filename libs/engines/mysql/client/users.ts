@@ -3,30 +3,21 @@ import type { Grant } from '../../../members/auth/users.ts';
 import type { UserAdmin } from '../../../members/steps/users.ts';
 import { membersUser } from '../pod/start.ts';
 import { keepOptions } from './account-options.ts';
-import {
-  allOf,
-  endSessions,
-  isPlainName,
-  setAttributes,
-  attributesOf as storedAttributes,
-} from './accounts.ts';
+import { allOf, attributesOf, endSessions, isPlainName, setAttributes } from './accounts.ts';
 import { endAfterWithdrawal, revokedUsersAt } from './revocation.ts';
 import { type Ask, rightsOf, rightsThrough } from './rights.ts';
 import { localeClause } from './setup.ts';
+import { changeRecord, fieldOfAccount, recordOf } from './user-records.ts';
 
-/**
- * The last applied state is stored in user attributes, which MySQL ignores: the version and the grants on each user, and the
- * database owners on the members' account.
- */
+/** The owners of databases are in an attribute of the members' account, beside the users' records. */
 
-const isKept = "JSON_CONTAINS_PATH(attribute, 'one', '$.quorate')";
 const jsonPathOf = (database: string) => `CONCAT('$.databases.', JSON_QUOTE(${database}))`;
 
-export const managedUsers = `(SELECT JSON_OBJECTAGG(user, JSON_VALUE(attribute, '$.quorate'))
-  FROM information_schema.user_attributes WHERE ${isKept})`;
+export const managedUsers = `(SELECT JSON_OBJECTAGG(user, ${fieldOfAccount('quorate')})
+  FROM mysql.user AS account WHERE host = '%' AND ${fieldOfAccount('quorate')} IS NOT NULL)`;
 export const managedDatabases = `(SELECT JSON_OBJECTAGG(schema_name, JSON_UNQUOTE(JSON_EXTRACT(attribute, ${jsonPathOf('schema_name')})))
   FROM information_schema.user_attributes JOIN information_schema.schemata
-  ON JSON_CONTAINS_PATH(attribute, 'one', ${jsonPathOf('schema_name')}) WHERE user = '${membersUser}')`;
+  ON JSON_CONTAINS_PATH(attribute, 'one', ${jsonPathOf('schema_name')}) WHERE user = '${membersUser}' AND host = '%')`;
 export const tenantDatabases = `(SELECT JSON_EXTRACT(attribute, '$.tenantDatabases')
   FROM information_schema.user_attributes WHERE user = '${membersUser}' AND host = '%')`;
 
@@ -44,17 +35,14 @@ const privileges: Record<Grant['access'], string[]> = {
   ],
 };
 
-const attributesOf = storedAttributes<{
-  quorate: string;
-  quorateRevoked: true;
-  grants: Grant[];
-  databases: Record<string, string>;
-}>;
+/** Without a prototype, because a database may be named `constructor`. */
+const ownersAt = async (ask: Ask): Promise<Record<string, string>> =>
+  Object.assign(Object.create(null), (await attributesOf<{ databases: object }>(ask, membersUser)).databases);
 
 /** `DriftFact`'s lists of users. A secondary may lag behind an unlock. */
 export async function userDrift(ask: Ask): Promise<{ lockedUsers?: string[]; revokedUsers?: string[] }> {
-  const locked = await ask<{ name: string }>(`SELECT user AS name FROM mysql.user WHERE host = '%'
-    AND JSON_VALUE(user_attributes, '$.metadata.quorate') IS NOT NULL
+  const locked = await ask<{ name: string }>(`SELECT user AS name FROM mysql.user AS account WHERE host = '%'
+    AND ${fieldOfAccount('quorate')} IS NOT NULL
     AND 'Y' IN (account_locked, password_expired) AND NOT @@super_read_only ORDER BY user`);
   const revokedUsers = await revokedUsersAt(ask);
   return {
@@ -63,11 +51,11 @@ export async function userDrift(ask: Ask): Promise<{ lockedUsers?: string[]; rev
   };
 }
 
-/** Replaces the privileges that the user's attribute `grants` lists. */
+/** Replaces the privileges that the user's record lists. */
 async function replaceGrants(ask: Ask, name: string, grants: Grant[]): Promise<void> {
-  const { grants: before = [] } = await attributesOf(ask, name);
+  const { grants: before = [] } = await recordOf(ask, name);
   if (before.length + grants.length === 0) return;
-  const { databases: owners = {} } = await attributesOf(ask, membersUser);
+  const owners = await ownersAt(ask);
   const revocations = before.flatMap(({ database, access }) => {
     const kept = grants.find((each) => each.database === database);
     const lost = privileges[access].filter((each) => !kept || !privileges[kept.access].includes(each));
@@ -79,16 +67,16 @@ async function replaceGrants(ask: Ask, name: string, grants: Grant[]): Promise<v
     await ask(`REVOKE IF EXISTS ${lost.join(', ')} ON ${await allOf(ask, database)} FROM ?`, [name]);
   if (revocations.length > 0) await endAfterWithdrawal(ask, name);
   // Recorded first, so that no privilege is ever given without a record.
-  await ask('ALTER USER ? ATTRIBUTE ?', [name, JSON.stringify({ grants })]);
+  await changeRecord(ask, name, { grants });
   for (const { database, access } of grants)
     await ask(`GRANT ${privileges[access].join(', ')} ON ${await allOf(ask, database)} TO ?`, [name]);
 }
 
 /** An event runs although its definer is locked, but not without the privilege EVENT. */
 async function setTenant(ask: Ask, name: string, namespace: string | null): Promise<void> {
-  const { databases: { [name]: owner = 'root' } = {} } = await attributesOf(ask, membersUser);
+  const { [name]: owner = 'root' } = await ownersAt(ask);
   if (owner !== 'root' && isPlainName(name)) {
-    const { quorate, quorateRevoked } = await attributesOf(ask, owner);
+    const { quorate, quorateRevoked } = await recordOf(ask, owner);
     if (namespace !== null && (quorate || quorateRevoked))
       await ask(`GRANT EVENT ON ${await allOf(ask, name)} TO ?`, [owner]);
     // An owner that still logs in has moved to the cluster's own list.
@@ -99,6 +87,20 @@ async function setTenant(ask: Ask, name: string, namespace: string | null): Prom
     membersUser,
     JSON.stringify({ tenantDatabases: { [name]: namespace } }),
   ]);
+}
+
+/** Also unlocks the account. See `UserAdmin.keepUser` for `previous`. */
+async function setPasswords(
+  ask: Ask,
+  name: string,
+  password: string,
+  previous: string | null | undefined,
+): Promise<void> {
+  const retain = previous ? 'RETAIN CURRENT PASSWORD' : '';
+  // Only the current password can be retained. After an interruption that is the new one already.
+  if (previous) await ask(`ALTER USER ? IDENTIFIED BY ? ${retain}`, [name, previous]);
+  if (previous === null) await ask('ALTER USER ? DISCARD OLD PASSWORD', [name]);
+  await ask(`ALTER USER ? IDENTIFIED BY ? ${retain} ACCOUNT UNLOCK`, [name, password]);
 }
 
 async function revokeOwnership(ask: Ask, database: string, owner: string): Promise<void> {
@@ -118,13 +120,9 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
   async keepUser(name, password, version, rights = [], previous = undefined) {
     await ask('CREATE USER IF NOT EXISTS ? IDENTIFIED BY ?', [name, password ?? `Q-${randomUUID()}`]);
     for (const each of rights) await ask(`GRANT ${each} TO ?`, [name]);
-    const kept = JSON.stringify({ quorate: version, quorateRevoked: null });
-    if (password === null) return void (await ask('ALTER USER ? ACCOUNT UNLOCK ATTRIBUTE ?', [name, kept]));
-    const retain = previous ? 'RETAIN CURRENT PASSWORD' : '';
-    // Only the current password can be retained. After an interruption that is the new one already.
-    if (previous) await ask(`ALTER USER ? IDENTIFIED BY ? ${retain}`, [name, previous]);
-    if (previous === null) await ask('ALTER USER ? DISCARD OLD PASSWORD', [name]);
-    await ask(`ALTER USER ? IDENTIFIED BY ? ${retain} ACCOUNT UNLOCK ATTRIBUTE ?`, [name, password, kept]);
+    if (password === null) await ask('ALTER USER ? ACCOUNT UNLOCK', [name]);
+    else await setPasswords(ask, name, password, previous);
+    await changeRecord(ask, name, { quorate: version, quorateRevoked: null });
   },
 
   keepOptions: (name, options) => keepOptions(ask, name, options),
@@ -136,13 +134,8 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
     if ((await ask('SELECT 1 FROM information_schema.schemata WHERE schema_name = ?', [name])).length === 0)
       await setAttributes(ask, membersUser, { setups: { [name]: null }, initSql: { [name]: null } });
     await ask(`CREATE DATABASE IF NOT EXISTS \`${name}\` ${localeClause(locale)}`);
-    const [before] = await ask<{ owner: string | null }>(
-      `SELECT JSON_UNQUOTE(JSON_EXTRACT(attribute, ${jsonPathOf('?')})) AS owner
-        FROM information_schema.user_attributes WHERE user = ?`,
-      [name, membersUser],
-    );
-    if (before?.owner && before.owner !== owner && before.owner !== 'root')
-      await revokeOwnership(ask, name, before.owner);
+    const { [name]: before = 'root' } = await ownersAt(ask);
+    if (before !== owner && before !== 'root') await revokeOwnership(ask, name, before);
     if (owner !== 'root') await ask(`GRANT ALL ON ${await allOf(ask, name)} TO ?`, [owner]);
     await ask('ALTER USER ? ATTRIBUTE ?', [membersUser, JSON.stringify({ databases: { [name]: owner } })]);
   },
@@ -150,14 +143,14 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
   async dropDatabase(name) {
     await ask(`DROP DATABASE IF EXISTS \`${name}\``);
     // A privilege outlasts its database, and would let the owner create it again.
-    const { databases: { [name]: owner = 'root' } = {} } = await attributesOf(ask, membersUser);
+    const { [name]: owner = 'root' } = await ownersAt(ask);
     if (owner !== 'root') await revokeOwnership(ask, name, owner);
     await setAttributes(ask, membersUser, { databases: { [name]: null }, tenantDatabases: { [name]: null } });
   },
 
   async keepGrants(name, grants, version) {
     await replaceGrants(ask, name, grants);
-    await ask('ALTER USER ? ATTRIBUTE ?', [name, JSON.stringify({ quorate: version })]);
+    await changeRecord(ask, name, { quorate: version });
   },
 
   async endUser(name) {
@@ -166,6 +159,6 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
     await ask('ALTER USER ? ACCOUNT LOCK', [name]);
     await replaceGrants(ask, name, []);
     await endSessions(ask, name);
-    await ask('ALTER USER ? ATTRIBUTE ?', [name, JSON.stringify({ quorate: null, quorateRevoked: true })]);
+    await changeRecord(ask, name, { quorate: null, quorateRevoked: true });
   },
 });

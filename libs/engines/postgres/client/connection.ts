@@ -4,8 +4,9 @@ import type { MemberOptions, TrustedName } from '../../../members/auth/credentia
 import { ownRole } from '../account.ts';
 import { postgresError } from '../errors.ts';
 import { clientPort } from '../pod/files.ts';
-import { loginOptions, loginSettings, ownersSettings, parserSettings } from '../session-settings.ts';
+import { loginOptions, loginSettings, parserSettings } from '../session-settings.ts';
 import { createClient } from './driver.ts';
+import { ownersSettings } from './marks.ts';
 
 export const tlsOptions = (tls: TrustedName | undefined) =>
   tls ? { ssl: { ca: tls.authority, servername: tls.name } } : {};

@@ -2,11 +2,12 @@ import { type DriftCheck, refusesPassword } from '../../../sdk/engine.ts';
 import { raisedMark } from '../slots.ts';
 import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
+import { deflate, hasOversizedRow, inflatingRoles } from './marks.ts';
 import { endRevokedSessions } from './revocation.ts';
 import { userDrift, verifierFor } from './users.ts';
 
 /** ALTER SYSTEM overrides spec.config. Its file is read as text, because this session overrides some settings itself. */
-const query = `SELECT ${userDrift},
+const query = `SELECT ${userDrift}, ${hasOversizedRow} AS "hasOversizedRow",
   (SELECT rolpassword FROM pg_authid WHERE rolname = 'app' AND NOT pg_is_in_recovery()) AS stored,
   (SELECT json_agg(json_build_object('name', lower(line[1]), 'value', line[2], 'context', context))
     FROM regexp_matches(pg_read_file('postgresql.auto.conf'), '^([[:alnum:]_.]+) = (.*)$', 'gn') AS line
@@ -15,6 +16,7 @@ const query = `SELECT ${userDrift},
 interface Row {
   lockedUsers?: string[] | null;
   revokedUsers?: string[] | null;
+  hasOversizedRow?: boolean;
   stored: string | null;
   altered: { name: string; value: string; context: string | null }[] | null;
 }
@@ -27,8 +29,12 @@ const reset = (name: string): string => `run ALTER SYSTEM RESET ${name}, then SE
 
 export const driftCheck = (ip: string, ask: RunSql, read: RunSql): DriftCheck => ({
   async find({ config, password }) {
-    const [{ stored, altered, lockedUsers, revokedUsers } = { stored: null, altered: null }] =
-      await read<Row>(query);
+    const [row = { stored: null, altered: null }] = await read<Row>(query);
+    const { stored, altered, lockedUsers } = row;
+    const revokedUsers = [
+      ...(row.revokedUsers ?? []),
+      ...(row.hasOversizedRow ? await inflatingRoles(ask) : []),
+    ];
     const differing = (altered ?? []).filter(({ name, value }) => {
       if (name === 'wal_keep_size' && value.startsWith(`'${raisedMark}`)) return false;
       const line = config.split('\n').findLast((each) => each.startsWith(`${name} = `));
@@ -44,7 +50,7 @@ export const driftCheck = (ip: string, ask: RunSql, read: RunSql): DriftCheck =>
         manual: `ALTER SYSTEM overrides spec.config: ${reset(atStart[0].name)}, which leads to a restart`,
       }),
       ...(lockedUsers && { lockedUsers }),
-      ...(revokedUsers && { revokedUsers }),
+      ...(revokedUsers.length > 0 && { revokedUsers }),
       ...(isReadOnly && { readOnly: `${readOnly} is on: ${reset(readOnly)}` }),
       ...(await refusesPassword(
         ip,
@@ -63,7 +69,10 @@ export const driftCheck = (ip: string, ask: RunSql, read: RunSql): DriftCheck =>
       async (given) => row?.stored === (await verifierFor(ask, name, given)),
     );
   },
-  endRevokedSessions: (users) => endRevokedSessions(ask, users),
+  async endRevokedSessions(users) {
+    await endRevokedSessions(ask, users);
+    await ask(deflate);
+  },
   async correct({ settings = [], password: isRefused }, { password }) {
     for (const name of settings) await ask(`ALTER SYSTEM RESET ${escapeIdentifier(name)}`);
     if (settings.length > 0) await ask('SELECT pg_reload_conf()');

@@ -21,6 +21,7 @@ import {
 } from '../pod/files.ts';
 import { upgradeLine, upgradeName } from '../pod/major-upgrade.ts';
 import { raisedMark, type SlotSync, slotSyncQuery } from '../slots.ts';
+import { marks } from './marks.ts';
 import { setups } from './setup.ts';
 import { hasPausedSubscriptions } from './subscriptions.ts';
 import { managedDatabases, managedUsers } from './users.ts';
@@ -87,7 +88,7 @@ export const statusQuery = `SELECT json_build_object(
   'id', ${processId},
   'isPrimary', NOT pg_is_in_recovery() OR ${isDesignated},
   'standby', CASE WHEN ${isDesignated} THEN ${timeline} END,
-  'isSuperseded', EXISTS (SELECT FROM pg_db_role_setting WHERE '${supersededSetting}=yes' = ANY (setconfig)),
+  'isSuperseded', EXISTS (SELECT FROM ${marks} WHERE '${supersededSetting}=yes' = ANY (setconfig)),
   'locale', ${localeQuery},
   'conninfo', current_setting('primary_conninfo'),
   'isLinked', NOT ${isDesignated} AND EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'

@@ -2,6 +2,7 @@ import { messageOf } from '../../../sdk/plan.ts';
 import { dataFolder } from '../pod/files.ts';
 import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
+import { marks } from './marks.ts';
 
 /**
  * Takes a login or a right away, so that its user can neither delay that nor keep it.
@@ -60,7 +61,7 @@ export const stampWithdrawal = (name: string): string =>
   `DO ${escapeLiteral(`BEGIN EXECUTE format('ALTER ROLE %s SET ${withdrawnSetting} = %L', ${escapeLiteral(escapeIdentifier(name))},
     greatest((extract(epoch FROM clock_timestamp()) * 1000)::bigint, (SELECT max(stamp) + 1 FROM ${stamps}))); END`)}`;
 
-const stamps = `(SELECT setrole, substring(line FROM '=([0-9]{1,18})$')::bigint AS stamp FROM pg_db_role_setting, unnest(setconfig) AS line
+const stamps = `(SELECT setrole, substring(line FROM '=([0-9]{1,18})$')::bigint AS stamp FROM ${marks}, unnest(setconfig) AS line
   WHERE setdatabase = 0 AND line LIKE '${withdrawnSetting}=%') AS withdrawal`;
 
 /** No session is older than the server. */
@@ -69,7 +70,7 @@ const ownStamp = `greatest(substring(pg_read_file('${stampFile}', 0, 20, true) F
 
 const withdrawals = `${stamps} JOIN pg_roles ON pg_roles.oid = setrole WHERE stamp > ${ownStamp}`;
 
-const revokedSessions = `${sessions} WHERE usesysid IN (SELECT oid FROM pg_db_role_setting JOIN pg_roles ON oid = setrole
+const revokedSessions = `${sessions} WHERE usesysid IN (SELECT oid FROM ${marks} JOIN pg_roles ON oid = setrole
   WHERE setdatabase = 0 AND '${revokedSetting}=yes' = ANY (setconfig) AND NOT rolcanlogin)`;
 
 /** `DriftFact.revokedUsers`, as JSON. */

@@ -6,12 +6,13 @@ import { isSameLocale, localeOf } from '../locale.ts';
 import { createExtension, createExtensionsAsSuperuser } from '../user-code/extensions.ts';
 import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
+import { marks } from './marks.ts';
 
 /** The outcome is a setting of the database, so it commits with the SQL, and follows the data through failovers and restores. */
 const [outcomeSetting, initSetting] = ['quorate.setup', 'quorate.initialized'];
 
 /** The last outcome in each database, as JSON. */
-export const setups = `(SELECT json_object_agg(datname, substr(line, ${outcomeSetting.length + 2})) FROM pg_db_role_setting
+export const setups = `(SELECT json_object_agg(datname, substr(line, ${outcomeSetting.length + 2})) FROM ${marks}
   JOIN pg_database ON pg_database.oid = setdatabase, unnest(setconfig) AS line
   WHERE setrole = 0 AND starts_with(line, '${outcomeSetting}='))`;
 

@@ -1,6 +1,7 @@
 import { upgradeName } from '../pod/major-upgrade.ts';
 import type { RunSql } from './connection.ts';
 import { escapeLiteral } from './driver.ts';
+import { marks } from './marks.ts';
 
 /**
  * The users' subscriptions pause for the cutover of a major upgrade. A publisher forgets what a subscriber confirms, and either
@@ -10,7 +11,7 @@ import { escapeLiteral } from './driver.ts';
 /** A setting of each database, with the names as an array. Both kinds of copy take it to the target. */
 const pausedSetting = 'quorate.paused_subscriptions';
 
-const pausedDatabases = `SELECT datname AS name FROM pg_db_role_setting JOIN pg_database ON pg_database.oid = setdatabase, unnest(setconfig) AS line
+const pausedDatabases = `SELECT datname AS name FROM ${marks} JOIN pg_database ON pg_database.oid = setdatabase, unnest(setconfig) AS line
   WHERE setrole = 0 AND starts_with(line, '${pausedSetting}=')`;
 
 export const hasPausedSubscriptions = `EXISTS (${pausedDatabases})`;

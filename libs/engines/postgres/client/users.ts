@@ -4,6 +4,7 @@ import { progressSetting } from '../source/copy.ts';
 import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
 import { grantContents, privateSetting, renewGrants, replaceGrants } from './grants.ts';
+import { managedSetting, marks } from './marks.ts';
 import {
   endRevokedSessions,
   revokedSetting,
@@ -14,19 +15,17 @@ import {
 import { hasOtherOwner, rightsOf, rightsThrough } from './rights.ts';
 import { keepOptions } from './role-options.ts';
 
-/** A custom setting that marks the roles and databases managed by Quorate. */
-export const managedSetting = 'quorate.kept';
 const isKept = `line LIKE '${managedSetting}=%'`;
 
 /** The last applied version of each user, as JSON. */
-export const managedUsers = `(SELECT json_object_agg(rolname, split_part(line, '=', 2)) FROM pg_db_role_setting
+export const managedUsers = `(SELECT json_object_agg(rolname, split_part(line, '=', 2)) FROM ${marks}
   JOIN pg_roles ON oid = setrole, unnest(setconfig) AS line WHERE setdatabase = 0 AND ${isKept})`;
-export const managedDatabases = `(SELECT json_object_agg(datname, CASE line WHEN '${managedSetting}=migrated' THEN 'app' ELSE pg_get_userbyid(datdba) END) FROM pg_db_role_setting
+export const managedDatabases = `(SELECT json_object_agg(datname, CASE line WHEN '${managedSetting}=migrated' THEN 'app' ELSE pg_get_userbyid(datdba) END) FROM ${marks}
   JOIN pg_database ON pg_database.oid = setdatabase, unnest(setconfig) AS line WHERE setrole = 0 AND ${isKept})`;
 
 /** The columns of `DriftFact`'s lists of users. A replica may lag behind an unlock. */
 export const userDrift = `${revokedUsers} AS "revokedUsers",
-  (SELECT json_agg(DISTINCT rolname) FROM pg_db_role_setting JOIN pg_roles ON oid = setrole, unnest(setconfig) AS line
+  (SELECT json_agg(DISTINCT rolname) FROM ${marks} JOIN pg_roles ON oid = setrole, unnest(setconfig) AS line
     WHERE setdatabase = 0 AND ${isKept} AND NOT pg_is_in_recovery()
       AND (NOT rolcanlogin OR rolconnlimit = 0 OR rolvaliduntil < now())) AS "lockedUsers"`;
 

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { partsOf } from '../../../members/spec/versions.ts';
 import { script, shellWord, withVariables } from '../../../sdk/plan.ts';
 import { escapeIdentifier, escapeLiteral } from '../client/driver.ts';
-import { managedSetting } from '../client/users.ts';
+import { managedSetting } from '../client/marks.ts';
 import { schemaDigest } from '../contents/inventory.ts';
 import { applierFor, dropApplier } from '../user-code/applier.ts';
 import { isUser } from '../user-code/catalog.ts';

@@ -1,7 +1,8 @@
 import { partsOf } from '../../../sdk/plan.ts';
 import { ownRole } from '../account.ts';
 import { escapeIdentifier, escapeLiteral } from '../client/driver.ts';
-import { managedSetting, managedUsers } from '../client/users.ts';
+import { managedSetting } from '../client/marks.ts';
+import { managedUsers } from '../client/users.ts';
 import { isListedRole, memberships } from '../contents/inventory.ts';
 import { applierPrefix } from '../user-code/applier.ts';
 import { type Skipped, textsOf } from './catalog.ts';
