@@ -10,7 +10,10 @@ import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import { parseKey } from '../../libs/kube/key.ts';
 import { createMemoryKube } from '../../libs/kube/memory-kube.ts';
 import { type KubeObject, labels, resourceTypes } from '../../libs/kube/object.ts';
+import { foreignServiceOf, workloadOf } from '../../libs/members/adoption/facts.ts';
 import { segmentsIn } from '../../libs/members/backup/archive-segments.ts';
+import { snapshotsOf, storedOf, whyUnusable } from '../../libs/members/backup/snapshots/objects.ts';
+import type { Facts } from '../../libs/members/facts/facts.ts';
 import { admit } from '../../libs/members/tenants/claims.ts';
 import { blockedStateOf } from '../../libs/reconciler/blocked-status.ts';
 import { type Engine, labelsOf } from '../../libs/reconciler/contract.ts';
@@ -112,6 +115,8 @@ function adopted(fixture: Fixture, change: (resource: KubeObject, all: KubeObjec
   const real = engineOf(key.engine) ?? assert.fail();
   const type = resourceTypeOf(real.resource);
   const [resource = assert.fail(), ...owned] = objectsOf(fixture);
+  if (Object(resource['spec']).source?.adopt)
+    owned.push(...objectsOf(named(fixture.release, fixture.name, 'resources.json.gz')));
   change(resource, owned);
   // Never contact the pods' old IPs.
   for (const { status } of owned) delete (status as { podIP?: string }).podIP;
@@ -134,12 +139,14 @@ function adopted(fixture: Fixture, change: (resource: KubeObject, all: KubeObjec
         resource: fact,
         pods,
         claims,
+        volumes,
         services,
         budgets,
+        adoption,
       } = (await real.observe(context)) as Record<string, unknown> & typeof recorded;
       for (const pod of pods.value ?? [])
         pod.ip = recorded.pods.value.find(({ name }) => name === pod.name)?.ip ?? '';
-      return { ...recorded, resource: fact, pods, claims, services, budgets };
+      return { ...recorded, resource: fact, pods, claims, volumes, services, budgets, adoption };
     },
   };
   const names = { id: 'pass', traceId: 'trace', worker: 'test', wokenBy: [], digestKey: 'a key' };
@@ -240,34 +247,96 @@ describe('running clusters', () => {
   });
 });
 
-describe('the resources of 0.3.0', () => {
-  const resourcesOf = (name: string) => objectsOf(named('7cd2b132', name, 'resources.json.gz'));
+for (const release of releases.slice(releases.indexOf('7cd2b132')))
+  describe(`the resources of ${release}`, () => {
+    const resourcesOf = (name: string) => objectsOf(named(release, name, 'resources.json.gz'));
 
-  for (const name of ['postgres', 'mysql', 'mongodb', 'kafka'])
-    test(`${name}: a tenant's resources are admitted, and still delete their data`, () => {
-      const [{ metadata, spec } = assert.fail()] = objectsOf(named('7cd2b132', name));
-      const host = {
-        title: name,
-        namespace: metadata.namespace ?? '',
-        tenants: Object(spec).tenants,
-        listed: [],
-      };
-      for (const object of resourcesOf(name)) {
-        const kind = object.kind as 'User' | 'Database' | 'Topic';
-        assert.equal(admit(host, kind, [object]).holders.length, 1);
-        Object.assign(object.metadata, { deletionTimestamp: '2027-01-03T00:00:00Z', generation: 2 });
-        assert.equal(admit(host, kind, [object]).deletions.length, kind === 'User' ? 0 : 1);
+    for (const name of ['postgres', 'mysql', 'mongodb', 'kafka'])
+      test(`${name}: a tenant's resources are admitted, and still delete their data`, () => {
+        const [{ metadata, spec } = assert.fail()] = objectsOf(named(release, name));
+        const host = {
+          title: name,
+          uid: metadata.uid,
+          namespace: metadata.namespace ?? '',
+          tenants: Object(spec).tenants,
+          listed: [],
+        };
+        for (const object of resourcesOf(name)) {
+          const kind = object.kind as 'User' | 'Database' | 'Topic';
+          assert.equal(admit(host, kind, [object]).holders.length, 1);
+          Object.assign(object.metadata, { deletionTimestamp: '2027-01-03T00:00:00Z', generation: 2 });
+          assert.equal(admit(host, kind, [object]).deletions.length, kind === 'User' ? 0 : 1);
+        }
+      });
+
+    test('a StagingCopy knows its last refresh, and its copy', () => {
+      const stored = ([object]: KubeObject[], key: string) =>
+        JSON.parse(object?.metadata.annotations?.[key] ?? '');
+      const state = stored(resourcesOf('staging'), 'quorate.io/notes');
+      assert.deepEqual(stagingState.parse(state), state);
+      assert.ok(
+        isFromRefresh(stored(objectsOf(named(release, 'staging')), 'quorate.io/restored-from'), 'staging'),
+      );
+    });
+  });
+
+describe('what came with 0.4.0', () => {
+  const release = '90858537';
+
+  test("each member's log volume is found", async () => {
+    const { facts } = await adopted(named(release, 'snapshot')).pass();
+    const { claims, volumes } = facts as Facts;
+    assert.partialDeepStrictEqual(claims, { value: [{ name: 'snapshot-1' }, { name: 'snapshot-2' }] });
+    assert.deepEqual(
+      volumes?.map(({ name, member, volume }) => [name, member, volume]),
+      [
+        ['snapshot-1-log', 'snapshot-1', 'log'],
+        ['snapshot-2-log', 'snapshot-2', 'log'],
+      ],
+    );
+  });
+
+  test('an adopted cluster takes back its Service and its retired workload', async () => {
+    const { pass } = adopted(named(release, 'adopted'), (_resource, objects) => {
+      for (const { kind, metadata, spec } of objects) {
+        if (kind === 'Deployment') Object.assign(spec as object, { replicas: 1 });
+        if (kind === 'Service' && metadata.name === 'cache')
+          Object.assign(spec as object, { selector: { app: 'cache' } });
       }
     });
+    const steps = (await pass()).steps.map(({ step }) => step).filter((step) => !upkeep.includes(step));
+    assert.deepEqual(steps, ['moveService', 'retireWorkload']);
+  });
 
-  test('a StagingCopy knows its last refresh, and its copy', () => {
-    const stored = ([object]: KubeObject[], key: string) =>
-      JSON.parse(object?.metadata.annotations?.[key] ?? '');
-    const state = stored(resourcesOf('staging'), 'quorate.io/notes');
-    assert.deepEqual(stagingState.parse(state), state);
-    assert.ok(
-      isFromRefresh(stored(objectsOf(named('7cd2b132', 'staging')), 'quorate.io/restored-from'), 'staging'),
+  test('an adoption can still be undone: what its Service and workload were before is known', () => {
+    const [workload = assert.fail(), service = assert.fail()] = objectsOf(
+      named(release, 'adopted', 'resources.json.gz'),
     );
+    assert.equal(workloadOf(workload).replicasBefore, 1);
+    assert.partialDeepStrictEqual(foreignServiceOf(service).before, {
+      selector: { app: 'cache' },
+      targetPorts: { 7000: 6379 },
+    });
+  });
+
+  test('a snapshot backup finds its VolumeSnapshots, and they can restore it', async (t) => {
+    const dir = freshFolder(t);
+    unpack(named(release, 'snapshot', 'backup.tar.zst'), dir);
+    const [folder = assert.fail()] = globSync('**/manifest.json', { cwd: dir }).map(dirname);
+    const { kube, key } = adopted(named(release, 'snapshot'));
+    for (const snapshot of objectsOf(named(release, 'snapshot', 'resources.json.gz')))
+      kube.put(resourceTypes.volumeSnapshot, snapshot);
+    const found = await snapshotsOf(folder, { kube, key, signal });
+    assert.deepEqual(
+      found.map(({ volume, record }) => [volume, record?.folder]),
+      [
+        ['data', folder],
+        ['log', folder],
+      ],
+    );
+    assert.equal(whyUnusable(folder, found, key.namespace), undefined);
+    const manifest = await readManifest(folderStore(dir), folder, signal);
+    assert.deepEqual(manifest.format === 3 && manifest.snapshots, found.map(storedOf));
   });
 });
 
@@ -287,8 +356,11 @@ describe('backups', () => {
   for (const fixture of fixturesOf('backup.tar.zst'))
     test(`${fixture.release} ${fixture.name}: its backup and its archive are read whole`, async (t) => {
       const { store, folder: oldest, folders } = unpacked(t, fixture);
-      const format = fixture.release === later[0] ? 1 : 2;
-      const hasArchive = ['postgres', 'mysql', ...(format === 1 ? [] : ['mongodb'])].includes(fixture.name);
+      const chunkedFormat = fixture.name === 'snapshot' ? 3 : 2;
+      const format = fixture.release === later[0] ? 1 : chunkedFormat;
+      const hasArchive = ['postgres', 'snapshot', 'mysql', ...(format === 1 ? [] : ['mongodb'])].includes(
+        fixture.name,
+      );
       const isEncrypted = format === 2 && ['etcd', 'mongodb'].includes(fixture.name);
       const place = { store, cipher: isEncrypted ? cipherOf({ key: fixtureKey }) : undefined, signal };
       for (const folder of folders) {
@@ -305,7 +377,7 @@ describe('backups', () => {
       assert.equal(log !== undefined, hasArchive);
       assert.equal(
         names.some((name) => name.includes('/format-2/')),
-        hasArchive && format === 2,
+        hasArchive && format > 1,
       );
       for (const piece of pieces) await drain(readSegment(place, piece));
     });

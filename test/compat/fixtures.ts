@@ -12,7 +12,14 @@ export interface Fixture {
 }
 
 export const fixturesOf = (
-  kind: 'quorate' | 'objects.json.gz' | 'resources.json.gz' | 'backup.tar.zst' | 'engine.txt',
+  kind:
+    | 'quorate'
+    | 'objects.json.gz'
+    | 'resources.json.gz'
+    | 'backup.tar.zst'
+    | 'engine.txt'
+    | 'sources.json.gz'
+    | 'typed.txt',
 ): Fixture[] =>
   globSync(join(import.meta.dirname, `fixtures/*/*.${kind}`))
     .sort()

@@ -54,34 +54,33 @@ for (const { release, name, path } of fixturesOf('engine.txt'))
     assert.equal((await run(`${name}-${release}`, readFileSync(path, 'utf8'))).pods().length, 2);
   });
 
-test("0.3.0's ZooKeeper engine, with its unstable imports, own status and own rechecks, runs as an outside engine", async () => {
-  const sources = gunzipSync(readFileSync('test/compat/fixtures/7cd2b132/zookeeper.sources.json.gz'));
-  for (const [path, text] of Object.entries<string>(JSON.parse(String(sources)))) {
-    mkdirSync(join(folder, 'keeper', dirname(path)), { recursive: true });
-    writeFileSync(
-      join(folder, 'keeper', path),
-      text.replace(/'((\.\.\/)+sdk\/\w+\.ts|zod)'/g, "'quorate/sdk'"),
+for (const { release, path: archive } of fixturesOf('sources.json.gz'))
+  test(`${release}: its ZooKeeper engine, with its unstable imports, runs as an outside engine`, async () => {
+    const keeper = join(folder, `keeper-${release}`);
+    const sources = gunzipSync(readFileSync(archive));
+    for (const [path, text] of Object.entries<string>(JSON.parse(String(sources)))) {
+      mkdirSync(join(keeper, dirname(path)), { recursive: true });
+      writeFileSync(join(keeper, path), text.replace(/'((\.\.\/)+sdk\/\w+\.ts|zod)'/g, "'quorate/sdk'"));
+    }
+    writeFileSync(join(keeper, 'package.json'), '{"type":"module"}');
+    // Only for the loader's resolution. It would refuse a second engine of that name.
+    await outsideEngines(written('resolving', released));
+    const { engine } = await import(join(keeper, 'index.ts'));
+    const { zookeeperSimulator } = await import(join(keeper, 'simulator/simulator.ts'));
+    const simulator = zookeeperSimulator(() => node.disks());
+    const node = simulatedNode('zookeeper', simulator);
+    const { settle, edit, pods, pass } = scenarioWith(engine.connectedTo(simulator.connect), node, {
+      members: 5,
+    });
+    await settle();
+    edit({ members: 3, pod: { priorityClassName: 'high' } });
+    await settle();
+    assert.deepEqual(
+      pods().map(({ spec }) => Object(spec).priorityClassName),
+      ['high', 'high', 'high'],
     );
-  }
-  writeFileSync(join(folder, 'keeper/package.json'), '{"type":"module"}');
-  // Only for the loader's resolution. It would refuse a second engine of that name.
-  await outsideEngines(written('resolving', released));
-  const { engine } = await import(join(folder, 'keeper/index.ts'));
-  const { zookeeperSimulator } = await import(join(folder, 'keeper/simulator/simulator.ts'));
-  const simulator = zookeeperSimulator(() => node.disks());
-  const node = simulatedNode('zookeeper', simulator);
-  const { settle, edit, pods, pass } = scenarioWith(engine.connectedTo(simulator.connect), node, {
-    members: 5,
+    assert.partialDeepStrictEqual((await pass()).status?.conditions, [{ type: 'Available', status: 'True' }]);
   });
-  await settle();
-  edit({ members: 3, pod: { priorityClassName: 'high' } });
-  await settle();
-  assert.deepEqual(
-    pods().map(({ spec }) => Object(spec).priorityClassName),
-    ['high', 'high', 'high'],
-  );
-  assert.partialDeepStrictEqual((await pass()).status?.conditions, [{ type: 'Available', status: 'True' }]);
-});
 
 test('the loader resolves every promised import, and every moved module', async () => {
   const imports = promised()
@@ -146,13 +145,17 @@ test('the loader resolves the pure entry', async () => {
   );
 });
 
-test('an engine of 0.2.0, with its own reason and an untyped step, type-checks unchanged', () => {
-  writeFileSync(join(folder, 'typed.mts'), readFileSync('test/compat/fixtures/18538203/example.typed.txt'));
+test('an engine of 0.2.0, and every name and type that 0.4.0 exported, type-check unchanged', () => {
+  const files = fixturesOf('typed.txt').map(({ release, name, path }) => {
+    const file = `${name}-${release}.mts`;
+    writeFileSync(join(folder, file), readFileSync(path));
+    return file;
+  });
   symlinkSync(resolve('node_modules'), join(folder, 'node_modules'));
   const compilerOptions = { paths: { 'quorate/sdk': [resolve('libs/sdk/engine.ts')] } };
   writeFileSync(
     join(folder, 'tsconfig.json'),
-    JSON.stringify({ extends: resolve('tsconfig.json'), compilerOptions, include: ['typed.mts'] }),
+    JSON.stringify({ extends: resolve('tsconfig.json'), compilerOptions, include: files }),
   );
   const { status, stdout } = spawnSync('node_modules/.bin/tsc', ['-p', folder], { encoding: 'utf8' });
   assert.equal(status, 0, stdout);

@@ -11,7 +11,7 @@ import { checkoutOf } from './releases.ts';
 
 const run = promisify(execFile);
 
-/** Saves the Users, Databases, Topics or StagingCopy of a cluster, unless that fixture exists. */
+/** Saves other objects of a cluster, such as its Users or VolumeSnapshots, unless that fixture exists. */
 export async function saveResources(commit: string, name: string, objects: KubeObject[]): Promise<void> {
   const path = join(import.meta.dirname, 'fixtures', commit, `${name}.resources.json.gz`);
   if (!existsSync(path)) await writeFile(path, gzipSync(JSON.stringify(objects)));

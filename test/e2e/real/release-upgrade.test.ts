@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { mergePatch } from '../../../libs/kube/merge-patch.ts';
-import type { KubeObject } from '../../../libs/kube/object.ts';
+import { type KubeObject, labels } from '../../../libs/kube/object.ts';
 import { fixtureKey } from '../../compat/fixtures.ts';
 import { saveFixtures, saveResources } from '../../compat/save-fixtures.ts';
 import { realBenchOf } from '../bench/bench.ts';
@@ -22,6 +22,7 @@ import { type Lifecycle, phases } from '../lifecycles/lifecycle.ts';
 import { type RunningCluster, runningCluster, watchedCluster } from '../lifecycles/running-cluster.ts';
 import { namesOf } from '../look.ts';
 import { secretOf, sideOf } from '../postgres-source.ts';
+import { releaseAdoption } from '../release-adoption.ts';
 import { ensureTenant, refreshStaging, tenantResources } from '../release-resources.ts';
 import { conditionOf, openStage } from '../stage.ts';
 import { teamOf } from '../team.ts';
@@ -39,6 +40,8 @@ const isFirst = fromRelease === 'f25e926';
 /** Its members run as root. It has no chunks, no oplog archive and no standby. */
 const isSecond = fromRelease === '69c6756e';
 const isEarly = isFirst || isSecond;
+/** Snapshot backups, log volumes and adoptions came with 0.4.0. */
+const isBefore040 = isEarly || ['18538203', '7cd2b132'].includes(fromRelease);
 /** `yes` saves the release's fixtures before the upgrade. `only` then stops. */
 const { SAVE_FIXTURES } = process.env;
 const long = { timeout: 3_600_000 };
@@ -64,7 +67,16 @@ function forRelease(name: string, lifecycle: Lifecycle): Lifecycle {
   return { ...lifecycle, spec: mergePatch(lifecycle.spec, more) as object };
 }
 
-const clusters = chosenLifecycles(isFirst ? ['etcd'] : undefined).map(([name, lifecycle]) =>
+/** Two members with a log volume each, which are backed up as VolumeSnapshots. */
+function withSnapshots(lifecycle: Lifecycle): Lifecycle {
+  const own = { members: 2, storage: { log: { size: '1Gi' } }, backup: { type: 'snapshot' } };
+  return { ...lifecycle, members: 2, spec: mergePatch(lifecycle.spec, own) as object };
+}
+
+const lifecycles = new Map(chosenLifecycles(isFirst ? ['etcd'] : undefined));
+const postgres = lifecycles.get('postgres');
+if (postgres && !isBefore040) lifecycles.set('snapshot', withSnapshots(postgres));
+const clusters = [...lifecycles].map(([name, lifecycle]) =>
   runningCluster(seen, name, forRelease(name, inGate(lifecycle))),
 );
 const [first = assert.fail('no engine is chosen')] = clusters;
@@ -76,8 +88,9 @@ const [east, west] = [sideOf(seen, 'postgres'), sideOf(seen, 'standby')];
 const team = isEarly || fromRelease === '18538203' ? undefined : await teamOf(stage, 'shop');
 const withTenant = clusters.filter(({ name }) => name in tenantResources);
 const staging = team && source && watchedCluster(seen, 'staging', source.lifecycle);
+const adoption = lifecycles.has('redis') && !isBefore040 ? releaseAdoption(seen, 'adopted') : undefined;
 const resources = new Map<string, KubeObject[]>();
-const all = [...clusters, guarded, standby, staging].filter((each) => each !== undefined);
+const all = [...clusters, guarded, standby, staging, adoption?.cluster].filter((each) => each !== undefined);
 const backups = new Map<string, CompletedBackup>();
 const fingerprints = new Map<string, string[]>();
 
@@ -128,7 +141,14 @@ forEach(`${fromRelease} creates a cluster and backs it up`, 3, async (cluster) =
   await cluster.servesAll();
   if (!isFirst) backups.set(cluster.name, await backUp(cluster, hasArchive(cluster.lifecycle)));
   if (!isEarly && ['etcd', 'postgres'].includes(cluster.name)) await backUpAgain(cluster);
+  if (cluster.name === 'snapshot')
+    resources.set(cluster.name, await stage.list('volumesnapshots', `${labels.cluster}=${cluster.name}`));
 });
+
+if (adoption)
+  step(`${fromRelease} adopts a Redis that Helm has installed`, async () => {
+    resources.set(adoption.cluster.name, await adoption.adopt(fromRelease));
+  });
 
 if (team)
   step(`${fromRelease} serves a tenant`, async () => {
@@ -202,6 +222,14 @@ if (standby)
     await standbyReplicates();
     await assertUntouched(stage, standby.name, fingerprints.get(standby.name) ?? []);
     await standby.remove();
+  });
+
+if (adoption)
+  step("the adopted cluster has not restarted, and still serves the source's clients", async () => {
+    const { cluster } = adoption;
+    await adoption.verify();
+    await assertUntouched(stage, cluster.name, fingerprints.get(cluster.name) ?? []);
+    await cluster.remove();
   });
 
 if (team)
