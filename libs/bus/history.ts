@@ -20,6 +20,9 @@ const streams = Object.keys(nameOf) as StreamName[];
 export async function openHistoryMove(options: {
   from: string;
   to: string;
+  /** The login of both servers. */
+  user?: string | undefined;
+  password?: string | undefined;
   streams: StreamPolicy;
   log: Log;
   signal: AbortSignal;

@@ -6,7 +6,7 @@ import { retentionOf } from '../../libs/bus/retention.ts';
 import { messageOf } from '../../libs/errors/catalogue.ts';
 import { leaseAt } from '../../libs/kube/lease.ts';
 import { kubesOf } from '../../libs/kube/registered/settings.ts';
-import { answersPing, canReach } from '../../libs/members/client/proxied.ts';
+import { answersPing, canReach, greets } from '../../libs/members/client/proxied.ts';
 import { knock } from '../../libs/members/client/socket.ts';
 import type { Service, ServiceContext } from '../../libs/service/run.ts';
 import { type Candidate, campaign, type Term } from './election.ts';
@@ -29,7 +29,7 @@ export const whileLeased =
       lease: leaseAt(home, path, durationMs),
       holder: role === 'shared' ? 'workers' : `${config.QUORATE_INSTANCE}_${randomUUID()}`,
       isStandby: role === 'standby',
-      isFit: () => areListening(config.QUORATE_LEASE_NEEDS, durationMs / 4),
+      isFit: () => areListening(config, durationMs / 4),
       reaches: (addresses) => reachesAny(addresses, durationMs / 20),
       durationMs,
       log,
@@ -89,10 +89,11 @@ async function moveHistory(
   stop: () => Promise<void>,
   ended: AbortSignal,
 ): Promise<void> {
-  const { NATS_URL: from, QUORATE_MAIN_NATS_URL: to } = config;
+  const { NATS_URL: from, QUORATE_MAIN_NATS_URL: to, NATS_USER: user, NATS_PASSWORD: password } = config;
   if (to === undefined) return;
+  const streams = retentionOf(config);
   const signal = AbortSignal.any([ended, AbortSignal.timeout(reachedWithinMs)]);
-  await using move = await openHistoryMove({ from, to, streams: retentionOf(config), log, signal });
+  await using move = await openHistoryMove({ from, to, user, password, streams, log, signal });
   await move.copy();
   await stop();
   await move.copy();
@@ -100,13 +101,18 @@ async function moveHistory(
 }
 
 /** Connects each time, because an open connection does not notice a node's power loss. No proxy stands before a server in this pod. */
-const isListening = async (address: string, timeoutMs: number): Promise<boolean> =>
-  address.startsWith('127.0.0.1:')
-    ? (await knock(address, timeoutMs)) === 'accepted'
-    : answersPing(address, timeoutMs);
+async function isListening(address: string, natsUrl: string, timeoutMs: number): Promise<boolean> {
+  if (address.startsWith('127.0.0.1:')) return (await knock(address, timeoutMs)) === 'accepted';
+  // NATS would log each PING without a login as an error.
+  return natsUrl === `nats://${address}` ? greets(address, timeoutMs) : answersPing(address, timeoutMs);
+}
 
-const areListening = async (addresses: string[], timeoutMs: number): Promise<boolean> =>
-  (await Promise.all(addresses.map((address) => isListening(address, timeoutMs)))).every(Boolean);
+async function areListening(config: Context['config'], timeoutMs: number): Promise<boolean> {
+  const checks = config.QUORATE_LEASE_NEEDS.map((address) =>
+    isListening(address, config.NATS_URL, timeoutMs),
+  );
+  return (await Promise.all(checks)).every(Boolean);
+}
 
 const reachesAny = async (addresses: string[], timeoutMs: number): Promise<boolean> =>
   (await Promise.all(addresses.map((address) => canReach(address, timeoutMs)))).some(Boolean);

@@ -1,11 +1,12 @@
 import { engines } from '../../libs/engines/index.ts';
 import { runService } from '../../libs/service/run.ts';
 import { whileLeased } from './leased.ts';
+import { withGeneratedLogins } from './logins.ts';
 import { workerService } from './service.ts';
 import { workerSettings } from './settings.ts';
 
 await runService(
   'worker',
   workerSettings,
-  whileLeased((term) => workerService(engines, term)),
+  withGeneratedLogins(whileLeased((term) => workerService(engines, term))),
 );

@@ -5,6 +5,15 @@ import { channelLabel, mainChannel } from '../../libs/reconciler/channel.ts';
 import { redisSettings, settings } from '../../libs/service/config.ts';
 import { digestSettings } from '../../libs/service/digest-key.ts';
 
+const passwordSecret = (setting: string): z.ZodOptional<z.ZodString> =>
+  z
+    .string()
+    .regex(/^[^/]+\/[^/]+$/, 'use <namespace>/<name>')
+    .optional()
+    .describe(
+      `A Secret, as \`<namespace>/<name>\`, whose key \`password\` replaces \`${setting}\`. A missing key is generated.`,
+    );
+
 export const workerSettings = settings.extend({
   ...redisSettings.shape,
   ...retentionSettings.shape,
@@ -94,6 +103,17 @@ export const workerSettings = settings.extend({
     .optional()
     .describe(
       'For a spare operator with its own NATS: the NATS to which it moves its history before it releases the Lease.',
+    ),
+  QUORATE_NATS_LOGIN: passwordSecret('NATS_PASSWORD'),
+  QUORATE_REDIS_LOGIN: passwordSecret('REDIS_PASSWORD'),
+  QUORATE_NATS_RELAY_PORT: z.coerce
+    .number()
+    .int()
+    .min(1)
+    .max(65_535)
+    .optional()
+    .describe(
+      'A port on 127.0.0.1 that leads to the bundled NATS as `NATS_USER`, for the CLI (docs/operations/server-logins.md).',
     ),
   QUORATE_LOCK_MS: z.coerce
     .number()

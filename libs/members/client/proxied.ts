@@ -23,6 +23,10 @@ function reactionTo(
 export const answersPing = async (address: string, timeoutMs: number): Promise<boolean> =>
   (await reactionTo(address, timeoutMs, (socket) => socket.write('PING\r\n'))) === 'data';
 
+/** For a server that speaks first. */
+export const greets = async (address: string, timeoutMs: number): Promise<boolean> =>
+  (await reactionTo(address, timeoutMs, () => undefined)) === 'data';
+
 /** Nothing listens there: the kernel refuses the connection, or a proxy closes it unasked. */
 export const isClosedPort = async (address: string, timeoutMs: number): Promise<boolean> =>
   (await reactionTo(address, timeoutMs, () => undefined)) === 'closed';

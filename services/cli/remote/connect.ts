@@ -62,6 +62,9 @@ export function contextFile(context: string): string {
 
 /** An unreachable release is only a warning. The command may not need it. */
 export async function connect(target: Target, needsRecords: boolean): Promise<void> {
+  // A worker's pod has no password in its environment.
+  const relayPort = process.env['QUORATE_NATS_RELAY_PORT'];
+  if (relayPort) process.env['NATS_URL'] = `nats://127.0.0.1:${relayPort}`;
   if (!(await chooseKubeconfig(target)) || process.env['NATS_URL']) return;
   const namespace = target.quorateNamespace ?? (process.env['QUORATE_NAMESPACE'] || undefined);
   const stop = new AbortController();

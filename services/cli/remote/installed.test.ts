@@ -30,3 +30,16 @@ test("a pod with Quorate's label in another namespace is not taken for Quorate, 
   });
   assert.equal(await found(), 'operators');
 });
+
+test('a ready worker is preferred, because one on a lost node still counts as running', async () => {
+  const kube = createMemoryKube();
+  for (const [name, status] of Object.entries({ lost: 'False', ready: 'True' }))
+    kube.put(resourceTypes.pod, {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      status: { phase: 'Running', conditions: [{ type: 'Ready', status }] },
+      metadata: { namespace: 'quorate', name, labels: { 'app.kubernetes.io/name': 'quorate' } },
+      spec: { containers: [{ name: 'worker', env: [{ name: 'REDIS_URL', value: name }] }] },
+    });
+  assert.equal((await findInstalled(kube))?.settings['REDIS_URL'], 'ready');
+});

@@ -37,6 +37,7 @@ interface Container {
   ports?: { containerPort: number }[];
 }
 
+/** Of the bundled NATS, or of a worker's relay if that NATS requires a login. */
 const natsPort = 4222;
 
 const unlessForbidden = (error: unknown): undefined => {
@@ -75,12 +76,13 @@ export async function findInstalled(
     const isStandby = ({ metadata }: KubeObject) =>
       metadata.labels?.['app.kubernetes.io/component'] === 'standby';
     const active = items.filter((pod) => isStandby(pod) && isHeldBy(lease, pod.metadata.name));
-    return (active.length > 0 ? active : items.filter((pod) => !isStandby(pod)))
-      .filter(isRunning)
-      .flatMap(({ metadata: { name }, spec }) => {
+    const running = (active.length > 0 ? active : items.filter((pod) => !isStandby(pod))).filter(isRunning);
+    return [...running.filter(isReady), ...running.filter((pod) => !isReady(pod))].flatMap(
+      ({ metadata: { name }, spec }) => {
         const container = (spec as { containers: Container[] }).containers.find(isIt);
         return container ? [{ container, pod: { namespace, name } }] : [];
-      })[0];
+      },
+    )[0];
   };
   // Only workers have REDIS_URL.
   const isWorker = ({ env = [] }: Container) => env.some(({ name }) => name === 'REDIS_URL');
@@ -125,6 +127,12 @@ const listOf = ({ object, related = [] }: Manifest): object => ({
 
 const isRunning = ({ metadata, status }: KubeObject): boolean =>
   metadata.deletionTimestamp === undefined && (status as { phase?: string } | undefined)?.phase === 'Running';
+
+/** Kubernetes marks the pods of a lost node as not ready. */
+function isReady({ status }: KubeObject): boolean {
+  const { conditions = [] } = status as { conditions?: { type: string; status: string }[] };
+  return conditions.some((condition) => condition.type === 'Ready' && condition.status === 'True');
+}
 
 /** The CLI in the pod prints an error's message and then its advice. So it is found in the catalogue, and keeps its code. */
 export function remoteError(error: unknown): QuorateError {
