@@ -110,6 +110,7 @@ generate('docs/reference/cli.md', cliMarkdown());
 generate('docs/reference/metrics.md', metricsMarkdown());
 if (!process.argv.includes('--without-helm')) {
   generate('deploy/manifests/quorate.yaml', await manifests());
+  generate('deploy/manifests/optional/quorate-with-logins.yaml', await manifestsWithLogins());
   await generatePolicy('deletion-protection', 'Enforces spec.deletionProtection');
   await generatePolicy('adoption-guard', 'Guards the objects of spec.source.adopt');
 }
@@ -157,7 +158,20 @@ function argoHealthChecks(): string {
   return `# A patch for the ConfigMap argocd-cm. Generated from health.lua by "npm run generate".\n${stringify({ data: Object.fromEntries(checks) }, { lineWidth: 0 })}`;
 }
 
-async function manifests(): Promise<string> {
+function manifests(): Promise<string> {
+  return manifestsOf(
+    'Quorate with NATS and Redis of its own, for a first try: kubectl apply -f quorate.yaml',
+  );
+}
+
+/** A file of its own, because applying quorate.yaml also upgrades installations whose clients have no login. */
+function manifestsWithLogins(): Promise<string> {
+  const title =
+    'In place of quorate.yaml: its NATS and Redis require generated logins. Apply deploy/crds first.';
+  return manifestsOf(title, '--set', 'serverLogins=generated,crds.install=false');
+}
+
+async function manifestsOf(title: string, ...flags: string[]): Promise<string> {
   const name = 'quorate';
   const namespace = {
     apiVersion: 'v1',
@@ -165,9 +179,9 @@ async function manifests(): Promise<string> {
     // Only the container that chowns the NATS volume is not `restricted`.
     metadata: { name, labels: { 'pod-security.kubernetes.io/enforce': 'baseline' } },
   };
-  const rendered = await render();
+  const rendered = await render(...flags);
   return [
-    '# Quorate with NATS and Redis of its own, for a first try: kubectl apply -f quorate.yaml',
+    `# ${title}`,
     `# Rendered from ${relative(join(repository, 'deploy'), join(repository, chart))} by "npm run generate".`,
     '---',
     `${yamlOf(namespace)}${rendered}`,

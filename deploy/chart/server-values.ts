@@ -41,6 +41,15 @@ const tls = (server: string) =>
     keyKey: text("Secret key of the client certificate's private key (PEM)."),
   });
 
+export const serverLogins = z
+  .enum(['auto', 'generated', 'none'])
+  .default('auto')
+  .describe(
+    'Whether the bundled NATS and Redis require passwords, which Quorate generates (docs/operations/server-logins.md). ' +
+      '`auto`: `generated` at `helm install`, unchanged at `helm upgrade`, and `none` for `helm template` and Argo CD. ' +
+      'A change restarts no member.',
+  );
+
 export const nats = group('NATS with JetStream: the message bus.', {
   url: url(
     /^((nats|tls):\/\/[^@,\s]+(,(nats|tls):\/\/[^@,\s]+)*)?$/,
@@ -80,7 +89,7 @@ export const redis = group('Redis: the task queue.', {
   }),
   tls: tls('Redis'),
   image: group(
-    'Image of the bundled Redis. It needs `redis-server` and `sleep` on its PATH.',
+    'Image of the bundled Redis. It needs `redis-server` and `sleep` on its PATH, and `sh` for a login.',
     image('docker.io/library/redis', '7.2.16-alpine'),
   ),
   persistence: group('Optional PVC for the bundled Redis. Quorate refills an empty Redis by itself.', {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { group, image, resources, text, url } from './fields.ts';
-import { nats, redis } from './server-values.ts';
+import { nats, redis, serverLogins } from './server-values.ts';
 
 /**
  * The values of the Helm chart: their types, defaults and descriptions. `values.yaml`, `values.schema.json` and
@@ -238,6 +238,7 @@ export const values = z.strictObject({
   ),
   nats,
   redis,
+  serverLogins,
   crds: group('The CustomResourceDefinitions of the database clusters.', {
     install: z
       .boolean()

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import { existingServers, render, replicated, workloadsOf } from '../support/chart.ts';
+import { existingServers, render, replicated, withLogins, workloadsOf } from '../support/chart.ts';
 
 /** A pseudo port: any port, but only of database members. */
 const anyOfMembers = 0;
@@ -41,6 +41,14 @@ test('the small pod exposes only what its services need, and never its Redis', a
   );
   const operator = { in: [8080], out: [...out, 4223, 6380] };
   assert.deepEqual(openPorts(await render(existingServers)), sorted({ operator, standby: operator }));
+});
+
+test('with logins, the policies follow NATS to its port, and open none for the relay', async () => {
+  const out = [53, 5353, 443, 6443, 4223, anyOfMembers];
+  assert.deepEqual(
+    openPorts(await render(withLogins)),
+    sorted({ operator: { in: [8080, 4223], out }, standby: { in: [8080], out } }),
+  );
 });
 
 type Ports = Record<string, { in: number[]; out: number[] }>;

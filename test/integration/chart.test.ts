@@ -21,6 +21,7 @@ import {
   render,
   replicated,
   type Workload,
+  withLogins,
   workloadsOf,
 } from '../support/chart.ts';
 
@@ -43,6 +44,7 @@ const cases: [what: string, rendering: Parameters<typeof render>][] = [
   ['several Kubernetes clusters', [{ kubes: { enabled: true }, namespaces: ['databases'] }]],
   ['no usage', [{ usage: { everyMinutes: 0 } }]],
   ['the console', [{ console: { enabled: true, fromNamespaces: ['ingress'] }, kubes: { enabled: true } }]],
+  ['logins', [{ ...withLogins, console: { enabled: true } }]],
   ['OpenShift', [{ runAsUser: null }]],
   ['nothing but the services', [{ ...existingServers, ...noExtras() }]],
 ];
@@ -177,6 +179,11 @@ describe('the chart', () => {
       for (const rule of object['rules'] as Record<string, string[]>[]) {
         if (kind === 'Role' && metadata.name.endsWith('-kubes') && rule['resources']?.join() === 'secrets') {
           assert.deepEqual([metadata.namespace, rule['verbs']], ['quorate', ['list', 'watch']]);
+          continue;
+        }
+        if (kind === 'Role' && metadata.name.endsWith('-logins')) {
+          assert.deepEqual(rule['resourceNames'], ['quorate-nats-login', 'quorate-redis-login']);
+          assert.deepEqual([rule['resources'], rule['verbs']], [['secrets'], ['get', 'patch']]);
           continue;
         }
         if (metadata.name.endsWith('-worker') && rule['resources']?.join() === 'secrets') {

@@ -282,7 +282,7 @@ redis:
     certKey: ""
     # Secret key of the client certificate's private key (PEM).
     keyKey: ""
-  # Image of the bundled Redis. It needs `redis-server` and `sleep` on its PATH.
+  # Image of the bundled Redis. It needs `redis-server` and `sleep` on its PATH, and `sh` for a login.
   image:
     # Image, without the tag.
     repository: docker.io/library/redis
@@ -308,6 +308,11 @@ redis:
     limits:
       cpu: "1"
       memory: 256Mi
+
+# Whether the bundled NATS and Redis require passwords, which Quorate generates
+# (docs/operations/server-logins.md). `auto`: `generated` at `helm install`, unchanged at `helm
+# upgrade`, and `none` for `helm template` and Argo CD. A change restarts no member.
+serverLogins: auto
 
 # The CustomResourceDefinitions of the database clusters.
 crds:

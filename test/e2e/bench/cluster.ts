@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../../libs/kube/object.ts';
+import { entriesOf } from '../../../libs/members/auth/password.ts';
 import type { Kubectl } from './kubectl.ts';
 import { type Operator, parseLog, type Service, type ServiceLine } from './operator.ts';
 import { dumpRedis } from './redis-dump.ts';
@@ -24,7 +25,10 @@ export async function clusterOperator(kubectl: Kubectl, namespace: string): Prom
       clusterIP: string;
       ports: { port: number }[];
     };
-    return `${server}://${clusterIP.includes(':') ? `[${clusterIP}]` : clusterIP}:${ports[0]?.port}`;
+    const [secret] = await kubectl.list('secrets', ...here, '-l', selectorOf(server));
+    const user = server === 'nats' ? 'quorate' : '';
+    const login = secret ? `${user}:${entriesOf(secret)['password']}@` : '';
+    return `${server}://${login}${clusterIP.includes(':') ? `[${clusterIP}]` : clusterIP}:${ports[0]?.port}`;
   };
 
   /** `undefined` if the pod is gone. */

@@ -1,6 +1,7 @@
 {{/*
 A bundled NATS or Redis server. Its data is disposable: Quorate refills an empty server from the Kubernetes API.
 All templates here take a map: root, server, port, command (YAML) and probe (YAML). Optional keys: healthPort,
+containerPort (if it is not the Service's port),
 config (the content of its ConfigMap), persistence (the values for its PVC), isPrivate (no other pod may connect),
 readsLimit (it gets its memory limit as LIMIT_MIB).
 */}}
@@ -166,15 +167,21 @@ spec:
   {{- include "quorate.image" (list .root $values.image) | nindent 2 }}
   command:
     {{- .command | nindent 4 }}
-  {{- if .readsLimit }}
+  {{- $login := include "quorate.loginSecret" (list .root .server) }}
+  {{- if or .readsLimit $login }}
   env:
+    {{- if .readsLimit }}
     - name: LIMIT_MIB
       valueFrom:
         resourceFieldRef: { resource: limits.memory, divisor: 1Mi }
+    {{- end }}
+    {{- with include "quorate.secretSetting" (list "PASSWORD" $login "password") }}
+    {{- . | trim | nindent 4 }}
+    {{- end }}
   {{- end }}
   ports:
     - name: {{ .server }}
-      containerPort: {{ .port }}
+      containerPort: {{ .containerPort | default .port }}
       protocol: TCP
     {{- with .healthPort }}
     - name: health

@@ -64,6 +64,10 @@ spec:
     - { name: NODE_COMPILE_CACHE_PORTABLE, value: "1" }
     - { name: MALLOC_ARENA_MAX, value: "1" }
     {{- include "quorate.settings" .root | nindent 4 }}
+    {{- $logins := include "quorate.loginSettings" (list .root .service) }}
+    {{- with $logins }}
+    {{- . | trim | nindent 4 }}
+    {{- end }}
     {{- with .environment }}
     {{- . | trim | nindent 4 }}
     {{- end }}
@@ -71,6 +75,12 @@ spec:
     - name: http
       containerPort: 8080
       protocol: TCP
+    {{- if contains "QUORATE_NATS_RELAY_PORT" $logins }}
+    # It listens only on 127.0.0.1. The CLI looks for a pod that declares this port.
+    - name: nats-relay
+      containerPort: 4222
+      protocol: TCP
+    {{- end }}
   # Startup can take a minute on a busy node, and a restart would start it over.
   startupProbe:
     httpGet:

@@ -1,6 +1,11 @@
 {{/* The URL of a bundled server, from its own pod or from another: (list $ "nats" 4222). */}}
 {{- define "quorate.bundledUrl" -}}
-{{ index . 1 }}://{{ if (index . 0).isBesideServers }}127.0.0.1{{ else }}{{ include "quorate.name" . }}{{ end }}:{{ index . 2 }}
+{{- $root := index . 0 }}
+{{- $server := index . 1 }}
+{{- if not $root.isBesideServers }}{{ $server }}://{{ include "quorate.name" . }}:{{ index . 2 }}
+{{- else if eq $server "nats" }}nats://127.0.0.1:{{ include "quorate.natsPort" $root }}
+{{- else }}{{ $server }}://127.0.0.1:{{ index . 2 }}
+{{- end }}
 {{- end }}
 
 {{/* The environment of every service. */}}

@@ -22,7 +22,11 @@ spec:
 {{- /* KEDA connects from another namespace, so the bundled Redis needs a qualified host name. */}}
 {{- $url := urlParse ($redis.url | default (printf "redis://%s.%s.svc:6379" (include "quorate.name" (list $ "redis")) $.Release.Namespace)) }}
 {{- $parameters := dict "username" (list $redis.auth.existingSecret $redis.auth.usernameKey) "password" (list $redis.auth.existingSecret $redis.auth.passwordKey) "ca" (list $redis.tls.existingSecret $redis.tls.caKey) "cert" (list $redis.tls.existingSecret $redis.tls.certKey) "key" (list $redis.tls.existingSecret $redis.tls.keyKey) }}
-{{- $needsAuthentication := or $redis.auth.existingSecret $redis.tls.existingSecret }}
+{{- $login := include "quorate.loginSecret" (list $ "redis") }}
+{{- if $login }}
+{{- $parameters = dict "password" (list $login "password") }}
+{{- end }}
+{{- $needsAuthentication := or $login $redis.auth.existingSecret $redis.tls.existingSecret }}
 apiVersion: keda.sh/v1alpha1
 kind: ScaledObject
 metadata:

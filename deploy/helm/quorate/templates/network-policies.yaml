@@ -51,7 +51,7 @@
         {{- range uniq $ports }}
         - port: {{ . }}
         {{- end }}
-    {{- include "quorate.serverEgress" (list .Values.nats.url $nats 4222) | nindent 4 }}
+    {{- include "quorate.serverEgress" (list .Values.nats.url $nats (include "quorate.natsPort" .)) | nindent 4 }}
     {{- with .Values.tracing.endpoint }}
     {{- include "quorate.serverEgress" (list . nil (ternary 443 80 (hasPrefix "https:" .))) | nindent 4 }}
     {{- end }}
@@ -88,7 +88,7 @@
             matchLabels:
               {{- toYaml $services | nindent 14 }}
       ports:
-        - port: 4222
+        - port: {{ include "quorate.natsPort" . }}
 {{- end }}
 {{- if not (or .Values.redis.url $isRedisBeside) }}
 ---
