@@ -59,8 +59,9 @@ export const releaseParts: (Part & { minutes: number })[] = [
   {
     name: 'upgrades',
     minutes: 35,
-    about: 'helm upgrade from the last release, under running clusters of each engine',
-    commands: releases.slice(-1).flatMap(upgradesFrom),
+    about:
+      'helm upgrade from the last release, under running clusters of each engine; the logins of NATS and Redis',
+    commands: [...releases.slice(-1).flatMap(upgradesFrom), [fourNodes, '--logins']],
     areIndependent: true,
   },
   {

@@ -7,7 +7,7 @@ interface PodStatus {
 }
 
 /** What must not change in an untouched cluster: pods, their processes, PVCs and Services. */
-export async function fingerprint(stage: Stage, name: string): Promise<string[]> {
+export async function fingerprint(stage: Pick<Stage, 'list'>, name: string): Promise<string[]> {
   // The archiver and the source pod run the image of Quorate, so its upgrade replaces them.
   const objects = await stage.list(
     'pods,services,persistentvolumeclaims',

@@ -11,7 +11,10 @@ export type Helm = (...args: string[]) => Promise<string>;
 
 export function createHelm(program: string, kubeconfigPath: string): Helm {
   return async (...args) => {
-    const { stdout } = await run(program, ['--kubeconfig', kubeconfigPath, ...args], { timeout: 300_000 });
+    const { stdout } = await run(program, ['--kubeconfig', kubeconfigPath, ...args], {
+      timeout: 300_000,
+      maxBuffer: 2 ** 26,
+    });
     return stdout;
   };
 }
