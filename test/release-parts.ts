@@ -65,6 +65,12 @@ export const releaseParts: (Part & { minutes: number })[] = [
     areIndependent: true,
   },
   {
+    name: 'canaries',
+    minutes: 10,
+    about: "no operation runs a user's code with more rights than that user has",
+    commands: [explore('explore', '--parallel', '2', '--scenario', 'canaries')],
+  },
+  {
     name: 'nodes',
     minutes: 10,
     about: 'power loss, partition, drain, deletion and taint of nodes under PostgreSQL',

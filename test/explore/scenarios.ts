@@ -2,6 +2,7 @@ import type { Fields } from './checks/objects.ts';
 import { type Engine, engineOf, merged } from './engines.ts';
 import type { History } from './history.ts';
 import type { Step } from './step.ts';
+import { reachingCanaries } from './workloads/canaries.ts';
 
 /** `--scenario`: written histories that are alike for every engine. */
 
@@ -152,6 +153,20 @@ export const scenarios: Record<string, Scenario> = {
       ],
     },
   ],
+
+  /** Every history has the canaries. This one takes the operations that work inside a database, without waiting for a draw. */
+  canaries({ name }) {
+    const steps = [
+      ...[{ do: 'apply-resources', name: '1' }, settle, { do: 'check-resources' }, { do: 'verify' }],
+      ...[{ do: 'backup' }, settle, { do: 'check-staging' }, { do: 'drill' }],
+    ];
+    if (name !== 'postgres') return name in reachingCanaries ? [{ steps }] : [];
+    const upgrades = ['logical', 'pg_upgrade'].map((majorUpgrade) => ({
+      start: { version: '15.18', members: 2 },
+      steps: [{ do: 'upgrade', spec: { version: '17.12', majorUpgrade } }, settle, { do: 'verify' }],
+    }));
+    return [{ start: { pooler: {} }, steps }, ...upgrades];
+  },
 
   secrets(engine, mode) {
     const { name } = engine;

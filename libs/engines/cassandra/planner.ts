@@ -2,4 +2,4 @@ import { plannerFor } from '../../members/index.ts';
 import { cassandraRules } from './rules.ts';
 import { plan } from './runbook.ts';
 
-export const planner = plannerFor(cassandraRules, 12, plan);
+export const planner = plannerFor(cassandraRules, 13, plan);

@@ -2,4 +2,4 @@ import { plannerFor } from '../../members/index.ts';
 import { postgresRules } from './rules.ts';
 import { plan } from './runbook.ts';
 
-export const planner = plannerFor(postgresRules, 17, plan);
+export const planner = plannerFor(postgresRules, 18, plan);
