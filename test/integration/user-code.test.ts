@@ -132,6 +132,7 @@ test('the operations on a cluster', async (t) => {
   const { admin, ask, access, host, asOwner } = primary;
   const replica = await serverFor(t, '', host);
   await replica.admin.follow(host, 'replica', false);
+  await until('it streams', async () => (await replica.admin.look()).isLinked);
   const step = (title: string, work: () => Promise<unknown>, reached?: string[]) =>
     operation(t, title, [primary, replica], work, reached);
 
@@ -232,19 +233,46 @@ test('the operations on a cluster', async (t) => {
     await replica.ask('SELECT pg_wal_replay_resume()');
   }, ['predicate', 'expression', 'statistics']);
 
-  await step('a comparison names the table that its owner may not read, and survives a view in place of a table', async () => {
-    await asOwner('ALTER TABLE canaries FORCE ROW LEVEL SECURITY; CREATE TABLE plain (id int PRIMARY KEY)');
-    const contents = await primary.contents();
-    const tables = await contents.tables();
-    assert.match(
-      tables.find(({ name }) => name.endsWith('.canaries'))?.skipped ?? '',
-      /its owner may not read all/,
+  await step('a comparison reads past row security, and names the table that its owner may not read', async () => {
+    await asOwner(`ALTER TABLE canaries FORCE ROW LEVEL SECURITY; CREATE POLICY hide ON canaries AS RESTRICTIVE USING (false);
+        REVOKE SELECT ON cages FROM CURRENT_USER`);
+    await replica.admin.awaitReplay(await admin.shows());
+    const [source, copy] = [await primary.contents(), await replica.contents()];
+    const tableNamed = async (name: string) =>
+      (await source.tables()).find((each) => each.name.endsWith(`.${name}`)) ?? assert.fail();
+    assert.equal((await copy.checksum(await tableNamed('canaries'))).count, 4);
+    assert.match((await tableNamed('cages')).skipped ?? '', /its owner, who may not read/);
+    await assertEqual(source, copy);
+    await asOwner(
+      `ALTER TABLE canaries NO FORCE ROW LEVEL SECURITY; DROP POLICY hide ON canaries; GRANT SELECT ON cages TO CURRENT_USER`,
     );
+  }, ['predicate']);
+
+  await step('a comparison while the owner adds and drops a canary, and puts a view in place of a table', async () => {
+    await asOwner('CREATE TABLE plain (id int PRIMARY KEY)');
+    const contents = await primary.contents();
+    const table = (await contents.tables()).find(({ name }) => name.endsWith('.plain')) ?? assert.fail();
+    let isOver = false;
+    async function flicker(): Promise<void> {
+      try {
+        for (let round = 0; round < 150; round++) {
+          await asOwner(`CREATE STATISTICS brief ON (id + canary('brief')::int) FROM plain`);
+          await asOwner('DROP STATISTICS brief');
+        }
+      } finally {
+        isOver = true;
+      }
+    }
+    async function read(): Promise<void> {
+      // PostgreSQL itself fails if the statistics vanish while it plans.
+      while (!isOver) await contents.checksum(table).catch(() => undefined);
+    }
+    await Promise.all([flicker(), read()]);
     await asOwner(
       `DROP TABLE plain; CREATE VIEW plain AS SELECT 1 AS id, '1'::xid AS xmin WHERE canary('swapped')`,
     );
-    await contents.checksum(tables.find(({ name }) => name.endsWith('.plain')) ?? assert.fail());
-    await asOwner('ALTER TABLE canaries NO FORCE ROW LEVEL SECURITY; DROP VIEW plain');
+    await contents.checksum(table);
+    await asOwner('DROP VIEW plain');
   }, ['swapped']);
 
   await step("a drill's queries", async () => {

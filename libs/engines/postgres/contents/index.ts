@@ -15,8 +15,7 @@ import { isDesignated } from '../client/query.ts';
 import { clientPort } from '../pod/files.ts';
 import { databasesOf, isReplicated, isUsers, relationName, relations } from '../source/catalog.ts';
 import { memberConfig, openPool, rowOf, type Server, systemOf } from '../source/connections.ts';
-import { firstRowOf, isReadableByOwner, type Reader } from '../user-code/as-owner.ts';
-import { hasPlannerCode } from '../user-code/catalog.ts';
+import { firstRowOf, type Reader, type Reading, whyUnreadable } from '../user-code/as-owner.ts';
 import { firstRowAsStandIn } from '../user-code/stand-in.ts';
 import { inventoryOf } from './inventory.ts';
 
@@ -36,17 +35,11 @@ interface Rows extends Range, Bounds<string[]> {
 
 const hasRows = `relkind IN ('r', 'm') AND relispopulated AND relpersistence <> 't' AND pg_class.oid >= 16384`;
 
-/** Why the rows of a table in pg_class are not compared, or null. */
-const whySkipped = (hasWritable: boolean): string => `CASE WHEN relpersistence = 'u' THEN 'it is unlogged'
-  WHEN NOT ${hasPlannerCode} THEN NULL
-  WHEN NOT ${hasWritable} THEN 'its indexes or statistics call a user''s function, so it is read only together with a writable primary'
-  WHEN NOT (${isReadableByOwner}) THEN 'its indexes or statistics call a user''s function, and its owner may not read all its rows' END`;
-
 const tablesWhere = (
   condition: string,
-  hasWritable: boolean,
+  reading: Reading,
 ): string => `SELECT ${relationName} AS table, pg_table_size(pg_class.oid)::float8 AS bytes,
-  relfilenode::text AS file, ${whySkipped(hasWritable)} AS skipped, key.*,
+  relfilenode::text AS file, CASE relpersistence WHEN 'u' THEN 'it is unlogged' ELSE ${whyUnreadable(reading)} END AS skipped, key.*,
   (SELECT string_agg(quote_ident(attname), ', ' ORDER BY attname) FROM pg_attribute
     WHERE attrelid = pg_class.oid AND attnum > 0 AND NOT attisdropped) AS columns
   FROM ${relations} LEFT JOIN LATERAL (
@@ -78,32 +71,33 @@ export interface Scope {
   hasCounters?: boolean;
 }
 
-/** Where the functions are created by which a table is read as its owner. See user-code/as-owner.ts. */
+/** Where the functions are created by which a table is read as its owner. See `Reader`. */
 interface Owners {
   writable: Server | undefined;
-  isReplica: boolean;
+  isReplica?: boolean;
+  isFenced?: boolean;
 }
 
 export function contentsOf(
   server: Server,
   { databases, isLogical = false, isDumped = false, hasCounters = true }: Scope = {},
-  { writable, isReplica }: Owners = { writable: server, isReplica: false },
+  { writable, isReplica = false, isFenced = false }: Owners = { writable: server },
 ): Contents<Rows> {
-  const hasWritable = writable !== undefined;
+  const reading = { hasWritable: writable !== undefined, isFenced };
   const readers = new Map<string, Reader>();
   function readerOf(database: string): Reader {
     const reader = readers.get(database) ?? {
       session: server(database),
       writable: writable?.(database),
       isReplica,
-      tablesWithCode: new Set(),
+      isFenced,
     };
     readers.set(database, reader);
     return reader;
   }
   const ofLogical = isDumped
-    ? [tablesWhere(`relkind = 'r' AND ${isUsers}`, hasWritable), wholeLargeObjects]
-    : [tablesWhere(isReplicated, hasWritable)];
+    ? [tablesWhere(`relkind = 'r' AND ${isUsers}`, reading), wholeLargeObjects]
+    : [tablesWhere(isReplicated, reading)];
   const names = async (): Promise<string[]> =>
     databases ?? (await databasesOf(server())).map(({ name }) => name);
   return {
@@ -112,7 +106,7 @@ export function contentsOf(
     async tables() {
       const found: Rows[] = [];
       for (const database of await names())
-        for (const query of isLogical ? ofLogical : [tablesWhere(hasRows, hasWritable), largeObjects])
+        for (const query of isLogical ? ofLogical : [tablesWhere(hasRows, reading), largeObjects])
           for (const row of await server(database).run<Rows>(query))
             found.push({ ...row, database, name: `table ${database}.${row.table}` });
       return found;
@@ -167,11 +161,11 @@ const primaries = new Map<string, Server>();
 /** A comparison opens the primary first. */
 async function ownersFor(server: Server, { signal }: BackupAccess): Promise<Owners> {
   const system = await systemOf(server());
-  const { isReplica } = await rowOf<{ isReplica: boolean }>(
+  const { isReplica, isStreaming } = await rowOf<{ isReplica: boolean; isStreaming: boolean }>(
     server(),
-    'SELECT pg_is_in_recovery() AS "isReplica"',
+    `SELECT pg_is_in_recovery() AS "isReplica", EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming') AS "isStreaming"`,
   );
-  if (isReplica) return { writable: primaries.get(system), isReplica };
+  if (isReplica) return { writable: isStreaming ? primaries.get(system) : undefined, isReplica };
   primaries.set(system, server);
   signal.addEventListener('abort', () => primaries.get(system) === server && primaries.delete(system));
   return { writable: server, isReplica };

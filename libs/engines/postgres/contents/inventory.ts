@@ -4,6 +4,7 @@ import { isUsers, relationName, relations } from '../source/catalog.ts';
 import type { Database } from '../source/connections.ts';
 import { resultSettings } from '../source/settings.ts';
 import { applierPrefix, applierTrigger } from '../user-code/applier.ts';
+import { readerPrefix } from '../user-code/as-owner.ts';
 
 /** The objects of a server, from its catalogs. The queries run on PostgreSQL 10 and later. */
 
@@ -103,7 +104,7 @@ const ofDatabase = columnsOf([
 /** What a new session of a client gets. A setting of this session's own role hides that. */
 export const settingsQuery = `SELECT name, reset_val AS value FROM pg_settings WHERE name IN ('${resultSettings.join("', '")}')`;
 
-export const isListedRole = `rolname !~ '^pg_' AND rolname <> '${ownRole}' AND rolname !~ '^${applierPrefix}'`;
+export const isListedRole = `rolname !~ '^pg_' AND rolname <> '${ownRole}' AND rolname !~ '^(${applierPrefix}|${readerPrefix})'`;
 
 const isUsersRole = `rolname !~ '^(pg_|quorate-)'`;
 

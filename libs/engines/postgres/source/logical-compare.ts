@@ -26,6 +26,8 @@ export async function logicalPair(copy: Copy, isAtRest: boolean, lastingSource: 
     isDumped: copy.link.adoption?.isDump === true,
     hasCounters: isAtRest,
   };
+  // An adoption by dump compares only during its pause.
+  const isFenced = scope.isDumped;
   const withSchemas = (
     contents: Contents,
     digestOf: (name: string, loaded: string) => Promise<string>,
@@ -40,10 +42,10 @@ export async function logicalPair(copy: Copy, isAtRest: boolean, lastingSource: 
   });
   return {
     source: withSchemas(
-      contentsOf(source, scope, { writable: lastingSource, isReplica: false }),
+      contentsOf(source, scope, { writable: lastingSource, isFenced }),
       async (_name, loaded) => loaded,
     ),
-    copy: withSchemas(contentsOf(target, scope), (name) => schemaDigest(target(name))),
+    copy: withSchemas(contentsOf(target, scope, { writable: target }), (name) => schemaDigest(target(name))),
     catchUp: () => catchUp(copy),
     ignores: await ignoredIn(copy, scope.databases),
   };

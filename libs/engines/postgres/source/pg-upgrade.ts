@@ -112,8 +112,8 @@ export function physicalCopy(
       const { source, target } = copyOf(link, connect(link, signal));
       return isAtRest
         ? {
-            source: contentsOf(source),
-            copy: contentsOf(target),
+            source: contentsOf(source, {}, { writable: source, isFenced: true }),
+            copy: contentsOf(target, {}, { writable: target, isFenced: true }),
             isPhysical: true,
             catchUp: async () => true,
           }

@@ -2,8 +2,7 @@ import { digest } from '../../../sdk/plan.ts';
 import { escapeIdentifier, escapeLiteral } from '../client/driver.ts';
 import { isReplicated, isUsers, relations } from '../source/catalog.ts';
 import type { Database } from '../source/connections.ts';
-import { isReadableByOwner } from './as-owner.ts';
-import { isUser } from './catalog.ts';
+import { forcesRowSecurity, isReadableByOwner, isUser } from './catalog.ts';
 
 /**
  * Who applies the rows of a logical copy. The apply worker evaluates constraints, index expressions, generated columns and
@@ -65,7 +64,7 @@ export async function applierFor(
   const canSwitch = major >= 16;
   const needsRole = await target.run(
     `SELECT FROM ${relations} WHERE ${isReplicated} AND ${isUser('relowner')}
-      AND NOT (${canSwitch} AND ${isReadableByOwner} AND ${isWritableByOwner}) LIMIT 1`,
+      AND NOT (${canSwitch} AND ${isReadableByOwner} AND ${isWritableByOwner} AND NOT ${forcesRowSecurity}) LIMIT 1`,
   );
   if (needsRole.length === 0) return { options: [], statements: [] };
   return {

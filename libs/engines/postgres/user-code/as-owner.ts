@@ -1,16 +1,18 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { ownRole } from '../account.ts';
 import { escapeLiteral } from '../client/driver.ts';
 import { codeOf, type Database, onSource, rowOf } from '../source/connections.ts';
-import { hasPlannerCode, isUser } from './catalog.ts';
+import { forcesRowSecurity, hasPlannerCode, isReadableByOwner, isUser } from './catalog.ts';
 
 /**
- * Reads a user's table without lending the session's rights to that user.
+ * Reads a user's table without lending the session's rights to that user, who can add an index with any function at any moment.
  *
- * 1. A check and the query go to the server in one message. The check fails if planning could call a user's function.
- * 2. Only then the query runs again inside a temporary SECURITY DEFINER function of the table's owner. Unlike SET ROLE, the code
- *    cannot undo that.
+ * 1. The query runs inside a temporary SECURITY DEFINER function of the table's owner. Unlike SET ROLE, code cannot undo that.
+ * 2. If the table forces row security on its owner, the function belongs to a member of that role which has BYPASSRLS.
  * 3. A replica cannot create a function. It calls the one in the primary's session, once it has replayed that.
+ * 4. A superuser's table is read directly, after a check in the same message that planning calls no user's function. So is any
+ *    table without such a function on a server that is fenced, has no writable primary, or is not Quorate's to give a role.
  */
 
 /**
@@ -26,53 +28,79 @@ export const firstRowBody = `DECLARE first_row record; BEGIN
   RETURN pg_catalog.row_to_json(first_row);
 END`;
 
-/** For a row of pg_class. Row security would hide rows from the owner. */
-export const isReadableByOwner = `has_table_privilege(relowner, pg_class.oid, 'SELECT') AND has_schema_privilege(relowner, relnamespace, 'USAGE')
-  AND (NOT (relrowsecurity AND relforcerowsecurity) OR EXISTS (SELECT FROM pg_roles WHERE pg_roles.oid = relowner AND rolbypassrls))`;
+export const readerPrefix = 'quorate-reader-';
+
+/** How the tables of one server are read. */
+export interface Reading {
+  /** A function can be created for it, on this server or on its primary. */
+  hasWritable: boolean;
+  /** No user is connected, so no index can appear between the check and the query. */
+  isFenced: boolean;
+}
+
+const mayCreateRole = `current_user = '${ownRole}'`;
+
+/** This and the next are for a row of pg_class. */
+function isReadAsOwner({ hasWritable, isFenced }: Reading): string {
+  const isPossible = `current_setting('is_superuser')::bool AND (NOT ${forcesRowSecurity} OR ${mayCreateRole})`;
+  return `(${isUser('relowner')} AND (${hasWritable && !isFenced} AND ${isPossible} OR ${hasPlannerCode}))`;
+}
+
+/** Why the table's rows cannot be read, or null. */
+export const whyUnreadable = (reading: Reading): string => `CASE WHEN NOT ${isReadAsOwner(reading)} THEN NULL
+  WHEN NOT ${reading.hasWritable} THEN 'its indexes or statistics call a user''s function, so it is read only together with a writable primary'
+  WHEN NOT (${isReadableByOwner}) OR ${forcesRowSecurity} AND NOT ${mayCreateRole}
+    THEN 'it is read with the rights of its owner, who may not read all its rows' END`;
 
 export interface Reader {
   session: Database;
-  /** The same database where a function can be created. `undefined` for a replica whose primary is not known. */
+  /** The same database where a function can be created. `undefined` if there is no such server. */
   writable: Database | undefined;
   /** `writable` is on another server. */
   isReplica: boolean;
-  /** The tables that have failed the check. A failure costs the connection, so it is not repeated. */
-  tablesWithCode: Set<string>;
+  isFenced: boolean;
+  /** The replica has failed to replay a function, so no later table waits for it. */
+  isStalled?: boolean;
 }
-
-/** The SQLSTATE of the check. */
-const hasUsersCode = 'QR001';
 
 /** invalid_schema_name and undefined_function. */
 const notReplayed = ['3F000', '42883'];
 
-const [replayAttempts, replayPollMs] = [600, 100];
+/** A query on the replica can hold up the replay for 30 s by default. */
+const [replayAttempts, replayPollMs] = [800, 50];
 
 const isTable = (table: string): string => `pg_class.oid = ${escapeLiteral(table)}::regclass`;
 
-/** The owner may also have put a view in the table's place. */
+/** Its owner may also have put a view in the table's place. */
 const checkOf = (table: string): string =>
   `DO ${escapeLiteral(`BEGIN
-    IF EXISTS (SELECT FROM pg_class WHERE ${isTable(table)} AND (${hasPlannerCode} OR relkind NOT IN ('r', 'm') AND ${isUser('relowner')}))
-    THEN RAISE SQLSTATE '${hasUsersCode}'; END IF; END`)}`;
+    IF EXISTS (SELECT FROM pg_class WHERE ${isTable(table)} AND (${hasPlannerCode} OR relkind NOT IN ('r', 'm')))
+    THEN RAISE 'it has been redefined'; END IF; END`)}`;
 
 /** Returns its qualified name. The session keeps it, because each creation looks like a client's write to a cutover. */
 async function ownersFunction(writable: Database, table: string): Promise<string> {
-  const { owner, name } = await rowOf<{ owner: string; name: string | null }>(
+  const { owner, role, name } = await rowOf<{ owner: string; role: string; name: string | null }>(
     writable,
-    `SELECT relowner::regrole::text AS owner, (SELECT min(format('%s.%I', pronamespace::regnamespace, proname)) FROM pg_proc
-        WHERE proname LIKE 'quorate%' AND pronamespace = pg_my_temp_schema() AND proowner = relowner) AS name
-      FROM pg_class WHERE ${isTable(table)}`,
+    `SELECT relowner::regrole::text AS owner, role, (SELECT min(format('%s.%I', pronamespace::regnamespace, proname)) FROM pg_proc
+        WHERE proname LIKE 'quorate%' AND pronamespace = pg_my_temp_schema() AND proowner = to_regrole(role)) AS name
+      FROM pg_class, concat(CASE WHEN ${forcesRowSecurity} AND ${mayCreateRole}
+        THEN format('"${readerPrefix}%s"', left(md5(pg_get_userbyid(relowner)), 16)) ELSE relowner::regrole::text END) AS role
+      WHERE ${isTable(table)}`,
   );
   if (name !== null) return name;
+  const createRole = `BEGIN CREATE ROLE ${role} BYPASSRLS; EXCEPTION WHEN duplicate_object THEN NULL; END`;
   // A later session of a user gets the same schema, and must not be able to foresee the name.
   const created = `pg_temp.quorate_read_${randomBytes(8).toString('hex')}(pg_catalog.text)`;
-  // A fence would hold the commit, also that which drops the function at the end of the session.
   await writable.ask(
-    `SET synchronous_commit = local; ${onSource(
-      `CREATE FUNCTION ${created} RETURNS pg_catalog.json LANGUAGE plpgsql SECURITY DEFINER AS ${escapeLiteral(firstRowBody)};
-      ALTER FUNCTION ${created} OWNER TO ${owner}`,
-    )}`,
+    [
+      // A fence would hold the commit, also that which drops the function at the end of the session.
+      'SET synchronous_commit = local',
+      ...(role === owner ? [] : [`DO ${escapeLiteral(createRole)}`, `GRANT ${owner} TO ${role}`]),
+      onSource(
+        `CREATE FUNCTION ${created} RETURNS pg_catalog.json LANGUAGE plpgsql SECURITY DEFINER AS ${escapeLiteral(firstRowBody)}`,
+      ),
+      `ALTER FUNCTION ${created} OWNER TO ${role}`,
+    ].join('; '),
   );
   return ownersFunction(writable, table);
 }
@@ -80,14 +108,19 @@ async function ownersFunction(writable: Database, table: string): Promise<string
 async function readAsOwner(reader: Reader, table: string, query: string): Promise<unknown> {
   const { session, writable, isReplica } = reader;
   if (!writable)
-    throw new Error(`${table} has a user's function in an index, and is read only together with its primary`);
+    throw new Error(
+      `its indexes or statistics call a user's function, and its server follows no primary that is known here`,
+    );
   for (let attempt = 1; ; attempt++) {
     const call = `SELECT ${await ownersFunction(writable, table)}(${escapeLiteral(query)}) AS found`;
     try {
       const [row] = await (isReplica ? session : writable).run<{ found: unknown }>(call);
       return row?.found;
     } catch (error) {
-      if (!isReplica || !notReplayed.includes(codeOf(error)) || attempt === replayAttempts) throw error;
+      if (!isReplica || !notReplayed.includes(codeOf(error))) throw error;
+      reader.isStalled ||= attempt === replayAttempts;
+      if (reader.isStalled)
+        throw new Error('the replica does not replay what its primary writes', { cause: error });
       await sleep(replayPollMs);
     }
   }
@@ -102,12 +135,11 @@ export async function firstRowOf<Row extends object>(
   table: string,
   query: string,
 ): Promise<Row | undefined> {
-  if (!reader.tablesWithCode.has(table))
-    try {
-      return (await reader.session.run<Row>(`${checkOf(table)}; ${query}`))[0];
-    } catch (error) {
-      if (codeOf(error) !== hasUsersCode) throw error;
-      reader.tablesWithCode.add(table);
-    }
-  return (await readAsOwner(reader, table, query)) as Row | undefined;
+  const { session, writable, isFenced } = reader;
+  const reading = { hasWritable: writable !== undefined, isFenced };
+  const [asOwner] = await session.run(
+    `SELECT FROM pg_class WHERE ${isTable(table)} AND ${isReadAsOwner(reading)}`,
+  );
+  if (asOwner) return (await readAsOwner(reader, table, query)) as Row | undefined;
+  return (await session.run<Row>(`${checkOf(table)}; ${query}`))[0];
 }

@@ -23,6 +23,12 @@
 export const isUser = (role: string): string =>
   `EXISTS (SELECT FROM pg_roles WHERE pg_roles.oid = ${role} AND NOT rolsuper)`;
 
+/** This and the next are for a row of pg_class. */
+export const isReadableByOwner = `has_table_privilege(relowner, pg_class.oid, 'SELECT') AND has_schema_privilege(relowner, relnamespace, 'USAGE')`;
+
+export const forcesRowSecurity = `(relrowsecurity AND relforcerowsecurity
+  AND NOT EXISTS (SELECT FROM pg_roles WHERE pg_roles.oid = relowner AND rolbypassrls))`;
+
 /** The functions that a stored expression calls, as rows of pg_proc. pg_depend would leave out the built-in ones. */
 export const callsIn = (tree: string): string =>
   `regexp_matches(${tree}::text, ':(?:funcid|opfuncid|aggfnoid|winfnoid) ([0-9]+)', 'g') AS call (id)
