@@ -4,10 +4,10 @@
 export const workClasses = {
   guard: 'pause, stop, bootstrap, and the checks that protect data',
   repair:
-    'failover, a lost pod or member, a failed disk, a drained node, an expired certificate, a broken outdated pod',
+    'failover, a lost pod or member, a failed disk, a drained node, an expired certificate, a broken outdated pod, a revoked login or right',
   finish: 'a cutover, upgrade or membership change that has begun',
   request: 'switchover, restart, replace, promote, demote, restore in place',
-  change: 'scaling, users, passwords, reloads, in-place resize',
+  change: 'scaling, new users, passwords, reloads, in-place resize',
   planned: 'rolling update, upgrade, storage move, rebalancing',
   idle: 'nothing is left to do',
 } as const;
