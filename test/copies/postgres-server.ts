@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { TestContext } from 'node:test';
 import { Client } from 'pg';
 import { connectPostgres } from '../../libs/engines/postgres/client/client.ts';
-import { sqlRunner } from '../../libs/engines/postgres/client/connection.ts';
+import { type RunSql, sqlRunner } from '../../libs/engines/postgres/client/connection.ts';
 import { servers } from '../../libs/engines/postgres/local-programs.ts';
 import { startScript } from '../../libs/engines/postgres/pod/start.ts';
 import { loopbackHosts, scriptedMember } from '../support/start-script.ts';
@@ -28,7 +28,16 @@ export async function postgresFor(
   t.after(() => member.stop());
   const member = scriptedMember(t, loopbackHosts(1).join(), servers.user, { mountsData: true });
   const { host, folder } = member;
-  const ask = sqlRunner(host, optionsOf(t));
+  const askAsQuorate = sqlRunner(host, optionsOf(t));
+  /** As a DBA, with the database's own search path. */
+  const ask: RunSql = async (text, database = 'postgres') => {
+    const client = await logIn('quorate-admin', database);
+    try {
+      return [await client.query(text)].flat().at(-1)?.rows ?? [];
+    } finally {
+      await client.end();
+    }
+  };
   const login = { PASSWORD: password, MEMBERS_PASSWORD: password, PGPASSFILE: `${folder}/passwords` };
   await prepare?.(folder);
   await member.start(script, [primary ? 'later' : 'first'], {
@@ -45,5 +54,13 @@ export async function postgresFor(
     await client.connect();
     return client;
   }
-  return { host, folder, ask, logIn, output: member.output, admin: connectPostgres(host, optionsOf(t)) };
+  return {
+    host,
+    folder,
+    ask,
+    askAsQuorate,
+    logIn,
+    output: member.output,
+    admin: connectPostgres(host, optionsOf(t)),
+  };
 }

@@ -173,21 +173,33 @@ describe('Users and Databases', { concurrency: 2 }, () => {
       if (lifecycle.engine === 'postgres') {
         await stage.kubectl('patch', 'postgres', name, '--type=merge', '-p', '{"spec":{"members":2}}');
         await cluster.settles(2);
-        const host = ipOf(cluster, `${name}-2`);
-        const reader = new Client({
-          host,
-          user: user.name,
-          password: second['password'],
-          database: 'my_shop',
-        });
-        await reader.on('error', () => undefined).connect();
-        await mine.kubectl('delete', 'user.quorate.io', name);
-        await cluster.until("the replica's session ends", () =>
-          reader.query('SELECT 1').then(
-            () => false,
-            () => true,
-          ),
+        async function sessionOn(member: string): Promise<Client> {
+          const login = { user: user.name, password: second['password'], database: 'my_shop' };
+          const client = new Client({ host: ipOf(cluster, member), ...login });
+          await client.on('error', () => undefined).connect();
+          return client;
+        }
+        const [writer, reader] = [await sessionOn(`${name}-1`), await sessionOn(`${name}-2`)];
+        const ofOther = { ...(await other.binding(name)), database: 'postgres' };
+        // Its own lock must hold up neither its revocation nor that of another team's user.
+        await writer.query(`BEGIN; ALTER ROLE ${user.name} PASSWORD 'held'`);
+        await stage.kubectl(
+          'patch',
+          'postgres',
+          name,
+          '--type=merge',
+          '-p',
+          JSON.stringify({ spec: { tenants: tenants.slice(1) } }),
         );
+        await other.kubectl('delete', 'user.quorate.io', name);
+        for (const session of [writer, reader])
+          await cluster.until('the session ends', () =>
+            session.query('SELECT 1').then(
+              () => false,
+              () => true,
+            ),
+          );
+        await isRefused(ofOther, /not permitted to log in/);
         await stage.kubectl('patch', 'postgres', name, '--type=merge', '-p', '{"spec":{"members":1}}');
       } else await mine.kubectl('delete', 'user.quorate.io', name);
       await isRefused(second, RegExp(`${wrongPassword.source}|not permitted to log in|is locked`));

@@ -52,7 +52,12 @@ async function serverFor(t: TestContext, settings: string, primary?: string) {
     }),
   });
   const access = { password, signal: t.signal };
-  return { ...server, access, contents: () => contentsDriver.open([server.host], access) };
+  return {
+    ...server,
+    ask: server.askAsQuorate,
+    access,
+    contents: () => contentsDriver.open([server.host], access),
+  };
 }
 
 /** The settings of the database would have Quorate's sessions prefer its objects, and act as its owner. */

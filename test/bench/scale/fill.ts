@@ -31,7 +31,10 @@ const postgres = (host: string, password: string | undefined) =>
 
 export const postgresTables: Fill = (count, host, { members }) =>
   inBatches(count, 1000, (names) =>
-    postgres(host, members)(names.map((name) => `CREATE TABLE ${name} AS SELECT 1 AS id`).join(';'), 'app'),
+    postgres(host, members)(
+      names.map((name) => `CREATE TABLE public.${name} AS SELECT 1 AS id`).join(';'),
+      'app',
+    ),
   );
 
 export const postgresDatabases: Fill = (count, host, { members }) =>

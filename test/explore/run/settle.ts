@@ -4,6 +4,7 @@ import { rulesInForce } from '../checks/moments.ts';
 import { conditionOf, isCurrent, isTrue } from '../checks/objects.ts';
 import { hasFailed, judgeRequests, judgeRetries } from '../checks/operations.ts';
 import { isKept, judgeWrites } from '../checks/writes.ts';
+import { reachingCanaries } from '../workloads/canaries.ts';
 import { momentOf, searchForSecrets } from './observe.ts';
 import type { Run } from './run.ts';
 import type { AppliedEdit } from './spec.ts';
@@ -140,6 +141,7 @@ export async function settle(run: Run, isReverted: (edit: AppliedEdit) => boolea
   };
   if (run.round.steps > 0) {
     run.applies(...rulesInForce(momentOf(run)), 'never-ready', 'secret-shown');
+    if (cluster.engine.name in reachingCanaries) run.applies('right-gained');
     if (application.reads) run.applies('stale-read');
   }
   await searchForSecrets(run);

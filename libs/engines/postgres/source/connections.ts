@@ -202,13 +202,16 @@ export function connect(link: SourceLink, signal = link.signal, options = { isLa
   };
 }
 
+/** Until the end of the transaction, if the session may. */
+export const withoutEventTriggers = (condition: string): string =>
+  `SELECT set_config('session_replication_role', 'replica', true) WHERE ${condition}`;
+
 /**
- * For DDL on a source. A superuser fires no event trigger. Another role cannot avoid them, and they expect the database's own search
- * path. So the statement must qualify its names.
+ * For DDL on a source. A foreign one may audit it with event triggers, which expect the database's own search path. So the statement
+ * must qualify its names.
  */
 export const onSource = (statement: string): string =>
-  `SELECT set_config('session_replication_role', 'replica', true) WHERE current_setting('is_superuser')::bool;
-  SET LOCAL search_path TO DEFAULT; ${statement}`;
+  `${withoutEventTriggers(`current_user = '${ownRole}'`)}; SET LOCAL search_path TO DEFAULT; ${statement}`;
 
 /** The only row of a query. */
 export async function rowOf<Row extends object>(

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ownRole } from '../account.ts';
 import { escapeLiteral } from '../client/driver.ts';
-import { codeOf, type Database, onSource, rowOf } from '../source/connections.ts';
+import { codeOf, type Database, onSource, rowOf, withoutEventTriggers } from '../source/connections.ts';
 import { forcesRowSecurity, hasPlannerCode, isReadableByOwner, isUser } from './catalog.ts';
 
 /**
@@ -38,11 +38,12 @@ export interface Reading {
   isFenced: boolean;
 }
 
+const isSuperuser = `current_setting('is_superuser')::bool`;
 const mayCreateRole = `current_user = '${ownRole}'`;
 
 /** This and the next are for a row of pg_class. */
 function isReadAsOwner({ hasWritable, isFenced }: Reading): string {
-  const isPossible = `current_setting('is_superuser')::bool AND (NOT ${forcesRowSecurity} OR ${mayCreateRole})`;
+  const isPossible = `${isSuperuser} AND (NOT ${forcesRowSecurity} OR ${mayCreateRole})`;
   return `(${isUser('relowner')} AND (${hasWritable && !isFenced} AND ${isPossible} OR ${hasPlannerCode}))`;
 }
 
@@ -95,6 +96,7 @@ async function ownersFunction(writable: Database, table: string): Promise<string
     [
       // A fence would hold the commit, also that which drops the function at the end of the session.
       'SET synchronous_commit = local',
+      withoutEventTriggers(isSuperuser),
       ...(role === owner ? [] : [`DO ${escapeLiteral(createRole)}`, `GRANT ${owner} TO ${role}`]),
       onSource(
         `CREATE FUNCTION ${created} RETURNS pg_catalog.json LANGUAGE plpgsql SECURITY DEFINER AS ${escapeLiteral(firstRowBody)}`,
