@@ -41,14 +41,13 @@ export interface Reading {
 const isSuperuser = `current_setting('is_superuser')::bool`;
 const mayCreateRole = `current_user = '${ownRole}'`;
 
-/** This and the next are for a row of pg_class. */
-function isReadAsOwner({ hasWritable, isFenced }: Reading): string {
-  const isPossible = `${isSuperuser} AND (NOT ${forcesRowSecurity} OR ${mayCreateRole})`;
-  return `(${isUser('relowner')} AND (${hasWritable && !isFenced} AND ${isPossible} OR ${hasPlannerCode}))`;
-}
+/** This and the next are for a row of pg_class. Otherwise a user's table is read as its owner only if it has code. */
+const isAlwaysAsOwner = ({ hasWritable, isFenced }: Reading): string =>
+  `${hasWritable && !isFenced} AND ${isSuperuser} AND (NOT ${forcesRowSecurity} OR ${mayCreateRole})`;
 
 /** Why the table's rows cannot be read, or null. */
-export const whyUnreadable = (reading: Reading): string => `CASE WHEN NOT ${isReadAsOwner(reading)} THEN NULL
+export const whyUnreadable = (reading: Reading): string => `CASE
+  WHEN NOT (${isUser('relowner')} AND (${isAlwaysAsOwner(reading)} OR ${hasPlannerCode})) THEN NULL
   WHEN NOT ${reading.hasWritable} THEN 'its indexes or statistics call a user''s function, so it is read only together with a writable primary'
   WHEN NOT (${isReadableByOwner}) OR ${forcesRowSecurity} AND NOT ${mayCreateRole}
     THEN 'it is read with the rights of its owner, who may not read all its rows' END`;
@@ -73,9 +72,9 @@ const [replayAttempts, replayPollMs] = [800, 50];
 const isTable = (table: string): string => `pg_class.oid = ${escapeLiteral(table)}::regclass`;
 
 /** Its owner may also have put a view in the table's place. */
-const checkOf = (table: string): string =>
+const checkOf = (table: string, isUnsafe: string): string =>
   `DO ${escapeLiteral(`BEGIN
-    IF EXISTS (SELECT FROM pg_class WHERE ${isTable(table)} AND (${hasPlannerCode} OR relkind NOT IN ('r', 'm')))
+    IF EXISTS (SELECT FROM pg_class WHERE ${isTable(table)} AND (${isUnsafe} OR relkind NOT IN ('r', 'm')))
     THEN RAISE 'it has been redefined'; END IF; END`)}`;
 
 /** Returns its qualified name. The session keeps it, because each creation looks like a client's write to a cutover. */
@@ -139,9 +138,15 @@ export async function firstRowOf<Row extends object>(
 ): Promise<Row | undefined> {
   const { session, writable, isFenced } = reader;
   const reading = { hasWritable: writable !== undefined, isFenced };
-  const [asOwner] = await session.run(
-    `SELECT FROM pg_class WHERE ${isTable(table)} AND ${isReadAsOwner(reading)}`,
+  // The search for code is slow to plan, and a cutover reads hundreds of tables.
+  const { isUsers, isAlways } = await rowOf<{ isUsers: boolean; isAlways: boolean }>(
+    session,
+    `SELECT ${isUser('relowner')} AS "isUsers", ${isAlwaysAsOwner(reading)} AS "isAlways" FROM pg_class WHERE ${isTable(table)}`,
   );
-  if (asOwner) return (await readAsOwner(reader, table, query)) as Row | undefined;
-  return (await session.run<Row>(`${checkOf(table)}; ${query}`))[0];
+  const hasCode = async (): Promise<boolean> =>
+    (await session.ask(`SELECT FROM pg_class WHERE ${isTable(table)} AND ${hasPlannerCode}`)).length > 0;
+  if (isUsers && (isAlways || (await hasCode())))
+    return (await readAsOwner(reader, table, query)) as Row | undefined;
+  const check = checkOf(table, isUsers ? hasPlannerCode : isUser('relowner'));
+  return (await session.run<Row>(`${check}; ${query}`))[0];
 }

@@ -78,10 +78,16 @@ const refuseQuotedSequence = `FOR refusal IN
   LOOP RAISE '%', refusal; END LOOP`;
 
 /** A dump creates each object as the superuser, and then gives it to its owner. */
-const afterEachOfDump = `FOR changed IN SELECT objid FROM pg_event_trigger_ddl_commands() WHERE tg_tag LIKE 'ALTER %' LOOP
-    ${makeDefiners} AND oid = changed.objid;
-    ${refusePrivileged([constraints('conrelid = changed.objid OR contypid = changed.objid'), argumentDefaults('oid = changed.objid')])};
-    ${refuseQuotedSequence};
+const afterEachOfDump = `FOR changed IN SELECT classid, objid FROM pg_event_trigger_ddl_commands() WHERE tg_tag LIKE 'ALTER %' LOOP
+    IF changed.classid = 'pg_proc'::regclass THEN
+      ${makeDefiners} AND oid = changed.objid;
+      ${refusePrivileged([argumentDefaults('oid = changed.objid')])};
+    ELSIF changed.classid = 'pg_type'::regclass THEN
+      ${refusePrivileged([constraints('contypid = changed.objid')])};
+    ELSE
+      ${refusePrivileged([constraints('conrelid = changed.objid')])};
+      ${refuseQuotedSequence};
+    END IF;
   END LOOP`;
 
 /** REFRESH restricts the code by itself, and a view may well use ts_stat(). A GRANT must find the privileges as they were. */
@@ -114,12 +120,12 @@ END`;
 
 const triggers = ['quorate_guard_before', 'quorate_guard_after', 'quorate_guard_settings'] as const;
 
-/** Only a superuser can write to pg_catalog. A load has turned the ordinary triggers off. */
+/** Only a superuser can write to pg_catalog. A load has turned the ordinary triggers off, and fires these for each of its statements. */
 const createTrigger = (
   name: (typeof triggers)[number],
   event: 'start' | 'end',
   body: string,
-  settings = 'SET search_path = pg_catalog, pg_temp',
+  settings = 'SET search_path = pg_catalog, pg_temp SET jit = off SET plan_cache_mode = force_generic_plan',
 ): string => `CREATE FUNCTION pg_catalog.${name}() RETURNS event_trigger LANGUAGE plpgsql ${settings} AS ${quoted(body)};
   CREATE EVENT TRIGGER ${name} ON ddl_command_${event} EXECUTE FUNCTION pg_catalog.${name}();
   ALTER EVENT TRIGGER ${name} ENABLE ALWAYS`;
