@@ -92,7 +92,9 @@ describe('users with rights', { concurrency: 2 }, () => {
           'it has restarted',
           async () => ((await id().catch(() => before)) ?? before) !== before,
         );
-        await ends(reader, 'read', 'later');
+        // A restarted primary answers no read until Quorate has configured it. Redis checks the login and its rights first.
+        await ends(reader, 'read', 'later', name === 'redis-primary' ? /MASTERDOWN/ : undefined);
+        await assert.rejects(act(reader, 'write', 'later'), denied);
         await cluster.patch({ paused: false });
         await cluster.settles(members);
         await cluster.loses(`pod/${cluster.leader()}`);
