@@ -243,3 +243,18 @@
     createPod spec.containers.startupProbe: cassandra kafka mongodb mysql postgres staging standby
     createPod spec.initContainers: staging
     createPod spec.shareProcessNamespace: cassandra mongodb
+
+- why: The scripts of new PostgreSQL pods pin the settings of their sessions.
+  18538203:
+    createPod spec.containers.lifecycle: postgres standby
+  7cd2b132:
+    createPod spec.containers.lifecycle: postgres staging standby
+    createPod spec.containers.readinessProbe: postgres staging standby
+  90858537:
+    createPod spec.containers.command: &pinned postgres snapshot staging standby
+    createPod spec.containers.lifecycle: *pinned
+    createPod spec.containers.readinessProbe: *pinned
+
+- why: A User's status lists the rights that the cluster allows it.
+  90858537:
+    reportTenants args.reports.allowedRights: mongodb mysql postgres
