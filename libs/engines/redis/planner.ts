@@ -42,4 +42,4 @@ function ties(facts: RedisFacts): Record<string, ReplicationLink> {
 const plan: typeof planCluster = (spec, facts, nowMs) =>
   (hasOnePrimary(spec, facts) ? planPrimary : planCluster)(spec, facts, nowMs);
 
-export const planner = { ...plannerFor(redisRules, 15, plan), ties };
+export const planner = { ...plannerFor(redisRules, 16, plan), ties };

@@ -39,6 +39,16 @@ export const user = usersNamed()
 
 export const users = z.array(user).describe('ACL users in addition to "default". Requires spec.password.');
 
+/** No key pattern confines these, so a tenant does not get them. pod/start.sh knows those that only some servers have. */
+export const sharedCommands: string[] = [
+  // They return the names of all keys or channels.
+  ...['scan', 'clusterscan', 'randomkey', 'pubsub', 'client|tracking', 'ts.queryindex'],
+  // A function runs with the rights of its caller, whoever has loaded it.
+  ...['function|load', 'function|delete', 'function|flush', 'function|restore'],
+  // They stop, remove or show the scripts of others. A debugger can stop the whole server.
+  ...['function|kill', 'function|stats', 'script|kill', 'script|flush', 'script|debug'],
+];
+
 export const tenantRules: TenantRules = {
   userFields: ['access', 'keys', 'channels'],
   restrictedFields: ['rules'],
@@ -46,8 +56,7 @@ export const tenantRules: TenantRules = {
     const own = [prefix === undefined ? '*' : `${prefix}:*`];
     return { keys: own, channels: own };
   },
-  // Key patterns do not limit the names that these return.
-  extraRules: ['-scan', '-randomkey', '-pubsub'],
+  extraRules: sharedCommands.map((command) => `-${command}`),
 };
 
 const commands: Record<z.infer<typeof accessLevel>, string> = {

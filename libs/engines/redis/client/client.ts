@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { TLSSocket } from 'node:tls';
 import { Redis } from 'ioredis';
 import { messageOf } from '../../../errors/catalogue.ts';
@@ -24,10 +23,12 @@ import {
 import { busPort, clientPort, portFor, tlsPort } from '../ports.ts';
 import { isLoading, noPrimary, type Position, positionOf, serverFact } from '../primary/facts.ts';
 import { modulesIn } from '../source/info.ts';
-import { markerOf, userOfMarker, usersIn } from '../users.ts';
+import { usersIn } from '../users.ts';
 import { endClientSessions } from './client-sessions.ts';
 import { driftCheck } from './drift.ts';
+import { infoOf, shortenReadyCheck } from './info.ts';
 import { switchOver, type Target } from './switchover.ts';
+import { deleteUser, setUser } from './users.ts';
 
 /**
  * One Redis server. Every call finishes within the client's timeout. A failed call throws an error from errors.ts, or
@@ -43,7 +44,7 @@ export interface RedisNode extends ClusterCommands, ReplicationCommands {
   /** Replaces the accepted passwords. The first is also used as `masterauth`. */
   authorize(passwords: Passwords): Promise<void>;
   aclList?(): Promise<string[]>;
-  /** Replaces an ACL user, and records its version. Open connections stay. */
+  /** Replaces an ACL user, and records its version. Its connections stay, unless it may have lost a right. */
   setUser(
     name: string,
     password: string,
@@ -134,6 +135,7 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
     // At maxclients, the server sends an error and closes. A second write would fail before the error is read.
     disableClientInfo: true,
   });
+  shortenReadyCheck(redis);
   // An error reply during the handshake closes the connection, and commands see only the close.
   let refusal: Error | undefined;
   redis.on('error', (error: Error) => {
@@ -163,26 +165,13 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
   };
   const userNames = () => call('ACL USERS', () => redis.call('ACL', 'USERS')) as Promise<string[]>;
 
-  /** One transaction for the user and its markers. The start script takes the users from the config file. */
-  async function changeUser(name: string, commands: string[][], marker?: string): Promise<void> {
-    const outdated = (await userNames()).filter((each) => userOfMarker(each) === name && each !== marker);
-    const all = [...commands, ...outdated.map((each) => ['acl', 'DELUSER', each]), ['config', 'REWRITE']];
-    const replies = await call('ACL', () => redis.multi(all).exec());
-    const refusal = replies?.find(([error]) => error)?.[0];
-    if (refusal) throw redisError('REDIS_REFUSED', `ACL user ${name} on ${ip}: ${refusal.message}`);
-  }
-
   return {
     setUser(name, secret, version, rules = [], previous = null) {
-      const marker = markerOf(name, version);
-      const hashes = [secret, previous ?? []]
-        .flat()
-        .map((each) => `#${createHash('sha256').update(each).digest('hex')}`);
-      const user = ['acl', 'SETUSER', name, 'reset', 'resetchannels', 'on', ...hashes, ...rules];
-      return changeUser(name, [user, ['acl', 'SETUSER', marker]], marker);
+      const passwords = previous === null ? [secret] : [secret, previous];
+      return call(`ACL SETUSER ${name}`, () => setUser(redis, { name, passwords, version, rules }));
     },
     aclList: () => call('ACL LIST', () => redis.call('ACL', 'LIST')) as Promise<string[]>,
-    deleteUser: (name) => changeUser(name, [['acl', 'DELUSER', name]]),
+    deleteUser: (name) => call(`ACL DELUSER ${name}`, () => deleteUser(redis, name)),
     async look() {
       // Pipelined for a consistent view. The first two fail outside cluster mode.
       const ofCluster = Promise.all([
@@ -192,7 +181,7 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
       ]);
       ofCluster.catch(() => undefined);
       const [info, [, value], names] = await Promise.all([
-        call('INFO', () => redis.info('everything')),
+        call('INFO', () => infoOf(redis)),
         call('CONFIG GET', () => redis.config('GET', 'tls-replication')) as Promise<string[]>,
         userNames(),
       ]);
@@ -231,7 +220,7 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
     disk: (_, hasTimedOut) => readingOfSilence(addressOf(ip, port), hasTimedOut),
     drift: driftCheck(redis),
     async volume() {
-      const info = await call('INFO', () => redis.info());
+      const info = await call('INFO', () => infoOf(redis));
       const [aof = 0, data = 0] = ['aof_current_size', 'used_memory'].map((name) =>
         Number(fieldOf(info, name)),
       );
@@ -362,7 +351,7 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
       };
       const words = Object.entries({ ...settings, ...announced }).flat();
       await call('CONFIG SET', () => redis.call('CONFIG', 'SET', ...words));
-      const info = await call('INFO', () => redis.info('everything'));
+      const info = await call('INFO', () => infoOf(redis));
       const { of } = isInCluster(info) ? { of: null } : serverFact(info);
       if (of === null || of === noPrimary[0]) return;
       await call('REPLICAOF', () => redis.replicaof(of, portFor(isSecure)));

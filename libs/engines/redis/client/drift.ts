@@ -3,6 +3,7 @@ import type { Redis } from 'ioredis';
 import type { DriftCheck } from '../../../sdk/engine.ts';
 import { settingsOf, startOnly } from '../config.ts';
 import { fieldOf } from '../facts.ts';
+import { infoOf } from './info.ts';
 
 const minReplicas = 'min-replicas-to-write';
 
@@ -25,7 +26,7 @@ export const driftCheck = (redis: Redis): DriftCheck => ({
       if (value !== undefined && value !== inBytes(wanted)) settings[name] = value;
     }
     const needed = Number(await running(minReplicas));
-    const info = needed > 0 ? await redis.info() : '';
+    const info = needed > 0 ? await infoOf(redis) : '';
     // With one shard, Quorate itself sets it to 1, and lowers it when it must.
     const isOwn = needed === 1 && fieldOf(info, 'cluster_enabled') !== '1';
     const isRefusing =

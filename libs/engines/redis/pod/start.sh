@@ -67,6 +67,15 @@ if [ -z "$PRIMARY" ]; then
   done >/dev/null 2>&1 &
 fi
 . libs/engines/redis/pod/cache.sh
+version=$(redis-server --version)
+commands="# commands $({ echo "$version" /usr/local/lib/redis/modules/*.so; echo "$SETTINGS" | grep loadmodule; } | cksum)"
+# Another version or module brings other commands, and a rule for an unknown one stops the server. So the rules for optional
+# commands are dropped, and the markers have Quorate apply all rules again.
+for_these_commands() {
+  if grep -qsxF "$commands" /data/redis.conf; then cat; else
+    sed -E -e 's/ -(clusterscan|ts\.queryindex)//g' -e 's/^(user [a-z0-9_-]*):[0-9a-f]{12} /\1:000000000000 /'
+  fi
+}
 # A new file, because it holds passwords and fsGroup makes old ones group-readable.
 rm -f /data/redis.new
 hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
@@ -84,7 +93,7 @@ hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
   # A dead client is dropped after twice this time.
   printf 'tcp-keepalive 30\n'
   # From 9 on, Valkey can load the snapshot of a later Redis than 7.2. It fails at a type that it does not know.
-  case $(redis-server --version) in Valkey*' v='[78].*) ;; Valkey*) printf 'rdb-version-check relaxed\n' ;; esac
+  case $version in Valkey*' v='[78].*) ;; Valkey*) printf 'rdb-version-check relaxed\n' ;; esac
   [ -z "$stale" ] || echo "$stale"
   cache_settings
   printf '%s' "$SETTINGS"
@@ -96,7 +105,8 @@ hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
   [ -z "$MEMBER_TLS" ] || printf 'tls-cluster %s\ntls-replication %s\ncluster-preferred-endpoint-type %s\n' \
     "$secure" "$secure" "$endpoint"
   printf 'user health on nopass +cluster|info +role\n'
-  managed_users
+  echo "$commands"
+  managed_users | for_these_commands
   if [ -n "$REDISCLI_AUTH" ]; then
     printf 'masterauth "%s"\n' "$(hex "$REDISCLI_AUTH")"
     for user in default quorate; do

@@ -59,3 +59,16 @@ test('it serves reads by default again once it is in sync, and a setting of the 
   );
   assert.doesNotMatch(run('cat redis.conf', 'slave-serve-stale-data yes\n'), /serve-stale-data no/);
 });
+
+test('users are kept, and another version has their rules applied again', (t) => {
+  const start = member(t);
+  const users = ['user shop on +@read -ts.queryindex -scan', 'user shop:0123456789ab off'];
+  const usersWith = (version: string, added: string[] = []): string[] => {
+    const rewrite = added.map((line) => `echo '${line}' >>redis.conf`).join('; ');
+    const server = `[ "$1" = --version ] && echo ${version} && exit\ncat redis.conf\n${rewrite}`;
+    return start(server, { PRIMARY: 'db-primary' }).match(/^user shop.*/gm) ?? [];
+  };
+  usersWith('Redis v=8.2.9', users);
+  assert.deepEqual(usersWith('Redis v=8.2.9'), users);
+  assert.deepEqual(usersWith('Valkey v=9.1.0'), ['user shop on +@read -scan', 'user shop:000000000000 off']);
+});
