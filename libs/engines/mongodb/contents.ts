@@ -16,9 +16,10 @@ import {
   splitByKey,
 } from '../../sdk/engine.ts';
 import { connectTo, databasesOf, primaryOf } from './backup/dump.ts';
+import { app, isManaged, type KnownUser, tenantsUser } from './client/accounts.ts';
 import { tlsOptions } from './client/client.ts';
 import { driver } from './client/driver.ts';
-import { app, grantedByHand, isManaged, type KnownUser, tenantsUser } from './client/users.ts';
+import { grantedByHand } from './client/users.ts';
 import { clientPort } from './ports.ts';
 import { ownRoles } from './source/roles.ts';
 

@@ -42,6 +42,8 @@ export interface MemberFact {
   nextFeatures?: string;
   /** Primary only: the application user's password version, or `null` if the user does not exist. */
   password?: string | null;
+  /** Primary only: the application can still change Quorate's other users. See client/confinement.ts. */
+  isUnconfined?: true;
   /** Primary only: the other managed users and databases. */
   access?: AccessFact;
 }

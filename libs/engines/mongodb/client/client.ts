@@ -10,12 +10,14 @@ import { readingOfProgress, readingOfSilence } from '../../../sdk/engine.ts';
 import { mongoError } from '../errors.ts';
 import { type MemberFact, type MemberState, nameOf, type SetFact } from '../facts.ts';
 import { clientPort, setName } from '../ports.ts';
+import { app, type KnownUser, userSummaries } from './accounts.ts';
 import { backupLockOf, isFsyncLocked, unlock } from './backup-lock.ts';
+import { isUnconfined } from './confinement.ts';
 import { driftCheck } from './drift.ts';
 import { driver } from './driver.ts';
 import { isMonitor, isOfClient, kill, operationsAt } from './operations.ts';
 import { resizeOplog } from './oplog-size.ts';
-import { accessKeeper, accessOf, app, type KnownUser } from './users.ts';
+import { accessKeeper, accessOf } from './users.ts';
 
 /** An entry in the replica set config. */
 export interface SetMember {
@@ -157,6 +159,7 @@ function initialSyncOf({ initialSyncStatus = {} }: Status): { syncedPercent?: nu
 const clientsOf = (users: KnownUser[]) => ({
   password: users.find(({ user }) => user === app)?.customData?.password ?? null,
   access: accessOf(users),
+  ...(isUnconfined(users) && { isUnconfined: true as const }),
 });
 
 export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', tls }) => {
@@ -211,8 +214,6 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
     );
     return cursor.firstBatch.length > 0;
   }
-
-  const users = async () => (await ask<{ users: KnownUser[] }>({ usersInfo: 1 }, app)).users;
 
   /** From the last `look` at a primary or secondary. */
   let optimes: Status['optimes'];
@@ -300,7 +301,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
         ...(isLocked && { isLocked }),
         ...(backupLock && { backupLock }),
         primary: hello.primary === undefined ? null : nameOf(hello.primary),
-        ...(state === 'primary' && clientsOf(await users())),
+        ...(state === 'primary' && clientsOf(await userSummaries(ask))),
       };
     },
 
@@ -365,7 +366,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
       await ask({ setFeatureCompatibilityVersion: version, ...confirm });
     },
 
-    ...accessKeeper((command, database = app) => ask(command, database), users),
+    ...accessKeeper(ask),
 
     async releaseBackupLock() {
       await unlock(ask);

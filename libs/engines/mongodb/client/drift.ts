@@ -1,9 +1,11 @@
 import { type DriftCheck, refusesPassword } from '../../../sdk/engine.ts';
 import { oplogPath, oplogSizeIn, settingsIn } from '../config.ts';
 import { isMongoError } from '../errors.ts';
+import { app } from './accounts.ts';
 import { type Ask, isFsyncLocked } from './backup-lock.ts';
+import { kill } from './operations.ts';
 import { oplogDifference, resizeOplog } from './oplog-size.ts';
-import { app } from './users.ts';
+import { revokedOperations } from './revocation.ts';
 
 /** The options of `operationProfiling` that the command `profile` changes for the whole server, and its names for them. */
 const profiling = { slowOpThresholdMs: 'slowms', slowOpSampleRate: 'sampleRate' };
@@ -50,13 +52,18 @@ export const driftCheck = (
     );
     const { users = [] } = isPrimary ? await ask({ usersInfo: app, showCredentials: true }, app) : {};
     const oplog = await oplogDifference(ask, oplogSizeIn(config));
+    const revokedUsers = [...new Set((await revokedOperations(ask)).map(({ user }) => user))].sort();
     return {
+      ...(revokedUsers.length > 0 && { revokedUsers }),
       settings: {
         ...Object.fromEntries(differing.map(({ path, name }) => [path, String(running[name])])),
         ...(oplog && { [oplogPath]: `${oplog.has} for ${oplog.wanted}` }),
       },
       ...(await refusesPassword(ip, [users[0]?.credentials, password], (given) => logsIn(app, given))),
     };
+  },
+  async endRevokedSessions(users) {
+    if (!(await isFsyncLocked(ask))) await kill(ask, await revokedOperations(ask, users));
   },
   async checkUser(name, password) {
     const { ismaster: isPrimary } = await ask({ isMaster: 1 });

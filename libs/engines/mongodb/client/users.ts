@@ -4,53 +4,30 @@ import type { AccessFact } from '../../../members/auth/users.ts';
 import type { UserAdmin } from '../../../members/steps/users.ts';
 import type { Right } from '../../../sdk/plan.ts';
 import { rolesFor } from '../users.ts';
+import {
+  type AskIn,
+  app,
+  isManaged,
+  type KnownUser,
+  ownerRole,
+  type Role,
+  tenantsUser,
+  userSummaries,
+  without,
+} from './accounts.ts';
+import { confine, confinedRoles, isShared, needsIsolation } from './confinement.ts';
+import { killSessionsOf, revokeAllIn } from './revocation.ts';
 
-/**
- * User management. All users live in the application database, with their password version in `customData`. A
- * database's owner is the user with `dbOwner`. MongoDB creates a database on its first write.
- */
-
-/** The name of the application database and user. */
-export const app = 'app';
-
-/** Has no roles, and a random password that is not stored. Its `customData` lists the tenants' databases. */
-export const tenantsUser = 'quorate-tenants';
-
-const ownerRole = 'dbOwner';
-
-interface Role {
-  role: string;
-  db: string;
-}
-
-export interface KnownUser {
-  user: string;
-  customData?: {
-    password?: string;
-    /** The roles that came from the spec's grants. */
-    granted?: Role[];
-    /** Those that came from its other fields. */
-    options?: Role[];
-    tenantDatabases?: Record<string, string>;
-    /** On a user in a former tenant's database: the roles that it had. A team can write anything here. */
-    quorateRevoked?: { namespace?: unknown; roles?: unknown };
-  };
-  authenticationRestrictions?: unknown[];
-  roles: Role[];
-}
+/** User management. A database's owner is the user with `dbOwner`. MongoDB creates a database on its first write. */
 
 const owns = ({ roles }: KnownUser): string[] =>
   roles.flatMap(({ role, db }) => (role === ownerRole && db !== app ? db : []));
 
-const without = (roles: Role[], ...others: (Role[] | undefined)[]): Role[] =>
-  roles.filter(({ role, db }) => !others.flat().some((each) => each?.role === role && each.db === db));
-
-/** Whether Quorate created the user. */
-export const isManaged = ({ customData }: KnownUser): boolean => customData?.password !== undefined;
-
-/** The roles of a user of Quorate's that cannot have come from the spec. */
+/** The roles of the application user that cannot have come from Quorate. */
 export const grantedByHand = ({ roles, customData }: KnownUser): Role[] =>
-  without(roles, customData?.granted, customData?.options).filter(({ role }) => role !== ownerRole);
+  without(roles, customData?.granted, customData?.options, confinedRoles).filter(
+    ({ role }) => role !== ownerRole,
+  );
 
 const tenantDatabasesIn = (known: KnownUser[]): Record<string, string> | undefined =>
   known.find(({ user }) => user === tenantsUser)?.customData?.tenantDatabases;
@@ -70,13 +47,14 @@ export function accessOf(known: KnownUser[]): AccessFact {
   };
 }
 
-/** `ask` runs a command, by default in the application database. */
-export function accessKeeper(
-  ask: (command: Document, database?: string) => Promise<unknown>,
-  users: () => Promise<KnownUser[]>,
-): UserAdmin {
+export function accessKeeper(askIn: AskIn): UserAdmin {
+  const ask = (command: Document, database = app): Promise<Document> => askIn(command, database);
+  const users = (): Promise<KnownUser[]> => userSummaries(askIn);
   const usersIn = async (database: string, query: Document = { usersInfo: 1 }): Promise<KnownUser[]> =>
     ((await ask(query, database)) as { users: KnownUser[] }).users;
+  const userNamed = async (name: string): Promise<KnownUser | undefined> =>
+    (await usersIn(app, { usersInfo: name }))[0];
+  const serverTime = async (): Promise<Date> => (await ask({ isMaster: 1 }))['localTime'];
 
   async function record(names: string[], namespace: string | undefined): Promise<void> {
     const known = await users();
@@ -97,27 +75,30 @@ export function accessKeeper(
     wanted: Role[],
     more = {},
   ): Promise<void> {
-    const { roles = [], customData } = (await users()).find((each) => each.user === name) ?? {};
+    const { roles = [], customData } = (await userNamed(name)) ?? {};
     const { [field]: before = [], ...rest } = customData ?? {};
-    const lost = without(before, customData?.[field === 'granted' ? 'options' : 'granted']);
+    const replaced = without(before, customData?.[field === 'granted' ? 'options' : 'granted']);
+    const included = wanted
+      .filter(({ role }) => role === 'readWrite')
+      .map(({ db }) => ({ role: 'read', db }));
+    const hasLost = without(replaced, wanted, included).length > 0;
     await ask({
       updateUser: name,
-      roles: [...without(roles, lost, wanted), ...wanted],
-      customData: { ...rest, ...more, ...(wanted.length > 0 && { [field]: wanted }) },
+      roles: [...without(roles, replaced, wanted), ...wanted],
+      customData: {
+        ...rest,
+        ...more,
+        ...(wanted.length > 0 && { [field]: wanted }),
+        ...(hasLost && { withdrawnAt: await serverTime() }),
+      },
     });
+    if (hasLost) await killSessionsOf(askIn, name);
   }
 
-  /** Open sessions lose the roles too. Resolves with the number of users that it has changed. */
-  async function revokeAllIn(database: string, namespace: string): Promise<number> {
-    const due = (await usersIn(database)).filter(
-      ({ roles, customData }) => roles.length > 0 || customData?.quorateRevoked?.namespace !== namespace,
-    );
-    for (const { user, roles, customData } of due)
-      await ask(
-        { updateUser: user, roles: [], customData: { ...customData, quorateRevoked: { namespace, roles } } },
-        database,
-      );
-    return due.length;
+  async function endOperationsOf(name: string): Promise<void> {
+    const { customData } = (await userNamed(name)) ?? {};
+    await ask({ updateUser: name, customData: { ...customData, withdrawnAt: await serverTime() } });
+    await killSessionsOf(askIn, name);
   }
 
   return {
@@ -160,19 +141,23 @@ export function accessKeeper(
         names.includes(name),
       );
       let changed = 0;
-      for (const [name, namespace] of recorded) changed += await revokeAllIn(name, namespace);
+      for (const [name, namespace] of recorded) changed += await revokeAllIn(askIn, name, namespace);
       // One of them may have made another meanwhile. So the record stays until a call finds none.
       if (changed === 0) await record(names, undefined);
     },
 
     async keepUser(name, password, version, adminRoles = []) {
-      const present = (await users()).find((each) => each.user === name);
+      const mustConfine = needsIsolation(name) || isShared(await users());
+      // First, so that the application never has power over the new user.
+      if (mustConfine) await confine(askIn);
+      const present = await userNamed(name);
       const pwd = password ?? (present ? undefined : randomUUID());
       const user = {
         ...(pwd !== undefined && { pwd }),
         customData: { ...present?.customData, password: version },
       };
-      const owned = name === app ? [{ role: ownerRole, db: app }] : [];
+      const appRoles = mustConfine ? confinedRoles : [{ role: ownerRole, db: app }];
+      const owned = name === app ? appRoles : [];
       // A source may have had a user of that name.
       if (present && !isManaged(present) && name === app) await ask({ grantRolesToUser: name, roles: owned });
       if (present) await ask({ updateUser: name, ...user });
@@ -191,9 +176,12 @@ export function accessKeeper(
         throw new Error(`${name} collides with the database ${other.name}, which differs only in case`);
       const roles = [{ role: ownerRole, db: name }];
       await ask({ grantRolesToUser: owner, roles });
-      for (const each of await users())
-        if (isManaged(each) && each.user !== owner && owns(each).includes(name))
-          await ask({ revokeRolesFromUser: each.user, roles });
+      for (const each of await users()) {
+        if (!isManaged(each) || each.user === owner || !owns(each).includes(name)) continue;
+        await ask({ revokeRolesFromUser: each.user, roles });
+        // A tenant can grant this role to another team's user, whose operations must not end for that.
+        if (!isPrivate) await endOperationsOf(each.user);
+      }
     },
 
     async dropDatabase(name) {
@@ -213,7 +201,7 @@ export function accessKeeper(
     },
 
     async keepOptions(name, options) {
-      const { options: before = [] } = (await users()).find((each) => each.user === name)?.customData ?? {};
+      const { options: before = [] } = (await userNamed(name))?.customData ?? {};
       const wanted = rolesFor(options);
       const lost = without(before, wanted);
       if (lost.length > 0) await replaceRoles(name, 'options', without(before, lost));
@@ -222,6 +210,7 @@ export function accessKeeper(
 
     async endUser(name) {
       await ask({ dropUser: name });
+      await killSessionsOf(askIn, name);
     },
   };
 }

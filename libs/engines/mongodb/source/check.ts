@@ -1,7 +1,7 @@
 import type { MongoClient } from 'mongodb';
 import { compareVersions, messageOf, type SourceCheck, type SourceLink } from '../../../sdk/engine.ts';
+import { app, type KnownUser } from '../client/accounts.ts';
 import { type Ask, isFsyncLocked } from '../client/backup-lock.ts';
-import { app, type KnownUser } from '../client/users.ts';
 import { collectionsAt } from '../contents.ts';
 import {
   askAt,

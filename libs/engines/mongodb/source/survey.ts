@@ -1,7 +1,7 @@
 import type { Document } from 'mongodb';
 import type { Given, Login, SourceContainer, Survey, Surveying } from '../../../sdk/engine.ts';
+import { app } from '../client/accounts.ts';
 import type { Ask } from '../client/backup-lock.ts';
-import { app } from '../client/users.ts';
 import { pathsOf } from '../config.ts';
 import { bytesAt, versionAt, whyNotAdministrator, whyUnsupported } from './check.ts';
 import {

@@ -94,11 +94,15 @@ export function setFeatures(primary: ReachableMember, version: string, why: stri
   return mongodbStep('setFeatures', { why, args });
 }
 
-/** Sets the application user's password if it is outdated. An adoption has that user only after its promotion. */
+/** Sets the application user's password and roles if they are outdated. An adoption has that user only after its promotion. */
 export function setPassword({ facts, notes }: World, primary: ReachableMember): Step[] {
   if (isFollowing(notes?.source)) return [];
   const version = facts.password?.ok ? facts.password.value?.version : undefined;
-  if (version === undefined || primary.report.password === version) return [];
+  const isOutdated = primary.report.password !== version;
+  if (version === undefined || !(isOutdated || primary.report.isUnconfined)) return [];
   const args: SetPassword = { ...endpointOf(primary), version };
-  return [mongodbStep('setPassword', { why: 'setting the current password for user "app"', args })];
+  const why = isOutdated
+    ? 'setting the current password for user "app"'
+    : 'revoking userAdmin on the database "app", which has the logins of other users';
+  return [mongodbStep('setPassword', { why, args })];
 }
