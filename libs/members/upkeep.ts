@@ -60,7 +60,6 @@ export function withUpkeep<Where extends World>(
     isOpen(notes) &&
     mayRun(world, 'repair') &&
     choice[1].class !== 'guard' &&
-    !has('changeAccess') &&
     !own.some(({ disruptive }) => disruptive);
   const steps = [
     ...fenceSteps(world),
@@ -76,7 +75,7 @@ export function withUpkeep<Where extends World>(
     ...ensureEgressPolicy(seen, !isOpen(notes) && has('createPod')),
     // Before the runbook's steps, which may keep failing for a member that cannot rejoin.
     ...sessions.steps,
-    ...(mayWithdraw ? (operation.withdrawals?.(world) ?? []) : []),
+    ...(mayWithdraw ? (operation.withdrawals?.(world) ?? []).filter(({ step }) => !has(step)) : []),
     ...revokedSessionSteps(world),
     ...own,
     ...labelDownloads(seen),

@@ -166,6 +166,20 @@ test('no member restarts to enable users if its peers would reject the certifica
   await settle();
 });
 
+test('an ACL is revoked while a broker is down', async () => {
+  const { simulator, node, edit, settle, until } = scenarioOf({ members: 3, tls: {}, users: [shop] });
+  await settle();
+  const last = node.running().find(({ name }) => name === 'example-3') ?? assert.fail();
+  last.frozenTicks = 100_000;
+  await until('it waits for the broker', ({ reason }) => reason !== 'Healthy');
+  edit({ users: [{ ...shop, reads: ['mail-in'] }] });
+  const { reason } = await until('the ACL is gone', () =>
+    simulator.users().rights.every((right) => !right.endsWith('PREFIXED mail-')),
+  );
+  assert.notEqual(reason, 'RightsChanged');
+  assert.ok(simulator.users().rights.includes('shop ALLOW READ TOPIC LITERAL mail-in'));
+});
+
 test('a failure to read users is reported and retried', () => {
   const access = { ok: false, code: 'KAFKA_UNREACHABLE', error: 'no answer' };
   const decide = (spec: object) => usersUnread.decide({ spec, facts: { access } } as unknown as World);

@@ -165,8 +165,12 @@ export function userKeeper(at: At): UserKeeper {
     changeRights: ({ given, taken }) =>
       at(async (connection, kafka) => {
         const acls = (rights: string[]) => rights.map((right) => parseAcl(kafka, right));
-        if (given.length > 0) await kafka.createAclsV3.api.async(connection, acls(given));
-        if (taken.length > 0) await kafka.deleteAclsV3.api.async(connection, acls(taken));
+        try {
+          if (given.length > 0) await kafka.createAclsV3.api.async(connection, acls(given));
+        } finally {
+          // A refused ACL must not hold up a revocation.
+          if (taken.length > 0) await kafka.deleteAclsV3.api.async(connection, acls(taken));
+        }
       }),
   };
 }

@@ -3,11 +3,13 @@ import { usersUpdated, withdrawalsAt } from '../../../members/situations/users.t
 import { hasBootstrapped } from '../../../members/state.ts';
 import { certificateIn, ownCertificate } from '../../../members/tls/certificates.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
+import type { Step } from '../../../reconciler/contract.ts';
 import { mayRevoke, tenantsIn } from '../../../sdk/plan.ts';
 import { type KafkaActions, kafkaStep } from '../steps/builder.ts';
 import type { ChangeRights, SetPassword } from '../steps/index.ts';
 import type { World } from '../topology.ts';
 import {
+  type AclChange,
   aclChange,
   app,
   certificateUser,
@@ -60,7 +62,6 @@ function usersAt(world: World) {
 }
 
 export const usersChanged = usersUpdated<World, KafkaActions>(usersAt);
-export const withdrawals = withdrawalsAt<World, KafkaActions>(usersAt);
 
 const askedIn = ({ spec, facts }: World): KafkaUser[] => [
   ...(spec.users ?? []),
@@ -105,6 +106,13 @@ export const usersUnread: Situation<World> = {
   },
 };
 
+function changeRights(place: Omit<ChangeRights, keyof AclChange>, change: AclChange): Step {
+  const names = [...change.given, ...change.taken].map(userIn);
+  const why = `updating the ACLs of ${[...new Set(names)].sort().join(', ')} to match the spec`;
+  const args: ChangeRights = { ...place, ...change };
+  return kafkaStep('changeRights', { why, args });
+}
+
 export const aclsChanged: Situation<World> = {
   reason: 'RightsChanged',
   decide(world) {
@@ -112,9 +120,21 @@ export const aclsChanged: Situation<World> = {
     const report = usersIn(world);
     const change = report && aclChangeIn(world, report);
     if (!overview || !change) return undefined;
-    const names = [...change.given, ...change.taken].map(userIn);
-    const why = `updating the ACLs of ${[...new Set(names)].sort().join(', ')} to match the spec`;
-    const args: ChangeRights = { ...overview.place, ...change };
-    return { message: why, steps: [kafkaStep('changeRights', { why, args })], requeueAfterMs: 200 };
+    const step = changeRights(overview.place, change);
+    return { message: step.why, steps: [step], requeueAfterMs: 200 };
   },
 };
+
+const loginWithdrawals = withdrawalsAt<World, KafkaActions>(usersAt);
+
+/** A user that loses an ACL gets its new ones in the same step, because they may replace it. */
+function aclWithdrawals(world: World): Step[] {
+  const report = usersIn(world);
+  const { given = [], taken = [] } = (report && aclChangeIn(world, report)) ?? {};
+  if (!world.overview || taken.length === 0) return [];
+  const losing = new Set(taken.map(userIn));
+  const change = { given: given.filter((acl) => losing.has(userIn(acl))), taken };
+  return [{ ...changeRights(world.overview.place, change), independent: true }];
+}
+
+export const withdrawals = (world: World): Step[] => [...loginWithdrawals(world), ...aclWithdrawals(world)];
