@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { agent } from '../../libs/engines/cassandra/backup/agent.ts';
 import { backupDriver } from '../../libs/engines/cassandra/backup/index.ts';
+import { schemaOf, statementsFor } from '../../libs/engines/cassandra/backup/schema.ts';
 import { openSession } from '../../libs/engines/cassandra/client/session.ts';
 import { accessKeeper, defaultSuperuser, makeOwnUser } from '../../libs/engines/cassandra/client/users.ts';
 import { configText } from '../../libs/engines/cassandra/config.ts';
@@ -36,6 +37,7 @@ async function serve(t: TestContext, host: string, password: string) {
     listen_address: host,
     rpc_address: host,
     write_request_timeout: '60s',
+    user_defined_functions_enabled: true,
     seed_provider: [
       { class_name: 'org.apache.cassandra.locator.SimpleSeedProvider', parameters: [{ seeds: host }] },
     ],
@@ -187,6 +189,27 @@ test('tenancy: only a role within the prefix is adopted, and a revocation reache
   await Promise.all([may('LIST ROLES OF quorate', false), may(create, true)]);
   await admin.keepOptions('shop_api', {});
   await may(create, false);
+  for (const cql of [
+    `DROP ROLE "shop_api:${'1'.repeat(12)}"`,
+    `CREATE ROLE "shop_api:${'2'.repeat(12)}"`,
+    'GRANT MODIFY ON KEYSPACE shop_old TO shop_api',
+    'SELECT * FROM system_auth.roles',
+  ])
+    await assert.rejects(own.query(cql), /permission|privileges|not authorized/i, cql);
+
+  // A restore runs what DESCRIBE returns as the superuser.
+  const body = 'return 1; //$$; CREATE ROLE planted; //';
+  await query(`CREATE FUNCTION shop_old.f() CALLED ON NULL INPUT RETURNS int LANGUAGE java AS '${body}'`);
+  const described = (await schemaOf(session)).described.filter((text) => text.includes(body));
+  const [restoring = '', ...more] = statementsFor({ described, graceSeconds: {}, grants: [] }).before;
+  assert.deepEqual([described.length, more], [1, []]);
+  await assert.rejects(query(restoring), /CREATE/);
+  assert.deepEqual(await query("SELECT role FROM system_auth.roles WHERE role = 'planted'"), []);
+
+  await admin.keepGrants('shop_api', [], '1'.repeat(12));
+  await may('SELECT * FROM shop_old.t', false);
+  await admin.keepGrants('shop_api', [{ database: 'shop_old', access: 'read' }], '1'.repeat(12));
+  await may('SELECT * FROM shop_old.t', true);
   await admin.endUser('shop_api');
   await until('it is refused', async () => /permission|Unauthorized|exist/i.test(await read()), 60_000);
 });

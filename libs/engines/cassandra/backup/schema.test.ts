@@ -31,3 +31,11 @@ test('schema statements are idempotent, create indexes last, and keep tombstones
     ],
   });
 });
+
+test("a function's body never becomes a statement of its own", () => {
+  const planted = code.replace('return 1;', () => 'return 1; //$$; GRANT quorate TO app; //');
+  const { before, after } = statementsFor({ described: [planted], graceSeconds: {}, grants: [] });
+  assert.equal(before.length, 1);
+  assert.match(before[0] ?? '', /^CREATE FUNCTION /);
+  assert.deepEqual(after, []);
+});

@@ -67,8 +67,18 @@ function refuse(why: string): never {
   throw cassandraError('CASSANDRA_NOT_COPIED', why);
 }
 
-/** A statement ends at a semicolon outside strings, quoted names and function bodies. */
-const statement = /(?:'[^']*'|"[^"]*"|\$\$[\s\S]*?\$\$|[^;])+/g;
+/** A statement ends at a semicolon outside strings and quoted names. */
+const statement = /(?:'[^']*'|"[^"]*"|[^;])+/g;
+
+/**
+ * A table's description has several statements. A function's is never split: DESCRIBE does not escape `$$` in its body, so that
+ * would run the rest of a user's text as the superuser. Cassandra refuses a text that is more than one statement.
+ */
+const statementsIn = (description: string): string[] =>
+  description.startsWith('CREATE FUNCTION ')
+    ? [description.replace(/;\s*$/, '')]
+    : (description.match(statement) ?? []);
+
 const making = /^CREATE (KEYSPACE|TYPE|FUNCTION|AGGREGATE|TABLE|(CUSTOM )?INDEX|MATERIALIZED VIEW) /;
 const altering = /^ALTER TABLE \S+ (DROP|ADD) /;
 const derived = /^CREATE ((CUSTOM )?INDEX|MATERIALIZED VIEW) /;
@@ -88,7 +98,7 @@ export function statementsFor({
   grants,
 }: Schema): Record<'before' | 'after', string[]> {
   const made = described
-    .flatMap((text) => text.match(statement) ?? [])
+    .flatMap(statementsIn)
     .map((each) => each.trim().replace(making, '$&IF NOT EXISTS '))
     .map((each) => each.replace(altering, (begin, how) => `${begin}IF ${how === 'ADD' ? 'NOT ' : ''}EXISTS `))
     .filter(Boolean);
