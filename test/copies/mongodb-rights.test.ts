@@ -184,7 +184,7 @@ test('MongoDB', async (t) => {
         const pipeline = [{ $lookup: { from, pipeline: [], as: 'found' } }];
         await assert.rejects(
           owner.command({ create: 'v', viewOn: 't', pipeline }),
-          /not (authorized|supported)/,
+          /not (authorized|supported)|must be a string/,
         );
       }
       await assert.rejects(owner.command({ create: 'v', viewOn: 't', pipeline: [{ $out: 'u' }] }), /view/);

@@ -82,3 +82,10 @@ withheld(
     'no majority confirms all writes': (it) => set(it.a, { confirm: new Error('timeout') }),
   },
 );
+
+withheld(
+  'revoking userAdmin from app',
+  given((it) => it.says(1, { isUnconfined: true })),
+  plans('setPassword'),
+  { 'it has no power over other users': (it) => it.says(1, { isUnconfined: undefined }) },
+);
