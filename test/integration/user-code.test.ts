@@ -200,6 +200,24 @@ test('the operations on a cluster', async (t) => {
     await ask('DROP FUNCTION public.seen_by_script CASCADE', database);
   });
 
+  await step("the spec's initSql, whose trigger defers itself to the commit", async () => {
+    await asOwner(`CREATE TABLE later (n int); CREATE FUNCTION again() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+        IF public.canary('again') AND NEW.n = 1 THEN SET CONSTRAINTS ALL DEFERRED; INSERT INTO public.later VALUES (2); END IF;
+        RETURN NULL;
+      END $$;
+      CREATE CONSTRAINT TRIGGER again AFTER INSERT ON later INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION again()`);
+    async function outcomeOf(sql: string): Promise<string> {
+      await admin.setUp({ database, extensions: [], initSql: [sql], version: 'done', attempt: 'failed' });
+      return JSON.stringify(await ask(`SELECT ${setups} AS all`));
+    }
+    assert.match(await outcomeOf('INSERT INTO later VALUES (1)'), /failed .*a trigger on public.later/);
+    assert.match(await outcomeOf('INSERT INTO later VALUES (3)'), /"done"/);
+    assert.partialDeepStrictEqual(await asOwner('SELECT array_agg(n) AS all FROM later'), {
+      rows: [{ all: [3] }],
+    });
+    await asOwner('DROP TABLE later; DROP FUNCTION again');
+  }, ['again']);
+
   await step('a backup, although the owner has made its database unusable', async () => {
     const settings = [
       `role = ${owner}`,

@@ -22,6 +22,22 @@ const runAsOwner = `BEGIN
   SET CONSTRAINTS ALL IMMEDIATE;
 END`;
 
+/**
+ * A trigger can defer its own next call, which the commit would then make as the superuser. Only ALTER TABLE tells whether a
+ * table has pending calls, so a harmless one is tried and undone. A foreign key's triggers run as the table's owner.
+ */
+const refuseDeferredCalls = `DECLARE written regclass; BEGIN
+  FOR written IN SELECT DISTINCT tgrelid FROM pg_trigger JOIN pg_locks ON relation = tgrelid JOIN pg_class ON pg_class.oid = tgrelid
+    WHERE pid = pg_backend_pid() AND mode <> 'AccessShareLock' AND relkind = 'r' AND tgdeferrable AND tgfoid::regproc::text !~ '^"RI_FKey_'
+  LOOP BEGIN
+    EXECUTE format('ALTER TABLE %s SET WITHOUT CLUSTER', written);
+    RAISE no_data_found;
+  EXCEPTION
+    WHEN no_data_found THEN NULL;
+    WHEN object_in_use THEN RAISE 'a trigger on % has deferred itself to the commit, where it would run as a superuser', written;
+  END; END LOOP;
+END`;
+
 function initBlock({ database, initSql }: Setup): string {
   const block = `DECLARE own pg_database; BEGIN
     SELECT * INTO own FROM pg_database WHERE datname = current_database();
@@ -34,6 +50,13 @@ function initBlock({ database, initSql }: Setup): string {
   END`;
   return `DO ${escapeLiteral(block)}`;
 }
+
+/** The SQL may have changed the search path, and the commit would read a cursor WITH HOLD as the superuser. */
+const afterInitBlock = (): string[] => [
+  'RESET search_path',
+  `DO ${escapeLiteral(refuseDeferredCalls)}`,
+  'CLOSE ALL',
+];
 
 /** Opens a session of the database's owner. */
 export type LogIn = () => Promise<Client>;
@@ -98,8 +121,7 @@ export async function setUpDatabase(run: RunSql, setup: Setup, logIn: LogIn): Pr
     `SELECT pg_catalog.pg_advisory_xact_lock(pg_catalog.hashtext('${outcomeSetting}'))`,
     ...(owner ? [] : [record(version)]),
     ...(extensions.length > 0 ? [createExtensionsAsSuperuser(extensions)] : []),
-    // The commit would read a cursor WITH HOLD as the superuser.
-    ...(initSql.length > 0 && !owner ? [initBlock(setup), 'CLOSE ALL'] : []),
+    ...(initSql.length > 0 && !owner ? [initBlock(setup), ...afterInitBlock()] : []),
   ];
   try {
     await checkLocale(run, setup);
