@@ -29,11 +29,11 @@ describe('a User cannot keep a withdrawn right by making its change impossible',
   const given = { apiVersion: 'v1', kind: 'Secret', metadata: { namespace: 'shop', name: 'given' } };
   const allowing = (allow: object) => ({ tenants: [{ ...shop, allow }] });
 
-  for (const [reason, edit] of Object.entries({
-    InvalidSpec: { reads: ['shop.*'] },
-    PasswordMissing: { secret: 'missing' },
-  }))
-    test(reason, async () => {
+  for (const [title, reason, edit] of [
+    ['its spec is invalid', 'InvalidSpec', { reads: ['shop.*'] }],
+    ['its password is missing', 'PasswordMissing', { secret: 'missing' }],
+  ] as const)
+    test(title, async () => {
       const { cluster, kube, put, done } = await shared(
         'postgres',
         allowing({ replication: true, monitoring: true }),
@@ -60,7 +60,7 @@ describe('a User cannot keep a withdrawn right by making its change impossible',
       assert.deepEqual([user.ready().status, allowedRights()], ['True', []]);
     });
 
-  test('nor by creating the resource again, with an invalid spec', async () => {
+  test('it is created again, with an invalid spec', async () => {
     const { cluster, put, done } = await shared('postgres', allowing({ replication: true }));
     const user = put('User', 'shop/shop-api', { replication: true });
     await cluster.rest();

@@ -534,11 +534,11 @@ tenancy:
   - file: libs/members/auth/users.ts
     tests: libs/engines/revocation.test.ts
     guards:
-      a withdrawn right stays for want of a password: ["hasWithdrawnRight && isStuck", false]
+      its password is missing: ["hasWithdrawnRight && isStuck", false]
   - file: libs/members/tenants/access.ts
     tests: libs/engines/revocation.test.ts
     guards:
-      a withdrawn right stays for an invalid spec: ["!stillAllowed.includes(right)", false]
+      its spec is invalid: ["!stillAllowed.includes(right)", false]
   - file: libs/members/tenants/claims.ts
     tests: libs/members/tenants/guards.test.ts
     guards:
