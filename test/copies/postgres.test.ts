@@ -6,7 +6,7 @@ import { type TestContext, test } from 'node:test';
 import { baseBackupOf } from '../../libs/engines/postgres/backup/base-backup.ts';
 import { type RunSql, sqlRunner } from '../../libs/engines/postgres/client/connection.ts';
 import { servers } from '../../libs/engines/postgres/local-programs.ts';
-import { dataFolder, programs } from '../../libs/engines/postgres/pod/files.ts';
+import { databaseFolder, programs } from '../../libs/engines/postgres/pod/files.ts';
 import { startScript } from '../../libs/engines/postgres/pod/start.ts';
 import { obstaclesIn } from '../../libs/engines/postgres/source/catalog.ts';
 import { folderStore } from '../../libs/store/folder.ts';
@@ -88,8 +88,9 @@ test('a backup ends and frees its slot once it retains more WAL than the volume 
   await fill('before');
   let [volume, checks] = [folder, 0];
   const onVolume: RunSql = (text) => {
-    if (text.includes(dataFolder)) checks++;
-    return ask(text.replace(dataFolder, volume));
+    const walFolder = `${databaseFolder}/pg_wal/`;
+    if (text.includes(walFolder)) checks++;
+    return ask(text.replace(walFolder, volume));
   };
   // Unread, as with a slow destination.
   const [part] = await baseBackupOf(host, { password, signal: t.signal }, onVolume);
