@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import { randomInt } from 'node:crypto';
 import { type TestContext, test } from 'node:test';
 import { type Document, MongoClient, type MongoClientOptions, MongoServerError, Timestamp } from 'mongodb';
+import { isMonitor, operationsAt } from '../../libs/engines/mongodb/client/operations.ts';
 import { mongodbSpec } from '../../libs/engines/mongodb/resource.ts';
+import { askAt } from '../../libs/engines/mongodb/source/connect.ts';
 import { sourceDriver } from '../../libs/engines/mongodb/source/index.ts';
 import { compare } from '../../libs/members/contents/compare.ts';
 import type { Survey } from '../../libs/reconciler/adoption.ts';
@@ -275,6 +277,12 @@ test('a source without access control acknowledges no write once it is fenced, n
   client.on('connectionPoolCleared', () => drops++);
   probe.on('connectionPoolCleared', () => assert.fail('the probe was sent away'));
   const writing = keepWriting(t, client);
+  // The fence kills this operation, which a driver begins half a second after it has connected.
+  await until('the client monitors the server', async () =>
+    (await operationsAt(askAt(probe))).some(
+      (each) => isMonitor(each) && each.client?.startsWith('127.0.0.2:'),
+    ),
+  );
   /** By a pod that is then lost. */
   async function closeOnce(): Promise<void> {
     const pod = new AbortController();
@@ -296,7 +304,7 @@ test('a source without access control acknowledges no write once it is fenced, n
   await closeOnce();
   await probe.db('admin').command({ ping: 1 });
   await probe.close();
-  assert.ok(drops > 0, 'the client has dropped its connections');
+  await until('the client has dropped its connections', () => drops > 0);
   await session.detach();
   assert.equal(await session.cleanUp(), undefined);
 

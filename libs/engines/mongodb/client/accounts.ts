@@ -45,6 +45,12 @@ export const without = (roles: Role[], ...others: (Role[] | undefined)[]): Role[
 /** Whether Quorate created the user. */
 export const isManaged = ({ customData }: KnownUser): boolean => customData?.password !== undefined;
 
+/**
+ * Must follow a direct write to `system.users`. Some versions drop a cached user before that write commits, so a busy client
+ * can put its old roles back into the cache.
+ */
+export const forgetCachedUsers = (ask: AskIn): Promise<Document> => ask({ invalidateUserCache: 1 }, 'admin');
+
 /** `source`: a collection of `admin`, or 1 for a pipeline that needs none. */
 export async function aggregate<Row>(ask: AskIn, source: string | 1, pipeline: Document[]): Promise<Row[]> {
   const { cursor } = await ask({ aggregate: source, pipeline, cursor: { batchSize: 1_000_000 } }, 'admin');

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Document } from 'mongodb';
-import { type AskIn, aggregate, app } from './accounts.ts';
+import { type AskIn, aggregate, app, forgetCachedUsers } from './accounts.ts';
 import { driver } from './driver.ts';
 
 /**
@@ -73,6 +73,7 @@ export async function revokeAllIn(ask: AskIn, database: string, namespace: strin
     { q: due, u: revoking({}, []), multi: true },
   ];
   const { nModified, writeErrors } = await ask({ update: 'system.users', updates, ordered: false }, 'admin');
+  await forgetCachedUsers(ask);
   if (writeErrors) throw new Error(`the users of ${database} keep their roles: ${writeErrors[0].errmsg}`);
   return nModified;
 }

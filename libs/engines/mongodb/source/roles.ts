@@ -1,4 +1,5 @@
 import type { Document } from 'mongodb';
+import { forgetCachedUsers } from '../client/accounts.ts';
 import type { Ask } from '../client/backup-lock.ts';
 
 /**
@@ -25,4 +26,5 @@ export async function returnRoles(ask: Ask, writeConcern: Document): Promise<voi
   const u = [{ $set: { roles: ownRoles } }, { $unset: asideField }];
   const updates = [{ q: { [asideField]: { $exists: true } }, u, multi: true }];
   await ask({ update: 'system.users', updates, writeConcern });
+  await forgetCachedUsers(ask);
 }
