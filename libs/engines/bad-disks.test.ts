@@ -36,6 +36,16 @@ async function heal(cluster: Cluster) {
   assert.equal(cluster.condition('Degraded'), 'False NoHindrance');
 }
 
+test('a Kafka broker whose disk has failed holds up writes, also while its pod terminates', async () => {
+  const cluster = await reconciled('kafka', { controllers: { members: 1 } });
+  breakDisk(cluster.node, names(cluster).sort().at(-1), 'failed');
+  await cluster.until(() => cluster.node.ending().length > 0);
+  // Kafka has not noticed yet.
+  cluster.node.tick = () => undefined;
+  await cluster.pass();
+  assert.match(cluster.condition('Available'), /^False/);
+});
+
 describe('a primary that cannot commit', () => {
   for (const engine of ['postgres', 'mysql', oneShard] as const)
     for (const [kind, reason] of [

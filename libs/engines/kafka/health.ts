@@ -1,4 +1,5 @@
 import {
+  diskFaultOf,
   type HealthReport,
   majorityOf,
   memberNames,
@@ -35,14 +36,15 @@ export function health(seen: Observation<KafkaMemberStatus>): HealthReport {
   const { brokers: live, partitions, zones = {} } = overview ?? {};
   const isNew = (number: number) => live?.every((other) => other < number) && !partitions?.copies[number];
   const members = memberNames(outside(groups.controller).filter(({ number }) => !isNew(number)));
-  const isUp = (number: number) => podOf(seen, number)?.ready && !podOf(seen, number)?.deleting;
+  const isUp = (number: number) =>
+    diskFaultOf(seen, named(number)) || (podOf(seen, number)?.ready && !podOf(seen, number)?.deleting);
   const loaded = (live ?? []).filter((number) => partitions?.copies[number] && isUp(number)).map(named);
   const brokers: ReplicaSet = {
     members,
     // Any two brokers may hold replicas of the same partition.
     needed: Math.max(members.length < 3 ? 1 : 2, (live ?? members).length - 1),
     heard: live?.map(named),
-    // A stalled broker leads its partitions until it is fenced. One that shuts down hands them over first.
+    // A stalled broker leads its partitions until it is fenced. One that shuts down hands them over first, if its disk works.
     acks: { of: loaded, needed: loaded.length },
     essential: Object.keys({ ...partitions?.needed, ...partitions?.sole }).map(named),
     racks: Object.fromEntries(Object.entries(zones).map(([number, zone]) => [named(number), zone])),
