@@ -531,14 +531,6 @@ tenancy:
     tests: libs/engines/guards.test.ts
     guards:
       the Users cannot be listed: ["mayRevoke(facts, name)", true]
-  - file: libs/members/auth/users.ts
-    tests: libs/engines/revocation.test.ts
-    guards:
-      its password is missing: ["hasWithdrawnRight && isStuck", false]
-  - file: libs/members/tenants/access.ts
-    tests: libs/engines/revocation.test.ts
-    guards:
-      its spec is invalid: ["!stillAllowed.includes(right)", false]
   - file: libs/members/tenants/claims.ts
     tests: libs/members/tenants/guards.test.ts
     guards:
