@@ -255,6 +255,10 @@
     createPod spec.containers.lifecycle: *pinned
     createPod spec.containers.readinessProbe: *pinned
 
+- why: New Redis pods drop the rules for commands that another version lacks.
+  90858537:
+    createPod spec.containers.command: adopted redis session
+
 - why: A User's status lists the rights that the cluster allows it.
   90858537:
     reportTenants args.reports.allowedRights: mongodb mysql postgres
