@@ -35,6 +35,7 @@ import { followArchive } from './follow-archive.ts';
 import { leaveFormerPrimaries } from './former-primary.ts';
 import { awaitIsolation } from './isolate.ts';
 import { readManifest } from './manifests.ts';
+import { awaitMemberNames } from './member-names.ts';
 import { markNeeded } from './needed.ts';
 import { serveProgress } from './progress.ts';
 import { partsOf, type Reading, verifyBackup } from './read.ts';
@@ -177,6 +178,7 @@ async function takeFrom(ended: AbortSignal): Promise<object> {
   const signal = limit ? AbortSignal.any([ended, limit]) : ended;
   const progress: Progress = { doneBytes: 0 };
   serveProgress((_request, reply) => reply.end(JSON.stringify(progress)));
+  await awaitMemberNames(job.addresses, signal);
   return take({
     // A new backup is never under an older name.
     ...(await placeOf({ ...job, folder: undefined }, backingUp)),

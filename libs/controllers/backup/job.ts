@@ -37,7 +37,7 @@ export function backupJob(
   source: Pick<BackupJob, 'to' | 'folder' | 'isEncrypted'>,
   cluster: BackupJob['cluster'],
 ): BackupJob {
-  const { engine, hosts, tls, method } = fact;
+  const { engine, hosts, addresses, tls, method } = fact;
   const { keep, extra, member, incremental = method?.incremental } = spec;
   const type = typeOf(spec, fact);
   return {
@@ -45,6 +45,7 @@ export function backupJob(
     engine,
     cluster,
     hosts,
+    ...(addresses && { addresses }),
     ...(member !== undefined && { isAlone: true }),
     ...(tls && { tls }),
     ...(keep !== undefined && { keep }),

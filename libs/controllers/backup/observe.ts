@@ -131,6 +131,10 @@ export async function clusterFact(
   // During a TLS migration, the members that already use TLS suffice.
   const reachable = ready.filter((pod) => tlsOf(pod)?.secret === tls?.secret);
   const hostOf = ({ metadata }: KubeObject) => `${metadata.name}.${name}.${namespace}.svc`;
+  const addresses = reachable.flatMap((pod) => {
+    const [ip, sinceMs] = [statusOf(pod).podIP, readySinceMs(pod)];
+    return ip && sinceMs ? [{ host: hostOf(pod), ip, sinceMs }] : [];
+  });
   const place = backupDestination.safeParse(backup).data ?? null;
   const method = backupMethod.safeParse(backup).data ?? {};
   const reader = (type ?? method.type) === 'physical' && member === undefined ? copying?.volume : undefined;
@@ -150,6 +154,7 @@ export async function clusterFact(
     ...(Object.keys(method).length > 0 && { method }),
     upkeep: upkeepOf(backup),
     hosts: reachable.map(hostOf).sort(),
+    ...(addresses.length > 0 && { addresses }),
     ...(volumes && { volumes }),
     ...(reader && isResizing(found) && { awaitsMembers: true }),
     readySinceMs: readySinceMs(found),
@@ -171,8 +176,8 @@ function isResizing(cluster: KubeObject): boolean {
   );
 }
 
-function readySinceMs(cluster: KubeObject): number | null {
-  const { conditions = [] } = (cluster['status'] ?? {}) as { conditions?: KubeCondition[] };
+function readySinceMs(object: KubeObject): number | null {
+  const { conditions = [] } = (object['status'] ?? {}) as { conditions?: KubeCondition[] };
   const ready = conditions.find(({ type, status }) => type === 'Ready' && status === 'True');
   return ready?.lastTransitionTime ? Date.parse(ready.lastTransitionTime) : null;
 }

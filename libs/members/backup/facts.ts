@@ -2,7 +2,7 @@ import type { Counts } from '../../reconciler/backup.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { CertificateFiles } from '../tls/certificates.ts';
 import type { Inherited } from './inherited.ts';
-import type { Failed, FillProgress, Found, LogProgress, Progress, Taken, Upkeep } from './job.ts';
+import type { BackupJob, Failed, FillProgress, Found, LogProgress, Progress, Taken, Upkeep } from './job.ts';
 import type { SnapshotVolume } from './snapshots/names.ts';
 import type { SnapshotFact, SnapshotRecord } from './snapshots/objects.ts';
 import type { BackupDestination, BackupMethod } from './spec.ts';
@@ -69,6 +69,8 @@ export interface ClusterFact {
   isPaused?: true;
   /** The names of its members that are ready. */
   hosts: string[];
+  /** Absent in the records of earlier releases. */
+  addresses?: BackupJob['addresses'];
   /** The client TLS files, if the members use TLS. */
   tls?: CertificateFiles;
   /** The binary that the backup needs from a member's image. */

@@ -101,6 +101,8 @@ export const backupJob = backupSource.extend({
   cluster: z.object({ kind: z.string(), namespace: z.string(), name: z.string(), uid: z.string() }),
   /** Names of the available members. */
   hosts: z.array(z.string()).min(1),
+  /** The IPs of their pods, and since when each is ready. */
+  addresses: z.array(z.object({ host: z.string(), ip: z.string(), sinceMs: z.number() })).optional(),
   /** Only this member is queried, and it needs no quorum. */
   isAlone: z.literal(true).optional(),
   /** File names of the client TLS credentials. */
