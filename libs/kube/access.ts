@@ -9,6 +9,8 @@ export interface Access {
   server: string;
   headers: Record<string, string>;
   dispatcher: Dispatcher;
+  /** For reads that are no watch. It has few connections, because a TLS handshake costs as much as dozens of requests. */
+  reader: Dispatcher;
 }
 
 /** The connections and credentials of one Kubernetes cluster. */
@@ -46,13 +48,13 @@ export function openAccess(given: KubeconfigSource = {}, token?: string): Access
   async function renew(): Promise<Access> {
     const own = await credentials();
     const given = token === undefined ? own : asBearer(own, token);
-    const { dispatcher, material } = connectionsFor(given, connections);
-    if (connections !== undefined && connections.dispatcher !== dispatcher) {
-      // Requests on the old connections finish by themselves.
-      connections.dispatcher.close().catch(() => {});
-    }
-    connections = { material, dispatcher };
-    return { server: given.server, headers: given.headers, dispatcher };
+    const before = connections;
+    connections = connectionsFor(given, before);
+    // Requests on the old connections finish by themselves.
+    if (before && before !== connections)
+      for (const old of [before.dispatcher, before.reader]) old.close().catch(() => {});
+    const { dispatcher, reader } = connections;
+    return { server: given.server, headers: given.headers, dispatcher, reader };
   }
 
   async function renewAndKeep(): Promise<Access> {
@@ -77,7 +79,7 @@ export function openAccess(given: KubeconfigSource = {}, token?: string): Access
       credentials = findCredentials(given);
     },
     async close() {
-      await connections?.dispatcher.destroy();
+      await Promise.all([connections?.dispatcher.destroy(), connections?.reader.destroy()]);
     },
   };
 }
@@ -95,10 +97,12 @@ function findCredentials(given: KubeconfigSource): CredentialsSource {
   return (isGiven ? undefined : serviceAccountCredentials()) ?? kubeconfigCredentials(given);
 }
 
-interface Connections {
+interface Connections extends Pick<Access, 'dispatcher' | 'reader'> {
   material: string;
-  dispatcher: Dispatcher;
 }
+
+/** A write may wait for a webhook, so writes have no such limit. */
+const readConnections = 32;
 
 function connectionsFor(
   { server, proxyUrl, tls }: Credentials,
@@ -107,10 +111,12 @@ function connectionsFor(
   const { ca, cert, key, rejectUnauthorized, servername } = tls;
   const material = [server, proxyUrl, ca, cert, key, rejectUnauthorized, servername].map(String).join('\n');
   if (current?.material === material) return current;
-  if (!proxyUrl)
-    return { material, dispatcher: new Agent({ ...keepAlive, connect: { ...tls, ...probing } }) };
-  if (proxyUrl.startsWith('socks')) {
+  if (proxyUrl?.startsWith('socks')) {
     throw new QuorateError('CONFIG_INVALID', 'kubeconfig: SOCKS proxies are not supported, HTTP proxies are');
   }
-  return { material, dispatcher: new ProxyAgent({ ...keepAlive, uri: proxyUrl, requestTls: tls }) };
+  const agent = (limit: { connections?: number } = {}): Dispatcher =>
+    proxyUrl
+      ? new ProxyAgent({ ...keepAlive, ...limit, uri: proxyUrl, requestTls: tls })
+      : new Agent({ ...keepAlive, ...limit, connect: { ...tls, ...probing } });
+  return { material, dispatcher: agent(), reader: agent({ connections: readConnections }) };
 }

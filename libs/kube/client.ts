@@ -16,6 +16,7 @@ import { isPossibleName, type Labels, pathOf, selectorOf } from './path.ts';
 import { createRateLimit, type RateLimit } from './rate-limit.ts';
 import { type Asked, openRequests } from './request.ts';
 import { createServedVersions } from './served.ts';
+import { sharePodParts } from './shared-parts.ts';
 
 export interface WatchableKube extends Kube {
   /** The scope of lists and watches. `undefined` means all namespaces. */
@@ -144,6 +145,7 @@ export function connectKube(options: ConnectOptions): WatchableKube {
       ...(fields && { fieldSelector: selectorOf(fields) }),
     };
     let next: string | undefined;
+    const share = sharePodParts();
     for (;;) {
       const query = { ...selector, limit, ...(next ? { continue: next } : {}) };
       const page = await object(type, { method: 'GET', at: [namespace], query, signal }).catch(
@@ -163,6 +165,7 @@ export function connectKube(options: ConnectOptions): WatchableKube {
       // Items of a list come without their kind.
       const typed = { apiVersion: apiVersionOf(type), kind: type.kind };
       const listed = ((page['items'] ?? []) as KubeObject[]).map((item) => ({ ...item, ...typed }));
+      if (more && type.kind === resourceTypes.pod.kind) listed.forEach(share);
       items = keep(items, listed);
       if (!more) return { items, resourceVersion };
       next = more;

@@ -24,7 +24,7 @@ async function requestsTo(
     for (const socket of sockets) socket.destroy();
     server.close();
   });
-  const access = async () => ({ server: address, headers: {}, dispatcher });
+  const access = async () => ({ server: address, headers: {}, dispatcher, reader: dispatcher });
   const source = { access, reload() {}, close: () => dispatcher.destroy() };
   return openRequests(source, { userAgent: 'test', timeoutMs });
 }

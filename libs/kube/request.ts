@@ -104,7 +104,7 @@ async function dispatch<Body>(
     await turn?.(signal);
     await pause.end(nameOf(asked), timeoutMs / 2, signal);
     signal.throwIfAborted();
-    const { server, headers, dispatcher } = await unlessAborted(source.access(), signal);
+    const { server, headers, dispatcher, reader } = await unlessAborted(source.access(), signal);
     const { origin, pathname: path } = new URL(`${server}${asked.path}`);
     const request = {
       origin,
@@ -122,7 +122,11 @@ async function dispatch<Body>(
       headersTimeout: 0,
       bodyTimeout: 0,
     };
-    const response = await exchange(dispatcher, request, signal);
+    const response = await exchange(
+      asked.method === 'GET' && exchange === forText ? reader : dispatcher,
+      request,
+      signal,
+    );
     const seconds = retryAfterSecondsOf(response.statusCode, response.headers);
     if (seconds !== undefined) pause.begin(seconds);
     return response;

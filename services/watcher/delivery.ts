@@ -20,7 +20,9 @@ export interface Delivery {
   /** An oversized event is dead-lettered, and replaced by one with only the object's identity. */
   publish(subject: string, event: EventEnvelope, signal: AbortSignal): Promise<void>;
   deadLetter(deadLetter: DeadLetter, signal: AbortSignal): Promise<void>;
+  /** Only with the identity of their objects. */
   lastEvents(signal: AbortSignal): Promise<Map<string, EventEnvelope>>;
+  lastEvent(subject: string, signal: AbortSignal): Promise<EventEnvelope | undefined>;
   /** How many events are no longer in the stream. */
   removedCount(signal: AbortSignal): Promise<number>;
 }
@@ -48,10 +50,11 @@ export function createDelivery(bus: Bus, kube: string): Delivery {
         await answered(() => bus.publishEvent(parts, { ...event, data: outlineOf(event.data) }), signal);
       }
     },
+    lastEvent: (subject, signal) => answered(() => bus.lastEvent(subject), signal),
     lastEvents(signal) {
       return answered(() => {
         // All kinds are listed at the same time; one reading of the stream serves them all.
-        reading ??= bus.lastEvents(kube).finally(() => {
+        reading ??= bus.lastEvents(kube, 'identities').finally(() => {
           reading = undefined;
         });
         return reading;

@@ -7,7 +7,8 @@ import { watchObjects } from '../../libs/kube/watch.ts';
 import type { Log } from '../../libs/service/log.ts';
 import type { Outage } from '../../libs/service/outage.ts';
 import { type SpanAttributes, type Tracing, traced } from '../../libs/service/tracing.ts';
-import { missingEvents } from './compare.ts';
+import { inBatches } from './batches.ts';
+import { type Missing, missingEvents } from './compare.ts';
 import type { Delivery } from './delivery.ts';
 import {
   type ChangeType,
@@ -18,9 +19,10 @@ import {
   versionOf,
   type WatchedKind,
 } from './event.ts';
+import { createPipeline } from './pipeline.ts';
 import { redact } from './redact.ts';
 
-/** Publishes every change of the objects of one kind, one after the other, so that they stay in order. */
+/** Publishes every change of the objects of one kind. Those of one object stay in order. */
 export interface Follower {
   /** The subject and version of each existing object's last event. */
   readonly published: ReadonlyMap<string, string>;
@@ -54,6 +56,7 @@ export interface FollowerOptions {
 export function createFollower(options: FollowerOptions): Follower {
   const { kube, kind, namespace, context, delivery, tracing, log, outage, silenceMs } = options;
   const published = new Map<string, string>();
+  let pipeline = createPipeline();
   /** Each version of an object is dead-lettered only once. */
   const deadLetters = new Map<string, string>();
   /** Subjects of events that were removed from the stream. */
@@ -77,9 +80,11 @@ export function createFollower(options: FollowerOptions): Follower {
     if (type === 'deleted') deadLetters.delete(addressOf(object));
     if (subject === undefined) return;
     see(subject, type === 'deleted' ? undefined : object);
-    await publish(subject, eventOf(object, type, context, new Date()), signal);
-    // A deletion has no timestamp to measure the lag from.
-    if (type !== 'deleted') options.published?.(object);
+    await pipeline.add(subject, async () => {
+      await publish(subject, eventOf(object, type, context, new Date()), signal);
+      // A deletion has no timestamp to measure the lag from.
+      if (type !== 'deleted') options.published?.(object);
+    });
   }
 
   async function onListed(
@@ -102,18 +107,22 @@ export function createFollower(options: FollowerOptions): Follower {
     for (const [subject, object] of listed) {
       if (!unpublished.has(subject)) published.set(subject, versionOf(object));
     }
-    for (const change of missing) {
-      const { subject } = change;
-      if (change.type === 'vanished') {
-        await publish(subject, vanishedEventOf(change.last, context, new Date()), signal);
-      } else {
-        const event = eventOf(change.object, change.type, context, new Date());
-        // NATS still deduplicates by the ID of a removed event.
-        const id = missed.has(subject) ? `${event.id}/${event.time}` : event.id;
-        await publish(subject, { ...event, id }, signal);
-      }
-    }
+    for (const change of missing) await pipeline.add(change.subject, () => publishMissing(change, signal));
+    await pipeline.drained();
     missed.clear();
+  }
+
+  async function publishMissing(change: Missing, signal: AbortSignal): Promise<void> {
+    const { subject } = change;
+    if (change.type === 'vanished') {
+      const whole = await delivery.lastEvent(subject, signal);
+      const isSame = whole !== undefined && versionOf(whole.data) === versionOf(change.last.data);
+      return publish(subject, vanishedEventOf(isSame ? whole : change.last, context, new Date()), signal);
+    }
+    const event = eventOf(change.object, change.type, context, new Date());
+    // NATS still deduplicates by the ID of a removed event.
+    const id = missed.has(subject) ? `${event.id}/${event.time}` : event.id;
+    await publish(subject, { ...event, id }, signal);
   }
 
   async function publish(subject: string, event: EventEnvelope, signal: AbortSignal): Promise<void> {
@@ -150,8 +159,9 @@ export function createFollower(options: FollowerOptions): Follower {
     async follow(signal) {
       const ours = { [labels.managedBy]: labels.managedByValue };
       let last: ReadonlyMap<string, EventEnvelope> = new Map();
+      pipeline = createPipeline();
       try {
-        for await (const change of watchObjects({
+        const changes = watchObjects({
           kube,
           type: kind.type,
           ...(namespace === undefined ? {} : { namespace }),
@@ -161,17 +171,22 @@ export function createFollower(options: FollowerOptions): Follower {
           log,
           outage,
           signal,
-        })) {
-          if (change.type === 'listing') last = await delivery.lastEvents(signal);
-          else if (change.type === 'listed') {
+        });
+        for await (const change of inBatches(changes, signal)) {
+          if (change.type === 'listing') {
+            await pipeline.drained();
+            last = await delivery.lastEvents(signal);
+          } else if (change.type === 'listed') {
             await onListed(change.items, last, signal);
             // Frees the events, which each watch would otherwise retain.
             last = new Map();
           } else await onChange(change.type, change.object, signal);
         }
+        await pipeline.drained();
       } catch (error) {
         // The next list repairs an interrupted delivery.
         if (!signal.aborted) throw error;
+        await pipeline.drained().catch(() => undefined);
       }
     },
   };

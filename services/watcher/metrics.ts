@@ -21,7 +21,7 @@ export function observedBus(bus: Bus, registry: Registry, health: Health): Bus {
       published.inc({ kube: parts.kube, outcome });
       return outcome;
     },
-    lastEvents: (kube) => health.work('reading the last events', () => bus.lastEvents(kube)),
+    lastEvents: (...asked) => health.work('reading the last events', () => bus.lastEvents(...asked)),
   };
 }
 

@@ -84,15 +84,18 @@ async function announce(
   { kube, context, delivery, signal }: NodeFollowing,
 ): Promise<void> {
   const selector = { [labels.managedBy]: labels.managedByValue, [labels.member]: true } as const;
-  const { items } = await kube.list(resourceTypes.pod, { labels: selector, signal });
+  const podsOn = async (name: string): Promise<KubeObject[]> =>
+    (await kube.list(resourceTypes.pod, { labels: selector, fields: { 'spec.nodeName': name }, signal }))
+      .items;
+  // A Pending pod may be waiting for this node.
+  const unscheduled = await podsOn('');
   const engines = [...context.engines.values()];
   for (const [type, node] of changes) {
     const object = node.metadata.name;
-    const subjects = items.flatMap(({ metadata: { namespace = '', labels: has = {} }, spec }) => {
-      // A Pending pod may be waiting for this node.
-      const { nodeName = object } = spec as { nodeName?: string };
+    const pods = [...(await podsOn(object)), ...unscheduled];
+    const subjects = pods.flatMap(({ metadata: { namespace = '', labels: has = {} } }) => {
       const [engine = '', cluster = ''] = [has[labels.engine], has[labels.cluster]];
-      if (nodeName !== object || !engines.includes(engine) || !/^[a-z0-9.-]+$/.test(cluster)) return [];
+      if (!engines.includes(engine) || !/^[a-z0-9.-]+$/.test(cluster)) return [];
       return eventSubject({ kube: context.kube, engine, namespace, cluster, resource: 'nodes', object });
     });
     const event = eventOf(node, type, context, new Date());

@@ -14,18 +14,16 @@ export interface PdbStatus {
 
 /** Keeps the status of every PodDisruptionBudget up to date. */
 export function startPdbs(store: Store): () => void {
-  const count = (namespace: string | undefined): void => {
-    for (const { metadata } of store.list(resourceTypes.budget, namespace)) {
-      store.update(resourceTypes.budget, namespace, metadata.name, (budget) => ({
-        ...budget,
-        status: { ...pdbStatus(store, budget), observedGeneration: budget.metadata.generation },
-      }));
-    }
-  };
-  return store.watch(({ resource, object }) => {
-    const matters =
-      isSameResource(resource, resourceTypes.pod) || isSameResource(resource, resourceTypes.budget);
-    if (matters) count(object.metadata.namespace);
+  const count = ({ metadata: { namespace, name } }: KubeObject): unknown =>
+    store.update(resourceTypes.budget, namespace, name, (budget) => ({
+      ...budget,
+      status: { ...pdbStatus(store, budget), observedGeneration: budget.metadata.generation },
+    }));
+  return store.watch(({ resource, object, previous = object }) => {
+    if (isSameResource(resource, resourceTypes.budget)) count(object);
+    else if (isSameResource(resource, resourceTypes.pod))
+      for (const budget of store.list(resourceTypes.budget, object.metadata.namespace))
+        if (covers(budget, object) || covers(budget, previous)) count(budget);
   });
 }
 
